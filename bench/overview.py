@@ -19,30 +19,38 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from ops.cell import DEFAULT_FOLDER, Cell
 from ops.servers.servers import Servers
+from services.intake.figures import models
 from services.intake.figures.tally import COUNTERS
 from services.intake.overview.queries import overview_in
 
 CASES, TIMES = 100_000, 20
-_DEPARTMENT = "(ARRAY['CGJ', 'ZJJ', 'GRS', 'SCJ', 'GAJ'])[1 + n % 5]"
-# Two weeks of due times, a seventh of them past.
-_DUE = "cell_now() + (n % 2000 - 300) * interval '10 minutes'"
-_CURRENT = f"""
+# Due times cover two weeks, and a seventh of them have passed.
+_CURRENT = sa.text("""
 INSERT INTO current_case (case_id, state, community, grid, department, due_at, reported_at)
 SELECT gen_random_uuid(), (ARRAY['reported', 'classified', 'in_progress', 'answered', 'checked'])[1 + n % 5],
-    parent, code, {_DEPARTMENT}, {_DUE}, cell_now()
+    parent, code, (ARRAY['CGJ', 'ZJJ', 'GRS', 'SCJ', 'GAJ'])[1 + n % 5],
+    cell_now() + (n % 2000 - 300) * interval '10 minutes', cell_now()
 FROM generate_series(1, :cases) AS n
 JOIN (
     SELECT code, parent, row_number() OVER () - 1 AS place, count(*) OVER () AS places
     FROM places WHERE tier = 'grid'
 ) AS grid ON n % places = place
-"""  # noqa: S608 - our own words
-_COUNTED = f"""
-INSERT INTO figure_case
-    (case_id, day, community, grid, department, due_at, runs, {", ".join(COUNTERS)}, tally)
-SELECT gen_random_uuid(), CAST(cell_now() AS date) - n % 150, '', '', {_DEPARTMENT}, {_DUE}, true,
-    {", ".join("0" for _ in COUNTERS)}, '{{}}'
+""")
+_TALLIES = (
+    sa.text("""
+SELECT gen_random_uuid() AS case_id, CAST(cell_now() AS date) - n % 150 AS day, '' AS community, '' AS grid,
+    (ARRAY['CGJ', 'ZJJ', 'GRS', 'SCJ', 'GAJ'])[1 + n % 5] AS department,
+    cell_now() + (n % 2000 - 300) * interval '10 minutes' AS due_at, true AS runs, jsonb '{}' AS tally
 FROM generate_series(1, :cases) AS n
-"""  # noqa: S608 - our own words
+""")
+    .columns(
+        *map(sa.column, ("case_id", "day", "community", "grid", "department", "due_at", "runs", "tally"))
+    )
+    .subquery()
+)
+_COUNTED = sa.insert(models.cases).from_select(
+    [*_TALLIES.c.keys(), *COUNTERS], sa.select(_TALLIES, *(sa.literal(0).label(name) for name in COUNTERS))
+)
 
 
 @click.command()
@@ -52,7 +60,7 @@ def main(folder: Path) -> None:
     database = Database(Servers(Cell(folder)).databases.url("intake"), source="intake", timeout_s=600)
     with closing(database), database.engine.connect() as connection, connection.begin() as kept:
         for statement in (_CURRENT, _COUNTED):
-            connection.execute(sa.text(statement), {"cases": CASES})
+            connection.execute(statement, {"cases": CASES})
         connection.execute(sa.text("ANALYZE current_case, figure_case"))
         now = cell_now(connection) + timedelta(seconds=1)
         server = psutil.Process(connection.scalar(sa.text("SELECT pg_backend_pid()")))

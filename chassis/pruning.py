@@ -11,11 +11,11 @@ from datetime import timedelta
 from typing import NamedTuple
 
 import psycopg
+import sqlalchemy as sa
 import structlog
 from sqlalchemy import Connection
 from sqlalchemy.exc import SQLAlchemyError
 
-from chassis.data import direct
 from chassis.data.engine import Database
 from contracts.naming import DEPARTMENTS_EXCHANGE, EVENTS_EXCHANGE
 from contracts.streams import KEPT_SOURCES, PASSING_TYPES, STREAMS, follows
@@ -27,34 +27,33 @@ EVENTS_KEPT, DEPARTMENT_MESSAGES_KEPT = timedelta(days=1), timedelta(days=30)
 _BATCH_SIZE = 1000
 
 # Rows of one aggregate are in the order of their positions.
-_SENT = """
+_SENT = sa.text("""
 SELECT position, type, event->>'subject', (event->>'sequence')::bigint FROM (
     SELECT position, type, convert_from(body, 'UTF8')::json AS event FROM outbox
-    WHERE position > %(after)s AND exchange = %(exchange)s AND sent_at < clock_timestamp() - %(kept)s
-        AND type ^@ ANY(%(types)s::text[])
-    ORDER BY position LIMIT %(limit)s
+    WHERE position > :after AND exchange = :exchange AND sent_at < clock_timestamp() - :kept
+        AND type ^@ ANY(CAST(:types AS text[]))
+    ORDER BY position LIMIT :limit
 ) AS sent ORDER BY position
-"""
-_PLACES = """
-unnest(%(positions)s::bigint[], %(subjects)s::text[], %(sequences)s::bigint[])
+""")
+_APPLIED = sa.text("""
+SELECT sent.position
+FROM unnest(CAST(:positions AS bigint[]), CAST(:subjects AS text[]), CAST(:sequences AS bigint[]))
     AS sent (position, subject, sequence)
-"""
-_APPLIED = f"""
-SELECT sent.position FROM {_PLACES}
-JOIN inbox_cursor AS taken ON taken.source = %(source)s AND taken.aggregate = sent.subject
+JOIN inbox_cursor AS taken ON taken.source = :source AND taken.aggregate = sent.subject
 WHERE taken.sequence >= sent.sequence
-"""  # noqa: S608 - a constant
-_FORGET = f"""
-DELETE FROM inbox USING {_PLACES}
-WHERE inbox.source = %(source)s AND inbox.aggregate = sent.subject AND inbox.sequence = sent.sequence
-"""  # noqa: S608 - a constant
-_DELETE = "DELETE FROM outbox WHERE position = ANY(%(positions)s)"
-_DELETE_OLD = """
+""")
+_DELETE_INBOX_RECORDS = sa.text("""
+DELETE FROM inbox
+USING unnest(CAST(:subjects AS text[]), CAST(:sequences AS bigint[])) AS sent (subject, sequence)
+WHERE inbox.source = :source AND inbox.aggregate = sent.subject AND inbox.sequence = sent.sequence
+""")
+_DELETE = sa.text("DELETE FROM outbox WHERE position = ANY(CAST(:positions AS bigint[]))")
+_DELETE_OLD = sa.text("""
 DELETE FROM outbox WHERE position IN (
-    SELECT position FROM outbox WHERE exchange = %(exchange)s AND sent_at < clock_timestamp() - %(kept)s
-    LIMIT %(limit)s
-) RETURNING position
-"""
+    SELECT position FROM outbox WHERE exchange = :exchange AND sent_at < clock_timestamp() - :kept
+    LIMIT :limit
+)
+""")
 
 
 class SentEvent(NamedTuple):
@@ -100,13 +99,13 @@ def prune(
     with databases[source].autocommitting() as own:
         for sent in _iter_sent_batches(own, events_kept, PASSING_TYPES if source in KEPT_SOURCES else ("",)):
             done = _select_applied_by_all(source, sent, databases)
-            # First the inboxes: what is still in the outbox is found again.
+            # Inboxes go first: after an interruption, the events are found again in the outbox.
             _delete_inbox_records(source, done, databases)
-            direct.execute(own, _DELETE, {"positions": [each.position for each in done]})
+            own.execute(_DELETE, {"positions": [each.position for each in done]})
             deleted += len(done)
         old = {"exchange": DEPARTMENTS_EXCHANGE, "kept": department_messages_kept, "limit": _BATCH_SIZE}
-        while found := direct.rows(own, _DELETE_OLD, old):
-            deleted += len(found)
+        while count := own.execute(_DELETE_OLD, old).rowcount:
+            deleted += count
     return deleted
 
 
@@ -117,8 +116,7 @@ def _iter_sent_batches(
     while True:
         parameters = {"after": after, "exchange": EVENTS_EXCHANGE, "kept": retention, "limit": _BATCH_SIZE}
         sent = [
-            SentEvent(*row)
-            for row in direct.rows(connection, _SENT, parameters | {"types": list(type_prefixes)})
+            SentEvent(*row) for row in connection.execute(_SENT, parameters | {"types": list(type_prefixes)})
         ]
         if not sent:
             return
@@ -149,14 +147,14 @@ def _select_applied_by_all(
 def _find_applied_positions(source: str, sent: list[SentEvent], follower: Database) -> set[int]:
     """Return the outbox positions of the events in `sent` that one subscriber has applied."""
     with follower.reading() as connection:
-        return {position for (position,) in direct.rows(connection, _APPLIED, _build_params(source, sent))}
+        return set(connection.scalars(_APPLIED, _build_params(source, sent)))
 
 
 def _delete_inbox_records(source: str, sent: list[SentEvent], databases: Mapping[str, Database]) -> None:
     for service in STREAMS:
         if followed := [each for each in sent if follows(service, each.type)]:
             with databases[service].autocommitting() as connection:
-                direct.execute(connection, _FORGET, _build_params(source, followed))
+                connection.execute(_DELETE_INBOX_RECORDS, _build_params(source, followed))
 
 
 def _build_params(source: str, sent: Iterable[SentEvent]) -> dict[str, object]:

@@ -12,6 +12,7 @@ from hashlib import sha256
 from typing import Any, NamedTuple
 
 import psycopg
+from psycopg import sql
 
 from chassis.bus.connection import open_channel
 from chassis.bus.publisher import Message
@@ -122,7 +123,7 @@ class DeadLetters:
         """Yield a database connection that holds the advisory lock and records the settlements."""
         url = self._databases.url(_RECORD)
         with psycopg.connect(url, connect_timeout=10, autocommit=True) as connection:
-            connection.execute(f"SET lock_timeout = {_LOCK_TIMEOUT_MS}".encode())
+            connection.execute(sql.SQL("SET lock_timeout = {}").format(_LOCK_TIMEOUT_MS))
             try:
                 connection.execute("SELECT pg_advisory_lock(%s)", (_LOCK,))
             except psycopg.errors.LockNotAvailable as error:

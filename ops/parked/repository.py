@@ -5,6 +5,7 @@ from contextlib import contextmanager
 
 import msgspec
 import psycopg
+from psycopg import sql
 from psycopg.rows import class_row
 
 from chassis.bus.publisher import Message
@@ -18,19 +19,23 @@ from ops.parked.settlements import Settlement
 from ops.runtime.draining import UrlSource
 from ops.servers.broker_connection import open_publisher
 
-_COLUMNS = (
-    "message_key, queue, routing_key, source, aggregate, sequence, ordering_key, type, reason, headers, "
-    "body, state, parked_at, settled_at, settled_by, waiting, waiting_since, passed"
-)
-_PARKED = (
-    "inbox_parked p CROSS JOIN LATERAL (SELECT count(*) AS waiting, min(since) AS waiting_since "
-    "FROM inbox_waiting w WHERE w.source = p.source AND w.aggregate = p.aggregate) w "
-    "CROSS JOIN LATERAL (SELECT coalesce(max(c.sequence), 0) AS passed "
-    "FROM inbox_cursor c WHERE c.source = p.source AND c.aggregate = p.aggregate) c"
-)
-_OPEN = f"SELECT {_COLUMNS} FROM {_PARKED} WHERE state = 'parked' ORDER BY position"  # noqa: S608
-_ALL = f"SELECT {_COLUMNS} FROM {_PARKED} ORDER BY position"  # noqa: S608
-_ONE = f"SELECT {_COLUMNS} FROM {_PARKED} WHERE message_key = %s"  # noqa: S608
+_SELECT = sql.SQL("""
+SELECT message_key, queue, routing_key, source, aggregate, sequence, ordering_key, type, reason, headers,
+    body, state, parked_at, settled_at, settled_by, waiting, waiting_since, passed
+FROM inbox_parked p
+CROSS JOIN LATERAL (
+    SELECT count(*) AS waiting, min(since) AS waiting_since
+    FROM inbox_waiting w WHERE w.source = p.source AND w.aggregate = p.aggregate
+) w
+CROSS JOIN LATERAL (
+    SELECT coalesce(max(c.sequence), 0) AS passed
+    FROM inbox_cursor c WHERE c.source = p.source AND c.aggregate = p.aggregate
+) c
+WHERE {} ORDER BY position
+""")
+_OPEN = _SELECT.format(sql.SQL("state = 'parked'"))
+_ALL = _SELECT.format(sql.SQL("true"))
+_ONE = _SELECT.format(sql.SQL("message_key = %s"))
 _LOCKED = "SELECT state FROM inbox_parked WHERE message_key = %s FOR UPDATE"
 _SETTLE = (
     "UPDATE inbox_parked SET state = %s, settled_at = clock_timestamp(), settled_by = %s "
@@ -144,7 +149,7 @@ def _advance_cursor(connection: psycopg.Connection, each: Parked) -> None:
         connection.execute(_ADVANCE, (each.source, each.aggregate, sequence))
 
 
-def _fetch_parked(connection: psycopg.Connection, query: str, *values: str) -> list[Parked]:
+def _fetch_parked(connection: psycopg.Connection, query: sql.Composed, *values: str) -> list[Parked]:
     with connection.cursor(row_factory=class_row(Parked)) as cursor:
         return cursor.execute(query, values).fetchall()
 

@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 import psycopg
+from psycopg import sql
 
 from chassis.data.epochs import ADVANCE_EPOCHS
 from chassis.local_time import first_moment, local_day
@@ -50,9 +51,9 @@ _EPOCH = "SELECT coalesce(max(epoch), 1) FROM source_epoch"
 # The tables with events that are still to be processed, and the keys of their rows. Messages to departments
 # keep the old epoch, since they are delivered before the announcement of the new one.
 _KEPT = (
-    ("outbox", "position", f"sent_at IS NULL AND exchange = '{EVENTS_EXCHANGE}'"),
-    ("inbox_waiting", "ctid", "true"),
-    ("inbox_parked", "position", "state = 'parked' AND source IS NOT NULL"),
+    ("outbox", "position", sql.SQL("sent_at IS NULL AND exchange = {}").format(EVENTS_EXCHANGE)),
+    ("inbox_waiting", "ctid", sql.SQL("true")),
+    ("inbox_parked", "position", sql.SQL("state = 'parked' AND source IS NOT NULL")),
 )
 # Seconds since then, so that two restores of one backup start different epochs.
 _EPOCHS_SINCE = datetime(2000, 1, 1, tzinfo=UTC)
@@ -131,25 +132,33 @@ def _mark_for_resending(source: str, services: Mapping[str, psycopg.Connection])
     types = [str(row[0]) for row in own.execute(_TYPES, (EVENTS_EXCHANGE,))]
     followers = [(each, kind) for kind in types for each in STREAMS if follows(each, kind)]
     own.execute(_TABLES)
-    _copy_rows(own, "follower (service, type)", followers)
+    _copy_rows(own, "follower", followers)
     for follower in sorted({each for each, _ in followers}):
         other = services[follower]
         taken = other.execute(_CURSORS, (source,)).fetchall()
-        _copy_rows(own, "taken (service, aggregate, sequence)", [(follower, *row) for row in taken])
+        _copy_rows(own, "taken", [(follower, *row) for row in taken])
         held = other.execute(_PARKED, (source,)).fetchall()
-        _copy_rows(own, "held (service, event_id)", [(follower, *row) for row in held])
+        _copy_rows(own, "held", [(follower, *row) for row in held])
     own.execute("ANALYZE taken")
     number = own.execute(_SEND_AGAIN, (EVENTS_EXCHANGE,)).rowcount
     own.execute("DROP TABLE follower, taken, held")
     return number
 
 
-def _set_epoch(epoch: int, connection: psycopg.Connection, table: str, key: str, which: str) -> None:
+def _set_epoch(
+    epoch: int, connection: psycopg.Connection, table: str, key: str, which: sql.Composable
+) -> None:
     """Set the epoch of the messages of a table."""
-    found = connection.execute(f"SELECT {key}::text, body FROM {table} WHERE {which}".encode())  # noqa: S608
-    update = f"UPDATE {table} SET body = %s WHERE {key} = %s::{'tid' if key == 'ctid' else 'bigint'}"  # noqa: S608
+    parts = {
+        "table": sql.Identifier(table),
+        "key": sql.Identifier(key),
+        "key_type": sql.SQL("tid" if key == "ctid" else "bigint"),
+        "which": which,
+    }
+    found = connection.execute(sql.SQL("SELECT {key}::text, body FROM {table} WHERE {which}").format(**parts))
+    update = sql.SQL("UPDATE {table} SET body = %s WHERE {key} = %s::{key_type}").format(**parts)
     with connection.cursor() as cursor:
-        cursor.executemany(update.encode(), [(_with_epoch(epoch, bytes(body)), row) for row, body in found])
+        cursor.executemany(update, [(_with_epoch(epoch, bytes(body)), row) for row, body in found])
 
 
 def _with_epoch(epoch: int, body: bytes) -> bytes:
@@ -167,6 +176,6 @@ def _query_int(connection: psycopg.Connection, query: str) -> int:
 
 
 def _copy_rows(connection: psycopg.Connection, table: str, rows: list[tuple[Any, ...]]) -> None:
-    with connection.cursor().copy(f"COPY {table} FROM STDIN".encode()) as copy:
+    with connection.cursor().copy(sql.SQL("COPY {} FROM STDIN").format(sql.Identifier(table))) as copy:
         for row in rows:
             copy.write_row(row)
