@@ -73,8 +73,8 @@ def prepare(cell: Cell, *, mode: str) -> None:
     if mode == PRODUCTION:
         check_passwords(read_servers_from_environment())
     cell.save_mode(mode)
-    told = filter(None, os.environ.get("QIAOTOU_PROCESS_COUNTS", "").split(","))
-    cell.save_process_counts(dict.fromkeys(PROCESSES, 1) | read_counts(told, services=SERVICES))
+    assignments = filter(None, os.environ.get("QIAOTOU_PROCESS_COUNTS", "").split(","))
+    cell.save_process_counts(dict.fromkeys(PROCESSES, 1) | read_counts(assignments, services=SERVICES))
     cell.restore_ports(cell.ports | {"gateway": int(_HTTP_PORT)})
     save_servers(cell)
     composed.save_password(cell)

@@ -73,8 +73,8 @@ def _build_department(code: str, zh: str | None, en: str | None, before: Departm
             f"A new department needs its names: ./qiaotou department add {code} --zh … --en …"
         )
     department = before or Department(code=code, name_zh="", name_en="")
-    given = {"name_zh": zh, "name_en": en}
-    department = replace(department, **{k: v for k, v in given.items() if v is not None})
+    names = {"name_zh": zh, "name_en": en}
+    department = replace(department, **{k: v for k, v in names.items() if v is not None})
     try:
         check_departments([department])
     except UnfitDepartmentError as error:

@@ -42,5 +42,5 @@ def describe(error: BaseException) -> str:
 
 def _is_server_absent(error: BaseException) -> bool:
     if isinstance(error, psycopg.OperationalError):
-        return error.sqlstate is None and any(words in str(error) for words in _NO_SERVER)
+        return error.sqlstate is None and any(text in str(error) for text in _NO_SERVER)
     return isinstance(error, ConnectionRefusedError)

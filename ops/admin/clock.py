@@ -140,9 +140,9 @@ def _begin_transactions(databases: dict[str, Database]) -> Iterator[Connections]
 def _read_clock(connections: Connections) -> Reading:
     offsets = _read_offsets(connections)
     if len(set(offsets.values())) > 1:
-        told = ", ".join(f"{service} {ahead}" for service, ahead in offsets.items())
+        listed = ", ".join(f"{service} {ahead}" for service, ahead in offsets.items())
         raise OperatorError(
-            f"The clocks of the services differ ({told}). Set them all with ./qiaotou clock set."
+            f"The clocks of the services differ ({listed}). Set them all with ./qiaotou clock set."
         )
     service, ahead = next(iter(offsets.items()))
     return Reading(clock.cell_now(connections[service]), ahead)

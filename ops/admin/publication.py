@@ -19,12 +19,12 @@ def publish(cell: Cell, *, since: date, until: date, folder: Path) -> dict[str, 
     Returns each file's hash and number of lines, and the public `key`. Raises: OperatorError, and
     OperationalError if the database does not answer.
     """
-    told = build_environment(cell, Servers(cell), "intake", mode=cell.mode)
-    psycopg.connect(told["QIAOTOU_DATABASE_URL"]).close()
+    environment = build_environment(cell, Servers(cell), "intake", mode=cell.mode)
+    psycopg.connect(environment["QIAOTOU_DATABASE_URL"]).close()
     days = ("--from", since.isoformat(), "--to", until.isoformat())
     printed = run_module(
         ("services.intake.publish", *days, "--out", str(folder.resolve())),
-        told,
+        environment,
     )
     written: dict[str, Any] = json.loads(printed.splitlines()[-1])
     return written

@@ -73,7 +73,7 @@ def invite(
     last_day: datetime | None,
 ) -> None:
     """Open the account LOGIN, and print the link with which its owner sets a password."""
-    given = build_appointment(
+    appointment = build_appointment(
         tuple(Role(role) for role in roles),
         community=community,
         grid=grid,
@@ -81,7 +81,7 @@ def invite(
         first_day=None if first_day is None else first_day.date(),
         last_day=None if last_day is None else last_day.date(),
     )
-    _print_invitation(admin.invite(login, name, given))
+    _print_invitation(admin.invite(login, name, appointment))
 
 
 @commands.command("reset-password")

@@ -91,12 +91,12 @@ def _print_reading(reading: Reading, *, as_json: bool = False) -> None:
     if as_json:
         click.echo(json.dumps({"now": shown, "ahead_s": reading.ahead.total_seconds()}))
         return
-    words = (
+    distance = (
         "real time"
         if not reading.ahead
         else f"{abs(reading.ahead)} {_describe_direction(reading.ahead)} real time"
     )
-    click.echo(f"{shown}  {words}")
+    click.echo(f"{shown}  {distance}")
 
 
 def _describe_direction(ahead: timedelta) -> str:

@@ -183,15 +183,15 @@ def restore(
         with download_backup(cell, connection, display, when=when, scratch=scratch or cell.folder) as found:
             restore_backup(folder, found.folder, found.keys_file, replace=replaces, yes=yes)
     if not offsite_schedule.get_target_file(cell).exists():
-        words = [connection.target.repository, "--keys", connection.target.keys, "--take-over"]
-        words += ["--ssh-key", str(ssh_key)] if ssh_key else []
-        words += (
+        arguments = [connection.target.repository, "--keys", connection.target.keys, "--take-over"]
+        arguments += ["--ssh-key", str(ssh_key)] if ssh_key else []
+        arguments += (
             [f"--s3-option={each}" for each in connection.target.s3.options] if connection.target.s3 else []
         )
         display.warning(
             "This cell makes no backups yet. If it is the live one from now on, start it and run:"
         )
-        display.command(f"./qiaotou offsite setup {shlex.join(words)}{format_cell_option(folder)}")
+        display.command(f"./qiaotou offsite setup {shlex.join(arguments)}{format_cell_option(folder)}")
 
 
 @commands.command()

@@ -39,9 +39,9 @@ class Since(click.ParamType[datetime]):
 def _add_filter_options(command: Callable[..., None]) -> Callable[..., None]:
     """Add the message filter options to a command, which receives them as `message_filter`."""
 
-    def chosen(*arguments: Any, **given: Any) -> None:
-        message_filter = MessageFilter(**{name: given.pop(name) for name in MessageFilter.__struct_fields__})
-        command(*arguments, message_filter=message_filter, **given)
+    def chosen(*arguments: Any, **params: Any) -> None:
+        message_filter = MessageFilter(**{name: params.pop(name) for name in MessageFilter.__struct_fields__})
+        command(*arguments, message_filter=message_filter, **params)
 
     chosen.__name__, chosen.__doc__ = command.__name__, command.__doc__
     options = (

@@ -47,11 +47,11 @@ def _get_slot(snapshot: Snapshot, now: datetime) -> str:
 
 def find_snapshot(snapshots: Sequence[Snapshot], when: str, *, now: datetime) -> Snapshot:
     """Return the last backup of a day, or the day's last up to a minute. Raises: OperatorError."""
-    words, _, clock = " ".join(when.lower().split()).removeprefix("last ").partition(" ")
-    if ":" in words and not clock:
-        words, clock = "today", words
+    day_text, _, clock = " ".join(when.lower().split()).removeprefix("last ").partition(" ")
+    if ":" in day_text and not clock:
+        day_text, clock = "today", day_text
     try:
-        day = _parse_day(words, local_day(now))
+        day = _parse_day(day_text, local_day(now))
         until = time.fromisoformat(clock.zfill(5)).replace(second=59, tzinfo=None) if clock else time.max
     except ValueError as error:
         raise OperatorError(
@@ -65,7 +65,9 @@ def find_snapshot(snapshots: Sequence[Snapshot], when: str, *, now: datetime) ->
     )
 
 
-def _parse_day(words: str, today: date) -> date:
-    if words in _WEEKDAYS:
-        return today - timedelta(days=(today.weekday() - _WEEKDAYS.index(words)) % 7 or 7)
-    return today - timedelta(days=_DAYS_AGO[words]) if words in _DAYS_AGO else date.fromisoformat(words)
+def _parse_day(day_text: str, today: date) -> date:
+    if day_text in _WEEKDAYS:
+        return today - timedelta(days=(today.weekday() - _WEEKDAYS.index(day_text)) % 7 or 7)
+    return (
+        today - timedelta(days=_DAYS_AGO[day_text]) if day_text in _DAYS_AGO else date.fromisoformat(day_text)
+    )

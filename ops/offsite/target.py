@@ -146,10 +146,10 @@ def load_as_writer(cell: Cell) -> Target:
     """Return the target of a cell that may write to it. Raises: OperatorError."""
     target = load(cell)
     if is_copy(cell, target):
-        words = [target.repository, "--keys", target.keys, "--cell", str(cell.folder)]
+        arguments = [target.repository, "--keys", target.keys, "--cell", str(cell.folder)]
         raise OperatorError(
             f"This cell is a copy of {target.folder}, and makes no backups. If it is the live one from now "
-            f"on, run: ./qiaotou offsite setup {shlex.join(words)} --take-over"
+            f"on, run: ./qiaotou offsite setup {shlex.join(arguments)} --take-over"
         )
     if target.folder != str(cell.folder):
         save(cell, target)

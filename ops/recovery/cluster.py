@@ -99,13 +99,13 @@ def _accepts_connections(url: str, running: RunningProgram) -> bool:
 def _run_base_backup(
     postgres: PostgresServer, url: str, folder: Path, *options: str, user: str | None
 ) -> None:
-    given = {name: str(value) for name, value in conninfo_to_dict(url).items()}
+    params = {name: str(value) for name, value in conninfo_to_dict(url).items()}
     # Other users of the machine see the arguments of every process.
-    password = given.pop("password", "")
+    password = params.pop("password", "")
     done = subprocess.run(
         [
             postgres.tool("pg_basebackup"),
-            f"--dbname={make_conninfo('', **given)}",
+            f"--dbname={make_conninfo('', **params)}",
             f"--pgdata={folder}",
             "--wal-method=stream",
             "--checkpoint=fast",

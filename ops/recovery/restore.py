@@ -184,8 +184,8 @@ def resume_databases(
 
 def resend_orders(cell: Cell, servers: Servers, *, mode: str, known_until: datetime | None) -> None:
     """Notify each department of the new epoch, and send its open orders again. Raises: OperatorError."""
-    told = [] if known_until is None else ["--known-until", known_until.isoformat()]
-    module = ("services.dispatch.restored", *told, *DepartmentList(cell).codes())
+    options = [] if known_until is None else ["--known-until", known_until.isoformat()]
+    module = ("services.dispatch.restored", *options, *DepartmentList(cell).codes())
     run_module(module, build_environment(cell, servers, "dispatch", mode=mode), log=cell.logs / "restore.log")
 
 

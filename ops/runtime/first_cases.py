@@ -45,13 +45,13 @@ def load_present(cell: Cell, display: Display) -> None:
 def _run(module: str, journal: Path, cell: Cell, display: Display, *, title: str) -> None:
     """Run a loader until it has deleted its journal."""
     log = cell.logs / f"{journal.name}.log"
-    told = {CELL_VARIABLE: str(cell.folder), GATEWAY_HOST: os.environ.get(GATEWAY_HOST, "")}
+    environment = {CELL_VARIABLE: str(cell.folder), GATEWAY_HOST: os.environ.get(GATEWAY_HOST, "")}
     for left in reversed(range(_ATTEMPTS)):
         if not journal.exists():
             return
         try:
             with display.stage(title):
-                run_module((module, str(cell.folder)), told, log=log)
+                run_module((module, str(cell.folder)), environment, log=log)
         except OperatorError as error:
             if not journal.exists():
                 display.warning(f"That failed; {log} says why. Everything else works.")

@@ -14,9 +14,9 @@ from ops.errors import OperatorError
 
 def read_provider_variables(environ: Mapping[str, str], *, mode: str) -> dict[str, str]:
     """Return the variables of the provider. Raises: OperatorError if one is missing or invalid."""
-    given = {name: environ[name] for name in VARIABLES if environ.get(name)}
-    read_provider(given | {"QIAOTOU_MODE": mode})
-    return given
+    variables = {name: environ[name] for name in VARIABLES if environ.get(name)}
+    read_provider(variables | {"QIAOTOU_MODE": mode})
+    return variables
 
 
 def read_provider(environ: Mapping[str, str]) -> ProviderSettings | None:

@@ -17,12 +17,12 @@ def read_requested_mode(option: str | None = None) -> str | None:
 
     Raises: OperatorError if the mode is unknown, or if the option and the environment disagree.
     """
-    told = os.environ.get(VARIABLE) or None
-    if told is not None and told not in MODES:
-        raise OperatorError(f"{VARIABLE} is {told!r}, and has to be one of {', '.join(MODES)}.")
-    if option is not None and told is not None and option != told:
-        raise OperatorError(f"--mode {option} contradicts {VARIABLE}={told}. Remove one of them.")
-    return option or told
+    from_environment = os.environ.get(VARIABLE) or None
+    if from_environment is not None and from_environment not in MODES:
+        raise OperatorError(f"{VARIABLE} is {from_environment!r}, and has to be one of {', '.join(MODES)}.")
+    if option is not None and from_environment is not None and option != from_environment:
+        raise OperatorError(f"--mode {option} contradicts {VARIABLE}={from_environment}. Remove one of them.")
+    return option or from_environment
 
 
 def resolve_mode(cell: Cell, requested: str | None) -> str:

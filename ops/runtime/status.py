@@ -112,8 +112,8 @@ def check_alarms(port: int) -> tuple[bool, str]:
 
 def _read_uptime_s(metrics: Sequence[str]) -> float:
     """Return a broker's uptime; one that does not report it is treated as long-running."""
-    told = (line.removeprefix(_UPTIME) for line in metrics if line.startswith(_UPTIME))
-    return float(next(told, "inf"))
+    values = (line.removeprefix(_UPTIME) for line in metrics if line.startswith(_UPTIME))
+    return float(next(values, "inf"))
 
 
 def is_healthy(cell: Cell, name: str) -> bool:

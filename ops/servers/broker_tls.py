@@ -173,12 +173,12 @@ def _read_public_address(values: Mapping[str, str]) -> tuple[str, int | None]:
         f"Departments need this machine's address: ./qiaotou settings set {PUBLIC_URL}=https://HOST. If the "
         f"broker has another one, {DEPARTMENTS_BROKER} must be amqps://HOST or amqps://HOST:PORT."
     )
-    given = values.get(DEPARTMENTS_BROKER)
+    broker_url = values.get(DEPARTMENTS_BROKER)
     try:
-        parts = urlsplit(given or values.get(PUBLIC_URL, ""))
+        parts = urlsplit(broker_url or values.get(PUBLIC_URL, ""))
         host, port = (parts.hostname or "").encode("idna").decode(), parts.port
     except ValueError as error:
         raise OperatorError(advice) from error
-    if not host or (given and (parts.scheme != "amqps" or parts.path.strip("/"))):
+    if not host or (broker_url and (parts.scheme != "amqps" or parts.path.strip("/"))):
         raise OperatorError(advice)
-    return host, port if given else None
+    return host, port if broker_url else None

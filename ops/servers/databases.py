@@ -161,9 +161,9 @@ class Databases:
         """Return the URL with which a role connects to the database of this name."""
         host = _read_host_and_port(self._admin_url)
         password = quote(self._cell.secret(f"database:{role}"), safe="")
-        given = parse_qsl(urlsplit(self._admin_url).query, keep_blank_values=True)
+        params = parse_qsl(urlsplit(self._admin_url).query, keep_blank_values=True)
         # Encoded also because a comma separates the relay's databases.
-        query = urlencode([(name, value) for name, value in given if name not in _OF_THE_LOGIN])
+        query = urlencode([(name, value) for name, value in params if name not in _OF_THE_LOGIN])
         return f"postgresql://{self.name(role)}:{password}@{host}/{database}{'?' * bool(query)}{query}"
 
     @contextmanager
