@@ -24,9 +24,16 @@ from contracts.governance.views.votes import BallotMode
 from contracts.registry.events import RollEntry
 from contracts.vocabulary import RollKind
 from services.governance.rule.deciding import decide
-from services.governance.rule.rules import rule_of
+from services.governance.rule.rules import get_rule
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.bundle.format import BundleContent, Question, Roll, bundle, encode, root_of
+from services.governance.vote.bundle.format import (
+    BundleContent,
+    Question,
+    Roll,
+    build_bundle,
+    compute_root,
+    encode,
+)
 from services.governance.vote.tally import tally
 
 BALLOTS, GOAL_S = 200_000, 15.0
@@ -81,7 +88,7 @@ def make_bundle(ballots: int) -> bytes:
         Ballot(id=_draw_uuid(random), choice=(random.choice(OPTIONS),), nonce=random.randbytes(32).hex())
         for _ in range(ballots)
     )
-    counted, rule = tally(cast, OPTIONS), rule_of("CN-2026.residents")
+    counted, rule = tally(cast, OPTIONS), get_rule("CN-2026.residents")
     counts = Counts(n=roll.count, p=counted.all.heads, y=counted.options["yes"].heads)
     closed = BundleContent(
         id=_draw_uuid(random),
@@ -103,7 +110,7 @@ def make_bundle(ballots: int) -> bytes:
         outcome=decide(rule, counts),
     )
     key = SigningKey(random.randbytes(32).hex(), district="140303")
-    return encode(bundle(closed, district=key.district, key=key.public, sign=key.sign))
+    return encode(build_bundle(closed, district=key.district, key=key.public, sign=key.sign))
 
 
 def _draw_roll(count: int, random: Random) -> Roll:
@@ -116,7 +123,7 @@ def _draw_roll(count: int, random: Random) -> Roll:
         as_of=date(2026, 2, 28),
         count=count,
         area_hundredths_m2=0,
-        root=root_of(leaves),
+        root=compute_root(leaves),
         leaves=leaves,
     )
 

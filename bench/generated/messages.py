@@ -5,7 +5,7 @@ from uuid import UUID, uuid5
 
 from bench.generated.timelines import CaseRecords
 from services.governance.meeting.lifecycle import State as ItemState
-from services.governance.meeting.meeting import Item, item_id_of
+from services.governance.meeting.meeting import Item, derive_item_id
 from services.intake.case.states import State, Step
 from services.notify.message.message import Note
 from services.notify.message.repository import NewMessage
@@ -45,7 +45,7 @@ def build_agenda_item(life: CaseRecords) -> Item | None:
         return None
     assert case.category is not None, "an escalated case has a category"
     return Item(
-        id=item_id_of(case.case_id, case.conferences),
+        id=derive_item_id(case.case_id, case.conferences),
         case_id=case.case_id,
         number=case.number,
         category=case.category,

@@ -5,6 +5,6 @@ from msgspec.structs import replace
 from contracts.governance.views.courtyard import Amendment
 
 
-def appended(known: tuple[Amendment, ...], new: Amendment, *, erase: bool) -> tuple[Amendment, ...]:
-    """Return the corrections with one more; `erase` removes every wording that any of them replaced."""
+def add_amendment(known: tuple[Amendment, ...], new: Amendment, *, erase: bool) -> tuple[Amendment, ...]:
+    """Append a correction. With `erase`, also delete the earlier wordings that the corrections have kept."""
     return tuple(replace(each, earlier=()) if erase else each for each in (*known, new))

@@ -21,7 +21,7 @@ class Actor(NamedTuple):
     community: str
 
 
-def account_of(principal: Principal) -> UUID:
+def require_account(principal: Principal) -> UUID:
     """Return the caller's account id. Raises: Forbidden if the caller is a system component."""
     try:
         return UUID(principal.subject)
@@ -29,7 +29,7 @@ def account_of(principal: Principal) -> UUID:
         raise Forbidden("only an account may do this") from error
 
 
-def community_of(principal: Principal, *roles: str) -> str:
+def require_community(principal: Principal, *roles: str) -> str:
     """Return the community in which the caller has one of these roles. Raises: Forbidden."""
     community = principal.scope.get("community")
     if community is None or not principal.has(*roles):
@@ -50,10 +50,13 @@ def authorize(principal: Principal, community: str, *roles: R) -> R:
     raise Forbidden("you may not do this in this community")
 
 
-def actor(principal: Principal, *roles: Role, community: str | None = None) -> Actor:
-    """Authorize the caller in a community, by default their own. Raises: Forbidden."""
-    place = community or community_of(principal, *roles)
-    return Actor(account_of(principal), authorize(principal, place, *roles), place)
+def authorize_actor(principal: Principal, *roles: Role, community: str | None = None) -> Actor:
+    """Authorize the caller in a community, by default their own, and return them as an `Actor`.
+
+    Raises: Forbidden.
+    """
+    place = community or require_community(principal, *roles)
+    return Actor(require_account(principal), authorize(principal, place, *roles), place)
 
 
 def may_see_unpublished(principal: Principal, community: str) -> bool:

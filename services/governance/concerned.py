@@ -10,10 +10,14 @@ from contracts.registry.events import ReorganisationInForce, Tier
 from contracts.registry.views.reference import PlacePath
 
 
-def concerned(codes: Sequence[str], found: Sequence[PlacePath], community: str) -> tuple[ConcernedPlace, ...]:
-    """Return the named places, if all lie in the community. Raises: Invalid.
+def resolve_places(
+    codes: Sequence[str], found: Sequence[PlacePath], community: str
+) -> tuple[ConcernedPlace, ...]:
+    """Return the places with these codes, which must all be in the community.
 
-    A single household cannot be named, because its answer would be public.
+    A single household cannot be chosen, because its answer would be public.
+
+    Raises: Invalid. A single household cannot be named, because its answer would be public.
     """
     known = {
         each.code: ConcernedPlace(code=each.code, name_zh=each.name_zh, name_en=each.name_en, grid=each.grid)
@@ -25,17 +29,18 @@ def concerned(codes: Sequence[str], found: Sequence[PlacePath], community: str) 
     return tuple(known[code] for code in dict.fromkeys(codes))
 
 
-def codes_of(places: Sequence[ConcernedPlace]) -> tuple[str, ...]:
-    """Return the codes under which the places are found now."""
+def list_current_codes(places: Sequence[ConcernedPlace]) -> tuple[str, ...]:
+    """Return the current codes of places, which are those of their successors after a reorganisation."""
     return tuple(dict.fromkeys(code for each in places for code in each.successors or (each.code,)))
 
 
-def reorganised(place: ConcernedPlace, event: ReorganisationInForce) -> ConcernedPlace:
-    """Return a place after a reorganisation.
+def reorganise_place(place: ConcernedPlace, event: ReorganisationInForce) -> ConcernedPlace:
+    """Return a place as it is after a reorganisation.
 
-    A grid that ends gives way to its successor. A community keeps the grids that it had, wherever they go.
+    A dissolved grid is replaced by its successor. If the place is a community, it still covers its former
+    grids, whichever community they move to.
     """
-    before = codes_of([place])
+    before = list_current_codes([place])
     grids = {each.grid: each.successor for each in event.grids}
     ended = {each.community for each in event.ended}
     left = [each.successor for each in event.grids if each.community_before in before]

@@ -5,12 +5,15 @@ from typing import Any
 from chassis.refusal import Invalid
 from services.wording import fit_text
 
-MOST_KEPT = 20
+MAX_EARLIER_TITLES = 20
 
 
-def title_changes(title: str, earlier: tuple[str, ...], corrected: str) -> dict[str, Any]:
-    """Return the fields after a correction. Raises: Invalid, TextTooShort, TextTooLong."""
+def build_title_changes(title: str, earlier: tuple[str, ...], corrected: str) -> dict[str, Any]:
+    """Validate a corrected title, and return the new `title` and `earlier_titles` fields.
+
+    Raises: Invalid, TextTooShort, TextTooLong.
+    """
     corrected = fit_text(corrected, "title", 2, 200)
     if corrected == title:
         raise Invalid("this is the title already", field="title")
-    return {"title": corrected, "earlier_titles": (*earlier, title)[-MOST_KEPT:]}
+    return {"title": corrected, "earlier_titles": (*earlier, title)[-MAX_EARLIER_TITLES:]}

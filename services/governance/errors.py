@@ -9,7 +9,7 @@ class AlreadyResolved(Refusal):
     code = "already_resolved"
 
 
-class RuleUnfit(Refusal):
+class UnsuitableRule(Refusal):
     """The rule is not in force or does not suit this decision; `field` names the mismatch."""
 
     code = "rule_unfit"

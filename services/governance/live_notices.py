@@ -1,4 +1,4 @@
-"""The events that make open browser pages reload a matter, and those that become messages."""
+"""Publishes the events that make open browser pages reload, and those that notify turns into messages."""
 
 from uuid import UUID
 
@@ -14,5 +14,5 @@ def notify_pages(about: UUID, uow: UnitOfWork, *, community: str, version: int) 
 
 
 def publish_news(event: Payload, about: UUID, uow: UnitOfWork) -> None:
-    """Publish an event that only causes messages, so that no other event has to wait for it."""
+    """Publish an event that only causes messages to users. No other event has to wait for it."""
     uow.outbox.event(event, subject=f"news:{uuid7()}", sequence=1, ordering_key=str(about))

@@ -9,7 +9,7 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.governance.queries import ListOwnStatements
 from contracts.governance.views.privacy import OwnStatement, OwnStatements
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 
 _STATEMENTS = sa.text("""
 SELECT 'topic' AS kind, id AS about, title, text, raised_at AS at FROM topic WHERE raised_by = :account
@@ -35,11 +35,11 @@ ORDER BY at DESC, about
 """)
 
 
-def own_statements(database: Database, principal: Principal, query: ListOwnStatements) -> OwnStatements:
+def list_own_statements(database: Database, principal: Principal, query: ListOwnStatements) -> OwnStatements:
     """Return the caller's topics, opinions, objections and answers to consultations. Raises: Forbidden."""
-    params = {"account": account_of(principal), "homes": msgspec.json.encode(query.homes).decode()}
+    params = {"account": require_account(principal), "homes": msgspec.json.encode(query.homes).decode()}
     with database.reading() as connection:
         return OwnStatements(items=tuple(fetch_values(connection, OwnStatement, _STATEMENTS, params)))
 
 
-QUERIES = (answer(ListOwnStatements, own_statements),)
+QUERIES = (answer(ListOwnStatements, list_own_statements),)

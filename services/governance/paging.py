@@ -10,7 +10,7 @@ from chassis.cursors import Cursors
 from chassis.data.sql import Query
 from chassis.refusal import Invalid
 
-LARGEST_PAGE = 100
+MAX_PAGE_SIZE = 100
 
 
 class Cursor(NamedTuple):
@@ -24,10 +24,10 @@ CURSORS = Cursors(Cursor)
 decode = CURSORS.decode
 
 
-def checked_limit(limit: int) -> int:
+def validate_limit(limit: int) -> int:
     """Return a page size if it is within the allowed range. Raises: Invalid."""
-    if not 1 <= limit <= LARGEST_PAGE:
-        raise Invalid(f"from 1 to {LARGEST_PAGE}", field="limit")
+    if not 1 <= limit <= MAX_PAGE_SIZE:
+        raise Invalid(f"from 1 to {MAX_PAGE_SIZE}", field="limit")
     return limit
 
 

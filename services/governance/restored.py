@@ -20,7 +20,7 @@ SOURCE = "governance"
 
 
 def void_vote(database: Database, vote_id: UUID) -> None:
-    """Void a vote as the backup has it, without the timed steps that have become due since."""
+    """Void a vote in its restored state, without first taking the timed steps that have become due."""
     with database.writing(Context.for_system()) as uow:
         vote = uow.store(Votes).get(vote_id)
         step = None if vote is None else results.void_for_lost_ballots(vote, now=uow.now)

@@ -1,4 +1,4 @@
-"""The query for the titles that messages about matters begin with."""
+"""The query for the titles of matters, which messages to users begin with."""
 
 import sqlalchemy as sa
 
@@ -20,10 +20,10 @@ SELECT id, title FROM (
 """)
 
 
-def matter_titles(database: Database, _principal: Principal, query: GetMatterTitles) -> MatterTitles:
-    """Return the titles of those matters that exist; a task goes by the beginning of its text."""
+def get_matter_titles(database: Database, _principal: Principal, query: GetMatterTitles) -> MatterTitles:
+    """Return the titles of the matters that exist. A task's title is the beginning of its text."""
     with database.reading() as connection:
         return MatterTitles(titles=dict(connection.execute(_TITLES, {"ids": list(query.ids)}).all()))
 
 
-QUERIES = (answer(GetMatterTitles, matter_titles),)
+QUERIES = (answer(GetMatterTitles, get_matter_titles),)

@@ -13,7 +13,7 @@ from uuid import UUID
 import pytest
 from qiaotou_verifier.bundle import canonical, hashes_of
 
-from services.governance.vote.ballot import Ballot, leaf_of, receipt_of
+from services.governance.vote.ballot import Ballot, compute_receipt, encode_leaf
 
 ROOT = Path(__file__).resolve().parents[2]
 MAKERS = ROOT / "clients" / "receipts"
@@ -58,7 +58,10 @@ def test_the_service_the_verifier_and_the_maker_make_the_receipt_of_the_vectors(
 ) -> None:
     leaf, canonical_json = vector["leaf"], vector["canonical"].encode()
     assert sha256(b"\x00" + canonical_json).hexdigest() == vector["receipt"]
-    assert (leaf_of(a_ballot(leaf)), receipt_of(a_ballot(leaf))) == (canonical_json, vector["receipt"])
+    assert (encode_leaf(a_ballot(leaf)), compute_receipt(a_ballot(leaf))) == (
+        canonical_json,
+        vector["receipt"],
+    )
     assert (canonical(leaf), hashes_of([leaf])[0].hex()) == (canonical_json, vector["receipt"])
     weight = {name: leaf[name] for name in ("area_hundredths_m2", "entitlement_id") if name in leaf}
     made = python.Ballot(leaf["ballot_id"], tuple(leaf["choice"]), leaf["nonce"], weight)

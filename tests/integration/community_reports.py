@@ -13,7 +13,7 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from contracts.governance.queries import GetCivicSummary
 from contracts.registry.queries.rounds import GetCareCounts
-from services.governance.community_report.queries import civic_summary
+from services.governance.community_report.queries import get_civic_summary
 from services.registry.care.community.care_counts import care_counts
 
 
@@ -22,7 +22,7 @@ def reported_decisions(database: Database, code: str = "c01") -> dict[str, int]:
     found, today = Counter[str](), _today(database)
     for year, quarter in product((today.year - 1, today.year), (1, 2, 3, 4)):
         if date(year, 3 * quarter - 2, 1) <= today:
-            summary = civic_summary(
+            summary = get_civic_summary(
                 database, _clerk(code), GetCivicSummary(code=code, year=year, quarter=quarter)
             )
             found.update(summary.counts)

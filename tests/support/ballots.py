@@ -17,16 +17,16 @@ from contracts.governance.views.votes import BallotMode
 from contracts.registry.events import RollEntry
 from contracts.vocabulary import RollKind
 from services.governance.rule.deciding import decide
-from services.governance.rule.rules import rule_of
-from services.governance.vote.ballot import Ballot, receipt_of
+from services.governance.rule.rules import get_rule
+from services.governance.vote.ballot import Ballot, compute_receipt
 from services.governance.vote.bundle.format import (
     BundleContent,
     CandidateName,
     Question,
     Roll,
-    bundle,
+    build_bundle,
+    compute_root,
     encode,
-    root_of,
 )
 from services.governance.vote.counting import elect
 from services.governance.vote.tally import tally
@@ -67,7 +67,7 @@ def a_roll(
         as_of=date(2026, 2, 28),
         count=count,
         area_hundredths_m2=rolls.area_of(entries),
-        root=root_of(leaves),
+        root=compute_root(leaves),
         leaves=leaves,
     )
     return frozen, list(entries)
@@ -103,7 +103,7 @@ def a_bundle(closed: BundleContent) -> Object:
 
 def the_file(closed: BundleContent) -> bytes:
     """Return a vote's bundle as the published file."""
-    return encode(bundle(closed, district=DISTRICT, key=public_of(KEY), sign=sign))
+    return encode(build_bundle(closed, district=DISTRICT, key=public_of(KEY), sign=sign))
 
 
 def signed_again(content: Object, key: Ed25519PrivateKey = KEY) -> Object:
@@ -119,7 +119,7 @@ def hashed_again(content: Object) -> Object:
     ballots = [msgspec.convert(_renamed(leaf), Ballot) for leaf in content["ballots"]]
     content["ballots"].sort(key=_receipt)
     content["ballots_count"] = len(ballots)
-    content["ballots_root"] = root_of(map(rfc8785.dumps, content["ballots"]))
+    content["ballots_root"] = compute_root(map(rfc8785.dumps, content["ballots"]))
     content["participated"] = max(content["participated"], len(ballots))
     counted = tally(ballots, content["vote"]["options"])
     content["totals"] = msgspec.to_builtins(counted)
@@ -128,7 +128,7 @@ def hashed_again(content: Object) -> Object:
     content["roll"] |= {
         "count": len(leaves),
         "area_hundredths_m2": sum(leaf["area_hundredths_m2"] for leaf in leaves),
-        "root": root_of(map(rfc8785.dumps, leaves)),
+        "root": compute_root(map(rfc8785.dumps, leaves)),
     }
     return content
 
@@ -146,7 +146,7 @@ def _closed(
 ) -> BundleContent:
     frozen, entries = roll
     ballots = _ballots(mode, chosen, entries, Random(seed + 1))
-    counted, rule = tally(ballots, options), rule_of(rule_code)
+    counted, rule = tally(ballots, options), get_rule(rule_code)
     counts = _counts(frozen, counted)
     return BundleContent(
         id=_uuid4(Random(seed)),
@@ -208,7 +208,7 @@ def _renamed(leaf: Object) -> Object:
 
 
 def _receipt(leaf: Object) -> bytes:
-    return bytes.fromhex(receipt_of(msgspec.convert(_renamed(leaf), Ballot)))
+    return bytes.fromhex(compute_receipt(msgspec.convert(_renamed(leaf), Ballot)))
 
 
 def _uuid4(random: Random) -> UUID:

@@ -178,4 +178,4 @@ def boxes_of(database, vote=FIRST):
 
 
 def desk(database, by=CHAIR, vote=FIRST):
-    return box_queries.count_desk(database, by, election_queries.GetCountDesk(vote_id=vote))
+    return box_queries.get_count_desk(database, by, election_queries.GetCountDesk(vote_id=vote))

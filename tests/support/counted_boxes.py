@@ -7,11 +7,11 @@ from msgspec.structs import replace
 from contracts.governance.views.boxes import BoxKind
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
-from services.governance.rule.rules import rule_of
+from services.governance.rule.rules import get_rule
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.box_subtotals import subtotals
+from services.governance.vote.box_subtotals import compute_subtotals
 from services.governance.vote.boxes import Box, BoxReading, Polling
-from services.governance.vote.bundle.content import bundle_content, with_boxes
+from services.governance.vote.bundle.content import add_boxes, build_content
 from services.governance.vote.counting import count_ballots
 from tests.support import ballots
 from tests.unit.governance.a_vote import DAY, ROLL, VOTE, a_roll, a_vote
@@ -24,7 +24,7 @@ _SIZES = (0, 3, 9, 10, 14)
 def a_counted_bundle(seed):
     """Return the bundle of an election, or of a question for every third seed, with one to three boxes."""
     random = Random(seed)
-    vote = an_election() if seed % 3 else a_vote(rule=rule_of("CN-2026.residents"))
+    vote = an_election() if seed % 3 else a_vote(rule=get_rule("CN-2026.residents"))
     vote = replace(vote, mode=BallotMode.SECRET, opens_at=NOW, polls_open_at=NOW, closes_at=NOW + DAY)
     with_lines = an_election(*WRITTEN) if vote.posts else vote
     boxes = [
@@ -62,5 +62,5 @@ def _bundle(vote, polling, online, sizes):
     frozen, entries = ballots.a_roll(sum(sizes.values()) + len(online), kind=RollKind.ADULTS)
     roll = replace(a_roll(frozen.count), kind=frozen.kind, root=frozen.root)
     vote = replace(vote, **count_ballots(vote, roll, online, sheets=polling.sheets)._asdict())
-    content = bundle_content(vote, roll, entries, online, participated=len(online))
-    return ballots.a_bundle(with_boxes(content, vote, polling, subtotals(vote, polling, sizes)))
+    content = build_content(vote, roll, entries, online, participated=len(online))
+    return ballots.a_bundle(add_boxes(content, vote, polling, compute_subtotals(vote, polling, sizes)))

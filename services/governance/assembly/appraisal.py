@@ -15,7 +15,7 @@ from services.governance.assembly.lifecycle import Step, transition
 from services.governance.authority import Actor
 from services.wording import fit_text
 
-_LONGEST_NAME, _LONGEST_REASON = 64, 500
+_MAX_NAME_LENGTH, _MAX_REASON_LENGTH = 64, 500
 
 
 def record_appraisal(assembly: Assembly, command: RecordAppraisal, *, by: Actor, now: datetime) -> Assembly:
@@ -24,17 +24,18 @@ def record_appraisal(assembly: Assembly, command: RecordAppraisal, *, by: Actor,
     Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
     row = transition(assembly.state, Step.APPRAISE, GuardInput(by=by.role, now=now, assembly=assembly))
-    members = tuple(_checked(each, present=assembly.present or 0) for each in command.members)
+    members = tuple(_validate_member_votes(each, present=assembly.present or 0) for each in command.members)
     if Counter(command.found_members) - Counter(each.name for each in members):
         raise Invalid("appraise every member of the committee who is in office", field="members")
-    reason = fit_text(command.reason, "reason", 2, _LONGEST_REASON) if assembly.appraisals else None
+    reason = fit_text(command.reason, "reason", 2, _MAX_REASON_LENGTH) if assembly.appraisals else None
     recorded = Appraisal(members=members, recorded_at=now, reason=reason)
     return apply_row(assembly, row, appraisals=(*assembly.appraisals, recorded))
 
 
-def _checked(member: MemberVotes, *, present: int) -> AppraisedMember:
+def _validate_member_votes(member: MemberVotes, *, present: int) -> AppraisedMember:
+    """Validate the votes on one member, given the number of people present."""
     if not 0 < member.competent + member.basically_competent + member.incompetent <= present:
         raise Invalid(
             "each member needs at least one vote, and no more than there are people present", field="members"
         )
-    return AppraisedMember(**asdict(member) | {"name": fit_text(member.name, "name", 1, _LONGEST_NAME)})
+    return AppraisedMember(**asdict(member) | {"name": fit_text(member.name, "name", 1, _MAX_NAME_LENGTH)})

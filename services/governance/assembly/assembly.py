@@ -19,7 +19,7 @@ from contracts.governance.views.rules import Counts, Electorate, Judged
 MEETING = frozenset(
     {Electorate.ADULTS, Electorate.HOUSEHOLDS, Electorate.DELEGATES, Electorate.REPRESENTATIVES}
 )
-MOST_POINTS, MOST_OBJECTIONS, MOST_ACTIONS = 20, 500, 20
+MAX_POINTS, MAX_OBJECTIONS, MAX_ACTIONS = 20, 500, 20
 
 
 class AgendaPoint(msgspec.Struct, frozen=True, kw_only=True):
@@ -54,11 +54,11 @@ class Objection(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Assembly(msgspec.Struct, frozen=True, kw_only=True):
-    """An assembly; once it is announced, it is bound to its decision rule by the rule's hash.
+    """An assembly. Once it is announced, the hash of its decision rule binds it to that rule.
 
-    `counts` holds the numbers that the rule needs and that are known in advance. `present` is the attendance,
-    which is counted at the meeting; `signed_in` of them gave their names. `members` is the register of
-    representatives at the notice.
+    `counts` holds the numbers that the rule needs and that are known in advance. `present` is the attendance
+    counted at the meeting, and `signed_in` is how many of those signed in by name. `members` is the register
+    of representatives as it was when notice was given.
     """
 
     id: UUID
@@ -90,7 +90,7 @@ class Assembly(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def number_entitled(self) -> int:
-        """The members of a representative assembly, or else the residents, households or delegates."""
+        """The number entitled to attend: members of a representative assembly, or else the electors."""
         return self.counts.m or self.counts.n or 0
 
     @property

@@ -13,7 +13,7 @@ from contracts.governance.views.assemblies import AssemblyMember
 from contracts.governance.views.rules import Electorate
 from services.governance.assembly.assembly import Assembly
 from services.governance.assembly.deciding import apply_row
-from services.governance.assembly.entitlement import entitle
+from services.governance.assembly.entitlement import set_number_entitled
 from services.governance.assembly.errors import NotAnAdultResident
 from services.governance.assembly.guards import GuardInput
 from services.governance.assembly.lifecycle import Step, transition
@@ -21,9 +21,9 @@ from services.governance.authority import Actor
 
 
 class SignIn(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody's sign-in at one sitting. One that was taken back stays, and is not `present`.
+    """A person's sign-in at one sitting.
 
-    `household` is known only where households meet.
+    A cancelled sign-in is kept, with `present` false. `household` is set only in an assembly of households.
     """
 
     assembly_id: UUID
@@ -38,7 +38,10 @@ class SignIn(msgspec.Struct, frozen=True, kw_only=True):
 def sign_in(
     assembly: Assembly, command: SignInAttendee, present: Sequence[SignIn], *, by: Actor, now: datetime
 ) -> tuple[Assembly, SignIn | None]:
-    """签到: sign somebody in, or take it back; return the entry if it changes. `present` are those signed in.
+    """签到: sign a person in, or cancel their sign-in.
+
+    `present` holds the current sign-ins. Returns the assembly and the changed sign-in, which is None if
+    nothing changes.
 
     Raises: IllegalTransition, Conflict, Invalid, NotAnAdultResident.
     """
@@ -51,7 +54,7 @@ def sign_in(
             assembly_id=assembly.id,
             sitting=assembly.sitting,
             person_id=command.person_id,
-            household=_admit(assembly, command, present),
+            household=_check_may_sign_in(assembly, command, present),
             present=True,
             at=now,
             by=by.account_id,
@@ -65,8 +68,8 @@ def sign_in(
     return apply_row(assembly, row, present=attending, signed_in=assembly.signed_in + change), entry
 
 
-def _admit(assembly: Assembly, command: SignInAttendee, present: Iterable[SignIn]) -> str | None:
-    """Check that somebody is entitled, and return the household that they stand for, if households meet."""
+def _check_may_sign_in(assembly: Assembly, command: SignInAttendee, present: Iterable[SignIn]) -> str | None:
+    """Check that a person may sign in. In an assembly of households, return their household."""
     if assembly.entitled is None or assembly.entitled.registered is None:
         raise Conflict("this assembly has no register; type the number present")
     if assembly.members:
@@ -96,7 +99,9 @@ def correct_entitled(
     by: Actor,
     now: datetime,
 ) -> tuple[Assembly, list[SignIn]]:
-    """更正应到人数: count those entitled again; return the sign-ins that this takes back.
+    """更正应到人数: recalculate the number entitled to attend.
+
+    Returns the assembly, and the sign-ins that are cancelled because they are no longer valid.
 
     Raises: IllegalTransition, Invalid, and the refusals of `entitle`.
     """
@@ -106,7 +111,7 @@ def correct_entitled(
     before = assembly.entitled
     if before is not None and not command.electorate:
         command = replace(command, electorate=before.electorate)
-    counted = entitle(assembly, command, members)
+    counted = set_number_entitled(assembly, command, members)
     assert counted.entitled is not None, "it has just been counted"
     gone = {each.person_id for each in assembly.members} - {each.person_id for each in counted.members}
     is_alike = before is not None and before.electorate is counted.entitled.electorate

@@ -9,13 +9,13 @@ from contracts.governance.commands.assemblies import CorrectHands
 from contracts.governance.views.assemblies import EarlierHands
 from services.governance.assembly.assembly import AgendaPoint, Assembly
 from services.governance.assembly.deciding import (
-    LONGEST_REASON,
-    SHORTEST_REASON,
+    MAX_REASON_LENGTH,
+    MIN_REASON_LENGTH,
     Hands,
     apply_row,
     apply_rule,
-    objection_of,
-    point_of,
+    find_objection,
+    get_point,
 )
 from services.governance.assembly.guards import GuardInput
 from services.governance.assembly.lifecycle import Step, transition
@@ -29,28 +29,28 @@ def correct_hands(assembly: Assembly, command: CorrectHands, *, by: Actor, now: 
     If the attendance changes, every counted point is decided again. Raises: IllegalTransition, UnknownPoint,
     NotCounted, ObjectionNeeded, Invalid, ImpossibleCounts, TextTooShort, TextTooLong.
     """
-    point = point_of(assembly, command.point_id)
+    point = get_point(assembly, command.point_id)
     facts = GuardInput(
         by=by.role,
         now=now,
         assembly=assembly,
         point=point,
-        objection=objection_of(assembly, command.objection_id),
+        objection=find_objection(assembly, command.objection_id),
     )
     row = transition(assembly.state, Step.CORRECT_HANDS, facts)
-    reason = fit_text(command.reason, "reason", SHORTEST_REASON, LONGEST_REASON)
+    reason = fit_text(command.reason, "reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH)
     present = assembly.present if command.present is None else command.present
     attended = msgspec.structs.replace(assembly, present=present)
 
     def corrected(each: AgendaPoint) -> AgendaPoint:
-        hands = _hands_of(each)
+        hands = _get_hands(each)
         if hands is None:
             return each
         if each.id == point.id:
             hands = Hands(command.yes, command.no, command.abstain)
         elif present == assembly.present:
             return each
-        before = _earlier_hands(assembly, each, reason, command.objection_id, now=now)
+        before = _snapshot_hands(assembly, each, reason, command.objection_id, now=now)
         return msgspec.structs.replace(apply_rule(attended, each, hands), earlier=(*each.earlier, before))
 
     return apply_row(
@@ -61,13 +61,14 @@ def correct_hands(assembly: Assembly, command: CorrectHands, *, by: Actor, now: 
     )
 
 
-def _hands_of(point: AgendaPoint) -> Hands | None:
+def _get_hands(point: AgendaPoint) -> Hands | None:
+    """Return the show of hands on a point, or None if it has not been counted."""
     if point.yes is None or point.no is None or point.abstain is None:
         return None
     return Hands(point.yes, point.no, point.abstain)
 
 
-def _earlier_hands(
+def _snapshot_hands(
     assembly: Assembly, point: AgendaPoint, reason: str, objection_id: UUID | None, *, now: datetime
 ) -> EarlierHands:
     """Return a snapshot of a point's counts, to keep on record when they are corrected."""

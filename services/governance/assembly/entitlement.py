@@ -1,4 +1,4 @@
-"""The number entitled 应到人数: from the register of representatives or the roster, or typed. Pure."""
+"""The number entitled to attend 应到人数. It comes from the register or the roster, or is typed in. Pure."""
 
 from collections.abc import Sequence
 
@@ -11,32 +11,35 @@ from contracts.governance.views.rules import Counts, DecisionRule, Electorate
 from contracts.registry.views.people import RollPreview
 from services.governance.assembly.assembly import Assembly
 from services.governance.assembly.errors import ContradictsRegister
-from services.governance.rule.deciding import is_valid
-from services.governance.rule.rules import rule_of
+from services.governance.rule.deciding import decide_quorum
+from services.governance.rule.rules import get_rule
 from services.wording import fit_text
 
-SHORTEST_REASON, LONGEST_REASON = 2, 500
+MIN_REASON_LENGTH, MAX_REASON_LENGTH = 2, 500
 _Command = ConveneAssembly | CorrectEntitled
 
 
-def entitle(assembly: Assembly, command: _Command, members: Sequence[AssemblyMember]) -> Assembly:
-    """Return the assembly with its counts and their source; `members` is the register of representatives.
+def set_number_entitled(assembly: Assembly, command: _Command, members: Sequence[AssemblyMember]) -> Assembly:
+    """Return the assembly with the number entitled to attend, and the source of that number.
+
+    `members` is the register of representatives. A typed number that differs from the register or the roster
+    must be confirmed with a reason.
 
     Raises: ContradictsRegister, Invalid, MissingCount, ImpossibleCounts, TextTooShort, TextTooLong.
     """
-    rule, typed = rule_of(assembly.rule), replace(command.counts, p=None, y=None)
-    electorate = _electorate(rule, command)
+    rule, typed = get_rule(assembly.rule), replace(command.counts, p=None, y=None)
+    electorate = _choose_electorate(rule, command)
     if electorate is not Electorate.REPRESENTATIVES or all(each.seat is Seat.COMMITTEE for each in members):
         members = ()
-    registered = _of_register(members) or _of_roster(electorate, command.roster)
+    registered = _count_from_register(members) or _count_from_roster(electorate, command.roster)
     counts = registered if registered is not None and typed == Counts() else typed
     # The numbers that the rule needs are known before anybody comes.
-    is_valid(rule, replace(counts, p=0))
+    decide_quorum(rule, replace(counts, p=0))
     reason = None
-    if registered is not None and _contradicts(counts, registered):
+    if registered is not None and _contradicts_register(counts, registered):
         if not (command.confirmed and command.counts_reason):
             raise ContradictsRegister(field="counts", registered=registered.m or registered.n)
-        reason = fit_text(command.counts_reason, "counts_reason", SHORTEST_REASON, LONGEST_REASON)
+        reason = fit_text(command.counts_reason, "counts_reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH)
     return replace(
         assembly,
         counts=counts,
@@ -45,8 +48,13 @@ def entitle(assembly: Assembly, command: _Command, members: Sequence[AssemblyMem
     )
 
 
-def _electorate(rule: DecisionRule, command: _Command) -> Electorate:
-    """Return who meets. Unless it is named, the number of households means households. Raises: Invalid."""
+def _choose_electorate(rule: DecisionRule, command: _Command) -> Electorate:
+    """Return the electorate that the command names, or else infer it.
+
+    It is households if the typed number equals the number of households; otherwise it is the rule's first.
+
+    Raises: Invalid.
+    """
     if command.electorate:
         if command.electorate not in rule.electorates:
             raise Invalid("this rule is not for that electorate", field="electorate")
@@ -57,22 +65,22 @@ def _electorate(rule: DecisionRule, command: _Command) -> Electorate:
     return rule.electorates[0]
 
 
-def _of_register(members: Sequence[AssemblyMember]) -> Counts | None:
+def _count_from_register(members: Sequence[AssemblyMember]) -> Counts | None:
     representatives = sum(each.seat is Seat.REPRESENTATIVE for each in members)
     return Counts(m=len(members), reps=representatives) if members else None
 
 
-def _of_roster(electorate: Electorate, roster: RollPreview | None) -> Counts | None:
+def _count_from_roster(electorate: Electorate, roster: RollPreview | None) -> Counts | None:
     if roster is None:
         return None
     number = {Electorate.ADULTS: roster.adults, Electorate.HOUSEHOLDS: roster.households}.get(electorate)
     return Counts(n=number) if number else None
 
 
-def _contradicts(counts: Counts, registered: Counts) -> bool:
+def _contradicts_register(counts: Counts, registered: Counts) -> bool:
     """Return whether typed numbers contradict the register.
 
-    More members do not: those of the committee who live elsewhere cannot be in it.
+    A higher number of members is accepted, because committee members who live elsewhere cannot be registered.
     """
     if registered.m is None:
         return counts.n != registered.n or counts.m not in (None, counts.n)

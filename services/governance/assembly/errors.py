@@ -28,7 +28,7 @@ class PointsOpen(Refusal):
 
 
 class ObjectionNeeded(Refusal):
-    """A published result is only corrected after an objection that was upheld."""
+    """A published result can be corrected only after an objection has been upheld."""
 
     code = "objection_needed"
 
@@ -61,7 +61,7 @@ class NoRepresentatives(Refusal):
 
 
 class ContradictsRegister(Refusal):
-    """A typed number entitled differs from the register's, without a confirmed reason."""
+    """The typed number entitled to attend differs from the register, and no reason was confirmed."""
 
     code = "please_confirm"
     says = "the number entitled contradicts the register; use the register's, or give a reason and confirm it"

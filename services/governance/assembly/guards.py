@@ -1,4 +1,7 @@
-"""Guards for the steps of an assembly. Pure."""
+"""Guards for the steps of an assembly. Pure.
+
+Each docstring states the condition that must hold; the guard raises a refusal otherwise.
+"""
 
 from datetime import datetime, timedelta
 
@@ -16,8 +19,8 @@ from services.governance.assembly.errors import (
     TooLate,
 )
 from services.governance.errors import AlreadyResolved, NoticeTooShort, ObjectionsOpen, QuorumMissed, TooEarly
-from services.governance.rule.deciding import is_valid
-from services.governance.rule.rules import rule_of
+from services.governance.rule.deciding import decide_quorum
+from services.governance.rule.rules import get_rule
 
 
 class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
@@ -43,59 +46,59 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
         return self.assembly
 
 
-def announced_in_time(facts: GuardInput) -> None:
+def require_timely_notice(facts: GuardInput) -> None:
     """The assembly is announced at least as many days ahead as its rule requires. Raises: NoticeTooShort."""
     assert facts.held_at is not None, "a notice says when"
     if facts.held_at <= facts.now or facts.held_at < facts.now + timedelta(days=facts.notice_days):
         raise NoticeTooShort(at_least=facts.notice_days, field="held_at")
 
 
-def not_before_its_time(facts: GuardInput) -> None:
+def require_start_time_reached(facts: GuardInput) -> None:
     """The assembly opens no earlier than announced. Raises: TooEarly."""
     if facts.now < facts.existing.held_at:
         raise TooEarly
 
 
-def quorum(facts: GuardInput) -> None:
+def require_quorum(facts: GuardInput) -> None:
     """Attendance meets the quorum of the rule. Raises: QuorumMissed."""
     if facts.existing.present is None:
         raise QuorumMissed(decided_by="nobody was counted")
-    outcome = is_valid(rule_of(facts.existing.rule), facts.existing.counted)
+    outcome = decide_quorum(get_rule(facts.existing.rule), facts.existing.counted)
     if not outcome.valid:
         raise QuorumMissed(decided_by=outcome.decided_by)
 
 
-def quorum_at_first_count(facts: GuardInput) -> None:
+def require_quorum_at_first_count(facts: GuardInput) -> None:
     """The quorum still holds when the first hands are counted. Raises: QuorumMissed."""
     if not facts.existing.has_voted:
-        quorum(facts)
+        require_quorum(facts)
 
 
-def before_first_count(facts: GuardInput) -> None:
+def require_nothing_counted(facts: GuardInput) -> None:
     """No hands have been counted yet. Raises: Conflict."""
     if facts.existing.has_voted:
         raise Conflict("hands have been counted; correct the number present together with the hands")
 
 
-def not_counted_before(facts: GuardInput) -> None:
+def require_point_uncounted(facts: GuardInput) -> None:
     """The hands for this point have not been counted yet. Raises: AlreadyResolved."""
     if facts.point is not None and facts.point.passed is not None:
         raise AlreadyResolved
 
 
-def counted_before(facts: GuardInput) -> None:
+def require_point_counted(facts: GuardInput) -> None:
     """The hands for the point have been counted. Raises: NotCounted."""
     if facts.point is None or facts.point.passed is None:
         raise NotCounted
 
 
-def after_an_objection(facts: GuardInput) -> None:
+def require_upheld_objection(facts: GuardInput) -> None:
     """The correction follows from an objection that was upheld. Raises: ObjectionNeeded."""
     if facts.objection is None or not facts.objection.upheld:
         raise ObjectionNeeded
 
 
-def objection_stands(facts: GuardInput) -> None:
+def require_uncorrected_objection(facts: GuardInput) -> None:
     """An objection was upheld, and the counts have not been corrected since.
 
     Raises: ObjectionNeeded if there is no such objection.
@@ -104,47 +107,47 @@ def objection_stands(facts: GuardInput) -> None:
         raise ObjectionNeeded
 
 
-def corrected_where_upheld(facts: GuardInput) -> None:
+def require_corrections_made(facts: GuardInput) -> None:
     """Every upheld objection has led to a correction of the counts. Raises: ObjectionUpheld."""
     if facts.existing.uncorrected:
         raise ObjectionUpheld
 
 
-def every_point_counted(facts: GuardInput) -> None:
+def require_all_points_counted(facts: GuardInput) -> None:
     """The hands for every point have been counted. Raises: PointsOpen."""
     missing = sum(each.passed is None for each in facts.existing.agenda)
     if missing:
         raise PointsOpen(points_open=missing)
 
 
-def published_long_enough(facts: GuardInput) -> None:
+def require_publication_over(facts: GuardInput) -> None:
     """The result has been published for as many days as the rule says. Raises: TooEarly."""
     until = facts.existing.certifiable_from
     if until is None or facts.now < until:
         raise TooEarly(not_before=until.isoformat() if until else None)
 
 
-def while_published(facts: GuardInput) -> None:
+def require_publication_running(facts: GuardInput) -> None:
     """The publication period of the result has not ended. Raises: TooLate."""
     until = facts.existing.certifiable_from
     if until is None or facts.now >= until:
         raise TooLate
 
 
-def every_objection_answered(facts: GuardInput) -> None:
+def require_objections_answered(facts: GuardInput) -> None:
     """Every objection has been answered. Raises: ObjectionsOpen."""
     unanswered = sum(each.answer is None for each in facts.existing.objections)
     if unanswered:
         raise ObjectionsOpen(objections_open=unanswered)
 
 
-def has_passed(facts: GuardInput) -> None:
+def require_point_passed(facts: GuardInput) -> None:
     """The point has passed. Raises: NotPassed."""
     if facts.point is None or not facts.point.passed:
         raise NotPassed
 
 
-def not_dispatched_before(facts: GuardInput) -> None:
+def require_not_dispatched(facts: GuardInput) -> None:
     """Work is dispatched only once, unless it is marked as further work. Raises: AlreadyResolved."""
     if facts.point is not None and facts.point.dispatched and not facts.further:
         raise AlreadyResolved

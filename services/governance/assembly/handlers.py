@@ -14,21 +14,21 @@ from contracts.governance.views.rules import Electorate
 from services.governance import metrics
 from services.governance.assembly import appraisal, attendance, correcting, deciding
 from services.governance.assembly.assembly import Assembly
-from services.governance.assembly.entitlement import entitle
+from services.governance.assembly.entitlement import set_number_entitled
 from services.governance.assembly.errors import AssemblyExists, NoRepresentatives, UnknownAssembly
 from services.governance.assembly.lifecycle import Step, roles_of
-from services.governance.assembly.register_handlers import register_of
+from services.governance.assembly.register_handlers import load_register
 from services.governance.assembly.repository import Assemblies, SignIns
-from services.governance.authority import Actor, actor, authorize
+from services.governance.authority import Actor, authorize, authorize_actor
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
 from services.governance.hearing.handlers import refer_to_assembly
 from services.governance.live_notices import notify_pages
 from services.governance.record import Record, RecordEntry
 from services.governance.reference.reorganisations import has_representatives, refuse_if_ended
-from services.governance.rule.rules import rule_of
+from services.governance.rule.rules import get_rule
 from services.governance.topic import lifecycle as topic_lifecycle
-from services.governance.topic.news import tell_outcome
+from services.governance.topic.news import notify_of_outcome
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import decide, may_be_decided, require_decidable
 
@@ -41,7 +41,7 @@ def convene_assembly(message: commands.ConveneAssembly, uow: UnitOfWork) -> Asse
     Raises: Forbidden, AssemblyExists, UnknownTopic, HearingRequired, and the refusals of `deciding.convene`
     and `entitle`.
     """
-    by = actor(uow.principal, *roles_of(Step.CONVENE, None))
+    by = authorize_actor(uow.principal, *roles_of(Step.CONVENE, None))
     refuse_if_ended(by.community, uow)
     if uow.store(Assemblies).get(message.assembly_id) is not None:
         raise AssemblyExists
@@ -55,19 +55,19 @@ def convene_assembly(message: commands.ConveneAssembly, uow: UnitOfWork) -> Asse
         else:
             deciding.check_not_for_owners(point, point.topic_subject)
             deciding.check_needs_no_hearing(point)
-    counted = entitle(assembly, message, register_of(by.community, uow).members)
+    counted = set_number_entitled(assembly, message, load_register(by.community, uow).members)
     return save(counted, uow, step=Step.CONVENE, by=by)
 
 
 def correct_entitled(message: commands.CorrectEntitled, uow: UnitOfWork) -> AssemblyReceipt:
-    """更正应到人数: count those entitled again.
+    """更正应到人数: recalculate the number entitled to attend.
 
     Raises: Forbidden, UnknownAssembly, and the refusals of `attendance.correct_entitled`.
     """
     assembly, by = _load_for_step(message.assembly_id, Step.CORRECT_ENTITLED, uow)
-    members, sign_ins = register_of(assembly.community, uow).members, uow.store(SignIns)
+    members, sign_ins = load_register(assembly.community, uow).members, uow.store(SignIns)
     corrected, lapsed = attendance.correct_entitled(
-        assembly, message, members, sign_ins.present_at(assembly), by=by, now=uow.now
+        assembly, message, members, sign_ins.list_present(assembly), by=by, now=uow.now
     )
     for each in lapsed:
         sign_ins.write(each)
@@ -75,15 +75,17 @@ def correct_entitled(message: commands.CorrectEntitled, uow: UnitOfWork) -> Asse
 
 
 def sign_in_attendee(message: commands.SignInAttendee, uow: UnitOfWork) -> AssemblyReceipt:
-    """签到: sign somebody in, or take it back.
+    """签到: sign a person in, or cancel their sign-in.
 
     Raises: Forbidden, UnknownAssembly, and the refusals of `attendance.sign_in`.
     """
     assembly, by = _load_for_step(message.assembly_id, Step.SIGN_IN, uow)
     sign_ins = uow.store(SignIns)
-    attended, entry = attendance.sign_in(assembly, message, sign_ins.present_at(assembly), by=by, now=uow.now)
+    attended, entry = attendance.sign_in(
+        assembly, message, sign_ins.list_present(assembly), by=by, now=uow.now
+    )
     if entry is None:
-        return _receipt(assembly)
+        return _build_receipt(assembly)
     sign_ins.write(entry)
     return save(attended, uow, step=Step.SIGN_IN, by=by)
 
@@ -111,7 +113,7 @@ def record_appraisal(message: commands.RecordAppraisal, uow: UnitOfWork) -> Asse
 def reconvene_assembly(message: commands.ReconveneAssembly, uow: UnitOfWork) -> AssemblyReceipt:
     """再次召集: convene an adjourned assembly again.
 
-    Raises: Forbidden, UnknownAssembly, IllegalTransition, RuleUnfit, NoticeTooShort.
+    Raises: Forbidden, UnknownAssembly, IllegalTransition, UnsuitableRule, NoticeTooShort.
     """
     assembly, by = _load_for_step(message.assembly_id, Step.RECONVENE, uow)
     reconvened = deciding.reconvene(assembly, message, by=by, now=uow.now)
@@ -124,7 +126,7 @@ def record_attendance(message: commands.RecordAttendance, uow: UnitOfWork) -> As
     Raises: Forbidden, UnknownAssembly, IllegalTransition, ImpossibleCounts.
     """
     assembly, by = _load_for_step(message.assembly_id, Step.RECORD_ATTENDANCE, uow)
-    attended = deciding.attend(assembly, message.present, by=by, now=uow.now)
+    attended = deciding.record_attendance(assembly, message.present, by=by, now=uow.now)
     return save(attended, uow, step=Step.RECORD_ATTENDANCE, by=by)
 
 
@@ -178,7 +180,7 @@ def answer_objection(message: commands.AnswerAssemblyObjection, uow: UnitOfWork)
     Raises: Forbidden, UnknownAssembly, UnknownPoint, IllegalTransition, TextTooShort, TextTooLong.
     """
     assembly, by = _load_for_step(message.assembly_id, Step.ANSWER_OBJECTION, uow)
-    answered = deciding.answer(assembly, message, by=by, now=uow.now)
+    answered = deciding.answer_objection(assembly, message, by=by, now=uow.now)
     return save(answered, uow, step=Step.ANSWER_OBJECTION, by=by)
 
 
@@ -201,7 +203,7 @@ def dispatch_point(message: commands.DispatchPoint, uow: UnitOfWork) -> Assembly
 def save(assembly: Assembly, uow: UnitOfWork, *, step: Step, by: Actor) -> AssemblyReceipt:
     """Save an assembly and log the step in the civic record. Raises: NoRepresentatives."""
     is_of_representatives = (
-        step in _MEETING and Electorate.REPRESENTATIVES in rule_of(assembly.rule).electorates
+        step in _MEETING and Electorate.REPRESENTATIVES in get_rule(assembly.rule).electorates
     )
     if is_of_representatives and not has_representatives(uow.connection, assembly.community):
         raise NoRepresentatives
@@ -212,10 +214,10 @@ def save(assembly: Assembly, uow: UnitOfWork, *, step: Step, by: Actor) -> Assem
     uow.store(Record).append(line)
     notify_pages(assembly.id, uow, community=assembly.community, version=assembly.version)
     uow.after_commit(metrics.CIVIC.labels("assembly", step.value).inc)
-    return _receipt(assembly)
+    return _build_receipt(assembly)
 
 
-def _receipt(assembly: Assembly) -> AssemblyReceipt:
+def _build_receipt(assembly: Assembly) -> AssemblyReceipt:
     return AssemblyReceipt(assembly_id=assembly.id, state=assembly.state, version=assembly.version)
 
 
@@ -224,7 +226,9 @@ def _load_for_step(assembly_id: UUID, step: Step, uow: UnitOfWork) -> tuple[Asse
     assembly = uow.store(Assemblies).get(assembly_id)
     if assembly is None:
         raise UnknownAssembly
-    return assembly, actor(uow.principal, *roles_of(step, assembly.state), community=assembly.community)
+    return assembly, authorize_actor(
+        uow.principal, *roles_of(step, assembly.state), community=assembly.community
+    )
 
 
 def _decide_topics(assembly: Assembly, uow: UnitOfWork) -> None:
@@ -238,7 +242,7 @@ def _decide_topics(assembly: Assembly, uow: UnitOfWork) -> None:
                 *topic_lifecycle.roles_of(topic_lifecycle.Step.DECIDE, topic.state),
             )
             uow.store(Topics).put(topic.id, decide(topic, by=by))
-            tell_outcome(topic.id, uow, adopted=bool(point.passed))
+            notify_of_outcome(topic.id, uow, adopted=bool(point.passed))
 
 
 _ASSEMBLY = (Assemblies, attrgetter("assembly_id"))

@@ -43,41 +43,43 @@ _STAFF = frozenset({Role.COMMITTEE, Role.CLERK})
 
 # fmt: off
 TABLE: tuple[Row, ...] = (
-    command(None, Step.CONVENE, State.CONVENED, _COMMITTEE, guard=(guards.announced_in_time,)),
+    command(None, Step.CONVENE, State.CONVENED, _COMMITTEE, guard=(guards.require_timely_notice,)),
     command(State.CONVENED, Step.RECORD_ATTENDANCE, State.CONVENED, _STAFF),
     command(State.CONVENED, Step.CORRECT_ENTITLED, State.CONVENED, _COMMITTEE),
     command(State.CONVENED, Step.SIGN_IN, State.CONVENED, _STAFF),
     # People come late or leave early; if that costs the quorum, the assembly is adjourned after all.
-    command(State.OPEN, Step.SIGN_IN, State.OPEN, _STAFF, guard=(guards.before_first_count,)),
-    command(State.OPEN, Step.ADJOURN, State.ADJOURNED, _COMMITTEE, guard=(guards.before_first_count,)),
+    command(State.OPEN, Step.SIGN_IN, State.OPEN, _STAFF, guard=(guards.require_nothing_counted,)),
+    command(State.OPEN, Step.ADJOURN, State.ADJOURNED, _COMMITTEE, guard=(guards.require_nothing_counted,)),
     command(State.CONVENED, Step.ADJOURN, State.ADJOURNED, _COMMITTEE),
-    command(State.ADJOURNED, Step.RECONVENE, State.CONVENED, _COMMITTEE, guard=(guards.announced_in_time,)),
+    command(State.ADJOURNED, Step.RECONVENE, State.CONVENED, _COMMITTEE,
+            guard=(guards.require_timely_notice,)),
     command(State.CONVENED, Step.CANCEL, State.CANCELLED, _COMMITTEE),
     command(State.ADJOURNED, Step.CANCEL, State.CANCELLED, _COMMITTEE),
     command(State.CONVENED, Step.OPEN, State.OPEN, _COMMITTEE,
-            guard=(guards.not_before_its_time, guards.quorum)),
+            guard=(guards.require_start_time_reached, guards.require_quorum)),
     command(State.OPEN, Step.COUNT_HANDS, State.OPEN, _COMMITTEE,
-            guard=(guards.not_counted_before, guards.quorum_at_first_count)),
+            guard=(guards.require_point_uncounted, guards.require_quorum_at_first_count)),
     *list[Row](command(state, Step.WRITE_MINUTES, state, _STAFF)
                for state in (State.OPEN, State.CLOSED, State.PUBLISHED, State.CERTIFIED)),
-    *list[Row](command(state, Step.CORRECT_HANDS, state, _COMMITTEE, guard=(guards.counted_before,))
+    *list[Row](command(state, Step.CORRECT_HANDS, state, _COMMITTEE, guard=(guards.require_point_counted,))
                for state in (State.OPEN, State.CLOSED)),
     *list[Row](command(state, Step.APPRAISE, state, _STAFF)
                for state in (State.OPEN, State.CLOSED, State.PUBLISHED)),
-    command(State.OPEN, Step.CLOSE, State.CLOSED, _COMMITTEE, guard=(guards.every_point_counted,)),
+    command(State.OPEN, Step.CLOSE, State.CLOSED, _COMMITTEE, guard=(guards.require_all_points_counted,)),
     command(State.CLOSED, Step.PUBLISH, State.PUBLISHED, _COMMITTEE),
     command(State.PUBLISHED, Step.OBJECT, State.PUBLISHED, _RESIDENT | _STAFF,
-            guard=(guards.while_published,)),
+            guard=(guards.require_publication_running,)),
     command(State.PUBLISHED, Step.ANSWER_OBJECTION, State.PUBLISHED, _COMMITTEE),
     # What was upheld is corrected and published anew; if no number can mend it, the assembly is cancelled.
     command(State.PUBLISHED, Step.CORRECT_HANDS, State.PUBLISHED, _COMMITTEE,
-            guard=(guards.counted_before, guards.after_an_objection)),
-    command(State.PUBLISHED, Step.CANCEL, State.CANCELLED, _COMMITTEE, guard=(guards.objection_stands,)),
+            guard=(guards.require_point_counted, guards.require_upheld_objection)),
+    command(State.PUBLISHED, Step.CANCEL, State.CANCELLED, _COMMITTEE,
+            guard=(guards.require_uncorrected_objection,)),
     command(State.PUBLISHED, Step.CERTIFY, State.CERTIFIED, _COMMITTEE,
-            guard=(guards.every_objection_answered, guards.corrected_where_upheld,
-                   guards.published_long_enough)),
+            guard=(guards.require_objections_answered, guards.require_corrections_made,
+                   guards.require_publication_over)),
     command(State.CERTIFIED, Step.DISPATCH, State.CERTIFIED, _COMMITTEE,
-            guard=(guards.has_passed, guards.not_dispatched_before), emits=ResolutionCertified),
+            guard=(guards.require_point_passed, guards.require_not_dispatched), emits=ResolutionCertified),
 )
 # fmt: on
 

@@ -15,51 +15,51 @@ from services.governance import paging
 from services.governance.assembly import reads
 from services.governance.assembly.errors import UnknownAssembly
 from services.governance.assembly.register import Register
-from services.governance.assembly.repository import Assemblies, Registers, signed_in
-from services.governance.authority import authorize, community_of
+from services.governance.assembly.repository import Assemblies, Registers, list_sign_ins
+from services.governance.authority import authorize, require_community
 
 _STAFF = (Role.COMMITTEE, Role.CLERK)
 
 
-def assemblies(database: Database, query: ListAssemblies) -> AssemblyPage:
+def list_assemblies(database: Database, query: ListAssemblies) -> AssemblyPage:
     """Return the assemblies, newest first. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
     with database.reading() as connection:
-        return reads.page(connection, community=query.community, behind=behind, limit=limit)
+        return reads.read_page(connection, community=query.community, behind=behind, limit=limit)
 
 
-def assembly(database: Database, query: GetAssembly) -> AssemblyView:
+def get_assembly(database: Database, query: GetAssembly) -> AssemblyView:
     """Return an assembly with the work that resulted from it. Raises: UnknownAssembly."""
     with database.reading() as connection:
-        found = reads.view_by_id(connection, query.assembly_id)
+        found = reads.find_view(connection, query.assembly_id)
     if found is None:
         raise UnknownAssembly
     return found
 
 
-def record(database: Database, principal: Principal, query: GetAssemblyRecord) -> AssemblyRecord:
+def get_assembly_record(database: Database, principal: Principal, query: GetAssemblyRecord) -> AssemblyRecord:
     """Return an assembly's members, sign-ins and minutes. Raises: UnknownAssembly, Forbidden."""
     with database.snapshot() as connection:
         found = Assemblies.find(connection, [query.assembly_id]).get(query.assembly_id)
         if found is None:
             raise UnknownAssembly
         authorize(principal, found.community, *_STAFF)
-        present = tuple(each.person_id for each in signed_in(connection, found))
+        present = tuple(each.person_id for each in list_sign_ins(connection, found))
     return AssemblyRecord(members=found.members, signed_in=present, minutes=found.minutes)
 
 
-def representatives(
+def list_representatives(
     database: Database, principal: Principal, _query: GetRepresentatives
 ) -> RepresentativeRegister:
     """Return the register of the caller's community. Raises: Forbidden."""
-    community = community_of(principal, *_STAFF)
+    community = require_community(principal, *_STAFF)
     with database.reading() as connection:
         return Registers.find(connection, [community]).get(community, Register(community=community)).view
 
 
 QUERIES = (
-    answer_anyone(ListAssemblies, assemblies),
-    answer_anyone(GetAssembly, assembly),
-    answer(GetAssemblyRecord, record),
-    answer(GetRepresentatives, representatives),
+    answer_anyone(ListAssemblies, list_assemblies),
+    answer_anyone(GetAssembly, get_assembly),
+    answer(GetAssemblyRecord, get_assembly_record),
+    answer(GetRepresentatives, list_representatives),
 )

@@ -14,7 +14,7 @@ from contracts.governance.views.assemblies import (
 )
 from services.governance import paging
 from services.governance.assembly.assembly import AgendaPoint, Assembly
-from services.governance.assembly.deciding import doubted_subjects
+from services.governance.assembly.deciding import list_doubted_subjects
 from services.governance.assembly.repository import Assemblies
 from services.governance.decided_work import reads as work_reads
 from services.governance.paging import CURSORS, Cursor
@@ -25,7 +25,9 @@ _OF_POINT = tuple(
 )
 
 
-def page(connection: Connection, *, community: str | None, behind: Cursor | None, limit: int) -> AssemblyPage:
+def read_page(
+    connection: Connection, *, community: str | None, behind: Cursor | None, limit: int
+) -> AssemblyPage:
     """Return a page of assemblies, newest first."""
     query = paging.select_page(
         Assemblies.select(), Assemblies.table.c.convened_at, community=community, behind=behind, limit=limit
@@ -33,19 +35,19 @@ def page(connection: Connection, *, community: str | None, behind: Cursor | None
     found = Assemblies.fetch(connection, query)
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.convened_at, last.id))
     return AssemblyPage(
-        items=tuple(AssemblySummary(**_summary_fields(each)) for each in items), next_cursor=next_cursor
+        items=tuple(AssemblySummary(**_get_summary_fields(each)) for each in items), next_cursor=next_cursor
     )
 
 
-def view_by_id(connection: Connection, assembly_id: UUID) -> AssemblyView | None:
+def find_view(connection: Connection, assembly_id: UUID) -> AssemblyView | None:
     """Return the view of an assembly with its resulting work, or None."""
     assembly = Assemblies.find(connection, [assembly_id]).get(assembly_id)
     if assembly is None:
         return None
     return AssemblyView(
-        **_summary_fields(assembly),
+        **_get_summary_fields(assembly),
         counts=assembly.counts,
-        agenda=tuple(map(_point_view, assembly.agenda)),
+        agenda=tuple(map(_build_point_view, assembly.agenda)),
         objections=tuple(
             AssemblyObjectionView(
                 objection_id=each.id, at=each.at, text=each.text, answer=each.answer, upheld=each.upheld
@@ -56,14 +58,14 @@ def view_by_id(connection: Connection, assembly_id: UUID) -> AssemblyView | None
         entitled=assembly.entitled,
         signed_in=assembly.signed_in,
         appraisals=assembly.appraisals,
-        work=work_reads.for_decisions(connection, [point.id for point in assembly.agenda]),
+        work=work_reads.list_for_decisions(connection, [point.id for point in assembly.agenda]),
     )
 
 
-def _summary_fields(assembly: Assembly) -> dict[str, Any]:
+def _get_summary_fields(assembly: Assembly) -> dict[str, Any]:
     return {"assembly_id": assembly.id, **{name: getattr(assembly, name) for name in _ALIKE}}
 
 
-def _point_view(point: AgendaPoint) -> PointView:
+def _build_point_view(point: AgendaPoint) -> PointView:
     stored = {name: getattr(point, name) for name in _OF_POINT}
-    return PointView(point_id=point.id, doubted_subjects=doubted_subjects(point), **stored)
+    return PointView(point_id=point.id, doubted_subjects=list_doubted_subjects(point), **stored)

@@ -10,11 +10,14 @@ from msgspec.structs import replace
 from chassis.refusal import Invalid
 from contracts.governance.views.assemblies import RegisterEntry, RepresentativeRegister, Seat
 
-MOST_MEMBERS = 500
+MAX_MEMBERS = 500
 
 
 class Register(msgspec.Struct, frozen=True, kw_only=True):
-    """Everybody who is or was in a community's register. Their names are in registry alone."""
+    """The present and former members of a community's representative assembly.
+
+    Only registry has their names.
+    """
 
     community: str
     entries: tuple[RegisterEntry, ...] = ()
@@ -31,10 +34,13 @@ class Register(msgspec.Struct, frozen=True, kw_only=True):
         return RepresentativeRegister(members=self.members, former=former)
 
 
-def add(
+def add_members(
     register: Register, people: Iterable[UUID], seat: Seat, *, now: datetime, vote_id: UUID | None = None
 ) -> Register:
-    """Give people a seat, beside any that they have. Raises: Invalid."""
+    """Add people to the register with this seat. An existing member keeps their other seat too.
+
+    Raises: Invalid.
+    """
     for person_id in people:
         known = next((each for each in register.members if each.person_id == person_id), None)
         if known is None:
@@ -44,33 +50,33 @@ def add(
             )
         else:
             entries = tuple(
-                _with_seat(each, seat, vote_id) if each is known else each for each in register.entries
+                _add_seat(each, seat, vote_id) if each is known else each for each in register.entries
             )
         register = replace(register, entries=entries)
-    if len(register.members) > MOST_MEMBERS:
+    if len(register.members) > MAX_MEMBERS:
         raise Invalid("the register is full; remove former representatives first")
     return register
 
 
-def _with_seat(entry: RegisterEntry, seat: Seat, vote_id: UUID | None) -> RegisterEntry:
+def _add_seat(entry: RegisterEntry, seat: Seat, vote_id: UUID | None) -> RegisterEntry:
     if entry.seat is not seat:
         entry = replace(entry, seat=Seat.REPRESENTATIVE, on_committee=True)
     return replace(entry, vote_id=vote_id or entry.vote_id)
 
 
-def end_committee(register: Register, *, now: datetime) -> Register:
-    """End the seats of the committee's members; those who are representatives too stay as such."""
+def remove_committee_seats(register: Register, *, now: datetime) -> Register:
+    """Remove the seats of the outgoing committee. Members who are also representatives keep that seat."""
     for each in register.members:
         if each.seat is Seat.COMMITTEE:
-            register = remove(register, each.person_id, now=now)
+            register = remove_member(register, each.person_id, now=now)
     entries = tuple(
         each if each.removed_at else replace(each, on_committee=False) for each in register.entries
     )
     return replace(register, entries=entries)
 
 
-def remove(register: Register, person_id: UUID, *, now: datetime) -> Register:
-    """End somebody's membership, if they have one."""
+def remove_member(register: Register, person_id: UUID, *, now: datetime) -> Register:
+    """Remove a person from the register, if they are a member."""
     entries = tuple(
         replace(each, removed_at=each.removed_at or now) if each.person_id == person_id else each
         for each in register.entries

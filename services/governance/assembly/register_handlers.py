@@ -8,9 +8,9 @@ from contracts.governance.commands import representatives as commands
 from contracts.governance.views.assemblies import RepresentativeRegister
 from contracts.vocabulary import Role
 from services.governance.assembly.errors import NotAnAdultResident
-from services.governance.assembly.register import Register, add, remove
+from services.governance.assembly.register import Register, add_members, remove_member
 from services.governance.assembly.repository import Registers
-from services.governance.authority import Actor, actor
+from services.governance.authority import Actor, authorize_actor
 from services.governance.record import Record, RecordEntry
 from services.governance.reference.reorganisations import refuse_if_ended
 
@@ -18,24 +18,24 @@ from services.governance.reference.reorganisations import refuse_if_ended
 _REGISTERS = UUID("5b0f6f0e-3c1d-4a57-9a0b-6d2f8c7e4a19")
 
 
-def register_of(community: str, uow: UnitOfWork) -> Register:
+def load_register(community: str, uow: UnitOfWork) -> Register:
     """Lock a community's register, which may be empty."""
     return uow.store(Registers).get(community) or Register(community=community)
 
 
 def add_representative(message: commands.AddRepresentative, uow: UnitOfWork) -> RepresentativeRegister:
     """登记居民代表: add a resident. Raises: Forbidden, NotAnAdultResident, Invalid."""
-    by = actor(uow.principal, Role.COMMITTEE)
+    by = authorize_actor(uow.principal, Role.COMMITTEE)
     if all(each.person_id != message.person_id for each in message.found_adults):
         raise NotAnAdultResident
-    added = add(register_of(by.community, uow), (message.person_id,), message.seat, now=uow.now)
+    added = add_members(load_register(by.community, uow), (message.person_id,), message.seat, now=uow.now)
     return save_register(added, uow, step="add", by=by)
 
 
 def remove_representative(message: commands.RemoveRepresentative, uow: UnitOfWork) -> RepresentativeRegister:
     """移出名册: remove a member. Raises: Forbidden."""
-    by = actor(uow.principal, Role.COMMITTEE)
-    removed = remove(register_of(by.community, uow), message.person_id, now=uow.now)
+    by = authorize_actor(uow.principal, Role.COMMITTEE)
+    removed = remove_member(load_register(by.community, uow), message.person_id, now=uow.now)
     return save_register(removed, uow, step="remove", by=by)
 
 

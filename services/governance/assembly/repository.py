@@ -72,18 +72,18 @@ class Assemblies(TableStore[UUID, Assembly], table=assembly, lock="UPDATE"):
 
 
 class SignIns(TableStore[tuple[UUID, int, UUID], SignIn], table=sign_in, upsert=True):
-    """The sign-ins, by assembly, sitting and person; the lock of their assembly guards them."""
+    """The sign-ins by assembly, sitting and person, protected by the lock on the assembly."""
 
-    def present_at(self, held: Assembly) -> list[SignIn]:
-        """Return who is signed in at the current sitting, with the changes of this unit of work."""
-        latest = {each.person_id: each for each in signed_in(self.connection, held)}
+    def list_present(self, held: Assembly) -> list[SignIn]:
+        """Return the sign-ins of the current sitting, including this unit of work's changes."""
+        latest = {each.person_id: each for each in list_sign_ins(self.connection, held)}
         for (assembly_id, sitting, person_id), entry in {**self._kept, **self._staged}.items():
             if (assembly_id, sitting) == (held.id, held.sitting):
                 latest[person_id] = entry
         return [each for each in latest.values() if each.present]
 
     def write(self, entry: SignIn) -> None:
-        """Store a sign-in in the place of the person's earlier one."""
+        """Store a sign-in, replacing the person's earlier one."""
         self.put((entry.assembly_id, entry.sitting, entry.person_id), entry)
 
 
@@ -91,6 +91,6 @@ class Registers(TableStore[str, Register], table=register, lock="UPDATE"):
     """The registers of representatives of one unit of work, by community, locked."""
 
 
-def signed_in(connection: sa.Connection, held: Assembly) -> list[SignIn]:
+def list_sign_ins(connection: sa.Connection, held: Assembly) -> list[SignIn]:
     """Return who is signed in at an assembly's current sitting, in the order of their arrival."""
     return SignIns.read(connection, _OF_SITTING, {"id": held.id, "sitting": held.sitting})

@@ -12,7 +12,7 @@ from contracts.governance.queries import GetCivicSummary, ListCommunityReports
 from contracts.governance.views.community_reports import CivicSummary, CommunityReports, ReportedDecision
 from contracts.vocabulary import Role
 from services.governance.authority import authorize
-from services.governance.community_report.report import period_of
+from services.governance.community_report.report import compute_period
 from services.governance.community_report.repository import DraftTexts, Reports, report
 from services.governance.funds.reads import list_statements
 
@@ -40,11 +40,11 @@ ORDER BY at
 _OF_DRAFT = "WHERE community = %(community)s AND year = %(year)s AND quarter = %(quarter)s"
 
 
-def civic_summary(database: Database, principal: Principal, query: GetCivicSummary) -> CivicSummary:
+def get_civic_summary(database: Database, principal: Principal, query: GetCivicSummary) -> CivicSummary:
     """Return a period's decisions, money and saved texts. Raises: Forbidden, Invalid."""
     authorize(principal, query.code, Role.COMMITTEE, Role.CLERK)
     with database.snapshot() as connection:
-        since, until = period_of(query.year, query.quarter, today=local_day(cell_now(connection)))
+        since, until = compute_period(query.year, query.quarter, today=local_day(cell_now(connection)))
         params = {"community": query.code, "begin": first_moment(since), "end": first_moment(until)}
         draft = {"community": query.code, "year": query.year, "quarter": query.quarter}
         return CivicSummary(
@@ -57,7 +57,7 @@ def civic_summary(database: Database, principal: Principal, query: GetCivicSumma
         )
 
 
-def community_reports(database: Database, query: ListCommunityReports) -> CommunityReports:
+def list_community_reports(database: Database, query: ListCommunityReports) -> CommunityReports:
     """Return a community's posted reports, or all that are on display."""
     newest = Reports.select().order_by(report.c.posted_at.desc(), report.c.report_id)
     with database.reading() as connection:
@@ -69,4 +69,7 @@ def community_reports(database: Database, query: ListCommunityReports) -> Commun
     return CommunityReports(items=tuple(found))
 
 
-QUERIES = (answer(GetCivicSummary, civic_summary), answer_anyone(ListCommunityReports, community_reports))
+QUERIES = (
+    answer(GetCivicSummary, get_civic_summary),
+    answer_anyone(ListCommunityReports, list_community_reports),
+)

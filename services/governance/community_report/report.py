@@ -21,15 +21,18 @@ DISPLAY_DAYS = 15
 
 
 class DraftText(msgspec.Struct, frozen=True, kw_only=True):
-    """The saved text of one section. Each is stored alone, so that colleagues can write side by side."""
+    """The saved text of one section. Each is stored separately, so colleagues can edit at the same time."""
 
     subject: ReportSubject
     text: str
     saved_at: datetime
 
 
-def period_of(year: int, quarter: int, *, today: date) -> tuple[date, date]:
-    """Return a period's first day and the day after its last, at most tomorrow. Raises: Invalid."""
+def compute_period(year: int, quarter: int, *, today: date) -> tuple[date, date]:
+    """Return the first day of a report's period and the day after its last, which is tomorrow at the latest.
+
+    Raises: Invalid.
+    """
     first, last = (3 * quarter - 2, 3 * quarter) if quarter else (1, 12)
     since, until = date(year, first, 1), date(year + last // 12, last % 12 + 1, 1)
     if since > today:
@@ -37,18 +40,18 @@ def period_of(year: int, quarter: int, *, today: date) -> tuple[date, date]:
     return since, min(until, today + timedelta(days=1))
 
 
-def end_of_display(posted_at: datetime) -> datetime:
-    """Return the last second of the display; the day of posting does not count."""
+def compute_display_end(posted_at: datetime) -> datetime:
+    """Return the last second at which a report is on display. The day of posting does not count."""
     return first_moment(local_day(posted_at) + timedelta(days=DISPLAY_DAYS + 1)) - timedelta(seconds=1)
 
 
-def checked_texts(texts: Iterable[ReportText]) -> dict[ReportSubject, str]:
-    """Return the texts by section. Raises: Invalid, TextTooLong."""
+def validate_texts(texts: Iterable[ReportText]) -> dict[ReportSubject, str]:
+    """Validate a report's texts, and return them by section. Raises: Invalid, TextTooLong."""
     return {each.subject: fit_text(each.text, each.subject.value, 0, MAX_TEXT_LENGTH) for each in texts}
 
 
-def with_texts(content: ReportContent, texts: Mapping[ReportSubject, str]) -> ReportContent:
-    """Return a report with these texts and no others."""
+def replace_texts(content: ReportContent, texts: Mapping[ReportSubject, str]) -> ReportContent:
+    """Return a report's content with all its texts replaced by these."""
     return replace(
         content, sections=tuple(replace(each, text=texts.get(each.subject, "")) for each in content.sections)
     )

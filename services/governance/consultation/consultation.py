@@ -11,12 +11,12 @@ from contracts.governance.commands.courtyard import CorrectConsultation, OpenCon
 from contracts.governance.views.courtyard import Amendment, ConcernedPlace
 from contracts.governance.views.courtyard import ConsultationState as State
 from contracts.registry.views.reference import PlacePath
-from services.governance.amendments import appended
-from services.governance.concerned import codes_of, concerned
+from services.governance.amendments import add_amendment
+from services.governance.concerned import list_current_codes, resolve_places
 from services.wording import fit_text
 
-LONGEST = timedelta(days=30)
-FEWEST_OPTIONS, LONGEST_OPTION = 2, 100
+MAX_DURATION = timedelta(days=30)
+MIN_OPTIONS, MAX_OPTION_LENGTH = 2, 100
 
 
 class Consultation(msgspec.Struct, frozen=True, kw_only=True):
@@ -35,15 +35,15 @@ class Consultation(msgspec.Struct, frozen=True, kw_only=True):
     amendments: tuple[Amendment, ...] = ()
     version: int = 1
 
-    def state_at(self, now: datetime) -> State:
-        """Return the state, which follows from the time."""
+    def compute_state(self, now: datetime) -> State:
+        """Return the consultation's state at a given time."""
         if self.reason is not None:
             return State.CANCELLED
         return State.OPEN if now < self.closes_at else State.CLOSED
 
 
 class Answer(msgspec.Struct, frozen=True, kw_only=True):
-    """A household's answer and the account that gave or entered it; `option` is None once taken back."""
+    """A household's answer, and the account that gave or entered it. `option` is None if it was retracted."""
 
     consultation_id: UUID
     household: str
@@ -55,11 +55,14 @@ class Answer(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def open_consultation(command: OpenConsultation, *, community: str, now: datetime) -> Consultation:
-    """发起: ask the question from now on. Raises: Invalid, TextTooShort, TextTooLong."""
-    options = tuple(fit_text(each, "options", 1, LONGEST_OPTION) for each in command.options)
-    if len(set(options)) < max(len(options), FEWEST_OPTIONS):
+    """发起: open a consultation, which takes answers from now on.
+
+    Raises: Invalid, TextTooShort, TextTooLong.
+    """
+    options = tuple(fit_text(each, "options", 1, MAX_OPTION_LENGTH) for each in command.options)
+    if len(set(options)) < max(len(options), MIN_OPTIONS):
         raise Invalid("give at least two options, all of them different", field="options")
-    if not now < command.closes_at <= now + LONGEST:
+    if not now < command.closes_at <= now + MAX_DURATION:
         raise Invalid("choose an end within the next thirty days", field="closes_at")
     return Consultation(
         id=command.consultation_id,
@@ -67,7 +70,7 @@ def open_consultation(command: OpenConsultation, *, community: str, now: datetim
         topic_id=command.topic_id,
         title=fit_text(command.title, "title", 2, 200),
         text=fit_text(command.text, "text", 0, 5_000),
-        places=concerned(command.places, command.found_places, community),
+        places=resolve_places(command.places, command.found_places, community),
         options=options,
         asked_at=now,
         closes_at=command.closes_at,
@@ -75,10 +78,10 @@ def open_consultation(command: OpenConsultation, *, community: str, now: datetim
 
 
 def check_answer(consultation: Consultation, home: PlacePath, new: Answer, earlier: Answer | None) -> None:
-    """Refuse an answer that may not count. Raises: Conflict, Forbidden, Invalid."""
-    if consultation.state_at(new.at) is not State.OPEN:
+    """Check that an answer may be accepted. Raises: Conflict, Forbidden, Invalid."""
+    if consultation.compute_state(new.at) is not State.OPEN:
         raise Conflict("this consultation has ended; tell the residents' committee what you think")
-    if set(codes_of(consultation.places)).isdisjoint(home.within):
+    if set(list_current_codes(consultation.places)).isdisjoint(home.within):
         raise Forbidden("this consultation asks other households; you can follow its result")
     if new.option is not None and not 0 <= new.option < len(consultation.options):
         raise Invalid("choose one of the options", field="option")
@@ -87,9 +90,9 @@ def check_answer(consultation: Consultation, home: PlacePath, new: Answer, earli
 
 
 def correct(consultation: Consultation, command: CorrectConsultation, *, now: datetime) -> Consultation:
-    """更正: change the wording or the end. Raises: Conflict, Invalid, TextTooShort, TextTooLong."""
+    """更正: correct the wording or the closing time. Raises: Conflict, Invalid, TextTooShort, TextTooLong."""
     _refuse_if_cancelled(consultation)
-    if command.closes_at > now + LONGEST:
+    if command.closes_at > now + MAX_DURATION:
         raise Invalid("choose an end within the next thirty days", field="closes_at")
     amendment = Amendment(
         at=now,
@@ -102,12 +105,15 @@ def correct(consultation: Consultation, command: CorrectConsultation, *, now: da
         title=fit_text(command.title, "title", 2, 200),
         text=fit_text(command.text, "text", 0, 5_000),
         closes_at=max(command.closes_at, min(now, consultation.closes_at)),
-        amendments=appended(consultation.amendments, amendment, erase=command.erase_earlier),
+        amendments=add_amendment(consultation.amendments, amendment, erase=command.erase_earlier),
     )
 
 
 def check_same_question(asked: Consultation, corrected: Consultation) -> None:
-    """Refuse any change of an answered question but characters that are visibly covered. Raises: Conflict."""
+    """Check that a correction only masks characters with `*`; this applies once households have answered.
+
+    Raises: Conflict.
+    """
     for old, new in ((asked.title, corrected.title), (asked.text, corrected.text)):
         if len(old) != len(new) or any(
             now not in (was, "*", "＊") for was, now in zip(old, new, strict=True)
@@ -116,7 +122,7 @@ def check_same_question(asked: Consultation, corrected: Consultation) -> None:
 
 
 def cancel(consultation: Consultation, reason: str) -> Consultation:
-    """取消: cancel it. Raises: Conflict, TextTooShort, TextTooLong."""
+    """取消: cancel a consultation. Raises: Conflict, TextTooShort, TextTooLong."""
     _refuse_if_cancelled(consultation)
     return replace(consultation, reason=fit_text(reason, "reason", 2, 5_000))
 

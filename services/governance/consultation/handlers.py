@@ -14,22 +14,25 @@ from contracts.governance.views.courtyard import ConsultationReceipt
 from contracts.registry.events import Tier
 from contracts.vocabulary import CourtyardNews, Role
 from services.governance import metrics
-from services.governance.authority import Actor, actor
-from services.governance.concerned import codes_of
+from services.governance.authority import Actor, authorize_actor
+from services.governance.concerned import list_current_codes
 from services.governance.consultation import consultation as steps
 from services.governance.consultation.consultation import Answer, Consultation
 from services.governance.consultation.repository import Answers, Consultations
 from services.governance.live_notices import notify_pages, publish_news
 from services.governance.record import Record, RecordEntry
 from services.governance.reference.reorganisations import refuse_if_ended
-from services.governance.topic.news import tell
+from services.governance.topic.news import notify_followers
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import require_in_community
 
 
 def open_consultation(message: commands.OpenConsultation, uow: UnitOfWork) -> ConsultationReceipt:
-    """发起. Raises: Forbidden, Conflict, UnknownTopic, Invalid, TextTooShort, TextTooLong."""
-    by = actor(uow.principal, Role.COMMITTEE)
+    """发起: open a consultation.
+
+    Raises: Forbidden, Conflict, UnknownTopic, Invalid, TextTooShort, TextTooLong.
+    """
+    by = authorize_actor(uow.principal, Role.COMMITTEE)
     refuse_if_ended(by.community, uow)
     if uow.store(Consultations).get(message.consultation_id) is not None:
         raise Conflict
@@ -37,25 +40,31 @@ def open_consultation(message: commands.OpenConsultation, uow: UnitOfWork) -> Co
         require_in_community(uow.store(Topics).get(message.topic_id), by.community)
     opened = steps.open_consultation(message, community=by.community, now=uow.now)
     news = CourtyardChanged(
-        matter_id=opened.id, news=CourtyardNews.ASKED, places=codes_of(opened.places), at=uow.now
+        matter_id=opened.id, news=CourtyardNews.ASKED, places=list_current_codes(opened.places), at=uow.now
     )
     publish_news(news, opened.id, uow)
-    tell(opened.topic_id, TopicNews.CONSULTED, uow, by=by.account_id)
+    notify_followers(opened.topic_id, TopicNews.CONSULTED, uow, by=by.account_id)
     return _save_step(opened, uow, step="open", by=by)
 
 
 def answer_consultation(message: commands.AnswerConsultation, uow: UnitOfWork) -> ConsultationReceipt:
-    """答复. Raises: NotFound, Forbidden, Conflict, Invalid."""
+    """答复: record the answer of the caller's household. Raises: NotFound, Forbidden, Conflict, Invalid."""
     return _save_answer(message, uow, Role.RESIDENT)
 
 
 def enter_door_answer(message: commands.EnterDoorAnswer, uow: UnitOfWork) -> ConsultationReceipt:
-    """上门代录. Raises: NotFound, Forbidden, Conflict, Invalid."""
+    """上门代录: record an answer that staff collected at a household's door.
+
+    Raises: NotFound, Forbidden, Conflict, Invalid.
+    """
     return _save_answer(message, uow, Role.GRID_WORKER, Role.COMMITTEE, Role.CLERK)
 
 
 def correct_consultation(message: commands.CorrectConsultation, uow: UnitOfWork) -> ConsultationReceipt:
-    """更正. Raises: NotFound, Forbidden, Conflict, Invalid, TextTooShort, TextTooLong."""
+    """更正: correct a consultation.
+
+    Raises: NotFound, Forbidden, Conflict, Invalid, TextTooShort, TextTooLong.
+    """
     found, by = _load(message.consultation_id, uow, Role.COMMITTEE)
     corrected = steps.correct(found, message, now=uow.now)
     if uow.store(Answers).exist_for(found.id):
@@ -64,7 +73,7 @@ def correct_consultation(message: commands.CorrectConsultation, uow: UnitOfWork)
 
 
 def cancel_consultation(message: commands.CancelConsultation, uow: UnitOfWork) -> ConsultationReceipt:
-    """取消. Raises: NotFound, Forbidden, Conflict, TextTooShort, TextTooLong."""
+    """取消: cancel a consultation. Raises: NotFound, Forbidden, Conflict, TextTooShort, TextTooLong."""
     found, by = _load(message.consultation_id, uow, Role.COMMITTEE)
     return _save_step(steps.cancel(found, message.reason), uow, step="cancel", by=by)
 
@@ -73,14 +82,14 @@ def _load(consultation_id: UUID, uow: UnitOfWork, *roles: Role) -> tuple[Consult
     found = uow.store(Consultations).get(consultation_id)
     if found is None:
         raise NotFound
-    return found, actor(uow.principal, *roles, community=found.community)
+    return found, authorize_actor(uow.principal, *roles, community=found.community)
 
 
 def _save_answer(
     message: commands.AnswerConsultation | commands.EnterDoorAnswer, uow: UnitOfWork, *roles: Role
 ) -> ConsultationReceipt:
     # After a reorganisation, some of the households asked may belong to another community.
-    found, by = uow.store(Consultations).get(message.consultation_id), actor(uow.principal, *roles)
+    found, by = uow.store(Consultations).get(message.consultation_id), authorize_actor(uow.principal, *roles)
     if found is None:
         raise NotFound
     home = next((each for each in message.found_places if each.tier == Tier.HOUSEHOLD), None)
@@ -106,7 +115,7 @@ def _save_answer(
 
 
 def _save_step(changed: Consultation, uow: UnitOfWork, *, step: str, by: Actor) -> ConsultationReceipt:
-    state = changed.state_at(uow.now)
+    state = changed.compute_state(uow.now)
     uow.store(Record).append(RecordEntry(changed.id, uow.now, step, state, by.role, by.account_id))
     uow.after_commit(metrics.CIVIC.labels("consultation", step).inc)
     return _save(changed, uow)

@@ -16,7 +16,7 @@ from contracts.governance.queries import GetConsultation, ListConsultationAnswer
 from contracts.governance.views import courtyard as views
 from contracts.vocabulary import Role
 from services.governance import paging
-from services.governance.authority import actor
+from services.governance.authority import authorize_actor
 from services.governance.consultation.consultation import Consultation
 from services.governance.consultation.repository import Answers, Consultations
 from services.governance.paging import CURSORS, Cursor
@@ -31,7 +31,7 @@ _ALIKE = ("community", "topic_id", "title", "text", "places", "asked_at", "close
 
 def list_consultations(database: Database, query: ListConsultations) -> views.ConsultationPage:
     """Return a page of consultations, newest first. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
     page = paging.select_page(
         Consultations.select(),
         Consultations.table.c.asked_at,
@@ -42,25 +42,31 @@ def list_consultations(database: Database, query: ListConsultations) -> views.Co
     with database.reading() as connection:
         found = Consultations.fetch(connection, page)
         items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.asked_at, last.id))
-        return views.ConsultationPage(items=_views(connection, items), next_cursor=next_cursor)
+        return views.ConsultationPage(items=_build_views(connection, items), next_cursor=next_cursor)
 
 
 def get_consultation(database: Database, query: GetConsultation) -> views.ConsultationView:
     """Return a consultation with its result so far. Raises: NotFound."""
     with database.reading() as connection:
-        return _views(connection, [_find(connection, query.consultation_id)])[0]
+        return _build_views(connection, [_find(connection, query.consultation_id)])[0]
 
 
 def list_answers(
     database: Database, principal: Principal, query: ListConsultationAnswers
 ) -> views.ConsultationAnswers:
-    """Return a resident's own answer, or to staff who has answered. Raises: NotFound, Forbidden."""
+    """Return the answers that the caller may see.
+
+    A resident sees their own. Staff see which households have answered, and the option only if it was
+    collected at the door.
+
+    Raises: NotFound, Forbidden.
+    """
     with database.reading() as connection:
         found = _find(connection, query.consultation_id)
         roles = (Role.COMMITTEE, Role.CLERK, Role.GRID_WORKER, Role.RESIDENT)
         # Residents and grid workers see only their own, which a reorganisation may have moved elsewhere.
         sees_all = principal.has(Role.COMMITTEE, Role.CLERK)
-        by = actor(principal, *roles, community=found.community if sees_all else None)
+        by = authorize_actor(principal, *roles, community=found.community if sees_all else None)
         answers = Answers.read(connection, _ANSWERS, {"id": found.id})
     if by.role is Role.RESIDENT:
         answers = [each for each in answers if each.by == by.account_id]
@@ -84,7 +90,7 @@ def _find(connection: Connection, consultation_id: UUID) -> Consultation:
     return found
 
 
-def _views(connection: Connection, found: Sequence[Consultation]) -> tuple[views.ConsultationView, ...]:
+def _build_views(connection: Connection, found: Sequence[Consultation]) -> tuple[views.ConsultationView, ...]:
     chosen, at_door = Counter[tuple[UUID, int]](), Counter[UUID]()
     for key, option, count, entered in connection.execute(_COUNTS, {"ids": [each.id for each in found]}):
         chosen[key, option] = count
@@ -93,7 +99,7 @@ def _views(connection: Connection, found: Sequence[Consultation]) -> tuple[views
     return tuple(
         views.ConsultationView(
             consultation_id=each.id,
-            state=each.state_at(now),
+            state=each.compute_state(now),
             options=tuple(
                 views.ConsultationOption(text=text, households=chosen[each.id, number])
                 for number, text in enumerate(each.options)

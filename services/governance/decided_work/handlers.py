@@ -17,8 +17,8 @@ from services.governance.decided_work.work import (
     STATE_AFTER,
     Source,
     WorkItem,
+    apply_case_event,
     commission,
-    with_case_event,
 )
 from services.governance.reference.repository import Categories, Grid, Grids
 from services.refusals import UnknownCategory, UnknownGrid
@@ -55,7 +55,7 @@ def validate_action(
     grid, category = uow.store(Grids).get(action.grid), uow.store(Categories).get(action.category)
     if grid is None or community not in (None, grid.community) or not grid.exists(uow.now):
         raise UnknownGrid(grid=action.grid)
-    if category is None or not category.in_force(uow.now):
+    if category is None or not category.is_in_force(uow.now):
         raise UnknownCategory(category=action.category)
     return grid
 
@@ -64,10 +64,10 @@ def track_case(event: CaseEvent, uow: UnitOfWork) -> None:
     """Update the work item of a case, if the case came from a decision."""
     item = uow.store(WorkItems).get(event.case_id)
     if item is not None:
-        uow.store(WorkItems).put(event.case_id, with_case_event(item, event))
+        uow.store(WorkItems).put(event.case_id, apply_case_event(item, event))
 
 
-def case_reported(event: CaseReported | CaseSettled, uow: UnitOfWork) -> None:
+def record_reported_case(event: CaseReported | CaseSettled, uow: UnitOfWork) -> None:
     """Record a new case, so that a topic can later be raised from it."""
     known = ReportedCase(event.case_id, event.community, event.reporter_id)
     uow.store(ReportedCases).put(event.case_id, known)
@@ -75,7 +75,7 @@ def case_reported(event: CaseReported | CaseSettled, uow: UnitOfWork) -> None:
         track_case(event, uow)
 
 
-def case_moved(event: CaseMoved, uow: UnitOfWork) -> None:
+def move_case(event: CaseMoved, uow: UnitOfWork) -> None:
     """Move a recorded case and its work item, if any, to their new community."""
     uow.store(ReportedCases).put(
         event.case_id, ReportedCase(event.case_id, event.community, event.reporter_id)
@@ -89,8 +89,8 @@ _OF_CASE = (WorkItems, attrgetter("case_id"))
 _HANDLED_ELSEWHERE = (CaseReported, CaseEscalated, *ENDINGS)
 
 EVENTS: tuple[EventRoute, ...] = (
-    on(CaseReported, case_reported, loads=(_OF_CASE,)),
-    on(CaseSettled, case_reported),
-    on(CaseMoved, case_moved, loads=(_OF_CASE,)),
+    on(CaseReported, record_reported_case, loads=(_OF_CASE,)),
+    on(CaseSettled, record_reported_case),
+    on(CaseMoved, move_case, loads=(_OF_CASE,)),
     *(on(event, track_case, loads=(_OF_CASE,)) for event in STATE_AFTER if event not in _HANDLED_ELSEWHERE),
 )

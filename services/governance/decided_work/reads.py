@@ -14,7 +14,7 @@ from services.governance.decided_work.work import Origin, WorkItem
 from services.governance.paging import CURSORS, Cursor
 
 _OF = "WHERE origin_id = ANY(%(origins)s) ORDER BY certified_at, case_id"
-_MOST_FOUND = 20
+_MAX_FOUND = 20
 # Letters and digits only, so that no word has a special meaning in a pattern.
 _WORD = re.compile(r"[^\W_]+")
 _ASSEMBLIES = sa.text("""
@@ -23,42 +23,44 @@ WHERE point.id = ANY(:points)
 """)
 
 
-def page(connection: Connection, *, community: str | None, behind: Cursor | None, limit: int) -> WorkPage:
+def read_page(
+    connection: Connection, *, community: str | None, behind: Cursor | None, limit: int
+) -> WorkPage:
     """Return a page of decided work, newest first."""
     query = paging.select_page(
         WorkItems.select(), work_item.c.certified_at, community=community, behind=behind, limit=limit
     )
     found = WorkItems.fetch(connection, query)
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.certified_at, last.case_id))
-    return WorkPage(items=tuple(map(view_of, items)), next_cursor=next_cursor)
+    return WorkPage(items=tuple(map(build_view, items)), next_cursor=next_cursor)
 
 
-def containing(connection: Connection, search: str, *, community: str | None) -> tuple[WorkView, ...]:
-    """Return the newest work whose text has every word of a search."""
+def search_text(connection: Connection, search: str, *, community: str | None) -> tuple[WorkView, ...]:
+    """Return the newest work items whose text contains every word of a search."""
     matches = [work_item.c.text.ilike(f"%{word}%") for word in _WORD.findall(search)]
     if not matches:
         return ()
     query = WorkItems.select().where(*matches)
     if community is not None:
         query = query.where(work_item.c.community == community)
-    newest = query.order_by(work_item.c.certified_at.desc(), work_item.c.case_id.desc()).limit(_MOST_FOUND)
-    return tuple(map(view_of, WorkItems.fetch(connection, newest)))
+    newest = query.order_by(work_item.c.certified_at.desc(), work_item.c.case_id.desc()).limit(_MAX_FOUND)
+    return tuple(map(build_view, WorkItems.fetch(connection, newest)))
 
 
-def for_decisions(connection: Connection, origins: Sequence[UUID]) -> tuple[WorkView, ...]:
+def list_for_decisions(connection: Connection, origins: Sequence[UUID]) -> tuple[WorkView, ...]:
     """Return the work that resulted from these decisions, oldest first."""
-    return tuple(map(view_of, WorkItems.read(connection, _OF, {"origins": list(origins)})))
+    return tuple(map(build_view, WorkItems.read(connection, _OF, {"origins": list(origins)})))
 
 
-def for_cases(connection: Connection, case_ids: Sequence[UUID]) -> WorkOfCases:
-    """Return the work behind those of these cases that have any."""
+def list_for_cases(connection: Connection, case_ids: Sequence[UUID]) -> WorkOfCases:
+    """Return the work items from which these cases were created, skipping other cases."""
     items = WorkItems.find(connection, case_ids).values()
     points = [each.origin_id for each in items if each.origin is Origin.ASSEMBLY]
     assemblies = connection.execute(_ASSEMBLIES, {"points": points}).all() if points else []
-    return WorkOfCases(items=tuple(map(view_of, items)), assemblies=dict(assemblies))
+    return WorkOfCases(items=tuple(map(build_view, items)), assemblies=dict(assemblies))
 
 
-def view_of(item: WorkItem) -> WorkView:
+def build_view(item: WorkItem) -> WorkView:
     """Return the public view of a work item, which omits the responsible account."""
     fields = {name: getattr(item, name) for name in WorkView.__struct_fields__ if name != "origin"}
     return WorkView(origin=item.origin.value, **fields)

@@ -46,12 +46,12 @@ reported_case = sa.Table(
 class WorkItems(TableStore[UUID, WorkItem], table=work_item, lock="UPDATE"):
     """The work items of one unit of work by case, locked."""
 
-    def of(self, origin_id: UUID) -> list[WorkItem]:
+    def list_for_decision(self, origin_id: UUID) -> list[WorkItem]:
         """Return the work items of one decision, without this unit of work's changes."""
         clause = "WHERE origin_id = %(origin)s ORDER BY case_id"
         return self.read(self.connection, clause, {"origin": origin_id})
 
-    def of_all(self, origins: Collection[UUID]) -> list[WorkItem]:
+    def list_for_decisions(self, origins: Collection[UUID]) -> list[WorkItem]:
         """Return the work items of several decisions, unlocked and with this unit of work's changes."""
         stored = self.read(self.connection, "WHERE origin_id = ANY(%(origins)s)", {"origins": list(origins)})
         items = {each.case_id: each for each in stored} | self._kept | self._staged

@@ -13,7 +13,7 @@ from contracts.intake import events
 from contracts.intake.events import CaseEvent
 from services.wording import fit_text
 
-SHORTEST_TEXT, LONGEST_TEXT = 2, 5_000
+MIN_TEXT_LENGTH, MAX_TEXT_LENGTH = 2, 5_000
 
 
 class Origin(StrEnum):
@@ -107,14 +107,14 @@ def commission(action: Action, source: Source, *, number: int, added_by: UUID | 
     """
     resolution_id = uuid5(added_by or source.origin_id, f"{source.origin} {number}")
     item = WorkItem(
-        case_id=case_id_of(resolution_id),
+        case_id=derive_case_id(resolution_id),
         resolution_id=resolution_id,
         origin=source.origin,
         origin_id=source.origin_id,
         community=source.community,
         grid=action.grid,
         category=action.category,
-        text=fit_text(action.text, "text", SHORTEST_TEXT, LONGEST_TEXT),
+        text=fit_text(action.text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         owner_id=source.owner_id,
         due_on=action.due_on,
         certified_at=source.at,
@@ -132,13 +132,13 @@ def commission(action: Action, source: Source, *, number: int, added_by: UUID | 
     return NewWork(item, event)
 
 
-def with_case_event(item: WorkItem, event: CaseEvent) -> WorkItem:
+def apply_case_event(item: WorkItem, event: CaseEvent) -> WorkItem:
     """Return a work item updated from an event of its case."""
     is_at_work = isinstance(event, events.CaseReporterAnswered) and event.lead is not None
     state = item.case_state if is_at_work else STATE_AFTER[type(event)]
     return msgspec.structs.replace(item, number=event.number, case_state=state, moved_at=event.at)
 
 
-def case_id_of(resolution_id: UUID) -> UUID:
+def derive_case_id(resolution_id: UUID) -> UUID:
     """Derive the id of a resolution's case deterministically."""
     return uuid5(resolution_id, "case")

@@ -17,9 +17,9 @@ from services.governance.vote.box_repository import outdate_lists
 from services.governance.vote.mandate_repository import (
     MandateStore,
     RevokedMandates,
-    electors_among,
+    filter_electors,
     has_voted,
-    sharing_with,
+    list_co_electors,
 )
 from services.governance.vote.persistence import load, load_for_command, save
 from services.governance.vote.repository import Votes
@@ -37,7 +37,7 @@ def name_candidates(command: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
         vote,
         command,
         uow.principal,
-        electors=accounts_on_roll(vote, uow),
+        electors=list_accounts_on_roll(vote, uow),
         holders={each.holder for each in uow.store(MandateStore).get(vote.id) or ()},
         election=None if earlier is None else load(earlier, uow),
         now=uow.now,
@@ -48,13 +48,13 @@ def name_candidates(command: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
 def give_mandate(command: GiveMandate, uow: UnitOfWork) -> VoteReceipt:
     """登记委托: record a mandate. Raises: UnknownVote, and the refusals of `mandates.give_mandate`."""
     vote = load_for_command(command, uow)
-    given = uow.store(MandateStore).get(vote.id) or ()
+    existing = uow.store(MandateStore).get(vote.id) or ()
     both = (command.giver, command.holder)
-    electors = () if vote.roll_id is None else electors_among(uow.connection, vote.roll_id, both)
+    electors = () if vote.roll_id is None else filter_electors(uow.connection, vote.roll_id, both)
     step, mandate = mandates.give_mandate(
-        vote, command, uow.principal, given=given, electors=electors, now=uow.now
+        vote, command, uow.principal, existing=existing, electors=electors, now=uow.now
     )
-    uow.store(MandateStore).put(vote.id, (*given, mandate))
+    uow.store(MandateStore).put(vote.id, (*existing, mandate))
     outdate_lists(vote, uow)
     return save(step, uow)
 
@@ -66,9 +66,11 @@ def revoke_mandate(command: RevokeMandate, uow: UnitOfWork) -> VoteReceipt:
         vote,
         command,
         uow.principal,
-        given=uow.store(MandateStore).get(vote.id) or (),
+        existing=uow.store(MandateStore).get(vote.id) or (),
         used=has_voted(uow.connection, vote.id, command.giver),
-        household=() if vote.roll_id is None else sharing_with(uow.connection, vote.roll_id, command.giver),
+        household=()
+        if vote.roll_id is None
+        else list_co_electors(uow.connection, vote.roll_id, command.giver),
         now=uow.now,
     )
     uow.store(RevokedMandates).append((vote.id, command.giver))
@@ -86,9 +88,9 @@ def withdraw_candidate(command: WithdrawCandidate, uow: UnitOfWork) -> VoteRecei
     )
 
 
-def accounts_on_roll(vote: Vote, uow: UnitOfWork) -> frozenset[UUID]:
+def list_accounts_on_roll(vote: Vote, uow: UnitOfWork) -> frozenset[UUID]:
     """Return all electors on a vote's roll."""
-    entries = [] if vote.roll_id is None else uow.store(Entries).all_of(vote.roll_id)
+    entries = [] if vote.roll_id is None else uow.store(Entries).list_all(vote.roll_id)
     return frozenset(account for entry in entries for account in entry.electors)
 
 

@@ -10,20 +10,20 @@ from contracts.governance.commands.elections import Candidate
 from contracts.governance.views.elections import NominatedBy, RunOff
 from services.governance.vote.errors import (
     CandidateTwice,
-    CodeUnfit,
+    InvalidCandidateCode,
     NotEligible,
     RunsTheElection,
     TooFewCandidates,
     TooFewNominators,
 )
 
-FEWEST_NOMINATORS = 10
+MIN_NOMINATORS = 10
 _CODE = re.compile(r"[a-z0-9][a-z0-9-]{0,19}")
 # The answers to a question cannot be codes of candidates.
 _ANSWERS = frozenset({"yes", "no", "abstain"})
 
 
-def slate(
+def build_slate(
     candidates: Sequence[Candidate], *, seats: int, electors: Collection[UUID], running: Collection[UUID]
 ) -> tuple[Candidate, ...]:
     """Validate the candidates and return the slate 候选人名单, sorted by code.
@@ -32,22 +32,22 @@ def slate(
 
     `running` holds the accounts of the election committee 居民选举委员会.
 
-    Raises: TooFewCandidates, CandidateTwice, CodeUnfit, NotEligible, RunsTheElection, TooFewNominators,
-    Invalid for names that a voter cannot tell apart.
+    Raises: TooFewCandidates, CandidateTwice, InvalidCandidateCode, NotEligible, RunsTheElection,
+    TooFewNominators, Invalid for names that a voter cannot tell apart.
     """
     if len(candidates) <= seats:
         raise TooFewCandidates(field="candidates", at_least=seats + 1)
     for names in ({each.code for each in candidates}, {each.account for each in candidates}):
         if len(names) < len(candidates):
             raise CandidateTwice(field="candidates")
-    if len({_as_read(each.name) for each in candidates}) < len(candidates):
+    if len({_normalise_name(each.name) for each in candidates}) < len(candidates):
         raise Invalid("two candidates have the same name; add what tells them apart", field="candidates")
     for each in candidates:
         _check_candidate(each, electors=electors, running=running)
     return tuple(sorted(candidates, key=lambda each: each.code))
 
 
-def run_off_slate(
+def build_run_off_slate(
     candidates: Sequence[Candidate], left: RunOff, *, electors: Collection[UUID]
 ) -> tuple[Candidate, ...]:
     """Return the run-off's candidates who are still on the roll, sorted by code.
@@ -60,17 +60,18 @@ def run_off_slate(
     return tuple(sorted(standing, key=lambda each: each.code))
 
 
-def _as_read(name: str) -> str:
+def _normalise_name(name: str) -> str:
+    """Return a name without differences of case, width and spacing, for comparing names."""
     return "".join(unicodedata.normalize("NFKC", name).casefold().split())
 
 
 def _check_candidate(candidate: Candidate, *, electors: Collection[UUID], running: Collection[UUID]) -> None:
     if not _CODE.fullmatch(candidate.code) or candidate.code in _ANSWERS:
-        raise CodeUnfit(candidate=candidate.code)
+        raise InvalidCandidateCode(candidate=candidate.code)
     if candidate.account not in electors:
         raise NotEligible(candidate=candidate.code)
     if candidate.account in running:
         raise RunsTheElection(candidate=candidate.code)
     nominators = set(candidate.nominators) & set(electors)
-    if candidate.nominated_by is NominatedBy.ELECTORS and len(nominators) < FEWEST_NOMINATORS:
-        raise TooFewNominators(candidate=candidate.code, at_least=FEWEST_NOMINATORS)
+    if candidate.nominated_by is NominatedBy.ELECTORS and len(nominators) < MIN_NOMINATORS:
+        raise TooFewNominators(candidate=candidate.code, at_least=MIN_NOMINATORS)

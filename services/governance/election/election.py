@@ -15,17 +15,17 @@ from contracts.governance.views.committee_elections import NamedElector
 from contracts.registry.views.electors import PublishedPerson
 from contracts.vocabulary import Role
 from services.governance.assembly.assembly import Assembly
-from services.governance.vote.vote import SHORTEST, Presiding, is_among
+from services.governance.vote.vote import MIN_TEXT_LENGTH, Presiding, is_presiding
 from services.wording import fit_text
 
-FEWEST_MEMBERS, LONGEST_REASON = 3, 500
+MIN_MEMBERS, MAX_REASON_LENGTH = 3, 500
 _HELD = frozenset({AssemblyState.CLOSED, AssemblyState.PUBLISHED, AssemblyState.CERTIFIED})
 _RELATIVE_STANDS = "近亲属是候选人 A close relative is a candidate"
 _REPLACED = "改选 Replaced by a new choice"
 
 
 class Member(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody's time on an election committee, and the close relatives that they have declared."""
+    """A person's membership of an election committee, and the close relatives that they have declared."""
 
     person_id: UUID
     name: str
@@ -66,24 +66,29 @@ class Election(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def presiding(self) -> tuple[Presiding, ...]:
-        """Those who may act for the election committee; nobody once the election is over."""
+        """The members who may act for the election committee; empty once the election is over."""
         return () if self.is_over else tuple(Presiding(each.person_id, each.since) for each in self.sitting)
 
 
 def require_member(election: Election, principal: Principal) -> None:
     """Check that the caller is on the election committee. Raises: Forbidden."""
-    if not is_among(election.presiding, principal):
+    if not is_presiding(election.presiding, principal):
         raise Forbidden("only the election committee may do this")
 
 
 def require_member_or_district(election: Election, principal: Principal) -> None:
-    """Check that the caller is on the election committee, or is the district. Raises: Forbidden."""
+    """Check that the caller is on the election committee or acts for the district. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER):
         require_member(election, principal)
 
 
 def check_assembly(assembly: Assembly | None, community: str, *, after: datetime | None = None) -> None:
-    """Check that an assembly has decided something, and met `after` the last choice. Raises: Invalid."""
+    """Check that an assembly can have chosen the election committee.
+
+    It must belong to the community, have passed a point, and have met later than `after`.
+
+    Raises: Invalid.
+    """
     if assembly is None or assembly.community != community:
         raise Invalid("choose the assembly that chose the election committee", field="assembly_id")
     if assembly.state not in _HELD or not any(each.passed for each in assembly.agenda):
@@ -96,16 +101,16 @@ def check_assembly(assembly: Assembly | None, community: str, *, after: datetime
         )
 
 
-def choose(
+def seat_committee(
     election: Election, command: commands.ChooseCommittee, *, candidates: Collection[UUID], now: datetime
 ) -> Election:
-    """推选: seat the members whom an assembly has chosen, in the place of any others. Raises: Invalid."""
-    chosen = named(command.members, command.found_persons, field="members")
-    if len(chosen) < max(FEWEST_MEMBERS, len(command.members)):
+    """推选: make the chosen people the election committee, replacing any other members. Raises: Invalid."""
+    chosen = resolve_persons(command.members, command.found_persons, field="members")
+    if len(chosen) < max(MIN_MEMBERS, len(command.members)):
         raise Invalid("an election committee needs at least three different people", field="members")
     before = {each.person_id: each for each in election.members}
-    members = tuple(_seat(each, before.get(each.person_id), now) for each in chosen)
-    if any(_is_interested(each, candidates) for each in members):
+    members = tuple(_build_member(each, before.get(each.person_id), now) for each in chosen)
+    if any(_has_conflict_of_interest(each, candidates) for each in members):
         raise Invalid("a candidate or a close relative of one cannot be a member", field="members")
     former = tuple(
         each if each.left_at else replace(each, left_at=now, reason=_REPLACED)
@@ -115,29 +120,38 @@ def choose(
     return replace(election, members=(*former, *members), assembly_id=command.assembly_id, chosen_at=now)
 
 
-def _seat(person: PublishedPerson, before: Member | None, now: datetime) -> Member:
+def _build_member(person: PublishedPerson, before: Member | None, now: datetime) -> Member:
+    """Return a person's current membership, or a new one that keeps the relatives they declared before."""
     if before is not None and before.left_at is None:
         return before
     relatives = () if before is None else before.relatives
     return Member(person_id=person.person_id, name=person.name, since=now, relatives=relatives)
 
 
-def named(persons: Iterable[UUID], found: Sequence[PublishedPerson], *, field: str) -> list[PublishedPerson]:
-    """Return persons as the register has them, each once. Raises: Invalid for one who may not vote here."""
+def resolve_persons(
+    persons: Iterable[UUID], found: Sequence[PublishedPerson], *, field: str
+) -> list[PublishedPerson]:
+    """Look up these ids among the people that registry has found, and return each person once.
+
+    Raises: Invalid for one who may not vote here.
+    """
     known, wanted = {each.person_id: each for each in found}, dict.fromkeys(persons)
     if not wanted.keys() <= known.keys():
         raise Invalid("only those who may vote in this community can be named", field=field)
     return [known[each] for each in wanted]
 
 
-def leave(
+def leave_committee(
     election: Election, command: commands.LeaveElectionCommittee, principal: Principal, *, now: datetime
 ) -> Election:
-    """退出: a member leaves; the next one becomes chair. Raises: Forbidden, NotFound, Conflict."""
+    """退出: remove a member from the election committee. If the chair leaves, the next member becomes chair.
+
+    Raises: Forbidden, NotFound, Conflict.
+    """
     if not principal.has(Role.DISPATCHER):
         _require_self_or_chair(election, command.person_id, principal)
-    reason = fit_text(command.reason, "reason", SHORTEST, LONGEST_REASON)
-    return _with_member(election, command.person_id, left_at=now, reason=reason)
+    reason = fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_REASON_LENGTH)
+    return _update_member(election, command.person_id, left_at=now, reason=reason)
 
 
 def declare_relatives(
@@ -148,20 +162,26 @@ def declare_relatives(
     candidates: Collection[UUID],
     now: datetime,
 ) -> Election:
-    """申报近亲属: set a member's relatives; if one stands, the member leaves. Raises: as `leave`, Invalid."""
+    """申报近亲属: set a member's close relatives. If one of them is a candidate, the member leaves.
+
+    Raises: as `leave`, Invalid.
+    """
     _require_self_or_chair(election, command.person_id, principal)
     relatives = tuple(
         NamedElector(person_id=each.person_id, name=each.name)
-        for each in named(command.relatives, command.found_persons, field="relatives")
+        for each in resolve_persons(command.relatives, command.found_persons, field="relatives")
     )
     must_leave = any(each in candidates for each in command.relatives)
     leaving = {"left_at": now, "reason": _RELATIVE_STANDS} if must_leave else {}
-    return _with_member(election, command.person_id, relatives=relatives, has_declared=True, **leaving)
+    return _update_member(election, command.person_id, relatives=relatives, has_declared=True, **leaving)
 
 
-def refuse_interested(election: Election, candidates: Collection[UUID]) -> None:
-    """Refuse candidates while one of them, or a close relative of one, presides. Raises: Conflict."""
-    member = next((each for each in election.sitting if _is_interested(each, candidates)), None)
+def refuse_conflict_of_interest(election: Election, candidates: Collection[UUID]) -> None:
+    """Refuse candidates who are on the election committee, or are close relatives of a member.
+
+    Raises: Conflict.
+    """
+    member = next((each for each in election.sitting if _has_conflict_of_interest(each, candidates)), None)
     if member is not None:
         raise Conflict(
             "a member of the election committee, or a close relative of one, is among the candidates; "
@@ -170,13 +190,14 @@ def refuse_interested(election: Election, candidates: Collection[UUID]) -> None:
         )
 
 
-def end(election: Election, **outcome: date | str) -> Election:
-    """End an election. Nobody needs to know the members' relatives any longer."""
+def end_election(election: Election, **outcome: date | str) -> Election:
+    """End an election, and delete the members' relatives, which are no longer needed."""
     members = tuple(replace(each, relatives=()) for each in election.members)
     return replace(election, members=members, **outcome)
 
 
-def _is_interested(member: Member, candidates: Collection[UUID]) -> bool:
+def _has_conflict_of_interest(member: Member, candidates: Collection[UUID]) -> bool:
+    """Return whether a member or one of their close relatives is a candidate."""
     return any(
         each in candidates for each in (member.person_id, *(one.person_id for one in member.relatives))
     )
@@ -188,8 +209,8 @@ def _require_self_or_chair(election: Election, person_id: UUID, principal: Princ
         raise Forbidden("ask that member or the chair to record this")
 
 
-def _with_member(election: Election, person_id: UUID, **changes: object) -> Election:
-    """Change a sitting member. Raises: NotFound."""
+def _update_member(election: Election, person_id: UUID, **changes: object) -> Election:
+    """Return the election with changes to one of its current members. Raises: NotFound."""
     member = next((each for each in election.sitting if each.person_id == person_id), None)
     if member is None:
         raise NotFound("this person is not on the election committee")

@@ -18,24 +18,24 @@ from contracts.governance.views.committee_elections import ElectionReceipt
 from contracts.vocabulary import Role, RollKind
 from services.governance.assembly import register as registers
 from services.governance.assembly.errors import NoRepresentatives
-from services.governance.assembly.register_handlers import register_of, save_register
+from services.governance.assembly.register_handlers import load_register, save_register
 from services.governance.assembly.repository import Assemblies
 from services.governance.authority import authorize
 from services.governance.election import election as elections
 from services.governance.election import rounds
-from services.governance.election.candidate_handlers import accounts_on_roll
-from services.governance.election.election import LONGEST_REASON, Election
-from services.governance.election.persistence import actor_in, load, save
+from services.governance.election.candidate_handlers import list_accounts_on_roll
+from services.governance.election.election import MAX_REASON_LENGTH, Election
+from services.governance.election.persistence import identify_actor, load, save
 from services.governance.election.repository import Elections
 from services.governance.reference.reorganisations import has_representatives, is_active, refuse_if_ended
 from services.governance.vote import handlers as vote_handlers
 from services.governance.vote import persistence as votes
 from services.governance.vote.box_repository import Pollings
-from services.governance.vote.boxes import unopened_copy
+from services.governance.vote.boxes import copy_unopened
 from services.governance.vote.errors import PleaseConfirm
 from services.governance.vote.mandate_repository import MandateStore
-from services.governance.vote.roll_guards import FEWEST_ELECTORS
-from services.governance.vote.vote import SHORTEST, Nominee, Vote
+from services.governance.vote.roll_guards import MIN_ELECTORS
+from services.governance.vote.vote import MIN_TEXT_LENGTH, Nominee, Vote
 from services.refusals import UnknownPlace
 from services.wording import fit_text
 
@@ -47,31 +47,31 @@ def form_election_committee(message: commands.FormElectionCommittee, uow: UnitOf
     if not is_own and not is_active(uow.connection, message.community):
         raise UnknownPlace(place=message.community)
     refuse_if_ended(message.community, uow)
-    last = uow.store(Elections).latest_of(message.community)
+    last = uow.store(Elections).find_latest(message.community)
     if last is not None and not last.is_over:
         raise Conflict("this community has an election already; open that one", election_id=str(last.id))
     new = Election(id=message.election_id, community=message.community, formed_at=uow.now, chosen_at=uow.now)
     _check_choice(new, message, uow, after=None if last is None else last.chosen_at)
-    return save(elections.choose(new, message, candidates=(), now=uow.now), message, uow)
+    return save(elections.seat_committee(new, message, candidates=(), now=uow.now), message, uow)
 
 
 def replace_election_committee(
     message: commands.ReplaceElectionCommittee, uow: UnitOfWork
 ) -> ElectionReceipt:
-    """改选: seat another election committee. Raises: NotFound, Conflict, Forbidden, Invalid."""
+    """改选: replace the election committee. Raises: NotFound, Conflict, Forbidden, Invalid."""
     election, held = load(message, uow)
     authorize(uow.principal, election.community, Role.COMMITTEE, Role.DISPATCHER)
     if held and not uow.principal.has(Role.DISPATCHER):
         raise Forbidden("the election has been called; ask the district to record the new members")
     _check_choice(election, message, uow, after=election.chosen_at)
-    chosen = elections.choose(election, message, candidates=rounds.candidates_of(held), now=uow.now)
+    chosen = elections.seat_committee(election, message, candidates=rounds.list_candidates(held), now=uow.now)
     return save(chosen, message, uow)
 
 
 def _check_choice(
     election: Election, message: commands.ChooseCommittee, uow: UnitOfWork, *, after: datetime | None
 ) -> None:
-    """The outgoing committee only records what an assembly has chosen; the district needs none."""
+    """Check that an assembly chose the election committee. Only the district may appoint one without that."""
     is_district, assembly_id = uow.principal.has(Role.DISPATCHER), message.assembly_id
     if assembly_id is not None or not is_district:
         assembly = None if assembly_id is None else uow.store(Assemblies).get(assembly_id)
@@ -79,16 +79,19 @@ def _check_choice(
 
 
 def leave_election_committee(message: commands.LeaveElectionCommittee, uow: UnitOfWork) -> ElectionReceipt:
-    """退出居民选举委员会: a member leaves. Raises: NotFound, Conflict, Forbidden."""
+    """退出居民选举委员会: remove a member from the election committee.
+
+    Raises: NotFound, Conflict, Forbidden.
+    """
     election, _ = load(message, uow)
-    return save(elections.leave(election, message, uow.principal, now=uow.now), message, uow)
+    return save(elections.leave_committee(election, message, uow.principal, now=uow.now), message, uow)
 
 
 def declare_relatives(message: commands.DeclareRelatives, uow: UnitOfWork) -> ElectionReceipt:
     """申报近亲属: set a member's relatives. Raises: NotFound, Conflict, Forbidden, Invalid."""
     election, held = load(message, uow)
     declared = elections.declare_relatives(
-        election, message, uow.principal, candidates=rounds.candidates_of(held), now=uow.now
+        election, message, uow.principal, candidates=rounds.list_candidates(held), now=uow.now
     )
     return save(declared, message, uow)
 
@@ -99,9 +102,9 @@ def call_election(message: commands.CallElection, uow: UnitOfWork) -> ElectionRe
     Raises: NotFound, Conflict, Forbidden, Invalid, NoRepresentatives.
     """
     election, held = _load_as_member(message, uow)
-    if rounds.is_running(held) or rounds.winners(held):
+    if rounds.is_running(held) or rounds.list_winners(held):
         raise Conflict("the election is called already; correct its round, or void it first")
-    step = rounds.first_round(election, message, uow.principal, now=uow.now)
+    step = rounds.begin_first_round(election, message, uow.principal, now=uow.now)
     vote = step.vote
     assert vote.rule is not None, "a round has its rule"
     if message.day <= local_day(uow.now + timedelta(days=vote.rule.roll_days)):
@@ -109,7 +112,7 @@ def call_election(message: commands.CallElection, uow: UnitOfWork) -> ElectionRe
             "the roll is published twenty days before the election; choose a later day", field="day"
         )
     if vote.roll_kind is RollKind.REPRESENTATIVES:
-        vote = replace(vote, representatives=_representatives(election.community, uow))
+        vote = replace(vote, representatives=_list_representatives(election.community, uow))
     votes.save(step._replace(vote=vote), uow)
     vote_handlers.request_roll(
         RequestRoll(command_id=message.command_id, vote_id=vote.id, as_of=message.day), uow
@@ -118,14 +121,14 @@ def call_election(message: commands.CallElection, uow: UnitOfWork) -> ElectionRe
     return save(called, message, uow)
 
 
-def _representatives(community: str, uow: UnitOfWork) -> tuple[UUID, ...]:
-    """Return who votes in an election by representatives. Raises: NoRepresentatives, Invalid."""
+def _list_representatives(community: str, uow: UnitOfWork) -> tuple[UUID, ...]:
+    """Return the electors of an election by representatives. Raises: NoRepresentatives, Invalid."""
     if not has_representatives(uow.connection, community):
         raise NoRepresentatives
     found = tuple(
-        each.person_id for each in register_of(community, uow).members if each.seat is Seat.REPRESENTATIVE
+        each.person_id for each in load_register(community, uow).members if each.seat is Seat.REPRESENTATIVE
     )
-    if len(found) < FEWEST_ELECTORS:
+    if len(found) < MIN_ELECTORS:
         raise Invalid("fewer than ten representatives are registered; complete their register", field="form")
     return found
 
@@ -133,23 +136,25 @@ def _representatives(community: str, uow: UnitOfWork) -> tuple[UUID, ...]:
 def change_posts(message: commands.ChangePosts, uow: UnitOfWork) -> ElectionReceipt:
     """更正职数: correct the title and the seats. Raises: NotFound, Conflict, Forbidden, Invalid."""
     election, held = _load_as_member(message, uow)
-    votes.save_unstepped(rounds.change_posts(_last_round(held), message), uow, action=message.method)
+    votes.save_without_step(
+        rounds.change_posts(_require_last_round(held), message), uow, action=message.method
+    )
     return save(replace(election, is_by_election=message.is_by_election), message, uow)
 
 
 def nominate_candidates(message: commands.NominateCandidates, uow: UnitOfWork) -> ElectionReceipt:
     """公布候选人: name the candidates. Raises: NotFound, and the refusals of `rounds.nominate`."""
     election, held = _load_as_member(message, uow)
-    vote = _last_round(held)
+    vote = _require_last_round(held)
     step = rounds.nominate(
         vote,
         message,
         uow.principal,
-        electors=accounts_on_roll(vote, uow),
+        electors=list_accounts_on_roll(vote, uow),
         holders={each.holder for each in uow.store(MandateStore).get(vote.id) or ()},
         now=uow.now,
     )
-    elections.refuse_interested(election, rounds.candidates_of([step.vote]))
+    elections.refuse_conflict_of_interest(election, rounds.list_candidates([step.vote]))
     votes.save(step, uow)
     return save(election, message, uow)
 
@@ -157,13 +162,13 @@ def nominate_candidates(message: commands.NominateCandidates, uow: UnitOfWork) -
 def begin_next_round(message: commands.BeginNextRound, uow: UnitOfWork) -> ElectionReceipt:
     """另行选举: begin the round that is due. Raises: NotFound, Conflict, Forbidden, NoRunOff."""
     election, held = _load_as_member(message, uow)
-    step = rounds.next_round(election, held, uow.principal, now=uow.now)
-    elections.refuse_interested(election, rounds.candidates_of([step.vote]))
+    step = rounds.begin_next_round(election, held, uow.principal, now=uow.now)
+    elections.refuse_conflict_of_interest(election, rounds.list_candidates([step.vote]))
     votes.save(step, uow)
     earlier = next(each for each in held if each.id in (step.vote.run_off_of, step.vote.repeats))
-    boxes = uow.store(Pollings).of(earlier)
+    boxes = uow.store(Pollings).find_current(earlier)
     if boxes is not None:
-        uow.store(Pollings).put(step.vote.id, unopened_copy(boxes, step.vote.id))
+        uow.store(Pollings).put(step.vote.id, copy_unopened(boxes, step.vote.id))
     return save(replace(election, rounds=(*election.rounds, step.vote.id)), message, uow)
 
 
@@ -171,10 +176,10 @@ def take_office(message: commands.TakeOffice, uow: UnitOfWork) -> ElectionReceip
     """就职: put the winners in office. Raises: NotFound, Conflict, Forbidden, PleaseConfirm."""
     election, held = load(message, uow)
     elections.require_member_or_district(election, uow.principal)
-    won = rounds.winners(held)
+    won = rounds.list_winners(held)
     if rounds.is_running(held) or not won:
         raise Conflict("the winners take office when every round is certified")
-    if rounds.round_due(held) is not None and not message.confirmed:
+    if rounds.find_due_round(held) is not None and not message.confirmed:
         raise PleaseConfirm(
             "seats are still empty; hold the run-off, or confirm that they stay so", field="confirmed"
         )
@@ -189,18 +194,23 @@ def take_office(message: commands.TakeOffice, uow: UnitOfWork) -> ElectionReceip
         at=uow.now,
     )
     uow.outbox.event(event, subject=f"elected:{election.id}", sequence=1, ordering_key=str(election.id))
-    return save(elections.end(election, took_office_on=event.first_day), message, uow)
+    return save(elections.end_election(election, took_office_on=event.first_day), message, uow)
 
 
 def _seat_in_assembly(election: Election, won: Sequence[Nominee], uow: UnitOfWork) -> None:
-    """The committee's members sit in the representative assembly (article 28). Raises: Forbidden."""
-    register = register_of(election.community, uow)
+    """Add the winners to the register of the representative assembly (article 28).
+
+    Except after a by-election, the outgoing committee loses its seats.
+
+    Raises: Forbidden.
+    """
+    register = load_register(election.community, uow)
     if not election.is_by_election:
-        register = registers.end_committee(register, now=uow.now)
-    seated = registers.add(
+        register = registers.remove_committee_seats(register, now=uow.now)
+    seated = registers.add_members(
         register, (each.account for each in won), Seat.COMMITTEE, now=uow.now, vote_id=election.rounds[-1]
     )
-    save_register(seated, uow, step="add_elected", by=actor_in(election, uow))
+    save_register(seated, uow, step="add_elected", by=identify_actor(election, uow))
 
 
 def call_off_election(message: commands.CallOffElection, uow: UnitOfWork) -> ElectionReceipt:
@@ -209,8 +219,8 @@ def call_off_election(message: commands.CallOffElection, uow: UnitOfWork) -> Ele
     authorize(uow.principal, election.community, Role.DISPATCHER)
     if rounds.is_running(held):
         raise Conflict("a round is running; void it first")
-    reason = fit_text(message.reason, "reason", SHORTEST, LONGEST_REASON)
-    return save(elections.end(election, called_off_for=reason), message, uow)
+    reason = fit_text(message.reason, "reason", MIN_TEXT_LENGTH, MAX_REASON_LENGTH)
+    return save(elections.end_election(election, called_off_for=reason), message, uow)
 
 
 def _load_as_member(message: commands.ElectionCommand, uow: UnitOfWork) -> tuple[Election, list[Vote]]:
@@ -220,7 +230,7 @@ def _load_as_member(message: commands.ElectionCommand, uow: UnitOfWork) -> tuple
     return election, held
 
 
-def _last_round(held: Sequence[Vote]) -> Vote:
+def _require_last_round(held: Sequence[Vote]) -> Vote:
     if not held:
         raise Conflict("call the election first")
     return held[-1]

@@ -6,16 +6,16 @@ from contracts.governance.queries import ListMandates
 from contracts.governance.views.elections import Mandates
 from services.governance.vote import reads
 from services.governance.vote.errors import UnknownVote
-from services.governance.vote.mandate_repository import public_list
+from services.governance.vote.mandate_repository import list_public_mandates
 
 
-def mandates(database: Database, query: ListMandates) -> Mandates:
+def list_mandates(database: Database, query: ListMandates) -> Mandates:
     """Return the public list of a vote's mandates 委托投票名单. Raises: UnknownVote."""
     vote_id = query.vote_id
     with database.reading() as connection:
-        if reads.vote(connection, vote_id) is None:
+        if reads.find_vote(connection, vote_id) is None:
             raise UnknownVote
-        return Mandates(vote_id=vote_id, items=public_list(connection, vote_id))
+        return Mandates(vote_id=vote_id, items=list_public_mandates(connection, vote_id))
 
 
-QUERIES = (answer_anyone(ListMandates, mandates),)
+QUERIES = (answer_anyone(ListMandates, list_mandates),)

@@ -10,15 +10,15 @@ from chassis.principal import Principal
 from chassis.refusal import Invalid
 from contracts.governance.commands.elections import Candidate, NameCandidates, WithdrawCandidate
 from contracts.governance.views.rules import Subject
-from services.governance.authority import account_of
-from services.governance.election.candidates import run_off_slate, slate
-from services.governance.vote.drafting import required_run_off
+from services.governance.authority import require_account
+from services.governance.election.candidates import build_run_off_slate, build_slate
+from services.governance.vote.drafting import find_required_run_off
 from services.governance.vote.errors import HoldsMandate, NamedAlready, NoRunOff
 from services.governance.vote.lifecycle import State, Step
-from services.governance.vote.vote import SHORTEST, StepOutcome, Vote, apply_row, check_step
+from services.governance.vote.vote import MIN_TEXT_LENGTH, StepOutcome, Vote, apply_row, check_step
 from services.wording import fit_text
 
-LONGEST_NAME = 60
+MAX_NAME_LENGTH = 60
 
 
 def name_candidates(
@@ -44,13 +44,13 @@ def name_candidates(
     if vote.posts:
         raise Invalid("name the candidates of all posts on the page of the election", field="candidates")
     if vote.subject is Subject.RUN_OFF:
-        candidates = _run_off_candidates(command, election, electors=electors)
+        candidates = _list_run_off_candidates(command, election, electors=electors)
     else:
-        running = {*command.running, account_of(principal)}
-        fit = [_with_checked_name(each) for each in command.candidates]
+        running = {*command.running, require_account(principal)}
+        fit = [_validate_name(each) for each in command.candidates]
         if not fit and election is not None:
             fit = [each for each in election.candidates if each.code not in election.withdrawn]
-        candidates = slate(fit, seats=vote.seats, electors=electors, running=running)
+        candidates = build_slate(fit, seats=vote.seats, electors=electors, running=running)
     for each in candidates:
         if each.account in holders:
             raise HoldsMandate(candidate=each.code)
@@ -63,8 +63,8 @@ def withdraw_candidate(
 ) -> StepOutcome:
     """候选人退出: withdraw a candidate.
 
-    The name leaves the ballot if the vote has not opened and enough others stand; otherwise, and on papers
-    that are printed for boxes or posts, it is only marked as withdrawn.
+    The name is removed from the ballot if the vote has not opened and enough candidates remain. Otherwise it
+    is only marked as withdrawn, as it always is in a vote with boxes or posts, whose papers are printed.
 
     Raises: Forbidden, IllegalTransition, NoElection, Invalid.
     """
@@ -79,16 +79,18 @@ def withdraw_candidate(
     return apply_row(vote, row, withdrawn=(*vote.withdrawn, command.candidate))
 
 
-def _run_off_candidates(
+def _list_run_off_candidates(
     command: NameCandidates, election: Vote | None, *, electors: Collection[UUID]
 ) -> tuple[Candidate, ...]:
     if command.candidates:
         raise NamedAlready(field="candidates")
-    left = required_run_off(election)
+    left = find_required_run_off(election)
     if election is None or left is None:
         raise NoRunOff
-    return run_off_slate(election.candidates, left, electors=electors)
+    return build_run_off_slate(election.candidates, left, electors=electors)
 
 
-def _with_checked_name(candidate: Candidate) -> Candidate:
-    return msgspec.structs.replace(candidate, name=fit_text(candidate.name, "name", SHORTEST, LONGEST_NAME))
+def _validate_name(candidate: Candidate) -> Candidate:
+    return msgspec.structs.replace(
+        candidate, name=fit_text(candidate.name, "name", MIN_TEXT_LENGTH, MAX_NAME_LENGTH)
+    )

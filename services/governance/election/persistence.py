@@ -10,7 +10,7 @@ from contracts.governance.commands.committee_elections import ElectionCommand
 from contracts.governance.events import ElectionCommitteeChanged
 from contracts.governance.views.committee_elections import ElectionReceipt
 from contracts.vocabulary import Role
-from services.governance.authority import Actor, account_of
+from services.governance.authority import Actor, require_account
 from services.governance.election.election import Election
 from services.governance.election.repository import Elections
 from services.governance.live_notices import notify_pages
@@ -29,17 +29,20 @@ def load(message: ElectionCommand, uow: UnitOfWork) -> tuple[Election, list[Vote
     return election, [votes.load(each, uow) for each in election.rounds]
 
 
-def actor_in(election: Election, uow: UnitOfWork) -> Actor:
-    """Return the caller as the civic record names them."""
+def identify_actor(election: Election, uow: UnitOfWork) -> Actor:
+    """Return the caller's account and role in an election, for the civic record."""
     role = next(
         (each for each in (Role.DISPATCHER, Role.COMMITTEE) if uow.principal.has(each)), Role.RESIDENT
     )
-    return Actor(account_of(uow.principal), role, election.community)
+    return Actor(require_account(uow.principal), role, election.community)
 
 
 def save(election: Election, message: ElectionCommand, uow: UnitOfWork) -> ElectionReceipt:
-    """Save an election, log the command, and pass a change of its committee on to its rounds and registry."""
-    before, by = uow.store(Elections).get(election.id), actor_in(election, uow)
+    """Save an election and log the command.
+
+    If its committee has changed, update its rounds and notify registry.
+    """
+    before, by = uow.store(Elections).get(election.id), identify_actor(election, uow)
     election = replace(election, version=election.version + 1)
     uow.store(Elections).put(election.id, election)
     uow.store(Record).append(
@@ -47,15 +50,18 @@ def save(election: Election, message: ElectionCommand, uow: UnitOfWork) -> Elect
     )
     notify_pages(election.id, uow, community=election.community, version=election.version)
     if before is None or before.presiding != election.presiding:
-        _pass_on(election, {each.person_id for each in before.presiding} if before else set(), uow)
+        _propagate_committee(
+            election, {each.person_id for each in before.presiding} if before else set(), uow
+        )
     last = election.rounds[-1] if election.rounds else None
     return ElectionReceipt(election_id=election.id, vote_id=last, version=election.version)
 
 
-def _pass_on(election: Election, earlier: set[UUID], uow: UnitOfWork) -> None:
+def _propagate_committee(election: Election, earlier: set[UUID], uow: UnitOfWork) -> None:
+    """Copy the election committee to every round, and publish the change; `earlier` holds the old members."""
     for each in election.rounds:
         vote = replace(votes.load(each, uow), presiding=election.presiding)
-        votes.save_unstepped(vote, uow, action="change_presiding")
+        votes.save_without_step(vote, uow, action="change_presiding")
     members = tuple(each.person_id for each in election.presiding)
     event = ElectionCommitteeChanged(
         election_id=election.id,

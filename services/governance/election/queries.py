@@ -13,43 +13,48 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.governance import election_queries as queries
 from contracts.governance.views import committee_elections as views
 from contracts.vocabulary import Role
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 from services.governance.election import repository, rounds
 from services.governance.election.election import Election
 from services.governance.vote.repository import Votes
-from services.governance.vote.vote import Vote, is_among
+from services.governance.vote.vote import Vote, is_presiding
 
 
 def list_elections(database: Database, query: queries.ListElections) -> views.Elections:
     """Return the latest elections."""
     with database.snapshot() as connection:
-        return _listing(connection, repository.latest(connection, query.community))
+        return _build_list(connection, repository.list_latest(connection, query.community))
 
 
-def own_elections(database: Database, principal: Principal, _: queries.ListOwnElections) -> views.Elections:
+def list_own_elections(
+    database: Database, principal: Principal, _: queries.ListOwnElections
+) -> views.Elections:
     """Return the elections over which the caller presides or has presided. Raises: Forbidden."""
     with database.snapshot() as connection:
-        return _listing(connection, repository.of_member(connection, account_of(principal)))
+        return _build_list(connection, repository.list_for_member(connection, require_account(principal)))
 
 
 def get_election(database: Database, query: queries.GetElection) -> views.ElectionView:
     """Return an election as it is published. Raises: NotFound."""
-    return _view(*_read(database, query.election_id))
+    return _build_view(*_read(database, query.election_id))
 
 
-def election_desk(
+def get_election_desk(
     database: Database, principal: Principal, query: queries.GetElectionDesk
 ) -> views.ElectionDesk:
-    """Return an election with the persons that its steps name. Raises: NotFound, Forbidden."""
+    """Return an election for those who run it, with the people that its commands refer to.
+
+    Raises: NotFound, Forbidden.
+    """
     election, held = _read(database, query.election_id)
-    presides = is_among(election.presiding, principal)
+    presides = is_presiding(election.presiding, principal)
     sees_relatives = presides or principal.has(Role.DISPATCHER, Role.INSPECTOR)
     is_staff = principal.has(Role.COMMITTEE, Role.CLERK) and election.community in principal.communities
     has_presided = any(each.person_id == principal.account for each in election.sitting)
     if not (sees_relatives or is_staff or has_presided):
         raise Forbidden("only the election committee may do this")
     return views.ElectionDesk(
-        **asdict(_view(election, held)),
+        **asdict(_build_view(election, held)),
         presides=presides,
         is_chair=presides and election.sitting[0].person_id == principal.account,
         seats=tuple(
@@ -84,19 +89,19 @@ def _read(database: Database, election_id: UUID) -> tuple[Election, list[Vote]]:
     return election, [found[each] for each in election.rounds]
 
 
-def _listing(connection: Connection, elections: Sequence[Election]) -> views.Elections:
+def _build_list(connection: Connection, elections: Sequence[Election]) -> views.Elections:
     found = Votes.find(connection, [vote_id for each in elections for vote_id in each.rounds])
     return views.Elections(
-        items=tuple(_view(each, [found[one] for one in each.rounds]) for each in elections)
+        items=tuple(_build_view(each, [found[one] for one in each.rounds]) for each in elections)
     )
 
 
-def _view(election: Election, held: Sequence[Vote]) -> views.ElectionView:
+def _build_view(election: Election, held: Sequence[Vote]) -> views.ElectionView:
     chair = next(iter(election.sitting), None)
     return views.ElectionView(
         election_id=election.id,
         community=election.community,
-        stage=rounds.stage_of(election, held),
+        stage=rounds.compute_stage(election, held),
         formed_at=election.formed_at,
         assembly_id=election.assembly_id,
         members=tuple(
@@ -112,9 +117,9 @@ def _view(election: Election, held: Sequence[Vote]) -> views.ElectionView:
             )
             for each in held
         ),
-        winners=tuple(views.Winner(post=each.post, name=each.name) for each in rounds.winners(held)),
-        warnings=rounds.warnings_of(election, held),
-        next_round=None if election.is_over else rounds.round_due(held),
+        winners=tuple(views.Winner(post=each.post, name=each.name) for each in rounds.list_winners(held)),
+        warnings=rounds.list_warnings(election, held),
+        next_round=None if election.is_over else rounds.find_due_round(held),
         took_office_on=election.took_office_on,
         called_off_for=election.called_off_for,
         version=election.version,
@@ -123,7 +128,7 @@ def _view(election: Election, held: Sequence[Vote]) -> views.ElectionView:
 
 QUERIES = (
     answer_anyone(queries.ListElections, list_elections),
-    answer(queries.ListOwnElections, own_elections),
+    answer(queries.ListOwnElections, list_own_elections),
     answer_anyone(queries.GetElection, get_election),
-    answer(queries.GetElectionDesk, election_desk),
+    answer(queries.GetElectionDesk, get_election_desk),
 )

@@ -37,14 +37,14 @@ ORDER BY formed_at DESC, id LIMIT 100
 class Elections(TableStore[UUID, Election], table=election, lock="UPDATE"):
     """The elections of one unit of work, locked."""
 
-    def latest_of(self, community: str) -> Election | None:
+    def find_latest(self, community: str) -> Election | None:
         """Return a community's latest election, with the changes of this unit of work."""
-        stored = {each.id: each for each in latest(self.connection, community)}
+        stored = {each.id: each for each in list_latest(self.connection, community)}
         own = [each for each in (stored | self._kept).values() if each.community == community]
         return max(own, key=lambda each: (not each.is_over, each.formed_at), default=None)
 
 
-def latest(connection: sa.Connection, community: str | None) -> list[Election]:
+def list_latest(connection: sa.Connection, community: str | None) -> list[Election]:
     """Return the latest elections of a community or of the district, newest first."""
     query = Elections.select().order_by(election.c.formed_at.desc(), election.c.id).limit(100)
     if community is not None:
@@ -52,6 +52,6 @@ def latest(connection: sa.Connection, community: str | None) -> list[Election]:
     return Elections.fetch(connection, query)
 
 
-def of_member(connection: sa.Connection, person_id: UUID) -> list[Election]:
-    """Return the elections whose election committee somebody has not left, newest first."""
+def list_for_member(connection: sa.Connection, person_id: UUID) -> list[Election]:
+    """Return the elections whose election committee this person is still on, newest first."""
     return Elections.read(connection, _OF_MEMBER, {"person": str(person_id)})

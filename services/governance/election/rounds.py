@@ -19,11 +19,11 @@ from contracts.governance.views.elections import NominatedBy, Office, PostSeats
 from contracts.governance.views.rules import Subject
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import Post, RollKind
-from services.governance.election.candidates import FEWEST_NOMINATORS
-from services.governance.election.election import FEWEST_MEMBERS, Election, named
-from services.governance.rule.rules import rule_hash, rule_of
-from services.governance.vote.counting import run_off_ballot, run_off_rule
-from services.governance.vote.election_guards import MOST_SEATS
+from services.governance.election.candidates import MIN_NOMINATORS
+from services.governance.election.election import MIN_MEMBERS, Election, resolve_persons
+from services.governance.rule.rules import get_rule, hash_rule
+from services.governance.vote.counting import derive_run_off_rule, plan_run_off_ballot
+from services.governance.vote.election_guards import MAX_SEATS
 from services.governance.vote.errors import (
     CandidateTwice,
     HoldsMandate,
@@ -34,61 +34,70 @@ from services.governance.vote.errors import (
 )
 from services.governance.vote.lifecycle import FINAL, By, State, Step, transition
 from services.governance.vote.vote import (
-    LONGEST_TITLE,
-    SHORTEST,
+    MAX_TITLE_LENGTH,
+    MIN_TEXT_LENGTH,
     Nominee,
     StepOutcome,
     Vote,
     apply_row,
+    build_guard_input,
     check_step,
-    guard_input,
 )
 from services.wording import fit_text
 
 # Article 8.
-FEWEST_SEATS = 5
+MIN_SEATS = 5
 RUN_OFF, REPETITION = "run_off", "repetition"
 _SUFFIXES = {RUN_OFF: "（另行选举）", REPETITION: "（重新选举）"}
 _BEFORE_NOTICE = frozenset({State.ROLL_REQUESTED, State.ROLL_PUBLISHED, State.ROLL_FROZEN})
 _WITHOUT_RESULT = frozenset({State.VOIDED, State.FAILED_QUORUM})
 
 
-def first_round(
+def begin_first_round(
     election: Election, command: commands.CallElection, principal: Principal, *, now: datetime
 ) -> StepOutcome:
-    """确定选举办法: return the first round, ready for its roll. Raises: Invalid, TooManySeats."""
+    """确定选举办法: create the first round, whose roll can then be requested.
+
+    Raises: Invalid, TooManySeats.
+    """
     if command.form not in {RollKind.ADULTS, RollKind.HOUSEHOLDS, RollKind.REPRESENTATIVES}:
         raise Invalid(field="form", reason="not_one_of_these")
     kind = RollKind(command.form)
-    rule = rule_of("CN-2026.election" + (".representatives" if kind is RollKind.REPRESENTATIVES else ""))
-    title, posts = fit_text(command.title, "title", SHORTEST, LONGEST_TITLE), _posts_of(command)
-    return _begin(election, principal, rule.code, now, title=title, posts=posts, roll_kind=kind)
+    rule = get_rule("CN-2026.election" + (".representatives" if kind is RollKind.REPRESENTATIVES else ""))
+    title, posts = (
+        fit_text(command.title, "title", MIN_TEXT_LENGTH, MAX_TITLE_LENGTH),
+        _validate_posts(command),
+    )
+    return _begin_round(election, principal, rule.code, now, title=title, posts=posts, roll_kind=kind)
 
 
-def next_round(
+def begin_next_round(
     election: Election, rounds: Sequence[Vote], principal: Principal, *, now: datetime
 ) -> StepOutcome:
-    """另行选举: return the run-off or the repetition that is due, on the same roll. Raises: NoRunOff."""
-    due = round_due(rounds)
+    """另行选举: create the run-off or the repeated round that is due, with the same roll.
+
+    Raises: NoRunOff.
+    """
+    due = find_due_round(rounds)
     if due is None:
         raise NoRunOff("no run-off or repetition is due")
-    earlier = rounds[-1] if due == REPETITION else standing(rounds)[-1]
+    earlier = rounds[-1] if due == REPETITION else list_valid_rounds(rounds)[-1]
     assert earlier.rule is not None, "a round has its rule"
     if due == REPETITION:
         slate = tuple(each for each in earlier.nominees if each.code not in earlier.withdrawn)
         posts, rule, link = earlier.posts, earlier.rule.code, {"repeats": earlier.id}
     else:
-        posts, slate = run_off_ballot(earlier)
-        rule, link = run_off_rule(earlier.rule.code), {"run_off_of": earlier.id}
+        posts, slate = plan_run_off_ballot(earlier)
+        rule, link = derive_run_off_rule(earlier.rule.code), {"run_off_of": earlier.id}
     suffix = _SUFFIXES[due]
-    title = earlier.title.removesuffix(suffix)[: LONGEST_TITLE - len(suffix)] + suffix
-    more = {"roll_id": earlier.roll_id, **link, **_ballot(slate)}
-    return _begin(
+    title = earlier.title.removesuffix(suffix)[: MAX_TITLE_LENGTH - len(suffix)] + suffix
+    more = {"roll_id": earlier.roll_id, **link, **_build_ballot_fields(slate)}
+    return _begin_round(
         election, principal, rule, now, title=title, posts=posts, roll_kind=earlier.roll_kind, **more
     )
 
 
-def _begin(
+def _begin_round(
     election: Election,
     principal: Principal,
     rule_code: str,
@@ -99,7 +108,7 @@ def _begin(
     roll_kind: RollKind,
     **more: object,
 ) -> StepOutcome:
-    rule = rule_of(rule_code)
+    rule = get_rule(rule_code)
     vote = Vote(
         id=uuid5(election.id, f"round {len(election.rounds) + 1}"),
         place=election.community,
@@ -117,22 +126,25 @@ def _begin(
         state=State.DRAFT,
         office=Office.COMMITTEE,
         rule=rule,
-        rule_hash=rule_hash(rule),
+        rule_hash=hash_rule(rule),
         election_id=election.id,
         presiding=election.presiding,
         posts=posts,
         version=0,
     )
     vote = replace(vote, **more)
-    row = transition(None, Step.BEGIN_ROUND, guard_input(vote, by=By.SYSTEM, now=now), kind=Trigger.FACT)
+    row = transition(
+        None, Step.BEGIN_ROUND, build_guard_input(vote, by=By.SYSTEM, now=now), kind=Trigger.FACT
+    )
     assert row is not None, "a round begins with a roll or without one"
     return apply_row(vote, row)
 
 
-def _posts_of(command: commands.PostsCommand) -> tuple[PostSeats, ...]:
+def _validate_posts(command: commands.PostsCommand) -> tuple[PostSeats, ...]:
+    """Validate the numbers of seats, and return the posts that have any."""
     seats = dict(zip(Post, (command.directors, command.deputies, command.members), strict=True))
-    if not 1 <= sum(seats.values()) <= MOST_SEATS or min(seats.values()) < 0 or command.directors > 1:
-        raise TooManySeats(field="seats", reason="out_of_range", at_most=MOST_SEATS)
+    if not 1 <= sum(seats.values()) <= MAX_SEATS or min(seats.values()) < 0 or command.directors > 1:
+        raise TooManySeats(field="seats", reason="out_of_range", at_most=MAX_SEATS)
     if not command.directors and not command.is_by_election:
         raise Invalid("a new committee needs a director; only a by-election leaves one out", field="seats")
     return tuple(PostSeats(post=post, seats=number) for post, number in seats.items() if number)
@@ -142,8 +154,11 @@ def change_posts(vote: Vote, command: commands.ChangePosts) -> Vote:
     """更正职数: correct a first round's title and seats. Raises: Conflict, Invalid, TooManySeats."""
     if vote.state not in _BEFORE_NOTICE or vote.subject is Subject.RUN_OFF:
         raise Conflict("the seats are fixed by now; void this round and call the election again")
-    title, posts = fit_text(command.title, "title", SHORTEST, LONGEST_TITLE), _posts_of(command)
-    ballot = {} if posts == vote.posts else _ballot(())
+    title, posts = (
+        fit_text(command.title, "title", MIN_TEXT_LENGTH, MAX_TITLE_LENGTH),
+        _validate_posts(command),
+    )
+    ballot = {} if posts == vote.posts else _build_ballot_fields(())
     return replace(
         vote, title=title, text=title, posts=posts, seats=sum(each.seats for each in posts), **ballot
     )
@@ -166,7 +181,7 @@ def nominate(
     row = check_step(vote, Step.NAME_CANDIDATES, principal, now=now)
     if vote.subject is Subject.RUN_OFF:
         raise Conflict("a run-off takes over its candidates; name nobody")
-    persons = named(
+    persons = resolve_persons(
         (each.person_id for each in command.candidates), command.found_persons, field="candidates"
     )
     if len(persons) < len(command.candidates):
@@ -187,7 +202,7 @@ def nominate(
         )
         for number, (each, person) in enumerate(in_order, start=1)
     )
-    return apply_row(vote, row, **_ballot(slate))
+    return apply_row(vote, row, **_build_ballot_fields(slate))
 
 
 def _check_nominations(
@@ -206,15 +221,15 @@ def _check_nominations(
             raise NotEligible(candidate=str(each.person_id))
         if each.person_id in holders:
             raise HoldsMandate(candidate=str(each.person_id))
-        if each.nominated_by is NominatedBy.ELECTORS and each.nominators < FEWEST_NOMINATORS:
-            raise TooFewNominators(candidate=str(each.person_id), at_least=FEWEST_NOMINATORS)
+        if each.nominated_by is NominatedBy.ELECTORS and each.nominators < MIN_NOMINATORS:
+            raise TooFewNominators(candidate=str(each.person_id), at_least=MIN_NOMINATORS)
     for post, number in seats.items():
         if sum(each.post is post for each in nominations) <= number:
             raise Invalid("each post needs more candidates than seats", field="candidates", post=post.value)
 
 
-def _ballot(slate: tuple[Nominee, ...]) -> dict[str, object]:
-    """Return the fields of a vote that say who is on its ballot paper."""
+def _build_ballot_fields(slate: tuple[Nominee, ...]) -> dict[str, object]:
+    """Return the fields of a vote that list the candidates on its ballot paper."""
     candidates = tuple(
         Candidate(code=each.code, name=each.name, account=each.account, nominated_by=each.nominated_by)
         for each in slate
@@ -222,8 +237,8 @@ def _ballot(slate: tuple[Nominee, ...]) -> dict[str, object]:
     return {"slate": slate, "candidates": candidates, "options": tuple(each.code for each in slate)}
 
 
-def standing(rounds: Sequence[Vote]) -> list[Vote]:
-    """Return the rounds that have a result or may get one."""
+def list_valid_rounds(rounds: Sequence[Vote]) -> list[Vote]:
+    """Return the rounds that have a result or can still get one."""
     return [each for each in rounds if each.state not in _WITHOUT_RESULT]
 
 
@@ -232,57 +247,63 @@ def is_running(rounds: Sequence[Vote]) -> bool:
     return any(each.state not in FINAL for each in rounds)
 
 
-def round_due(rounds: Sequence[Vote]) -> str | None:
-    """Return whether a run-off or a repetition can begin now."""
-    counting = standing(rounds)
+def find_due_round(rounds: Sequence[Vote]) -> str | None:
+    """Return the kind of round that can begin now, `RUN_OFF` or `REPETITION`, or None."""
+    counting = list_valid_rounds(rounds)
     if not rounds or any(each.published_at is None for each in counting):
         return None
     if rounds[-1].state is State.FAILED_QUORUM and rounds[-1].subject is Subject.ELECTION:
         return REPETITION
-    return RUN_OFF if counting and run_off_ballot(counting[-1])[0] else None
+    return RUN_OFF if counting and plan_run_off_ballot(counting[-1])[0] else None
 
 
-def winners(rounds: Sequence[Vote]) -> list[Nominee]:
-    """Return those whom published rounds have elected, each with their highest post."""
-    won = [each for vote in standing(rounds) if vote.published_at is not None for each in vote.winners]
+def list_winners(rounds: Sequence[Vote]) -> list[Nominee]:
+    """Return the winners of the published rounds, each with their highest post."""
+    won = [
+        each for vote in list_valid_rounds(rounds) if vote.published_at is not None for each in vote.winners
+    ]
     highest: dict[UUID, Nominee] = {}
     for each in sorted(won, key=lambda each: [*Post].index(each.post)):
         highest.setdefault(each.account, each)
     return list(highest.values())
 
 
-def candidates_of(rounds: Sequence[Vote]) -> frozenset[UUID]:
-    """Return all who stand or stood in a round that counts."""
-    return frozenset(each.account for vote in standing(rounds) for each in vote.nominees)
+def list_candidates(rounds: Sequence[Vote]) -> frozenset[UUID]:
+    """Return the candidates of all valid rounds."""
+    return frozenset(each.account for vote in list_valid_rounds(rounds) for each in vote.nominees)
 
 
-def stage_of(election: Election, rounds: Sequence[Vote]) -> ElectionStage:
-    """Return how far an election has come."""
+def compute_stage(election: Election, rounds: Sequence[Vote]) -> ElectionStage:
+    """Return the stage that an election has reached."""
     if election.is_over:
         return ElectionStage.CALLED_OFF if election.took_office_on is None else ElectionStage.IN_OFFICE
     if is_running(rounds):
         return ElectionStage.VOTING
-    return ElectionStage.DECIDED if standing(rounds) else ElectionStage.PREPARING
+    return ElectionStage.DECIDED if list_valid_rounds(rounds) else ElectionStage.PREPARING
 
 
-def warnings_of(election: Election, rounds: Sequence[Vote]) -> tuple[ElectionWarning, ...]:
-    """Return where the committee that can still come of an election would fall short (article 8)."""
-    counting = standing(rounds)
-    found = {ElectionWarning.FEW_PRESIDING: not election.is_over and len(election.sitting) < FEWEST_MEMBERS}
+def list_warnings(election: Election, rounds: Sequence[Vote]) -> tuple[ElectionWarning, ...]:
+    """Return the warnings about an election.
+
+    The election committee may have too few members. The new residents' committee may be bound to have the
+    wrong size or no woman (article 8).
+    """
+    counting = list_valid_rounds(rounds)
+    found = {ElectionWarning.FEW_PRESIDING: not election.is_over and len(election.sitting) < MIN_MEMBERS}
     if counting and not election.is_by_election:
         # While a round is recounted, all its seats are open again, and its run-off waits.
         last = next((each for each in counting if each.published_at is None), counting[-1])
-        won = winners(counting[: counting.index(last) + 1])
-        seats, hopeful = _still_open(last) if not election.is_over else (0, ())
-        found[ElectionWarning.SIZE] = not FEWEST_SEATS <= len(won) + seats <= MOST_SEATS
+        won = list_winners(counting[: counting.index(last) + 1])
+        seats, hopeful = _find_open_seats(last) if not election.is_over else (0, ())
+        found[ElectionWarning.SIZE] = not MIN_SEATS <= len(won) + seats <= MAX_SEATS
         possible = [*won, *hopeful]
         found[ElectionWarning.NO_WOMAN] = bool(possible) and not any(each.is_woman for each in possible)
     return tuple(warning for warning, applies in found.items() if applies)
 
 
-def _still_open(last: Vote) -> tuple[int, tuple[Nominee, ...]]:
-    """Return the seats that the last round or its run-off can still fill, and who stands for them."""
+def _find_open_seats(last: Vote) -> tuple[int, tuple[Nominee, ...]]:
+    """Return the number of seats that the last round or its run-off can still fill, and their candidates."""
     if last.published_at is None:
         return last.seats, tuple(each for each in last.nominees if each.code not in last.withdrawn)
-    posts, slate = run_off_ballot(last)
+    posts, slate = plan_run_off_ballot(last)
     return sum(each.seats for each in posts), slate

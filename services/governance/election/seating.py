@@ -9,9 +9,9 @@ from contracts.governance.commands.representatives import AddElectedRepresentati
 from contracts.governance.views.assemblies import RepresentativeRegister, Seat
 from contracts.governance.views.elections import Office
 from contracts.vocabulary import Role
-from services.governance.assembly.register import add
-from services.governance.assembly.register_handlers import register_of, save_register
-from services.governance.authority import actor
+from services.governance.assembly.register import add_members
+from services.governance.assembly.register_handlers import load_register, save_register
+from services.governance.authority import authorize_actor
 from services.governance.vote.lifecycle import State
 from services.governance.vote.repository import Votes
 from services.governance.vote.vote import Vote
@@ -21,8 +21,11 @@ _FINAL = (State.CERTIFIED, State.REJECTED)
 
 
 def add_elected(message: AddElectedRepresentatives, uow: UnitOfWork) -> RepresentativeRegister:
-    """登记当选代表: add those elected. Raises: Forbidden, NotFound, Conflict, Invalid."""
-    by = actor(uow.principal, Role.COMMITTEE)
+    """登记当选代表: add the winners of a vote to the register of representatives.
+
+    Raises: Forbidden, NotFound, Conflict, Invalid.
+    """
+    by = authorize_actor(uow.principal, Role.COMMITTEE)
     last = Votes.find(uow.connection, [message.vote_id]).get(message.vote_id)
     if last is None or last.community not in uow.principal.communities:
         raise NotFound
@@ -30,19 +33,19 @@ def add_elected(message: AddElectedRepresentatives, uow: UnitOfWork) -> Represen
         raise Conflict("the winners of this election join the register when they take office")
     if last.office is None or last.state not in _FINAL:
         raise Conflict("only a certified election adds to the register")
-    register, people = register_of(by.community, uow), _elected_up_to(last, uow)
+    register, people = load_register(by.community, uow), _list_elected(last, uow)
     seat = Seat.COMMITTEE if last.office is Office.COMMITTEE else Seat.REPRESENTATIVE
-    added = add(register, people, seat, now=uow.now, vote_id=last.id)
+    added = add_members(register, people, seat, now=uow.now, vote_id=last.id)
     return save_register(added, uow, step="add_elected", by=by)
 
 
-def _elected_up_to(vote: Vote, uow: UnitOfWork) -> list[UUID]:
-    """Return those elected in a round and the rounds before it, without any who have withdrawn."""
+def _list_elected(vote: Vote, uow: UnitOfWork) -> list[UUID]:
+    """Return the winners of a round and of the rounds before it, except those who have withdrawn."""
     codes = {*(vote.elected.elected if vote.elected else ())} - {*vote.withdrawn}
     own = [each.account for each in vote.candidates if each.code in codes]
     if vote.run_off_of is None:
         return own
-    return [*_elected_up_to(Votes.find(uow.connection, [vote.run_off_of])[vote.run_off_of], uow), *own]
+    return [*_list_elected(Votes.find(uow.connection, [vote.run_off_of])[vote.run_off_of], uow), *own]
 
 
 COMMANDS: tuple[CommandRoute, ...] = (command(AddElectedRepresentatives, add_elected),)

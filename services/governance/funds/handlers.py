@@ -15,10 +15,16 @@ from contracts.governance.commands import funds as commands
 from contracts.governance.views.funds import EntryKind, Fund, LedgerReceipt
 from contracts.governance.views.tasks import TaskReceipt
 from contracts.vocabulary import Role
-from services.governance.authority import account_of, community_of
+from services.governance.authority import require_account, require_community
 from services.governance.ledger import ledger
 from services.governance.ledger.errors import MoneyNotLate
-from services.governance.ledger.ledger import DISTRICT, PAYEES, Transfer, checked_amount, department_holder
+from services.governance.ledger.ledger import (
+    DISTRICT,
+    PAYEES,
+    Transfer,
+    format_department_holder,
+    validate_amount,
+)
 from services.governance.ledger.repository import Ledger
 from services.governance.reference.reorganisations import is_active
 from services.governance.task.errors import UnknownCommunity
@@ -26,7 +32,7 @@ from services.governance.task.repository import Tasks
 from services.governance.task.task import Task
 from services.wording import fit_text
 
-_SHORTEST, _LONGEST, _LONGEST_NAME = 2, 200, 100
+_MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH, _MAX_NAME_LENGTH = 2, 200, 100
 
 
 def grant_budget(command: commands.GrantBudget, uow: UnitOfWork) -> LedgerReceipt:
@@ -36,10 +42,10 @@ def grant_budget(command: commands.GrantBudget, uow: UnitOfWork) -> LedgerReceip
     """
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
-    uow.store(Ledger).hold()
+    uow.store(Ledger).lock()
     if not is_active(uow.connection, command.community):
         raise UnknownCommunity(community=command.community)
-    shares = ledger.budget_by_fund(command.amount_fen, command.party_percent)
+    shares = ledger.split_budget(command.amount_fen, command.party_percent)
     whole = _build_transfer(
         command, EntryKind.BUDGET, uow, giver=DISTRICT, taker=command.community, fund=Fund.WORK
     )
@@ -52,14 +58,14 @@ def record_arrival(command: commands.RecordArrival, uow: UnitOfWork) -> LedgerRe
     Raises: Forbidden, NotFound, Invalid, TextTooShort, TextTooLong.
     """
     task, today = _load_own_task(command.task_id, uow), local_day(uow.now)
-    missing = task.funding_fen - uow.store(Ledger).arrived_fen(task.id)
+    missing = task.funding_fen - uow.store(Ledger).sum_arrived_fen(task.id)
     if command.amount_fen > missing:
         raise Invalid("more than is still to come for this task", field="amount_fen")
     if not local_day(task.proposed_at) <= (command.day or today) <= today:
         raise Invalid("choose a day between the task's proposal and today", field="day")
     if command.amount_fen == missing:
         uow.store(Tasks).put(task.id, replace(task, paused=False))
-    parties = {"giver": department_holder(task.department), "taker": task.community}
+    parties = {"giver": format_department_holder(task.department), "taker": task.community}
     arrival = _build_transfer(command, EntryKind.ARRIVAL, uow, **parties, fund=Fund.TASK, task_id=task.id)
     return _post_transfers([arrival], uow)
 
@@ -69,14 +75,14 @@ def record_spending(command: commands.RecordSpending, uow: UnitOfWork) -> Ledger
 
     Raises: Forbidden, NotFound, Invalid, NotEnoughMoney, TextTooShort, TextTooLong.
     """
-    community = _own_community(uow)
+    community = _lock_own_community(uow)
     if (command.fund is Fund.TASK) != (command.task_id is not None):
         raise Invalid("name a task for task funds, and for no other fund", field="task_id")
     paid = replace(
         _build_transfer(command, EntryKind.SPENDING, uow, giver=community, taker=PAYEES, fund=command.fund),
         task_id=command.task_id and _load_own_task(command.task_id, uow).id,
-        purpose=fit_text(command.purpose, "purpose", _SHORTEST, _LONGEST),
-        payee=fit_text(command.payee, "payee", _SHORTEST, _LONGEST_NAME),
+        purpose=fit_text(command.purpose, "purpose", _MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH),
+        payee=fit_text(command.payee, "payee", _MIN_TEXT_LENGTH, _MAX_NAME_LENGTH),
         to_person=command.to_person,
     )
     return _post_transfers([paid], uow)
@@ -88,7 +94,7 @@ def return_money(command: commands.ReturnMoney, uow: UnitOfWork) -> LedgerReceip
     Raises: Forbidden, NotFound, Invalid, NotEnoughMoney, TextTooShort, TextTooLong.
     """
     task = _load_own_task(command.task_id, uow)
-    parties = {"giver": task.community, "taker": department_holder(task.department)}
+    parties = {"giver": task.community, "taker": format_department_holder(task.department)}
     return _post_transfers(
         [_build_transfer(command, EntryKind.RETURN, uow, **parties, fund=Fund.TASK, task_id=task.id)], uow
     )
@@ -99,8 +105,8 @@ def reverse_entry(command: commands.ReverseEntry, uow: UnitOfWork) -> LedgerRece
 
     Raises: NotFound, Conflict, NotEnoughMoney.
     """
-    uow.store(Ledger).hold()
-    known = uow.store(Ledger).about(command.reverses)
+    uow.store(Ledger).lock()
+    known = uow.store(Ledger).list_transfers(command.reverses)
     wrong = [_attribute_to_heir(each, uow.principal) for each in known if each.entry_id == command.reverses]
     if not wrong or not _may_reverse(wrong[0], uow):
         raise NotFound
@@ -110,8 +116,8 @@ def reverse_entry(command: commands.ReverseEntry, uow: UnitOfWork) -> LedgerRece
         "entry_id": command.entry_id,
         "reverses": command.reverses,
         "day": local_day(uow.now),
-        "purpose": fit_text(command.reason, "reason", _SHORTEST, _LONGEST),
-        "made_by": account_of(uow.principal),
+        "purpose": fit_text(command.reason, "reason", _MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH),
+        "made_by": require_account(uow.principal),
     }
     return _post_transfers(
         [replace(each, giver=each.taker, taker=each.giver, **changes) for each in wrong], uow
@@ -119,7 +125,7 @@ def reverse_entry(command: commands.ReverseEntry, uow: UnitOfWork) -> LedgerRece
 
 
 def _attribute_to_heir(transfer: Transfer, principal: Principal) -> Transfer:
-    """Return a transfer in which the caller's community replaces dissolved ones that it took over."""
+    """Return a transfer with the caller's community in place of any dissolved one that it has taken over."""
     own = dict.fromkeys(principal.communities, principal.scope.get("community", ""))
     if transfer.kind is EntryKind.BUDGET:
         return transfer
@@ -131,23 +137,23 @@ def _attribute_to_heir(transfer: Transfer, principal: Principal) -> Transfer:
 def _may_reverse(wrong: Transfer, uow: UnitOfWork) -> bool:
     if wrong.kind is EntryKind.BUDGET:
         return uow.principal.has(Role.DISPATCHER)
-    is_own = uow.principal.has(Role.COMMITTEE) and _own_community(uow) in (wrong.giver, wrong.taker)
+    is_own = uow.principal.has(Role.COMMITTEE) and _lock_own_community(uow) in (wrong.giver, wrong.taker)
     return is_own and wrong.kind is not EntryKind.REORGANISATION
 
 
 def pause_task(command: commands.PauseTask, uow: UnitOfWork) -> TaskReceipt:
     """暂停: pause a task whose funding is overdue. Raises: Forbidden, NotFound, MoneyNotLate."""
     task = _load_own_task(command.task_id, uow)
-    if not task.is_late(uow.store(Ledger).arrived_fen(task.id), local_day(uow.now)):
+    if not task.is_late(uow.store(Ledger).sum_arrived_fen(task.id), local_day(uow.now)):
         raise MoneyNotLate
     uow.store(Tasks).put(task.id, replace(task, paused=True))
     return TaskReceipt(task_id=task.id)
 
 
-def _own_community(uow: UnitOfWork) -> str:
+def _lock_own_community(uow: UnitOfWork) -> str:
     """Lock the ledger and return the community of the caller's committee. Raises: Forbidden."""
-    community = community_of(uow.principal, Role.COMMITTEE)
-    uow.store(Ledger).hold()
+    community = require_community(uow.principal, Role.COMMITTEE)
+    uow.store(Ledger).lock()
     if not is_active(uow.connection, community):
         raise Forbidden
     return community
@@ -155,7 +161,7 @@ def _own_community(uow: UnitOfWork) -> str:
 
 def _load_own_task(task_id: UUID, uow: UnitOfWork) -> Task:
     """Load a task of the caller's community. Raises: Forbidden, NotFound."""
-    community, task = _own_community(uow), uow.store(Tasks).get(task_id)
+    community, task = _lock_own_community(uow), uow.store(Tasks).get(task_id)
     if task is None or task.community != community:
         raise NotFound
     return task
@@ -175,9 +181,9 @@ def _build_transfer(
         entry_id=command.entry_id,
         day=command.day or today,
         kind=kind,
-        amount_fen=checked_amount(command.amount_fen),
-        document=fit_text(command.document, "document", _SHORTEST, _LONGEST),
-        made_by=account_of(uow.principal),
+        amount_fen=validate_amount(command.amount_fen),
+        document=fit_text(command.document, "document", _MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH),
+        made_by=require_account(uow.principal),
         **accounts,
     )
 
@@ -186,9 +192,9 @@ def _post_transfers(transfers: Sequence[Transfer], uow: UnitOfWork) -> LedgerRec
     """Append transfers to the ledger, unless they overdraw a fund. Raises: NotEnoughMoney, Invalid."""
     books = uow.store(Ledger)
     givers, year = {each.giver for each in transfers}, transfers[0].day.year
-    ledger.check_covered(books.balances(givers), transfers)
+    ledger.check_covered(books.read_balances(givers), transfers)
     if year < local_day(uow.now).year:
-        ledger.check_covered_then(books.closing_balances(givers, year), transfers)
+        ledger.check_covered_at_year_end(books.read_closing_balances(givers, year), transfers)
     for each in transfers:
         books.append(each)
     return LedgerReceipt(entry_id=transfers[0].entry_id)

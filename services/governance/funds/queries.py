@@ -18,7 +18,7 @@ from contracts.governance.views.funds import Accounts, Balances, LedgerLine, Tas
 from contracts.vocabulary import Role
 from services.governance import paging
 from services.governance.funds import reads
-from services.governance.funds.supervisors import supervises
+from services.governance.funds.supervisors import is_supervisor
 from services.governance.reference.reorganisations import is_known
 from services.governance.task.repository import Tasks
 
@@ -35,21 +35,21 @@ class _Cursor(NamedTuple):
 _CURSORS = Cursors(_Cursor)
 
 
-def balances(database: Database, _query: ListBalances) -> Balances:
+def list_balances(database: Database, _query: ListBalances) -> Balances:
     """Return each community's balance, and the totals received and paid."""
     with database.snapshot() as connection:
         year = local_day(cell_now(connection)).year
         received, paid = reads.sum_received_and_paid(connection)
-        items = reads.list_balances(connection, **_year_bounds(year))
+        items = reads.list_balances(connection, **_compute_year_bounds(year))
     return Balances(year=year, received_fen=received, paid_fen=paid, items=items)
 
 
-def accounts(database: Database, query: GetAccounts) -> Accounts:
+def get_accounts(database: Database, query: GetAccounts) -> Accounts:
     """Return a community's public accounts. Raises: NotFound, Invalid, MalformedCursor."""
     return _load_accounts(database, query, masked=True)
 
 
-def books(database: Database, principal: Principal, query: GetBooks) -> Accounts:
+def get_books(database: Database, principal: Principal, query: GetBooks) -> Accounts:
     """Return a community's accounts including the details of payments to individuals.
 
     Raises: Forbidden, NotFound, Invalid, MalformedCursor.
@@ -57,14 +57,14 @@ def books(database: Database, principal: Principal, query: GetBooks) -> Accounts
     is_own = principal.has(Role.COMMITTEE) and query.code in principal.communities
     if not is_own and not principal.has(Role.INSPECTOR):
         with database.reading() as connection:
-            if not supervises(connection, principal, query.code):
+            if not is_supervisor(connection, principal, query.code):
                 raise Forbidden
     return _load_accounts(database, query, masked=False)
 
 
 def _load_accounts(database: Database, query: GetAccounts | GetBooks, *, masked: bool) -> Accounts:
     """Load a community's accounts; if `masked` is true, hide the details of payments to individuals."""
-    behind, limit = _CURSORS.decode(query.cursor), paging.checked_limit(query.limit)
+    behind, limit = _CURSORS.decode(query.cursor), paging.validate_limit(query.limit)
     with database.snapshot() as connection:
         if not is_known(connection, query.code):
             raise NotFound
@@ -72,7 +72,7 @@ def _load_accounts(database: Database, query: GetAccounts | GetBooks, *, masked:
         year = query.year or today.year
         if year not in _YEARS:
             raise Invalid(f"from {_YEARS[0]} to {_YEARS[-1]}", field="year")
-        bounds = _year_bounds(year)
+        bounds = _compute_year_bounds(year)
         budget, party = reads.sum_budget(connection, query.code, **bounds)
         funds = reads.list_statements(connection, query.code, **bounds)
         tasks = _load_funded_tasks(connection, query.code, year, today)
@@ -89,7 +89,7 @@ def _load_accounts(database: Database, query: GetAccounts | GetBooks, *, masked:
         on_time_fen=sum(on_time for _, on_time in due),
         funds=funds,
         tasks=tuple(each for each, _ in tasks),
-        items=tuple(_ledger_line(each, masked=masked) for each in lines),
+        items=tuple(_build_ledger_line(each, masked=masked) for each in lines),
         next_cursor=next_cursor,
     )
 
@@ -106,13 +106,13 @@ def _load_funded_tasks(
     found = []
     for task in tasks:
         left, arrived = sum(each for _, each, _ in days[task.id]), sum(each for _, _, each in days[task.id])
-        if not task.promised_fen(arrived):
+        if not task.compute_promised_fen(arrived):
             continue
         money = TaskMoney(
             task_id=task.id,
             department=task.department,
             text=task.text,
-            funding_fen=task.promised_fen(arrived),
+            funding_fen=task.compute_promised_fen(arrived),
             funding_on=task.money_due_on,
             arrived_fen=arrived,
             left_fen=left,
@@ -124,17 +124,17 @@ def _load_funded_tasks(
     return found
 
 
-def _ledger_line(row: RowMapping, *, masked: bool) -> LedgerLine:
+def _build_ledger_line(row: RowMapping, *, masked: bool) -> LedgerLine:
     line = msgspec.convert(row, LedgerLine)
     return msgspec.structs.replace(line, **_MASKED) if masked and row["to_person"] else line
 
 
-def _year_bounds(year: int) -> dict[str, date]:
+def _compute_year_bounds(year: int) -> dict[str, date]:
     return {"since": date(year, 1, 1), "until": date(year + 1, 1, 1)}
 
 
 QUERIES = (
-    answer_anyone(ListBalances, balances),
-    answer_anyone(GetAccounts, accounts),
-    answer(GetBooks, books),
+    answer_anyone(ListBalances, list_balances),
+    answer_anyone(GetAccounts, get_accounts),
+    answer(GetBooks, get_books),
 )

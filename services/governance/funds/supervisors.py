@@ -1,4 +1,4 @@
-"""Registry's supervisory committees 居务监督委员会, whose members read their community's books."""
+"""A copy of the supervisory committees 居务监督委员会, whose members may read their community's books."""
 
 from uuid import UUID
 
@@ -34,17 +34,17 @@ class SupervisorStore(TableStore[str, Supervisors], table=supervisory_committee,
     """Supervisory committees by community."""
 
 
-def supervisors_changed(event: SupervisorsChanged, uow: UnitOfWork) -> None:
-    """Remember a community's supervisors."""
+def store_supervisors(event: SupervisorsChanged, uow: UnitOfWork) -> None:
+    """Store a community's supervisors."""
     uow.store(SupervisorStore).put(
         event.community, Supervisors(community=event.community, members=event.members)
     )
 
 
-def supervises(connection: Connection, principal: Principal, community: str) -> bool:
-    """Return whether the caller is one of a community's supervisors, and has signed in themselves."""
+def is_supervisor(connection: Connection, principal: Principal, community: str) -> bool:
+    """Return whether the caller is a supervisor of a community, and signed in personally."""
     found = SupervisorStore.find(connection, [community]).get(community)
     return found is not None and principal.account in found.members and principal.is_in_person
 
 
-EVENTS: tuple[EventRoute, ...] = (on(SupervisorsChanged, supervisors_changed),)
+EVENTS: tuple[EventRoute, ...] = (on(SupervisorsChanged, store_supervisors),)

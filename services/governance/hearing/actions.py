@@ -66,7 +66,7 @@ class HearingContext(NamedTuple):
     work_open: int = 0
 
 
-def next_step(hearing: Hearing) -> Step | None:
+def find_next_step(hearing: Hearing) -> Step | None:
     """Return the step that normally comes next, or None."""
     if hearing.state is State.CLOSED:
         return Step.WRITE_MINUTES if hearing.minutes is None else Step.COMPLETE_MINUTES
@@ -78,11 +78,11 @@ def actions_of(
 ) -> tuple[DecisionAction, ...]:
     """Return the steps available to the caller, in table order."""
     steps = (step for step in HEARING.commands_in(hearing.state) if step not in _OF_ONE_PERSON)
-    found = (_action_if_allowed(hearing, step, context, principal, now) for step in steps)
+    found = (_build_action_if_allowed(hearing, step, context, principal, now) for step in steps)
     return tuple(each for each in found if each is not None)
 
 
-def _action_if_allowed(
+def _build_action_if_allowed(
     hearing: Hearing, step: Step, context: HearingContext, principal: Principal, now: datetime
 ) -> DecisionAction | None:
     """Return a step with its unmet requirements, or None if it is not available to the caller."""
@@ -104,21 +104,21 @@ def _action_if_allowed(
     refusals = HEARING.refusals(hearing.state, step, facts)
     if refusals is None:
         return None
-    times = [time for time in (_allowed_from(each, hearing) for each in refusals) if time is not None]
+    times = [time for time in (_find_earliest_time(each, hearing) for each in refusals) if time is not None]
     lacks = tuple(
-        _unmet_requirement(each, facts) for each in refusals if _allowed_from(each, hearing) is None
+        _describe_requirement(each, facts) for each in refusals if _find_earliest_time(each, hearing) is None
     )
     return DecisionAction(step=step, not_before=max(times, default=None), lacks=lacks)
 
 
-def _allowed_from(refusal: Refusal, hearing: Hearing) -> datetime | None:
+def _find_earliest_time(refusal: Refusal, hearing: Hearing) -> datetime | None:
     """Return the time at which a refusal stops applying, or None if waiting does not help."""
     if isinstance(refusal, RegistrationNotOver):
         return hearing.registration_until
     return hearing.held_at if isinstance(refusal, TooEarly) else None
 
 
-def _unmet_requirement(refusal: Refusal, facts: GuardInput) -> DecisionLack:
+def _describe_requirement(refusal: Refusal, facts: GuardInput) -> DecisionLack:
     """Describe a guard's refusal as a requirement, with the actual and required numbers if known."""
     people = facts.registrations
     present = sum(each.present for each in people)

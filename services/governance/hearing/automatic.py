@@ -1,6 +1,6 @@
-"""The steps that ask nothing, which a hearing takes by itself if it was begun with one form. Pure.
+"""The steps that an automatic hearing takes by itself, because they need no input. Pure.
 
-Opening, closing and archiving stay with the committee, since only it knows that their time has come.
+The committee still opens, closes and archives the hearing, since only it knows when to do so.
 """
 
 from collections.abc import Sequence
@@ -10,28 +10,29 @@ from chassis.local_time import local_day
 from contracts.governance.commands.hearings import PlainStep
 from contracts.vocabulary import Role
 from services.governance.hearing import stages
-from services.governance.hearing.actions import next_step as usual_step
+from services.governance.hearing.actions import find_next_step
 from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import Hearing, Registration
 from services.governance.hearing.lifecycle import HEARING, Step
 
 
-def next_step(
+def take_due_step(
     hearing: Hearing, registrations: Sequence[Registration], *, now: datetime
 ) -> tuple[Step, stages.StageOutcome] | None:
-    """Return the step that is due and its outcome, or None. The guards are those of the committee's steps."""
-    step = usual_step(hearing)
+    """Return the automatic step that is due and its outcome, or None. The usual guards apply."""
+    step = find_next_step(hearing)
     facts = GuardInput(
         by=Role.COMMITTEE, now=now, hearing=hearing, registrations=registrations, public_value=None
     )
-    if step is None or not _asks_nothing(step, facts) or HEARING.refusals(hearing.state, step, facts):
+    if step is None or not _needs_no_input(step, facts) or HEARING.refusals(hearing.state, step, facts):
         return None
     if step is Step.LOCK_SEATS:
         return step, stages.seat_everybody(hearing, facts)
     return step, stages.StageOutcome(stages.take_plain_step(hearing, PlainStep(step.value), "", facts), ())
 
 
-def _asks_nothing(step: Step, facts: GuardInput) -> bool:
+def _needs_no_input(step: Step, facts: GuardInput) -> bool:
+    """Return whether a step can be taken now without a decision by the committee."""
     hearing = facts.existing
     match step:
         case Step.LOCK_SEATS:

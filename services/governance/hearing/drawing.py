@@ -19,7 +19,7 @@ class DrawResult(NamedTuple):
     panel: tuple[UUID, ...]
 
 
-def seed_of(hearing_id: UUID, public_value: str, registrations: Sequence[UUID]) -> str:
+def compute_seed(hearing_id: UUID, public_value: str, registrations: Sequence[UUID]) -> str:
     """Return the SHA-256 (hex) of the hearing's id, the value and the sorted ids, one per line."""
     lines = [str(hearing_id), public_value, *sorted(map(str, registrations))]
     return sha256("\n".join(lines).encode()).hexdigest()
@@ -30,7 +30,7 @@ def draw(hearing_id: UUID, registrations: Sequence[Registration], *, seats: int,
 
     Registrations are drawn in the order of the SHA-256 of `seed:id`.
     """
-    seed = seed_of(hearing_id, value.strip(), [each.id for each in registrations])
+    seed = compute_seed(hearing_id, value.strip(), [each.id for each in registrations])
     order = sorted(registrations, key=lambda each: sha256(f"{seed}:{each.id}".encode()).hexdigest())
     size = min(seats, len(order))
     reserved = [each for each in order if each.capacity in REPRESENTING][: -(-size // 3)]

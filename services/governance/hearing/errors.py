@@ -31,7 +31,7 @@ class RegistrationNotOver(Refusal):
     code = "registration_not_over"
 
 
-class SignsThemselves(Refusal):
+class MustSignPersonally(Refusal):
     """A participant with an account must sign personally, on the phone or on paper."""
 
     code = "signs_themselves"

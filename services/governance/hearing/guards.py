@@ -1,4 +1,7 @@
-"""Guards for the steps of a hearing. Pure."""
+"""Guards for the steps of a hearing. Pure.
+
+Each docstring states the condition that must hold; a `require_` guard raises a refusal otherwise.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -19,6 +22,7 @@ from services.governance.hearing.errors import (
     HearingExists,
     MinutesChanged,
     MinutesMissing,
+    MustSignPersonally,
     NotAsked,
     NotPresent,
     OpinionsUnanswered,
@@ -28,15 +32,14 @@ from services.governance.hearing.errors import (
     RegistrationOver,
     SignaturesMissing,
     SignedBefore,
-    SignsThemselves,
     TooFewRepresentatives,
     UnknownRegistration,
     WorkNotDone,
 )
-from services.governance.hearing.hearing import REPRESENTING, SMALLEST_PANEL, Hearing, Registration, Speech
+from services.governance.hearing.hearing import MIN_PANEL_SIZE, REPRESENTING, Hearing, Registration, Speech
 from services.governance.topic.topic import Topic
 
-LONGEST_VALUE = 200
+MAX_VALUE_LENGTH = 200
 _OPPOSITE = {Side.FOR: Side.AGAINST, Side.AGAINST: Side.FOR}
 
 
@@ -73,20 +76,20 @@ def is_automatic(facts: GuardInput) -> bool:
     return facts.existing.automatic
 
 
-def no_other_under_way(facts: GuardInput) -> None:
+def require_no_other_hearing(facts: GuardInput) -> None:
     """The topic has no other open hearing. Raises: HearingExists."""
     if facts.under_way:
         raise HearingExists
 
 
-def topic_admitted(facts: GuardInput) -> None:
+def require_topic_admitted(facts: GuardInput) -> None:
     """The topic is admitted. Raises: IllegalTransition."""
     assert facts.topic is not None, "a hearing is drafted on a topic"
     if facts.topic.state is not TopicState.ADMITTED:
         raise IllegalTransition(facts.topic.state, "hear")
 
 
-def announced_in_time(facts: GuardInput) -> None:
+def require_timely_notice(facts: GuardInput) -> None:
     """The hearing is announced ten days ahead, or more where the draft says so. Raises: NoticeTooShort."""
     assert facts.notice is not None, "a notice names the time"
     days = facts.existing.notice_days
@@ -94,43 +97,43 @@ def announced_in_time(facts: GuardInput) -> None:
         raise NoticeTooShort(at_least=days, field="held_at")
 
 
-def registration_before_the_hearing(facts: GuardInput) -> None:
+def require_valid_registration_end(facts: GuardInput) -> None:
     """Registration ends after now and before the hearing. Raises: Invalid."""
     assert facts.notice is not None, "a notice names the last registration"
     if not facts.now < facts.notice.registration_until < facts.notice.held_at:
         raise Invalid("must be between now and the hearing", field="registration_until")
 
 
-def registration_open(facts: GuardInput) -> None:
+def require_registration_open(facts: GuardInput) -> None:
     """Registration has not ended. Raises: RegistrationOver."""
     until = facts.existing.registration_until
     if until is None or facts.now >= until:
         raise RegistrationOver
 
 
-def not_registered(facts: GuardInput) -> None:
+def require_not_registered(facts: GuardInput) -> None:
     """The person has not registered yet. Raises: RegisteredBefore."""
     if facts.registered:
         raise RegisteredBefore
 
 
-def registration_over(facts: GuardInput) -> None:
+def require_registration_over(facts: GuardInput) -> None:
     """Registration has ended, so the draw cannot influence who registers. Raises: RegistrationNotOver."""
     until = facts.existing.registration_until
     if until is None or facts.now < until:
         raise RegistrationNotOver
 
 
-def public_value_on_one_line(facts: GuardInput) -> None:
+def require_single_line_value(facts: GuardInput) -> None:
     """The public value is a single line, since it forms one line of the seed's input. Raises: Invalid."""
     if facts.public_value is None:
         return
     value = facts.public_value.strip()
-    if not value or len(value) > LONGEST_VALUE or not value.isprintable():
+    if not value or len(value) > MAX_VALUE_LENGTH or not value.isprintable():
         raise Invalid("one line of 1 to 200 characters", field="public_value")
 
 
-def third_represents_the_public(facts: GuardInput) -> None:
+def require_enough_public_seats(facts: GuardInput) -> None:
     """Interested parties and the public have enough registrations to fill a third of the seats.
 
     Raises: TooFewRepresentatives.
@@ -138,31 +141,31 @@ def third_represents_the_public(facts: GuardInput) -> None:
     registered = len(facts.registrations)
     size = min(facts.existing.seats, registered)
     representing = sum(each.capacity in REPRESENTING for each in facts.registrations)
-    if size < SMALLEST_PANEL or 3 * representing < size:
-        at_least = SMALLEST_PANEL if size < SMALLEST_PANEL else -(-size // 3)
+    if size < MIN_PANEL_SIZE or 3 * representing < size:
+        at_least = MIN_PANEL_SIZE if size < MIN_PANEL_SIZE else -(-size // 3)
         raise TooFewRepresentatives(registered=registered, at_least=at_least)
 
 
-def has_a_seat(facts: GuardInput) -> None:
+def require_seat(facts: GuardInput) -> None:
     """The person is a panel member. Raises: UnknownRegistration."""
     if facts.person is None:
         raise UnknownRegistration
 
 
-def on_its_day(facts: GuardInput) -> None:
+def require_day_reached(facts: GuardInput) -> None:
     """Check-in is not before the day of the hearing. Raises: TooEarly."""
     held_at = facts.existing.held_at
     if held_at is not None and local_day(facts.now) < local_day(held_at):
         raise TooEarly(not_before=first_moment(local_day(held_at)).isoformat())
 
 
-def not_before_its_time(facts: GuardInput) -> None:
+def require_start_time_reached(facts: GuardInput) -> None:
     """The hearing opens no earlier than announced. Raises: TooEarly."""
     if facts.existing.held_at is None or facts.now < facts.existing.held_at:
         raise TooEarly
 
 
-def quorum(facts: GuardInput) -> None:
+def require_quorum(facts: GuardInput) -> None:
     """Two thirds of the panel are present: 3A >= 2R. Raises: QuorumMissed."""
     panel = sum(each.seat is not None for each in facts.registrations)
     attending = sum(each.present for each in facts.registrations)
@@ -170,38 +173,38 @@ def quorum(facts: GuardInput) -> None:
         raise QuorumMissed(present=attending, panel=panel)
 
 
-def present(facts: GuardInput) -> None:
+def require_present(facts: GuardInput) -> None:
     """The person has a seat and has checked in. Raises: NotPresent."""
     if facts.person is None or facts.person.seat is None or not facts.person.present:
         raise NotPresent
 
 
-def not_waiting(facts: GuardInput) -> None:
+def require_not_waiting(facts: GuardInput) -> None:
     """The person is not waiting for the floor already. Raises: AskedBefore."""
     if _is_waiting(facts.existing, facts.person):
         raise AskedBefore
 
 
-def waiting(facts: GuardInput) -> None:
+def require_waiting(facts: GuardInput) -> None:
     """The person has asked for the floor. Raises: NotAsked."""
     if not _is_waiting(facts.existing, facts.person):
         raise NotAsked
 
 
-def floor_is_free(facts: GuardInput) -> None:
+def require_free_floor(facts: GuardInput) -> None:
     """Nobody is speaking, or the speaker's time is up. Raises: FloorTaken."""
-    speech = current_speech(facts.existing)
-    if speech is not None and facts.now < ends_at(facts.existing, speech, now=facts.now):
+    speech = find_current_speech(facts.existing)
+    if speech is not None and facts.now < compute_speech_end(facts.existing, speech, now=facts.now):
         raise FloorTaken
 
 
-def somebody_speaks(facts: GuardInput) -> None:
+def require_speaker(facts: GuardInput) -> None:
     """Somebody has the floor. Raises: FloorFree."""
-    if current_speech(facts.existing) is None:
+    if find_current_speech(facts.existing) is None:
         raise FloorFree
 
 
-def sides_take_turns(facts: GuardInput) -> None:
+def require_alternating_sides(facts: GuardInput) -> None:
     """The floor goes to the opposing side if one of its speakers is waiting. Raises: OtherSideWaits."""
     assert facts.person is not None, "the floor is given to somebody"
     speeches = facts.existing.speeches
@@ -213,39 +216,39 @@ def sides_take_turns(facts: GuardInput) -> None:
         raise OtherSideWaits(side=_OPPOSITE[last.side].value)
 
 
-def minutes_may_change(facts: GuardInput) -> None:
+def require_minutes_editable(facts: GuardInput) -> None:
     """Nobody has signed the minutes yet, or somebody has refused to sign. Raises: SignedBefore."""
     answers = {each.signed for each in facts.registrations}
     if True in answers and False not in answers:
         raise SignedBefore
 
 
-def signs_themselves(facts: GuardInput) -> None:
-    """Staff record the signature of somebody with an account only if it is on paper.
+def require_personal_signature(facts: GuardInput) -> None:
+    """Staff may record the signature of a person with an account only if it is on paper.
 
-    Raises: SignsThemselves.
+    Raises: MustSignPersonally.
     """
     has_account = facts.person is not None and facts.person.account_id is not None
     assert facts.signing is not None, "somebody signs or refuses"
     if facts.signing.signs and not facts.signing.on_paper and has_account and facts.by is not Role.RESIDENT:
-        raise SignsThemselves
+        raise MustSignPersonally
 
 
-def minutes_written(facts: GuardInput) -> None:
+def require_minutes(facts: GuardInput) -> None:
     """The minutes have been written. Raises: MinutesMissing."""
     if facts.existing.minutes is None:
         raise MinutesMissing
 
 
-def minutes_unchanged(facts: GuardInput) -> None:
+def require_minutes_unchanged(facts: GuardInput) -> None:
     """The minutes are those that the signer has read. Raises: MinutesChanged."""
     assert facts.signing is not None, "somebody signs or refuses"
     if facts.signing.minutes_sha256 not in (None, facts.existing.minutes_sha256):
         raise MinutesChanged
 
 
-def not_signed_before(facts: GuardInput) -> None:
-    """The person has neither signed nor refused yet; a record of paper can be replaced.
+def require_not_signed(facts: GuardInput) -> None:
+    """The person has neither signed nor refused yet, unless staff recorded that from paper.
 
     Raises: SignedBefore.
     """
@@ -253,14 +256,14 @@ def not_signed_before(facts: GuardInput) -> None:
         raise SignedBefore
 
 
-def everybody_signed_or_refused(facts: GuardInput) -> None:
+def require_signing_complete(facts: GuardInput) -> None:
     """Everybody who was present has signed the minutes, refused to, or left. Raises: SignaturesMissing."""
     missing = sum(each.present and each.signed is None and not each.absent for each in facts.registrations)
     if missing:
         raise SignaturesMissing(missing=missing)
 
 
-def every_opinion_answered(facts: GuardInput) -> None:
+def require_opinions_answered(facts: GuardInput) -> None:
     """Every opinion has been adopted, partly adopted or rejected, with a reason.
 
     Raises: OpinionsUnanswered.
@@ -270,24 +273,24 @@ def every_opinion_answered(facts: GuardInput) -> None:
         raise OpinionsUnanswered(unanswered=unanswered)
 
 
-def work_done(facts: GuardInput) -> None:
+def require_work_done(facts: GuardInput) -> None:
     """The resulting cases are done, or the assembly has decided the question. Raises: WorkNotDone."""
     if facts.work_open:
         raise WorkNotDone(work_open=facts.work_open)
 
 
-def current_speech(hearing: Hearing) -> Speech | None:
+def find_current_speech(hearing: Hearing) -> Speech | None:
     """Return the speech in progress, or None if the floor is free."""
     return next((each for each in hearing.speeches if each.started_at and each.ended_at is None), None)
 
 
-def ends_at(hearing: Hearing, speech: Speech, *, now: datetime) -> datetime:
+def compute_speech_end(hearing: Hearing, speech: Speech, *, now: datetime) -> datetime:
     """Return when a speech's time runs out, unless it is paused again."""
     assert speech.started_at is not None, "the speech has begun"
-    return speech.started_at + hearing.speech_limit + timedelta(seconds=paused_s(speech, now=now))
+    return speech.started_at + hearing.speech_limit + timedelta(seconds=sum_pauses_s(speech, now=now))
 
 
-def paused_s(speech: Speech, *, now: datetime) -> int:
+def sum_pauses_s(speech: Speech, *, now: datetime) -> int:
     """Return how long a speech has been paused in total, in whole seconds."""
     pause = timedelta(0) if speech.paused_at is None else now - speech.paused_at
     return speech.paused_s + int(pause.total_seconds())

@@ -12,7 +12,7 @@ from contracts.governance.commands import hearings as commands
 from contracts.governance.views.hearings import HearingReceipt, HearingState
 from contracts.governance.views.topics import TopicState
 from services.governance import metrics
-from services.governance.authority import Actor, actor, authorize
+from services.governance.authority import Actor, authorize, authorize_actor
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.repository import WorkItems
 from services.governance.decided_work.work import Origin, Source
@@ -26,7 +26,7 @@ from services.governance.live_notices import notify_pages
 from services.governance.record import Record, RecordEntry
 from services.governance.topic import lifecycle as topic_lifecycle
 from services.governance.topic.errors import UnknownTopic
-from services.governance.topic.news import tell_of_hearing
+from services.governance.topic.news import notify_of_hearing
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import record_hearing
 
@@ -38,7 +38,7 @@ def draft_hearing(message: commands.DraftHearing, uow: UnitOfWork) -> HearingRec
 
     Raises: Forbidden, UnknownTopic, HearingExists, IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
-    hearing, by = _drafted(message, uow)
+    hearing, by = _build_draft(message, uow)
     return save(hearing, uow, step=Step.DRAFT, by=by)
 
 
@@ -47,22 +47,23 @@ def announce_hearing(message: commands.AnnounceHearing, uow: UnitOfWork) -> Hear
 
     Raises: what `draft_hearing` and `notice_hearing` raise.
     """
-    drafted, by = _drafted(msgspec.convert(message, commands.DraftHearing, from_attributes=True), uow)
+    drafted, by = _build_draft(msgspec.convert(message, commands.DraftHearing, from_attributes=True), uow)
     drafted = msgspec.structs.replace(drafted, automatic=True)
     notice = msgspec.convert(message, commands.NoticeHearing, from_attributes=True)
-    noticed = stages.notice(drafted, notice, guard_input(drafted, by, uow, notice=notice))
+    noticed = stages.give_notice(drafted, notice, build_guard_input(drafted, by, uow, notice=notice))
     save(drafted, uow, step=Step.DRAFT, by=by)
     return save(noticed.hearing, uow, step=Step.NOTICE, by=by)
 
 
-def _drafted(message: commands.DraftHearing, uow: UnitOfWork) -> tuple[Hearing, Actor]:
+def _build_draft(message: commands.DraftHearing, uow: UnitOfWork) -> tuple[Hearing, Actor]:
+    """Authorize the caller and draft a hearing without saving it; return it with the actor."""
     topic = uow.store(Topics).get(message.topic_id)
     if topic is None:
         raise UnknownTopic
-    by = actor(uow.principal, *roles_of(Step.DRAFT, None), community=topic.community)
+    by = authorize_actor(uow.principal, *roles_of(Step.DRAFT, None), community=topic.community)
     if uow.store(Hearings).get(message.hearing_id) is not None:
         raise HearingExists
-    under_way = uow.store(Hearings).under_way(topic.id)
+    under_way = uow.store(Hearings).has_open_hearing(topic.id)
     return stages.draft(message, topic, under_way=under_way, by=by, now=uow.now), by
 
 
@@ -72,7 +73,9 @@ def edit_hearing(message: commands.EditHearing, uow: UnitOfWork) -> HearingRecei
     Raises: Forbidden, UnknownHearing, IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
     hearing, by = load_for_step(message.hearing_id, Step.EDIT, uow)
-    return save(stages.edit(hearing, message, guard_input(hearing, by, uow)), uow, step=Step.EDIT, by=by)
+    return save(
+        stages.edit(hearing, message, build_guard_input(hearing, by, uow)), uow, step=Step.EDIT, by=by
+    )
 
 
 def notice_hearing(message: commands.NoticeHearing, uow: UnitOfWork) -> HearingReceipt:
@@ -81,7 +84,7 @@ def notice_hearing(message: commands.NoticeHearing, uow: UnitOfWork) -> HearingR
     Raises: Forbidden, UnknownHearing, IllegalTransition, NoticeTooShort, Invalid, TextTooShort, TextTooLong.
     """
     hearing, by = load_for_step(message.hearing_id, Step.NOTICE, uow)
-    noticed = stages.notice(hearing, message, guard_input(hearing, by, uow, notice=message))
+    noticed = stages.give_notice(hearing, message, build_guard_input(hearing, by, uow, notice=message))
     _save_registrations(noticed.registrations, uow)
     return save(noticed.hearing, uow, step=Step.NOTICE, by=by)
 
@@ -92,14 +95,17 @@ def correct_venue(message: commands.CorrectHearingVenue, uow: UnitOfWork) -> Hea
     Raises: Forbidden, UnknownHearing, IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
     hearing, by = load_for_step(message.hearing_id, Step.CORRECT_VENUE, uow)
-    corrected = stages.correct_venue(hearing, message.venue, guard_input(hearing, by, uow))
+    corrected = stages.correct_venue(hearing, message.venue, build_guard_input(hearing, by, uow))
     return save(corrected, uow, step=Step.CORRECT_VENUE, by=by)
 
 
 def correct_title(message: commands.CorrectHearingTitle, uow: UnitOfWork) -> HearingReceipt:
-    """更正标题. Raises: Forbidden, UnknownHearing, IllegalTransition, Invalid, TextTooShort, TextTooLong."""
+    """更正标题: correct the title.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
     hearing, by = load_for_step(message.hearing_id, Step.CORRECT_TITLE, uow)
-    corrected = stages.correct_title(hearing, message.title, guard_input(hearing, by, uow))
+    corrected = stages.correct_title(hearing, message.title, build_guard_input(hearing, by, uow))
     return save(corrected, uow, step=Step.CORRECT_TITLE, by=by)
 
 
@@ -109,7 +115,9 @@ def lock_seats(message: commands.LockSeats, uow: UnitOfWork) -> HearingReceipt:
     Raises: Forbidden, UnknownHearing, IllegalTransition, or a guard's refusal.
     """
     hearing, by = load_for_step(message.hearing_id, Step.LOCK_SEATS, uow)
-    locked = stages.lock_seats(hearing, guard_input(hearing, by, uow, public_value=message.public_value))
+    locked = stages.lock_seats(
+        hearing, build_guard_input(hearing, by, uow, public_value=message.public_value)
+    )
     _save_registrations(locked.registrations, uow)
     return save(locked.hearing, uow, step=Step.LOCK_SEATS, by=by)
 
@@ -121,7 +129,7 @@ def move_hearing(message: commands.MoveHearing, uow: UnitOfWork) -> HearingRecei
     """
     step = Step(message.step.value)
     hearing, by = load_for_step(message.hearing_id, step, uow)
-    facts = guard_input(hearing, by, uow, work_open=_count_open_work(hearing, step, uow))
+    facts = build_guard_input(hearing, by, uow, work_open=_count_open_work(hearing, step, uow))
     return save(stages.take_plain_step(hearing, message.step, message.reason, facts), uow, step=step, by=by)
 
 
@@ -131,7 +139,7 @@ def write_minutes(message: commands.WriteMinutes, uow: UnitOfWork) -> HearingRec
     Raises: Forbidden, UnknownHearing, IllegalTransition, SignedBefore, TextTooShort, TextTooLong.
     """
     hearing, by = load_for_step(message.hearing_id, Step.WRITE_MINUTES, uow)
-    written = stages.write_minutes(hearing, message.text, guard_input(hearing, by, uow))
+    written = stages.write_minutes(hearing, message.text, build_guard_input(hearing, by, uow))
     _save_registrations(written.registrations, uow)
     return save(written.hearing, uow, step=Step.WRITE_MINUTES, by=by)
 
@@ -142,8 +150,8 @@ def answer_opinion(message: commands.AnswerOpinion, uow: UnitOfWork) -> HearingR
     Raises: Forbidden, UnknownHearing, UnknownOpinion, IllegalTransition, TextTooShort, TextTooLong.
     """
     hearing, by = load_for_step(message.hearing_id, Step.ANSWER_OPINION, uow)
-    facts = guard_input(hearing, by, uow)
-    answered = stages.answer(hearing, message.opinion_id, message.answer, message.reason, facts)
+    facts = build_guard_input(hearing, by, uow)
+    answered = stages.answer_opinion(hearing, message.opinion_id, message.answer, message.reason, facts)
     return save(answered, uow, step=Step.ANSWER_OPINION, by=by)
 
 
@@ -153,7 +161,7 @@ def publish_report(message: commands.PublishReport, uow: UnitOfWork) -> HearingR
     Raises: Forbidden, OpinionsUnanswered, TextTooShort, TextTooLong.
     """
     hearing, by = load_for_step(message.hearing_id, Step.PUBLISH_REPORT, uow)
-    published = stages.publish(hearing, message.text, guard_input(hearing, by, uow))
+    published = stages.publish_report(hearing, message.text, build_guard_input(hearing, by, uow))
     topic = uow.store(Topics).get(hearing.topic_id)
     if topic is not None and topic.state is TopicState.ADMITTED:
         role = authorize(
@@ -170,17 +178,17 @@ def dispatch_hearing(message: commands.DispatchHearing, uow: UnitOfWork) -> Hear
     TextTooLong.
     """
     hearing, by = load_for_step(message.hearing_id, Step.DISPATCH, uow)
-    dispatched = stages.dispatch(hearing, len(message.actions), guard_input(hearing, by, uow))
+    dispatched = stages.dispatch(hearing, len(message.actions), build_guard_input(hearing, by, uow))
     source = Source(Origin.HEARING, hearing.id, hearing.community, by.account_id, uow.now)
     commission_all(message.actions, source, uow)
     return save(dispatched, uow, step=Step.DISPATCH, by=by)
 
 
 def refer_to_assembly(hearing_id: UUID, title: str, uow: UnitOfWork, *, by: Actor) -> None:
-    """提交居民会议: record the outcome of an automatic hearing whose topic has come on an agenda."""
+    """提交居民会议: mark an automatic hearing as referred, because its topic is on an assembly's agenda."""
     hearing = uow.store(Hearings).get(hearing_id)
     if hearing is not None and hearing.automatic and hearing.state is HearingState.REPORT_PUBLISHED:
-        facts = guard_input(hearing, by, uow)
+        facts = build_guard_input(hearing, by, uow)
         referred = stages.take_plain_step(hearing, commands.PlainStep.TO_ASSEMBLY, title, facts)
         save(referred, uow, step=Step.TO_ASSEMBLY, by=by)
 
@@ -191,7 +199,7 @@ def record_follow_up(message: commands.RecordFollowUp, uow: UnitOfWork) -> Heari
     Raises: Forbidden, UnknownHearing, IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
     hearing, by = load_for_step(message.hearing_id, Step.RECORD_FOLLOW_UP, uow)
-    noted = stages.note(hearing, message.text, guard_input(hearing, by, uow))
+    noted = stages.add_follow_up_note(hearing, message.text, build_guard_input(hearing, by, uow))
     return save(noted, uow, step=Step.RECORD_FOLLOW_UP, by=by)
 
 
@@ -200,16 +208,18 @@ def load_for_step(hearing_id: UUID, step: Step, uow: UnitOfWork) -> tuple[Hearin
     hearing = uow.store(Hearings).get(hearing_id)
     if hearing is None:
         raise UnknownHearing
-    return hearing, actor(uow.principal, *roles_of(step, hearing.state), community=hearing.community)
+    return hearing, authorize_actor(
+        uow.principal, *roles_of(step, hearing.state), community=hearing.community
+    )
 
 
-def guard_input(hearing: Hearing, by: Actor, uow: UnitOfWork, **more: Any) -> GuardInput:
+def build_guard_input(hearing: Hearing, by: Actor, uow: UnitOfWork, **more: Any) -> GuardInput:
     """Build the guards' input for a hearing, loading its registrations."""
-    registrations = uow.store(Registrations).of(hearing.id)
+    registrations = uow.store(Registrations).list_active(hearing.id)
     return GuardInput(by=by.role, now=uow.now, hearing=hearing, registrations=registrations, **more)
 
 
-def registration_of(hearing: Hearing, registration_id: UUID, uow: UnitOfWork) -> Registration:
+def find_registration(hearing: Hearing, registration_id: UUID, uow: UnitOfWork) -> Registration:
     """Return a hearing's registration unless it was withdrawn. Raises: UnknownRegistration."""
     found = uow.store(Registrations).get(registration_id)
     if found is None or found.hearing_id != hearing.id or found.withdrawn_at is not None:
@@ -225,9 +235,9 @@ def save(hearing: Hearing, uow: UnitOfWork, *, step: Step, by: Actor) -> Hearing
 
 
 def take_automatic_steps(hearing: Hearing, uow: UnitOfWork) -> Hearing:
-    """Take and save the steps of a locked hearing that are due; the record names the system."""
+    """Take and save the automatic steps that are due in a locked hearing. They are logged as the system's."""
     while hearing.automatic:
-        due = automatic.next_step(hearing, uow.store(Registrations).of(hearing.id), now=uow.now)
+        due = automatic.take_due_step(hearing, uow.store(Registrations).list_active(hearing.id), now=uow.now)
         if due is None:
             break
         step, (hearing, registrations) = due
@@ -238,7 +248,7 @@ def take_automatic_steps(hearing: Hearing, uow: UnitOfWork) -> Hearing:
 
 def _store(hearing: Hearing, uow: UnitOfWork, *, step: Step, role: str, by: UUID) -> None:
     before = uow.store(Hearings).get(hearing.id)
-    tell_of_hearing(hearing.topic_id, before.state if before else HearingState.DRAFT, hearing.state, uow)
+    notify_of_hearing(hearing.topic_id, before.state if before else HearingState.DRAFT, hearing.state, uow)
     uow.store(Hearings).put(hearing.id, hearing)
     line = RecordEntry(about=hearing.id, at=uow.now, step=step, state=hearing.state, role=role, by=by)
     uow.store(Record).append(line)
@@ -258,7 +268,7 @@ def _count_open_work(hearing: Hearing, step: Step, uow: UnitOfWork) -> int:
     if hearing.led_to is HearingState.TO_ASSEMBLY:
         topic = uow.store(Topics).get(hearing.topic_id)
         return int(topic is None or topic.state is not TopicState.DECIDED)
-    return sum(not item.done for item in uow.store(WorkItems).of(hearing.id))
+    return sum(not item.done for item in uow.store(WorkItems).list_for_decision(hearing.id))
 
 
 HEARING = (Hearings, attrgetter("hearing_id"))

@@ -10,10 +10,10 @@ from contracts.governance.views.hearings import HearingState as State
 from contracts.vocabulary import Evidence
 
 # Local hearing rules: a notice of ten days, a third interested or public, two thirds present.
-NOTICE_DAYS, LONGEST_NOTICE_DAYS = 10, 60
-SMALLEST_PANEL, LARGEST_PANEL = 3, 500
-SHORTEST_SPEECH, LONGEST_SPEECH = 1, 60
-MOST_EVIDENCE, MOST_OPINIONS, MOST_ACTIONS, MOST_NOTES, MOST_CORRECTIONS = 100, 1_000, 20, 200, 20
+NOTICE_DAYS, MAX_NOTICE_DAYS_LENGTH = 10, 60
+MIN_PANEL_SIZE, MAX_PANEL_SIZE = 3, 500
+MIN_SPEECH_MINUTES, MAX_SPEECH_MINUTES = 1, 60
+MAX_EVIDENCE, MAX_OPINIONS, MAX_ACTIONS, MAX_NOTES, MAX_CORRECTIONS = 100, 1_000, 20, 200, 20
 REPRESENTING = frozenset({Capacity.INTERESTED, Capacity.PUBLIC})
 
 
@@ -92,8 +92,8 @@ class Hearing(msgspec.Struct, frozen=True, kw_only=True):
     """A hearing on one topic.
 
     `sitting` is the number of the current sitting: it starts at 1 and increases with each further notice. A
-    hearing decides nothing. `led_to` records its result: cases, a question for an assembly, or no action.
-    An `automatic` hearing takes the steps that ask nothing by itself.
+    hearing decides nothing. `led_to` records its result: cases, a question for an assembly, or no action. An
+    `automatic` hearing takes by itself the steps that need no input.
     """
 
     id: UUID

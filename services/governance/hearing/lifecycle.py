@@ -62,27 +62,27 @@ command = partial(Row, Trigger.COMMAND)
 _COMMITTEE = frozenset({Role.COMMITTEE})
 _STAFF = frozenset({Role.COMMITTEE, Role.CLERK})
 _ANYBODY = frozenset({Role.RESIDENT, Role.CLERK, Role.COMMITTEE})
-_NOTICE = (guards.announced_in_time, guards.registration_before_the_hearing)
+_NOTICE = (guards.require_timely_notice, guards.require_valid_registration_end)
 
 # fmt: off
 TABLE: tuple[Row, ...] = (
     # Before the hearing 会前
     command(None, Step.DRAFT, State.DRAFT, _COMMITTEE,
-            guard=(guards.no_other_under_way, guards.topic_admitted)),
+            guard=(guards.require_no_other_hearing, guards.require_topic_admitted)),
     command(State.DRAFT, Step.EDIT, State.DRAFT, _COMMITTEE),
     command(State.DRAFT, Step.NOTICE, State.NOTICED, _COMMITTEE, guard=_NOTICE),
     command(State.ADJOURNED, Step.NOTICE, State.NOTICED, _COMMITTEE, guard=_NOTICE),
     command(State.NOTICED, Step.OPEN_REGISTRATION, State.REGISTRATION, _COMMITTEE),
     command(State.REGISTRATION, Step.REGISTER, State.REGISTRATION, _ANYBODY,
-            guard=(guards.registration_open, guards.not_registered)),
+            guard=(guards.require_registration_open, guards.require_not_registered)),
     command(State.REGISTRATION, Step.WITHDRAW, State.REGISTRATION, _ANYBODY,
-            guard=(guards.registration_open,)),
+            guard=(guards.require_registration_open,)),
     command(State.REGISTRATION, Step.LOCK_SEATS, State.SEATS_LOCKED, _COMMITTEE,
-            guard=(guards.registration_over,),
-            evidence=(guards.public_value_on_one_line, guards.third_represents_the_public)),
+            guard=(guards.require_registration_over,),
+            evidence=(guards.require_single_line_value, guards.require_enough_public_seats)),
     command(State.SEATS_LOCKED, Step.BEGIN_CHECK_IN, State.CHECK_IN, _STAFF),
-    command(State.CHECK_IN, Step.CHECK_IN, State.CHECK_IN, _STAFF, guard=(guards.on_its_day,),
-            evidence=(guards.has_a_seat,)),
+    command(State.CHECK_IN, Step.CHECK_IN, State.CHECK_IN, _STAFF, guard=(guards.require_day_reached,),
+            evidence=(guards.require_seat,)),
     command(State.CHECK_IN, Step.UNDO_CHECK_IN, State.CHECK_IN, _STAFF),
     command(State.CHECK_IN, Step.ADJOURN, State.ADJOURNED, _COMMITTEE),
     # It had no draft to correct, and reaches the check-in only on its day.
@@ -95,30 +95,32 @@ TABLE: tuple[Row, ...] = (
                              State.OPEN, State.CLOSED, State.MINUTES_SIGNED, State.REPORT_PUBLISHED)),
     # The hearing 会中
     command(State.CHECK_IN, Step.OPEN, State.OPEN, _COMMITTEE,
-            guard=(guards.not_before_its_time, guards.quorum)),
-    command(State.OPEN, Step.CHECK_IN, State.OPEN, _STAFF, evidence=(guards.has_a_seat,)),
-    command(State.OPEN, Step.ASK_FLOOR, State.OPEN, _ANYBODY, guard=(guards.present, guards.not_waiting)),
+            guard=(guards.require_start_time_reached, guards.require_quorum)),
+    command(State.OPEN, Step.CHECK_IN, State.OPEN, _STAFF, evidence=(guards.require_seat,)),
+    command(State.OPEN, Step.ASK_FLOOR, State.OPEN, _ANYBODY,
+            guard=(guards.require_present, guards.require_not_waiting)),
     command(State.OPEN, Step.GIVE_FLOOR, State.OPEN, _COMMITTEE,
-            guard=(guards.present, guards.waiting, guards.floor_is_free, guards.sides_take_turns)),
-    *list[Row](command(State.OPEN, step, State.OPEN, _COMMITTEE, guard=(guards.somebody_speaks,))
+            guard=(guards.require_present, guards.require_waiting, guards.require_free_floor,
+                   guards.require_alternating_sides)),
+    *list[Row](command(State.OPEN, step, State.OPEN, _COMMITTEE, guard=(guards.require_speaker,))
                for step in (Step.PAUSE_SPEECH, Step.RESUME_SPEECH, Step.END_SPEECH)),
     command(State.OPEN, Step.SUBMIT_EVIDENCE, State.OPEN, _ANYBODY),
-    command(State.OPEN, Step.RECORD_OPINION, State.OPEN, _STAFF, guard=(guards.present,)),
-    command(State.OPEN, Step.CLOSE, State.CLOSED, _COMMITTEE, guard=(guards.floor_is_free,)),
+    command(State.OPEN, Step.RECORD_OPINION, State.OPEN, _STAFF, guard=(guards.require_present,)),
+    command(State.OPEN, Step.CLOSE, State.CLOSED, _COMMITTEE, guard=(guards.require_free_floor,)),
     # The minutes and the report 笔录与报告
-    *list[Row](command(state, Step.RECORD_OPINION, state, _STAFF, guard=(guards.present,))
+    *list[Row](command(state, Step.RECORD_OPINION, state, _STAFF, guard=(guards.require_present,))
                for state in (State.CLOSED, State.MINUTES_SIGNED)),
     *list[Row](command(state, Step.CORRECT_OPINION, state, _STAFF)
                for state in (State.OPEN, State.CLOSED, State.MINUTES_SIGNED)),
-    command(State.CLOSED, Step.WRITE_MINUTES, State.CLOSED, _STAFF, guard=(guards.minutes_may_change,)),
+    command(State.CLOSED, Step.WRITE_MINUTES, State.CLOSED, _STAFF, guard=(guards.require_minutes_editable,)),
     command(State.CLOSED, Step.SIGN_MINUTES, State.CLOSED, _ANYBODY,
-            guard=(guards.present, guards.signs_themselves, guards.minutes_written,
-                   guards.minutes_unchanged, guards.not_signed_before)),
+            guard=(guards.require_present, guards.require_personal_signature, guards.require_minutes,
+                   guards.require_minutes_unchanged, guards.require_not_signed)),
     command(State.CLOSED, Step.COMPLETE_MINUTES, State.MINUTES_SIGNED, _COMMITTEE,
-            guard=(guards.minutes_written, guards.everybody_signed_or_refused)),
+            guard=(guards.require_minutes, guards.require_signing_complete)),
     command(State.MINUTES_SIGNED, Step.ANSWER_OPINION, State.MINUTES_SIGNED, _COMMITTEE),
     command(State.MINUTES_SIGNED, Step.PUBLISH_REPORT, State.REPORT_PUBLISHED, _COMMITTEE,
-            guard=(guards.every_opinion_answered,)),
+            guard=(guards.require_opinions_answered,)),
     # What comes of it 落实
     command(State.REPORT_PUBLISHED, Step.DISPATCH, State.DISPATCHED, _COMMITTEE, emits=ResolutionCertified),
     command(State.REPORT_PUBLISHED, Step.TO_ASSEMBLY, State.TO_ASSEMBLY, _COMMITTEE),
@@ -126,7 +128,7 @@ TABLE: tuple[Row, ...] = (
     *list[Row](command(state, Step.BEGIN_FOLLOW_UP, State.FOLLOW_UP, _COMMITTEE)
                for state in (State.DISPATCHED, State.TO_ASSEMBLY, State.NO_ACTION)),
     command(State.FOLLOW_UP, Step.RECORD_FOLLOW_UP, State.FOLLOW_UP, _COMMITTEE),
-    command(State.FOLLOW_UP, Step.ARCHIVE, State.ARCHIVED, _COMMITTEE, guard=(guards.work_done,)),
+    command(State.FOLLOW_UP, Step.ARCHIVE, State.ARCHIVED, _COMMITTEE, guard=(guards.require_work_done,)),
     # A hearing can be cancelled until it opens.
     *list[Row](command(state, Step.CANCEL, State.CANCELLED, _COMMITTEE)
                for state in (State.DRAFT, State.NOTICED, State.REGISTRATION, State.SEATS_LOCKED,

@@ -11,7 +11,13 @@ from contracts.vocabulary import Role
 from services.governance.authority import Actor
 from services.governance.hearing import taking_part
 from services.governance.hearing.errors import NotPresent, UnknownRegistration
-from services.governance.hearing.handlers import HEARING, guard_input, load_for_step, registration_of, save
+from services.governance.hearing.handlers import (
+    HEARING,
+    build_guard_input,
+    find_registration,
+    load_for_step,
+    save,
+)
 from services.governance.hearing.hearing import Hearing, Registration
 from services.governance.hearing.lifecycle import Step
 from services.governance.hearing.repository import Registrations
@@ -28,11 +34,15 @@ def register_for_hearing(message: commands.RegisterForHearing, uow: UnitOfWork) 
     """
     hearing, by = load_for_step(message.hearing_id, Step.REGISTER, uow)
     account = by.account_id if by.role is Role.RESIDENT else message.person_id
-    others = uow.store(Registrations).of(hearing.id)
+    others = uow.store(Registrations).list_active(hearing.id)
     registered = account is not None and any(each.account_id == account for each in others)
     code = "".join(secrets.choice(_LETTERS) for _ in range(_CODE_LENGTH))
     attended = taking_part.register(
-        hearing, message, guard_input(hearing, by, uow, registered=registered), account_id=account, code=code
+        hearing,
+        message,
+        build_guard_input(hearing, by, uow, registered=registered),
+        account_id=account,
+        code=code,
     )
     uow.store(Registrations).put(attended.registration.id, attended.registration)
     save(attended.hearing, uow, step=Step.REGISTER, by=by)
@@ -47,8 +57,8 @@ def withdraw_registration(message: commands.WithdrawRegistration, uow: UnitOfWor
     Raises: Forbidden, UnknownHearing, UnknownRegistration, or a guard's refusal.
     """
     hearing, by = load_for_step(message.hearing_id, Step.WITHDRAW, uow)
-    person = _check_ownership(registration_of(hearing, message.registration_id, uow), by)
-    left = taking_part.withdraw(hearing, guard_input(hearing, by, uow, person=person))
+    person = _check_ownership(find_registration(hearing, message.registration_id, uow), by)
+    left = taking_part.withdraw(hearing, build_guard_input(hearing, by, uow, person=person))
     uow.store(Registrations).put(left.registration.id, left.registration)
     return save(left.hearing, uow, step=Step.WITHDRAW, by=by)
 
@@ -59,20 +69,22 @@ def check_in(message: commands.CheckIn, uow: UnitOfWork) -> HearingReceipt:
     Raises: Forbidden, UnknownHearing, IllegalTransition, UnknownRegistration.
     """
     hearing, by = load_for_step(message.hearing_id, Step.CHECK_IN, uow)
-    person = registration_of(hearing, message.registration_id, uow) if message.registration_id else None
-    attended = taking_part.check_in(hearing, message.code or "", guard_input(hearing, by, uow, person=person))
+    person = find_registration(hearing, message.registration_id, uow) if message.registration_id else None
+    attended = taking_part.check_in(
+        hearing, message.code or "", build_guard_input(hearing, by, uow, person=person)
+    )
     uow.store(Registrations).put(attended.registration.id, attended.registration)
     return save(attended.hearing, uow, step=Step.CHECK_IN, by=by)
 
 
 def undo_check_in(message: commands.UndoCheckIn, uow: UnitOfWork) -> HearingReceipt:
-    """撤销签到: take back a check-in.
+    """撤销签到: undo a check-in.
 
     Raises: Forbidden, UnknownHearing, IllegalTransition, UnknownRegistration.
     """
     hearing, by = load_for_step(message.hearing_id, Step.UNDO_CHECK_IN, uow)
-    person = registration_of(hearing, message.registration_id, uow)
-    undone = taking_part.undo_check_in(hearing, guard_input(hearing, by, uow, person=person))
+    person = find_registration(hearing, message.registration_id, uow)
+    undone = taking_part.undo_check_in(hearing, build_guard_input(hearing, by, uow, person=person))
     uow.store(Registrations).put(undone.registration.id, undone.registration)
     return save(undone.hearing, uow, step=Step.UNDO_CHECK_IN, by=by)
 
@@ -83,8 +95,8 @@ def ask_floor(message: commands.AskFloor, uow: UnitOfWork) -> HearingReceipt:
     Raises: Forbidden, UnknownHearing, UnknownRegistration, IllegalTransition, NotPresent.
     """
     hearing, by = load_for_step(message.hearing_id, Step.ASK_FLOOR, uow)
-    person = _check_ownership(registration_of(hearing, message.registration_id, uow), by)
-    asked = taking_part.ask_floor(hearing, guard_input(hearing, by, uow, person=person))
+    person = _check_ownership(find_registration(hearing, message.registration_id, uow), by)
+    asked = taking_part.ask_floor(hearing, build_guard_input(hearing, by, uow, person=person))
     return save(asked, uow, step=Step.ASK_FLOOR, by=by)
 
 
@@ -94,9 +106,9 @@ def give_floor(message: commands.GiveFloor, uow: UnitOfWork) -> HearingReceipt:
     Raises: Forbidden, UnknownHearing, UnknownRegistration, or a guard's refusal.
     """
     hearing, by = load_for_step(message.hearing_id, Step.GIVE_FLOOR, uow)
-    person = registration_of(hearing, message.registration_id, uow)
-    given = taking_part.give_floor(hearing, guard_input(hearing, by, uow, person=person))
-    return save(given, uow, step=Step.GIVE_FLOOR, by=by)
+    person = find_registration(hearing, message.registration_id, uow)
+    changed = taking_part.give_floor(hearing, build_guard_input(hearing, by, uow, person=person))
+    return save(changed, uow, step=Step.GIVE_FLOOR, by=by)
 
 
 def submit_evidence(message: commands.SubmitEvidence, uow: UnitOfWork) -> HearingReceipt:
@@ -107,7 +119,7 @@ def submit_evidence(message: commands.SubmitEvidence, uow: UnitOfWork) -> Hearin
     hearing, by = load_for_step(message.hearing_id, Step.SUBMIT_EVIDENCE, uow)
     if by.role is Role.RESIDENT and not _is_present(hearing, by, uow):
         raise NotPresent
-    submitted = taking_part.submit_evidence(hearing, message.evidence, guard_input(hearing, by, uow))
+    submitted = taking_part.submit_evidence(hearing, message.evidence, build_guard_input(hearing, by, uow))
     return save(submitted, uow, step=Step.SUBMIT_EVIDENCE, by=by)
 
 
@@ -117,8 +129,10 @@ def record_opinion(message: commands.RecordOpinion, uow: UnitOfWork) -> HearingR
     Raises: Forbidden, UnknownHearing, UnknownRegistration, TextTooShort, TextTooLong, or a guard's refusal.
     """
     hearing, by = load_for_step(message.hearing_id, Step.RECORD_OPINION, uow)
-    person = registration_of(hearing, message.registration_id, uow)
-    recorded = taking_part.record_opinion(hearing, message, guard_input(hearing, by, uow, person=person))
+    person = find_registration(hearing, message.registration_id, uow)
+    recorded = taking_part.record_opinion(
+        hearing, message, build_guard_input(hearing, by, uow, person=person)
+    )
     return save(recorded, uow, step=Step.RECORD_OPINION, by=by)
 
 
@@ -128,7 +142,7 @@ def correct_opinion(message: commands.CorrectOpinion, uow: UnitOfWork) -> Hearin
     Raises: Forbidden, UnknownHearing, UnknownOpinion, IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
     hearing, by = load_for_step(message.hearing_id, Step.CORRECT_OPINION, uow)
-    corrected = taking_part.correct_opinion(hearing, message, guard_input(hearing, by, uow))
+    corrected = taking_part.correct_opinion(hearing, message, build_guard_input(hearing, by, uow))
     return save(corrected, uow, step=Step.CORRECT_OPINION, by=by)
 
 
@@ -138,8 +152,8 @@ def sign_minutes(message: commands.SignMinutes, uow: UnitOfWork) -> HearingRecei
     Raises: Forbidden, UnknownHearing, UnknownRegistration, TextTooShort, TextTooLong, or a guard's refusal.
     """
     hearing, by = load_for_step(message.hearing_id, Step.SIGN_MINUTES, uow)
-    person = _check_ownership(registration_of(hearing, message.registration_id, uow), by)
-    attended = taking_part.sign(hearing, message, guard_input(hearing, by, uow, person=person))
+    person = _check_ownership(find_registration(hearing, message.registration_id, uow), by)
+    attended = taking_part.sign(hearing, message, build_guard_input(hearing, by, uow, person=person))
     uow.store(Registrations).put(attended.registration.id, attended.registration)
     return save(attended.hearing, uow, step=Step.SIGN_MINUTES, by=by)
 
@@ -155,7 +169,7 @@ def _check_ownership(registration: Registration, by: Actor) -> Registration:
 
 
 def _is_present(hearing: Hearing, by: Actor, uow: UnitOfWork) -> bool:
-    registrations = uow.store(Registrations).of(hearing.id)
+    registrations = uow.store(Registrations).list_active(hearing.id)
     return any(each.account_id == by.account_id and each.present for each in registrations)
 
 

@@ -25,56 +25,60 @@ from contracts.governance.views.hearings import (
 )
 from contracts.vocabulary import Role
 from services.governance import paging
-from services.governance.authority import account_of, authorize, community_of
+from services.governance.authority import authorize, require_account, require_community
 from services.governance.hearing import reads
-from services.governance.hearing.actions import HearingContext, actions_of, next_step
+from services.governance.hearing.actions import HearingContext, actions_of, find_next_step
 from services.governance.hearing.errors import UnknownHearing
 from services.governance.hearing.hearing import Hearing, Registration
 
 
 def list_hearings(database: Database, query: ListHearings) -> HearingPage:
     """Return a public page of announced hearings. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
     with database.reading() as connection:
-        return reads.page(connection, community=query.community, published=True, behind=behind, limit=limit)
+        return reads.read_page(
+            connection, community=query.community, published=True, behind=behind, limit=limit
+        )
 
 
-def drafts(database: Database, principal: Principal, query: ListHearingDrafts) -> HearingPage:
+def list_drafts(database: Database, principal: Principal, query: ListHearingDrafts) -> HearingPage:
     """Return the draft hearings of the caller's community. Raises: Forbidden, Invalid, MalformedCursor."""
-    community = community_of(principal, Role.COMMITTEE)
-    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    community = require_community(principal, Role.COMMITTEE)
+    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
     with database.reading() as connection:
-        return reads.page(connection, community=community, published=False, behind=behind, limit=limit)
+        return reads.read_page(connection, community=community, published=False, behind=behind, limit=limit)
 
 
 def get_hearing(database: Database, query: GetHearing) -> HearingView:
     """Return the public view of an announced hearing. Raises: UnknownHearing."""
     with database.reading() as connection:
-        return reads.view(connection, _require_announced(reads.find(connection, query.hearing_id)))
+        return reads.build_view(connection, _require_announced(reads.find(connection, query.hearing_id)))
 
 
-def hearing_actions(database: Database, principal: Principal, query: ListHearingActions) -> HearingActions:
+def list_hearing_actions(
+    database: Database, principal: Principal, query: ListHearingActions
+) -> HearingActions:
     """Return the steps that the committee may take on a hearing or draft. Raises: UnknownHearing."""
     with database.reading() as connection:
         hearing, now = reads.find(connection, query.hearing_id), cell_now(connection)
-        if hearing is None or hearing.community != community_of(principal, Role.COMMITTEE):
+        if hearing is None or hearing.community != require_community(principal, Role.COMMITTEE):
             raise UnknownHearing
         context = HearingContext(
-            reads.registrations(connection, hearing.id), reads.work_open(connection, hearing)
+            reads.list_registrations(connection, hearing.id), reads.count_open_work(connection, hearing)
         )
-        steps = reads.steps(connection, hearing.id)
+        steps = reads.list_steps(connection, hearing.id)
     return HearingActions(
         hearing_id=hearing.id,
         title=hearing.title,
         state=hearing.state,
-        next=next_step(hearing),
+        next=find_next_step(hearing),
         actions=actions_of(hearing, context, principal, now=now),
         steps=steps,
-        draft=_draft_view(hearing),
+        draft=_build_draft_view(hearing),
     )
 
 
-def _draft_view(hearing: Hearing) -> HearingDraft | None:
+def _build_draft_view(hearing: Hearing) -> HearingDraft | None:
     """Return the settings of a draft hearing, or None if the hearing has been announced."""
     if hearing.noticed_at is not None:
         return None
@@ -83,13 +87,13 @@ def _draft_view(hearing: Hearing) -> HearingDraft | None:
     )
 
 
-def draw(database: Database, query: GetDraw) -> Draw:
+def get_draw(database: Database, query: GetDraw) -> Draw:
     """Return the data needed to reproduce a hearing's draw. Raises: UnknownHearing."""
     with database.reading() as connection:
-        return reads.draw(connection, _require_announced(reads.find(connection, query.hearing_id)))
+        return reads.read_draw(connection, _require_announced(reads.find(connection, query.hearing_id)))
 
 
-def registrations(database: Database, principal: Principal, query: ListRegistrations) -> Registrations:
+def list_registrations(database: Database, principal: Principal, query: ListRegistrations) -> Registrations:
     """Return the registrations for a hearing.
 
     Staff get all registrations, with names. A resident gets only their own registration, with its check-in
@@ -98,15 +102,18 @@ def registrations(database: Database, principal: Principal, query: ListRegistrat
     hearing_id = query.hearing_id
     with database.reading() as connection:
         hearing = _require_announced(reads.find(connection, hearing_id))
-        people = reads.registrations(connection, hearing_id)
+        people = reads.list_registrations(connection, hearing_id)
     role = authorize(principal, hearing.community, Role.COMMITTEE, Role.CLERK, Role.RESIDENT)
     if role is not Role.RESIDENT:
         items = tuple(
-            _registration_view(each, name=each.name or None, person_id=each.account_id) for each in people
+            _build_registration_view(each, name=each.name or None, person_id=each.account_id)
+            for each in people
         )
     else:
-        own = account_of(principal)
-        items = tuple(_registration_view(each, code=each.code) for each in people if each.account_id == own)
+        own = require_account(principal)
+        items = tuple(
+            _build_registration_view(each, code=each.code) for each in people if each.account_id == own
+        )
         if not any(each.present for each in items):
             return Registrations(hearing_id=hearing_id, items=items)
     return Registrations(
@@ -120,7 +127,7 @@ def _require_announced(hearing: Hearing | None) -> Hearing:
     return hearing
 
 
-def _registration_view(
+def _build_registration_view(
     each: Registration, *, name: str | None = None, code: str | None = None, person_id: UUID | None = None
 ) -> RegistrationView:
     return RegistrationView(
@@ -141,9 +148,9 @@ def _registration_view(
 
 QUERIES = (
     answer_anyone(ListHearings, list_hearings),
-    answer(ListHearingDrafts, drafts),
+    answer(ListHearingDrafts, list_drafts),
     answer_anyone(GetHearing, get_hearing),
-    answer(ListHearingActions, hearing_actions),
-    answer_anyone(GetDraw, draw),
-    answer(ListRegistrations, registrations),
+    answer(ListHearingActions, list_hearing_actions),
+    answer_anyone(GetDraw, get_draw),
+    answer(ListRegistrations, list_registrations),
 )

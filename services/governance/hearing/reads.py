@@ -63,7 +63,7 @@ _SUMMARIES = sa.select(
 _STEPS = sa.text("SELECT at, step, state FROM civic_record WHERE about = :hearing_id ORDER BY position")
 
 
-def page(
+def read_page(
     connection: Connection, *, community: str | None, published: bool, behind: Cursor | None, limit: int
 ) -> views.HearingPage:
     """Return a page of published hearings, or of drafts, newest first."""
@@ -84,15 +84,15 @@ def find(connection: Connection, hearing_id: UUID) -> Hearing | None:
     return Hearings.find(connection, [hearing_id]).get(hearing_id)
 
 
-def registrations(connection: Connection, hearing_id: UUID) -> tuple[Registration, ...]:
+def list_registrations(connection: Connection, hearing_id: UUID) -> tuple[Registration, ...]:
     """Return a hearing's active registrations in seat order, then those without a seat."""
     clause = "WHERE hearing_id = %(id)s AND withdrawn_at IS NULL ORDER BY seat, id"
     return tuple(Registrations.read(connection, clause, {"id": hearing_id}))
 
 
-def view(connection: Connection, hearing: Hearing) -> views.HearingView:
+def build_view(connection: Connection, hearing: Hearing) -> views.HearingView:
     """Return the public view of a hearing, which identifies speakers by seat."""
-    people = registrations(connection, hearing.id)
+    people = list_registrations(connection, hearing.id)
     seats = {each.id: each.seat or 0 for each in people}
     final = hearing.state in _AFTER_SIGNING
     signing_began = min((each.signed_at for each in people if each.signed_at), default=None)
@@ -135,14 +135,14 @@ def view(connection: Connection, hearing: Hearing) -> views.HearingView:
         ),
         minutes=hearing.minutes if final else None,
         minutes_sha256=hearing.minutes_sha256 if final else None,
-        earlier_minutes=tuple(map(_earlier_minutes_view, hearing.earlier_minutes)) if final else (),
+        earlier_minutes=tuple(map(_build_earlier_minutes_view, hearing.earlier_minutes)) if final else (),
         follow_up=tuple(views.FollowUpNote(at=each.at, text=each.text) for each in hearing.notes),
-        work=work_reads.for_decisions(connection, [hearing.id]),
+        work=work_reads.list_for_decisions(connection, [hearing.id]),
         **{name: getattr(hearing, name) for name in _ALIKE},
     )
 
 
-def _earlier_minutes_view(minutes: Minutes) -> views.EarlierMinutes:
+def _build_earlier_minutes_view(minutes: Minutes) -> views.EarlierMinutes:
     return views.EarlierMinutes(
         text=minutes.text,
         sha256=minutes.sha256,
@@ -152,22 +152,22 @@ def _earlier_minutes_view(minutes: Minutes) -> views.EarlierMinutes:
     )
 
 
-def steps(connection: Connection, hearing_id: UUID) -> tuple[views.HearingStep, ...]:
+def list_steps(connection: Connection, hearing_id: UUID) -> tuple[views.HearingStep, ...]:
     """Return a hearing's steps in order, without who took them."""
     return tuple(fetch_values(connection, views.HearingStep, _STEPS, {"hearing_id": hearing_id}))
 
 
-def work_open(connection: Connection, hearing: Hearing) -> int:
+def count_open_work(connection: Connection, hearing: Hearing) -> int:
     """Count the unfinished work that resulted from a hearing."""
     if hearing.led_to is State.TO_ASSEMBLY:
         topic = Topics.find(connection, [hearing.topic_id]).get(hearing.topic_id)
         return int(topic is None or topic.state is not TopicState.DECIDED)
-    return sum(not each.done for each in work_reads.for_decisions(connection, [hearing.id]))
+    return sum(not each.done for each in work_reads.list_for_decisions(connection, [hearing.id]))
 
 
-def draw(connection: Connection, hearing: Hearing) -> views.Draw:
+def read_draw(connection: Connection, hearing: Hearing) -> views.Draw:
     """Return everything that is needed to repeat the draw."""
-    people = registrations(connection, hearing.id)
+    people = list_registrations(connection, hearing.id)
     assert hearing.registration_until is not None, "it was noticed"
     return views.Draw(
         hearing_id=hearing.id,

@@ -19,7 +19,7 @@ class Hearings(TableStore[UUID, Hearing], table=hearing, lock="UPDATE"):
 
     flush_order: ClassVar[int] = -1
 
-    def under_way(self, topic_id: UUID) -> bool:
+    def has_open_hearing(self, topic_id: UUID) -> bool:
         """Return whether a topic has an open hearing. The topic must be locked."""
         kept = [each.id for each in (*self._kept.values(), *self._staged.values())]
         ids = [*self.connection.scalars(_OF_TOPIC, {"topic": topic_id}), *kept]
@@ -30,7 +30,7 @@ class Hearings(TableStore[UUID, Hearing], table=hearing, lock="UPDATE"):
 class Registrations(TableStore[UUID, Registration], table=hearing_registration):
     """The registrations, protected by the lock on their hearing."""
 
-    def of(self, hearing_id: UUID) -> tuple[Registration, ...]:
+    def list_active(self, hearing_id: UUID) -> tuple[Registration, ...]:
         """Return a hearing's active registrations in id order, including unsaved changes."""
         new = (*self._kept.values(), *self._staged.values())
         ids = {*self.connection.scalars(_OF_HEARING, {"hearing": hearing_id})}

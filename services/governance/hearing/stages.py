@@ -11,20 +11,25 @@ from chassis.refusal import Invalid
 from contracts.governance.commands.hearings import DraftHearing, EditHearing, NoticeHearing, PlainStep
 from contracts.governance.views.hearings import Answered
 from services.governance.authority import Actor
-from services.governance.corrected_titles import title_changes
+from services.governance.corrected_titles import build_title_changes
 from services.governance.hearing.drawing import draw
 from services.governance.hearing.errors import UnknownOpinion
-from services.governance.hearing.guards import GuardInput, current_speech, ends_at, paused_s
+from services.governance.hearing.guards import (
+    GuardInput,
+    compute_speech_end,
+    find_current_speech,
+    sum_pauses_s,
+)
 from services.governance.hearing.hearing import (
-    LARGEST_PANEL,
-    LONGEST_NOTICE_DAYS,
-    LONGEST_SPEECH,
-    MOST_ACTIONS,
-    MOST_CORRECTIONS,
-    MOST_NOTES,
+    MAX_ACTIONS,
+    MAX_CORRECTIONS,
+    MAX_NOTES,
+    MAX_NOTICE_DAYS_LENGTH,
+    MAX_PANEL_SIZE,
+    MAX_SPEECH_MINUTES,
+    MIN_PANEL_SIZE,
+    MIN_SPEECH_MINUTES,
     NOTICE_DAYS,
-    SHORTEST_SPEECH,
-    SMALLEST_PANEL,
     Hearing,
     Minutes,
     Note,
@@ -35,9 +40,9 @@ from services.governance.hearing.lifecycle import Row, Step, transition
 from services.governance.topic.topic import Topic
 from services.wording import fit_text
 
-SHORTEST_TITLE, LONGEST_TITLE = 2, 200
-SHORTEST_TEXT, LONGEST_TEXT = 2, 20_000
-SHORTEST_REASON, LONGEST_REASON = 2, 5_000
+MIN_TITLE_LENGTH, MAX_TITLE_LENGTH = 2, 200
+MIN_TEXT_LENGTH, MAX_TEXT_LENGTH = 2, 20_000
+MIN_REASON_LENGTH, MAX_REASON_LENGTH = 2, 5_000
 _REASONED = frozenset({Step.ADJOURN, Step.CANCEL, Step.TO_ASSEMBLY, Step.TAKE_NO_ACTION})
 
 
@@ -61,7 +66,7 @@ def draft(
         topic_id=topic.id,
         community=topic.community,
         state=row.target,
-        **_draft_fields(command),
+        **_validate_draft(command),
         drafted_by=by.account_id,
         drafted_at=now,
     )
@@ -70,10 +75,10 @@ def draft(
 def edit(hearing: Hearing, command: EditHearing, facts: GuardInput) -> Hearing:
     """修改草案: edit the draft. Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong."""
     row = transition(hearing.state, Step.EDIT, facts)
-    return apply_row(hearing, row, **_draft_fields(command))
+    return apply_row(hearing, row, **_validate_draft(command))
 
 
-def notice(hearing: Hearing, command: NoticeHearing, facts: GuardInput) -> StageOutcome:
+def give_notice(hearing: Hearing, command: NoticeHearing, facts: GuardInput) -> StageOutcome:
     """公告: announce the first sitting, or a new sitting after an adjournment.
 
     The seats are drawn again for a new sitting. Raises: IllegalTransition, NoticeTooShort, Invalid,
@@ -84,11 +89,11 @@ def notice(hearing: Hearing, command: NoticeHearing, facts: GuardInput) -> Stage
         hearing,
         row,
         sitting=hearing.sitting + 1,
-        venue=fit_text(command.venue, "venue", SHORTEST_TITLE, LONGEST_TITLE),
+        venue=fit_text(command.venue, "venue", MIN_TITLE_LENGTH, MAX_TITLE_LENGTH),
         noticed_at=facts.now,
         held_at=command.held_at,
         registration_until=command.registration_until,
-        draw_source=fit_text(command.draw_source, "draw_source", SHORTEST_REASON, LONGEST_REASON),
+        draw_source=fit_text(command.draw_source, "draw_source", MIN_REASON_LENGTH, MAX_REASON_LENGTH),
         public_value=None,
         seed=None,
         reason=None,
@@ -103,21 +108,24 @@ def correct_venue(hearing: Hearing, venue: str, facts: GuardInput) -> Hearing:
     Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
     row = transition(hearing.state, Step.CORRECT_VENUE, facts)
-    corrected = fit_text(venue, "venue", SHORTEST_TITLE, LONGEST_TITLE)
+    corrected = fit_text(venue, "venue", MIN_TITLE_LENGTH, MAX_TITLE_LENGTH)
     if corrected == hearing.venue:
         raise Invalid("the notice names this venue already", field="venue")
-    earlier = (*hearing.earlier_venues, hearing.venue)[-MOST_CORRECTIONS:]
+    earlier = (*hearing.earlier_venues, hearing.venue)[-MAX_CORRECTIONS:]
     return apply_row(hearing, row, venue=corrected, earlier_venues=earlier)
 
 
 def correct_title(hearing: Hearing, title: str, facts: GuardInput) -> Hearing:
-    """更正标题. Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong."""
+    """更正标题: correct the title, and keep the earlier one on record.
+
+    Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
     row = transition(hearing.state, Step.CORRECT_TITLE, facts)
-    return apply_row(hearing, row, **title_changes(hearing.title, hearing.earlier_titles, title))
+    return apply_row(hearing, row, **build_title_changes(hearing.title, hearing.earlier_titles, title))
 
 
 def seat_everybody(hearing: Hearing, facts: GuardInput) -> StageOutcome:
-    """确定代表: seat all who registered, in the order in which they did; there are seats enough.
+    """确定代表: seat everybody in order of registration, when there are enough seats to need no draw.
 
     Raises: IllegalTransition, RegistrationNotOver, TooFewRepresentatives.
     """
@@ -151,7 +159,7 @@ def take_plain_step(hearing: Hearing, step: PlainStep, reason: str, facts: Guard
     row = transition(hearing.state, named, facts)
     changes: dict[str, object] = {}
     if named in _REASONED:
-        changes["reason"] = fit_text(reason, "reason", SHORTEST_REASON, LONGEST_REASON)
+        changes["reason"] = fit_text(reason, "reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH)
     if named in (Step.TO_ASSEMBLY, Step.TAKE_NO_ACTION):
         changes["led_to"] = row.target
     if named is Step.OPEN:
@@ -171,12 +179,12 @@ def write_minutes(hearing: Hearing, text: str, facts: GuardInput) -> StageOutcom
     Raises: IllegalTransition, SignedBefore, Invalid, TextTooShort, TextTooLong.
     """
     row = transition(hearing.state, Step.WRITE_MINUTES, facts)
-    minutes = fit_text(text, "text", SHORTEST_TEXT, LONGEST_TEXT)
+    minutes = fit_text(text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH)
     answered = tuple(each for each in facts.registrations if each.signed is not None)
     earlier = hearing.earlier_minutes
     if answered:
-        earlier = (*earlier, _superseded_minutes(hearing, answered, now=facts.now))
-        _check_range(len(earlier), 0, MOST_CORRECTIONS, "text")
+        earlier = (*earlier, _snapshot_minutes(hearing, answered, now=facts.now))
+        _check_range(len(earlier), 0, MAX_CORRECTIONS, "text")
     written = apply_row(
         hearing,
         row,
@@ -192,7 +200,7 @@ def write_minutes(hearing: Hearing, text: str, facts: GuardInput) -> StageOutcom
     return StageOutcome(written, tuple(unsigned))
 
 
-def _superseded_minutes(hearing: Hearing, answered: tuple[Registration, ...], *, now: datetime) -> Minutes:
+def _snapshot_minutes(hearing: Hearing, answered: tuple[Registration, ...], *, now: datetime) -> Minutes:
     assert hearing.minutes is not None, "nobody signs what is not written"
     return Minutes(
         text=hearing.minutes,
@@ -203,7 +211,9 @@ def _superseded_minutes(hearing: Hearing, answered: tuple[Registration, ...], *,
     )
 
 
-def answer(hearing: Hearing, opinion_id: UUID, answer: Answered, reason: str, facts: GuardInput) -> Hearing:
+def answer_opinion(
+    hearing: Hearing, opinion_id: UUID, answer: Answered, reason: str, facts: GuardInput
+) -> Hearing:
     """答复意见: answer an opinion; the answer can be changed until the report is published.
 
     Raises: IllegalTransition, UnknownOpinion, TextTooShort, TextTooLong.
@@ -211,7 +221,7 @@ def answer(hearing: Hearing, opinion_id: UUID, answer: Answered, reason: str, fa
     row = transition(hearing.state, Step.ANSWER_OPINION, facts)
     if not any(each.id == opinion_id for each in hearing.opinions):
         raise UnknownOpinion
-    reason = fit_text(reason, "reason", SHORTEST_REASON, LONGEST_REASON)
+    reason = fit_text(reason, "reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH)
     opinions = tuple(
         msgspec.structs.replace(each, answer=answer, reason=reason) if each.id == opinion_id else each
         for each in hearing.opinions
@@ -219,50 +229,50 @@ def answer(hearing: Hearing, opinion_id: UUID, answer: Answered, reason: str, fa
     return apply_row(hearing, row, opinions=opinions)
 
 
-def publish(hearing: Hearing, text: str, facts: GuardInput) -> Hearing:
+def publish_report(hearing: Hearing, text: str, facts: GuardInput) -> Hearing:
     """公布报告: publish the report.
 
     Raises: IllegalTransition, OpinionsUnanswered, TextTooShort, TextTooLong.
     """
     row = transition(hearing.state, Step.PUBLISH_REPORT, facts)
-    return apply_row(hearing, row, report=fit_text(text, "text", SHORTEST_TEXT, LONGEST_TEXT))
+    return apply_row(hearing, row, report=fit_text(text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH))
 
 
 def dispatch(hearing: Hearing, number: int, facts: GuardInput) -> Hearing:
     """交办: record that the hearing leads to `number` actions. Raises: IllegalTransition, Invalid."""
     row = transition(hearing.state, Step.DISPATCH, facts)
-    _check_range(number, 1, MOST_ACTIONS, "actions")
+    _check_range(number, 1, MAX_ACTIONS, "actions")
     return apply_row(hearing, row, led_to=row.target)
 
 
-def note(hearing: Hearing, text: str, facts: GuardInput) -> Hearing:
+def add_follow_up_note(hearing: Hearing, text: str, facts: GuardInput) -> Hearing:
     """记录落实情况: add a follow-up note. Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong."""
     row = transition(hearing.state, Step.RECORD_FOLLOW_UP, facts)
-    _check_range(len(hearing.notes) + 1, 1, MOST_NOTES, "follow_up")
-    written = Note(at=facts.now, text=fit_text(text, "text", SHORTEST_REASON, LONGEST_REASON))
+    _check_range(len(hearing.notes) + 1, 1, MAX_NOTES, "follow_up")
+    written = Note(at=facts.now, text=fit_text(text, "text", MIN_REASON_LENGTH, MAX_REASON_LENGTH))
     return apply_row(hearing, row, notes=(*hearing.notes, written))
 
 
 def end_current_speech(hearing: Hearing, *, now: datetime) -> tuple[Speech, ...]:
     """Return the speeches with the current one ended, no later than its time limit."""
-    current = current_speech(hearing)
+    current = find_current_speech(hearing)
     if current is None:
         return hearing.speeches
     ended = msgspec.structs.replace(
         current,
-        ended_at=min(now, ends_at(hearing, current, now=now)),
+        ended_at=min(now, compute_speech_end(hearing, current, now=now)),
         paused_at=None,
-        paused_s=paused_s(current, now=now),
+        paused_s=sum_pauses_s(current, now=now),
     )
     return tuple(ended if each is current else each for each in hearing.speeches)
 
 
 def _pause_or_resume(hearing: Hearing, *, step: Step, now: datetime) -> tuple[Speech, ...]:
     """Return the speeches with the current one paused or resumed."""
-    current = current_speech(hearing)
+    current = find_current_speech(hearing)
     assert current is not None, "somebody speaks"
     paused_at = (current.paused_at or now) if step is Step.PAUSE_SPEECH else None
-    passed = current.paused_s if step is Step.PAUSE_SPEECH else paused_s(current, now=now)
+    passed = current.paused_s if step is Step.PAUSE_SPEECH else sum_pauses_s(current, now=now)
     changed = msgspec.structs.replace(current, paused_at=paused_at, paused_s=passed)
     return tuple(changed if each is current else each for each in hearing.speeches)
 
@@ -272,13 +282,13 @@ def apply_row(hearing: Hearing, row: Row, **changes: object) -> Hearing:
     return msgspec.structs.replace(hearing, state=row.target, version=hearing.version + 1, **changes)
 
 
-def _draft_fields(command: DraftHearing | EditHearing) -> dict[str, Any]:
+def _validate_draft(command: DraftHearing | EditHearing) -> dict[str, Any]:
     """Validate and return the fields of a draft. Raises: Invalid, TextTooShort, TextTooLong."""
-    _check_range(command.seats, SMALLEST_PANEL, LARGEST_PANEL, "seats")
-    _check_range(command.speech_minutes, SHORTEST_SPEECH, LONGEST_SPEECH, "speech_minutes")
-    _check_range(command.notice_days, NOTICE_DAYS, LONGEST_NOTICE_DAYS, "notice_days")
+    _check_range(command.seats, MIN_PANEL_SIZE, MAX_PANEL_SIZE, "seats")
+    _check_range(command.speech_minutes, MIN_SPEECH_MINUTES, MAX_SPEECH_MINUTES, "speech_minutes")
+    _check_range(command.notice_days, NOTICE_DAYS, MAX_NOTICE_DAYS_LENGTH, "notice_days")
     return {
-        "title": fit_text(command.title, "title", SHORTEST_TITLE, LONGEST_TITLE),
+        "title": fit_text(command.title, "title", MIN_TITLE_LENGTH, MAX_TITLE_LENGTH),
         "seats": command.seats,
         "speech_minutes": command.speech_minutes,
         "notice_days": command.notice_days,

@@ -16,20 +16,25 @@ from contracts.vocabulary import Evidence, Role
 from services.governance.hearing.errors import RegisteredBefore, UnknownOpinion
 from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import (
-    MOST_CORRECTIONS,
-    MOST_EVIDENCE,
-    MOST_OPINIONS,
+    MAX_CORRECTIONS,
+    MAX_EVIDENCE,
+    MAX_OPINIONS,
     Hearing,
     Opinion,
     Registration,
     Speech,
 )
 from services.governance.hearing.lifecycle import Step, transition
-from services.governance.hearing.stages import LONGEST_REASON, SHORTEST_REASON, apply_row, end_current_speech
+from services.governance.hearing.stages import (
+    MAX_REASON_LENGTH,
+    MIN_REASON_LENGTH,
+    apply_row,
+    end_current_speech,
+)
 from services.wording import fit_text
 
-SHORTEST_NAME, LONGEST_NAME = 1, 64
-SHORTEST_OPINION, LONGEST_OPINION = 2, 5_000
+MIN_NAME_LENGTH, MAX_NAME_LENGTH = 1, 64
+MIN_OPINION_LENGTH, MAX_OPINION_LENGTH = 2, 5_000
 
 
 class ParticipantOutcome(NamedTuple):
@@ -49,7 +54,7 @@ def register(
     row = transition(hearing.state, Step.REGISTER, facts)
     name = ""
     if account_id is None:
-        name = fit_text(command.name, "name", SHORTEST_NAME, LONGEST_NAME)
+        name = fit_text(command.name, "name", MIN_NAME_LENGTH, MAX_NAME_LENGTH)
         if any(each.name == name for each in facts.registrations):
             raise RegisteredBefore
     registration = Registration(
@@ -70,12 +75,12 @@ def withdraw(hearing: Hearing, facts: GuardInput) -> ParticipantOutcome:
     row = transition(hearing.state, Step.WITHDRAW, facts)
     return ParticipantOutcome(
         apply_row(hearing, row),
-        msgspec.structs.replace(_participant_registration(facts), withdrawn_at=facts.now),
+        msgspec.structs.replace(_require_registration(facts), withdrawn_at=facts.now),
     )
 
 
 def check_in(hearing: Hearing, code: str, facts: GuardInput) -> ParticipantOutcome:
-    """签到: check in a panel member: `facts.person`, or else whoever has the code.
+    """签到: check in a panel member, who is `facts.person` or else is found by the check-in code.
 
     Raises: IllegalTransition, TooEarly, UnknownRegistration.
     """
@@ -86,22 +91,22 @@ def check_in(hearing: Hearing, code: str, facts: GuardInput) -> ParticipantOutco
     )
     row = transition(hearing.state, Step.CHECK_IN, facts)
     return ParticipantOutcome(
-        apply_row(hearing, row), msgspec.structs.replace(_participant_registration(facts), present=True)
+        apply_row(hearing, row), msgspec.structs.replace(_require_registration(facts), present=True)
     )
 
 
 def undo_check_in(hearing: Hearing, facts: GuardInput) -> ParticipantOutcome:
-    """撤销签到: take back a check-in. Raises: IllegalTransition."""
+    """撤销签到: undo a check-in. Raises: IllegalTransition."""
     row = transition(hearing.state, Step.UNDO_CHECK_IN, facts)
     return ParticipantOutcome(
-        apply_row(hearing, row), msgspec.structs.replace(_participant_registration(facts), present=False)
+        apply_row(hearing, row), msgspec.structs.replace(_require_registration(facts), present=False)
     )
 
 
 def ask_floor(hearing: Hearing, facts: GuardInput) -> Hearing:
     """申请发言: ask for the floor. Raises: IllegalTransition, NotPresent, AskedBefore."""
     row = transition(hearing.state, Step.ASK_FLOOR, facts)
-    person = _participant_registration(facts)
+    person = _require_registration(facts)
     speech = Speech(registration_id=person.id, side=person.side, asked_at=facts.now)
     return apply_row(hearing, row, speeches=(*hearing.speeches, speech))
 
@@ -112,7 +117,7 @@ def give_floor(hearing: Hearing, facts: GuardInput) -> Hearing:
     Raises: IllegalTransition, NotPresent, NotAsked, FloorTaken, OtherSideWaits.
     """
     row = transition(hearing.state, Step.GIVE_FLOOR, facts)
-    person = _participant_registration(facts)
+    person = _require_registration(facts)
     speeches = [
         msgspec.structs.replace(each, started_at=facts.now)
         if each.registration_id == person.id and each.started_at is None
@@ -127,8 +132,8 @@ def submit_evidence(hearing: Hearing, files: tuple[Evidence, ...], facts: GuardI
     row = transition(hearing.state, Step.SUBMIT_EVIDENCE, facts)
     known = {each.media_id for each in hearing.evidence}
     evidence = (*hearing.evidence, *(each for each in files if each.media_id not in known))
-    if not files or len(evidence) > MOST_EVIDENCE:
-        raise Invalid(f"from 1 to {MOST_EVIDENCE} files", field="evidence")
+    if not files or len(evidence) > MAX_EVIDENCE:
+        raise Invalid(f"from 1 to {MAX_EVIDENCE} files", field="evidence")
     return apply_row(hearing, row, evidence=evidence)
 
 
@@ -138,8 +143,8 @@ def record_opinion(hearing: Hearing, command: RecordOpinion, facts: GuardInput) 
     Raises: IllegalTransition, NotPresent, Invalid, TextTooShort, TextTooLong.
     """
     row = transition(hearing.state, Step.RECORD_OPINION, facts)
-    person = _participant_registration(facts)
-    if len(hearing.opinions) >= MOST_OPINIONS or any(
+    person = _require_registration(facts)
+    if len(hearing.opinions) >= MAX_OPINIONS or any(
         each.id == command.opinion_id for each in hearing.opinions
     ):
         raise Invalid("already recorded, or too many", field="opinion_id")
@@ -147,14 +152,14 @@ def record_opinion(hearing: Hearing, command: RecordOpinion, facts: GuardInput) 
         id=command.opinion_id,
         registration_id=person.id,
         side=person.side,
-        text=fit_text(command.text, "text", SHORTEST_OPINION, LONGEST_OPINION),
+        text=fit_text(command.text, "text", MIN_OPINION_LENGTH, MAX_OPINION_LENGTH),
         recorded_at=facts.now,
     )
     return apply_row(hearing, row, opinions=(*hearing.opinions, opinion))
 
 
 def correct_opinion(hearing: Hearing, command: CorrectOpinion, facts: GuardInput) -> Hearing:
-    """更正意见: replace an opinion's wording. A wording that somebody may have signed stays on record.
+    """更正意见: correct an opinion. The old wording stays on record if it may have been signed.
 
     Raises: IllegalTransition, UnknownOpinion, Invalid, TextTooShort, TextTooLong.
     """
@@ -162,12 +167,12 @@ def correct_opinion(hearing: Hearing, command: CorrectOpinion, facts: GuardInput
     found = next((each for each in hearing.opinions if each.id == command.opinion_id), None)
     if found is None:
         raise UnknownOpinion
-    text = fit_text(command.text, "text", SHORTEST_OPINION, LONGEST_OPINION)
+    text = fit_text(command.text, "text", MIN_OPINION_LENGTH, MAX_OPINION_LENGTH)
     if text == found.text:
         return apply_row(hearing, row)
     has_signing_begun = any(each.signed_at for each in facts.registrations)
     earlier = (*found.earlier, found.text) if has_signing_begun else found.earlier
-    if len(earlier) > MOST_CORRECTIONS:
+    if len(earlier) > MAX_CORRECTIONS:
         raise Invalid("this opinion was corrected too often; record another", field="text")
     corrected = msgspec.structs.replace(found, text=text, recorded_at=facts.now, earlier=earlier)
     opinions = tuple(corrected if each is found else each for each in hearing.opinions)
@@ -177,15 +182,15 @@ def correct_opinion(hearing: Hearing, command: CorrectOpinion, facts: GuardInput
 def sign(hearing: Hearing, command: SignMinutes, facts: GuardInput) -> ParticipantOutcome:
     """签署笔录, 拒绝签署: sign the minutes, refuse with a reason, or be recorded as absent.
 
-    Raises: IllegalTransition, NotPresent, SignsThemselves, MinutesMissing, MinutesChanged, SignedBefore,
+    Raises: IllegalTransition, NotPresent, MustSignPersonally, MinutesMissing, MinutesChanged, SignedBefore,
     TextTooShort, TextTooLong.
     """
     row = transition(hearing.state, Step.SIGN_MINUTES, msgspec.structs.replace(facts, signing=command))
-    person, by_staff = _participant_registration(facts), facts.by is not Role.RESIDENT
+    person, by_staff = _require_registration(facts), facts.by is not Role.RESIDENT
     absent = by_staff and command.absent and not command.signs
     refusal = None
     if not command.signs and not absent:
-        refusal = fit_text(command.reason, "reason", SHORTEST_REASON, LONGEST_REASON)
+        refusal = fit_text(command.reason, "reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH)
     signed = msgspec.structs.replace(
         person,
         signed=None if absent else command.signs,
@@ -197,6 +202,6 @@ def sign(hearing: Hearing, command: SignMinutes, facts: GuardInput) -> Participa
     return ParticipantOutcome(apply_row(hearing, row), signed)
 
 
-def _participant_registration(facts: GuardInput) -> Registration:
+def _require_registration(facts: GuardInput) -> Registration:
     assert facts.person is not None, "the guards let nobody else through"
     return facts.person

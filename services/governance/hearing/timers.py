@@ -21,7 +21,7 @@ def run_all(database: Database) -> None:
         due = [
             each.id
             for each in Hearings.read(connection, _MAY_BE_DUE, {"now": now})
-            if automatic.next_step(each, reads.registrations(connection, each.id), now=now)
+            if automatic.take_due_step(each, reads.list_registrations(connection, each.id), now=now)
         ]
     for hearing_id in due:
         with database.writing(Context.for_system()) as uow:

@@ -55,7 +55,7 @@ class Transfer(msgspec.Struct, frozen=True, kw_only=True):
 Balances = Counter[Account]
 
 
-def department_holder(code: str) -> str:
+def format_department_holder(code: str) -> str:
     """Return the account holder name of a department."""
     return f"department:{code}"
 
@@ -68,7 +68,7 @@ def is_community(holder: str) -> bool:
     return ":" not in holder
 
 
-def checked_amount(amount_fen: int) -> int:
+def validate_amount(amount_fen: int) -> int:
     """Return an amount if it is within the allowed range. Raises: Invalid."""
     if not 1 <= amount_fen <= MAX_FEN:
         raise Invalid(f"more than 0 and at most {MAX_FEN // 100} yuan", field="amount_fen")
@@ -76,16 +76,16 @@ def checked_amount(amount_fen: int) -> int:
 
 
 def check_day(day: date, today: date) -> None:
-    """Check that a day is today or an earlier one of this year or last. Raises: Invalid."""
+    """Check that a day is not in the future, and is in this year or the last. Raises: Invalid."""
     if not date(today.year - 1, 1, 1) <= day <= today:
         raise Invalid("choose today or an earlier day of this year or last", field="day")
 
 
-def budget_by_fund(amount_fen: int, party_percent: int) -> dict[Fund, int]:
+def split_budget(amount_fen: int, party_percent: int) -> dict[Fund, int]:
     """Split a work budget by fund, rounding the Party-building share up. Raises: Invalid."""
     if not PARTY_PERCENT <= party_percent <= 100:  # noqa: PLR2004 - the whole
         raise Invalid(f"from {PARTY_PERCENT} to 100", field="party_percent")
-    party = -(-checked_amount(amount_fen) * party_percent // 100)
+    party = -(-validate_amount(amount_fen) * party_percent // 100)
     return {fund: part for fund, part in {Fund.WORK: amount_fen - party, Fund.PARTY: party}.items() if part}
 
 
@@ -105,8 +105,11 @@ def check_covered(balances: Mapping[Account, int], transfers: Iterable[Transfer]
             raise NotEnoughMoney(fund=account.fund, balance_fen=balances.get(account, 0))
 
 
-def check_covered_then(closing: Mapping[Account, int], transfers: Iterable[Transfer]) -> None:
-    """Check that transfers of a past year overdraw none of its closing balances. Raises: Invalid."""
+def check_covered_at_year_end(closing: Mapping[Account, int], transfers: Iterable[Transfer]) -> None:
+    """Check that transfers dated in a past year overdraw no balance at the end of that year.
+
+    Raises: Invalid.
+    """
     try:
         check_covered(closing, transfers)
     except NotEnoughMoney as error:

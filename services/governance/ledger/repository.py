@@ -57,55 +57,57 @@ _ABOUT = "WHERE %(id)s IN (entry_id, reverses, task_id) ORDER BY position"
 class Ledger(TableJournal[Transfer], table=ledger):
     """The ledger, including the unsaved entries of earlier commands in this unit of work."""
 
-    def hold(self) -> None:
+    def lock(self) -> None:
         """Take the lock that serialises all changes to money, tasks and communities."""
         direct.execute(self.connection, _ALONE, {})
 
-    def balances(self, holders: Iterable[str]) -> Balances:
+    def read_balances(self, holders: Iterable[str]) -> Balances:
         """Return the balances of these holders."""
         wanted = set(holders)
-        now = apply_transfers(balances_of(self.connection, wanted), (*self._kept, *self._staged))
+        now = apply_transfers(read_stored_balances(self.connection, wanted), (*self._kept, *self._staged))
         return Balances({account: balance for account, balance in now.items() if account.holder in wanted})
 
-    def closing_balances(self, holders: Iterable[str], year: int) -> Balances:
+    def read_closing_balances(self, holders: Iterable[str], year: int) -> Balances:
         """Return the balances of these holders at the end of a year."""
         wanted = set(holders)
-        stored = _as_balances(direct.rows(self.connection, _CLOSING, {"holders": list(wanted), "year": year}))
+        stored = _to_balances(direct.rows(self.connection, _CLOSING, {"holders": list(wanted), "year": year}))
         then = apply_transfers(
             stored, (each for each in (*self._kept, *self._staged) if each.day.year <= year)
         )
         return Balances({account: balance for account, balance in then.items() if account.holder in wanted})
 
-    def about(self, key: UUID) -> list[Transfer]:
+    def list_transfers(self, key: UUID) -> list[Transfer]:
         """Return the transfers that belong to `key`, including unsaved transfers.
 
         `key` is the id of a task or of a ledger entry. An entry's reversals are included.
         """
         unwritten = (*self._kept, *self._staged)
         new = (each for each in unwritten if key in (each.entry_id, each.reverses, each.task_id))
-        return [*transfers_for(self.connection, key), *new]
+        return [*list_stored_transfers(self.connection, key), *new]
 
-    def arrived_fen(self, task_id: UUID) -> int:
+    def sum_arrived_fen(self, task_id: UUID) -> int:
         """Return how much has arrived for a task."""
-        arrivals = (each for each in self.about(task_id) if each.kind is EntryKind.ARRIVAL)
+        arrivals = (each for each in self.list_transfers(task_id) if each.kind is EntryKind.ARRIVAL)
         return sum(-each.amount_fen if each.reverses else each.amount_fen for each in arrivals)
 
 
-def balances_of(connection: Connection, holders: Iterable[str], *, before: UUID | None = None) -> Balances:
+def read_stored_balances(
+    connection: Connection, holders: Iterable[str], *, before: UUID | None = None
+) -> Balances:
     """Return the stored balances of these account holders.
 
     If `before` names a ledger entry, return the balances as they were before that entry.
     """
-    return _as_balances(direct.rows(connection, _BALANCES, {"holders": list(holders), "before": before}))
+    return _to_balances(direct.rows(connection, _BALANCES, {"holders": list(holders), "before": before}))
 
 
-def _as_balances(rows: Iterable[Sequence[Any]]) -> Balances:
+def _to_balances(rows: Iterable[Sequence[Any]]) -> Balances:
     return Balances(
         {Account(holder, Fund(fund), task_id): balance for holder, fund, task_id, balance in rows}
     )
 
 
-def transfers_for(connection: Connection, key: UUID | None) -> list[Transfer]:
+def list_stored_transfers(connection: Connection, key: UUID | None) -> list[Transfer]:
     """Return the stored transfers that belong to `key`.
 
     `key` is the id of a task or of a ledger entry. An entry's reversals are included.

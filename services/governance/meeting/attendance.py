@@ -7,10 +7,10 @@ import msgspec
 
 from contracts.governance.commands.conference import CorrectAttendance, TakeAttendance
 from services.governance.errors import QuorumMissed
-from services.governance.meeting.errors import AttendanceUnfit, UnknownMeeting
+from services.governance.meeting.errors import InvalidAttendance, UnknownMeeting
 from services.governance.meeting.meeting import Meeting
 
-MOST_MEMBERS = 1_000
+MAX_MEMBERS = 1_000
 
 
 class Attendance(msgspec.Struct, frozen=True, kw_only=True):
@@ -25,18 +25,18 @@ class Attendance(msgspec.Struct, frozen=True, kw_only=True):
     communities: tuple[str, ...] = ()
 
 
-def take_attendance_of(
+def record_attendance(
     meeting: Meeting | None, command: TakeAttendance | CorrectAttendance, *, by: str, now: datetime
 ) -> Attendance:
-    """登记到会: record a meeting's attendance. Raises: UnknownMeeting, AttendanceUnfit."""
+    """登记到会: record a meeting's attendance. Raises: UnknownMeeting, InvalidAttendance."""
     if meeting is None:
         raise UnknownMeeting("there is no such meeting")
-    if not 1 <= command.members <= MOST_MEMBERS:
-        raise AttendanceUnfit(f"from 1 to {MOST_MEMBERS} members", field="members")
+    if not 1 <= command.members <= MAX_MEMBERS:
+        raise InvalidAttendance(f"from 1 to {MAX_MEMBERS} members", field="members")
     if not 0 <= command.present <= command.members:
-        raise AttendanceUnfit("more people present than there are members", field="present")
+        raise InvalidAttendance("more people present than there are members", field="present")
     if len(set(command.departments)) < len(command.departments):
-        raise AttendanceUnfit("each once", field="departments")
+        raise InvalidAttendance("each once", field="departments")
     return Attendance(
         meeting_id=meeting.id,
         members=command.members,

@@ -8,7 +8,7 @@ import msgspec
 
 from contracts.governance.commands.conference import CertifyResolution
 from contracts.governance.events import ResolutionCertified
-from services.governance.decided_work.work import LONGEST_TEXT, SHORTEST_TEXT, case_id_of
+from services.governance.decided_work.work import MAX_TEXT_LENGTH, MIN_TEXT_LENGTH, derive_case_id
 from services.governance.meeting.errors import DueBeforeMeeting, UnknownMeeting
 from services.governance.meeting.meeting import Meeting
 from services.wording import fit_text
@@ -49,10 +49,10 @@ def certify(
     certification = Certification(
         id=command.resolution_id,
         meeting_id=meeting.id,
-        case_id=case_id_of(command.resolution_id),
+        case_id=derive_case_id(command.resolution_id),
         grid=command.grid,
         category=command.category,
-        text=fit_text(command.text, "text", SHORTEST_TEXT, LONGEST_TEXT),
+        text=fit_text(command.text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         recorded_at=now,
         recorded_by=by,
         due_on=command.due_on,

@@ -27,5 +27,5 @@ class AttendanceTaken(Conflict):
     """The attendance has been recorded already."""
 
 
-class AttendanceUnfit(Invalid):
+class InvalidAttendance(Invalid):
     """The attendance figures are impossible; `field` names the wrong one."""

@@ -29,12 +29,12 @@ from contracts.governance.views.conference import (
 from contracts.intake.events import CaseEscalated
 from contracts.vocabulary import Role
 from services.governance import metrics
-from services.governance.authority import community_of
+from services.governance.authority import require_community
 from services.governance.decided_work.handlers import track_case, validate_action
 from services.governance.decided_work.repository import WorkItems
 from services.governance.decided_work.work import Origin, WorkItem
 from services.governance.live_notices import publish_news
-from services.governance.meeting.attendance import Attendance, check_quorum, has_quorum, take_attendance_of
+from services.governance.meeting.attendance import Attendance, check_quorum, has_quorum, record_attendance
 from services.governance.meeting.certifying import Certification, certify
 from services.governance.meeting.errors import (
     AttendanceTaken,
@@ -54,9 +54,9 @@ from services.governance.meeting.meeting import (
     correct,
     decline,
     defer,
+    derive_item_id,
     escalate,
     invite,
-    item_id_of,
     note_correction,
     put_on_agenda,
     reply,
@@ -76,11 +76,11 @@ from services.governance.reference.repository import Categories, Departments, Gr
 from services.refusals import UnknownDepartment
 
 
-def case_escalated(event: CaseEscalated, uow: UnitOfWork) -> None:
+def queue_escalated_case(event: CaseEscalated, uow: UnitOfWork) -> None:
     """Queue an escalated case for the next meeting."""
     track_case(event, uow)
     items = uow.store(Items)
-    existing = items.get(_agenda_item_id(event))
+    existing = items.get(_derive_agenda_item_id(event))
     item = escalate(event, existing)
     if item is not None:
         items.put(item.id, item)
@@ -100,7 +100,7 @@ def convene_meeting(message: ConveneMeeting, uow: UnitOfWork) -> MeetingReceipt:
     meeting = convene(message, by=by, now=uow.now)
     _check_communities(message.communities, uow)
     items = uow.store(Items)
-    waiting = [put_on_agenda(item, meeting, by=by) for item in items.waiting()]
+    waiting = [put_on_agenda(item, meeting, by=by) for item in items.lock_waiting()]
     for item in waiting:
         items.put(item.id, item)
         _log_step(item, uow, kind=Trigger.COMMAND, step=Step.CONVENE, by=by.account)
@@ -111,17 +111,23 @@ def convene_meeting(message: ConveneMeeting, uow: UnitOfWork) -> MeetingReceipt:
 
 
 def correct_meeting(message: CorrectMeeting, uow: UnitOfWork) -> MeetingReceipt:
-    """更正通知. Raises: Forbidden, UnknownMeeting, Conflict, Invalid, TextTooShort, TextTooLong."""
+    """更正通知: correct the notice of a meeting.
+
+    Raises: Forbidden, UnknownMeeting, Conflict, Invalid, TextTooShort, TextTooLong.
+    """
     _authorize_chair(Step.CONVENE, uow)
     meeting = correct(_load_meeting(message.meeting_id, uow), message, now=uow.now)
     _check_communities(message.communities, uow)
     _save_meeting(meeting, MeetingNews.CORRECTED, uow)
-    return _receipt(meeting, uow)
+    return _build_receipt(meeting, uow)
 
 
 def reply_to_meeting(message: ReplyToMeeting, uow: UnitOfWork) -> MeetingReceipt:
-    """回复. Raises: Forbidden, UnknownMeeting, Conflict, TextTooLong."""
-    community_of(uow.principal, Role.COMMITTEE)
+    """回复: record a committee's reply to the notice.
+
+    Raises: Forbidden, UnknownMeeting, Conflict, TextTooLong.
+    """
+    require_community(uow.principal, Role.COMMITTEE)
     own = tuple(uow.principal.communities)
     meeting = reply(_load_meeting(message.meeting_id, uow), message, of=own, now=uow.now)
     _save_meeting(meeting, MeetingNews.REPLIED, uow)
@@ -130,40 +136,45 @@ def reply_to_meeting(message: ReplyToMeeting, uow: UnitOfWork) -> MeetingReceipt
 
 
 def close_meeting(message: CloseMeeting, uow: UnitOfWork) -> MeetingReceipt:
-    """闭会: close a meeting; undecided items wait again. Raises: Forbidden, UnknownMeeting, Conflict."""
+    """闭会: close a meeting. Its undecided items wait for the next one.
+
+    Raises: Forbidden, UnknownMeeting, Conflict.
+    """
     by = _authorize_chair(Step.CLOSE, uow)
     meeting, items = _load_meeting(message.meeting_id, uow), uow.store(Items)
-    deferred = [defer(each, by=by) for each in items.of(meeting.id) if each.state is State.ON_AGENDA]
+    deferred = [
+        defer(each, by=by) for each in items.lock_for_meeting(meeting.id) if each.state is State.ON_AGENDA
+    ]
     meeting = close(meeting, deferred=len(deferred), now=uow.now)
     for item in deferred:
         items.put(item.id, item)
         _log_step(item, uow, kind=Trigger.COMMAND, step=Step.CLOSE, by=by.account)
     was_held = uow.store(Attendances).get(meeting.id) is not None or _has_decided(meeting, uow)
     _save_meeting(meeting, MeetingNews.CLOSED if was_held else MeetingNews.CALLED_OFF, uow)
-    return _receipt(meeting, uow)
+    return _build_receipt(meeting, uow)
 
 
 def take_attendance(message: TakeAttendance, uow: UnitOfWork) -> AttendanceReceipt:
     """登记到会: record a meeting's attendance.
 
-    Raises: Forbidden, UnknownMeeting, AttendanceTaken, AttendanceUnfit, UnknownDepartment.
+    Raises: Forbidden, UnknownMeeting, AttendanceTaken, InvalidAttendance, UnknownDepartment.
     """
     by = _authorize_chair(Step.CONVENE, uow)
     if uow.store(Attendances).get(message.meeting_id) is not None:
         raise AttendanceTaken
     meeting = uow.store(Meetings).get(message.meeting_id)
-    return _save_attendance(take_attendance_of(meeting, message, by=by.account, now=uow.now), uow)
+    return _save_attendance(record_attendance(meeting, message, by=by.account, now=uow.now), uow)
 
 
 def correct_attendance(message: CorrectAttendance, uow: UnitOfWork) -> AttendanceReceipt:
     """更正到会情况: replace a meeting's attendance.
 
-    Raises: Forbidden, UnknownMeeting, Conflict, AttendanceUnfit, UnknownDepartment, TextTooShort.
+    Raises: Forbidden, UnknownMeeting, Conflict, InvalidAttendance, UnknownDepartment, TextTooShort.
     """
     by = _authorize_chair(Step.CONVENE, uow)
     meeting = _load_meeting(message.meeting_id, uow)
     earlier = _require_attendance(meeting, uow)
-    attendance = take_attendance_of(meeting, message, by=by.account, now=uow.now)
+    attendance = record_attendance(meeting, message, by=by.account, now=uow.now)
     if not has_quorum(attendance) and _has_decided(meeting, uow):
         raise Conflict(
             "the meeting has decided already, so more than half of the members must have been present"
@@ -210,7 +221,7 @@ def certify_resolution(message: CertifyResolution, uow: UnitOfWork) -> Certified
     Raises: Forbidden, UnknownMeeting, ResolutionExists, UnknownGrid, UnknownCategory, TextTooShort,
     TextTooLong.
     """
-    by = _responsible_account(_authorize_chair(Step.CONVENE, uow).account)
+    by = _get_responsible_account(_authorize_chair(Step.CONVENE, uow).account)
     certifications = uow.store(Certifications)
     if any(store.get(message.resolution_id) for store in (certifications, uow.store(Resolutions))):
         raise ResolutionExists
@@ -219,7 +230,7 @@ def certify_resolution(message: CertifyResolution, uow: UnitOfWork) -> Certified
     certification, event = certify(meeting, message, by=by, now=uow.now)
     grid = validate_action(message, uow)
     certifications.put(certification.id, certification)
-    _involve(_load_meeting(message.meeting_id, uow), grid.community, uow)
+    _invite_community(_load_meeting(message.meeting_id, uow), grid.community, uow)
     _add_work_item(certification, grid.community or "", uow)
     uow.outbox.event(
         event, subject=str(certification.id), sequence=1, ordering_key=str(certification.case_id)
@@ -228,8 +239,13 @@ def certify_resolution(message: CertifyResolution, uow: UnitOfWork) -> Certified
     return CertifiedReceipt(resolution_id=certification.id, case_id=certification.case_id)
 
 
-def _involve(meeting: Meeting, community: str | None, uow: UnitOfWork) -> None:
-    """Let the committee of a resolution's grid see the meeting. Raises: Conflict if it was called off."""
+def _invite_community(meeting: Meeting, community: str | None, uow: UnitOfWork) -> None:
+    """Add a resolution's community to the meeting, so that its committee can see the meeting.
+
+    A meeting that was closed without attendance or decisions counts as called off.
+
+    Raises: Conflict if it was called off.
+    """
     if meeting.closed_at is not None and not _has_decided(meeting, uow):
         _require_attendance(meeting, uow)
     uow.store(Meetings).put(meeting.id, invite(meeting, filter(None, [community])))
@@ -250,8 +266,9 @@ def _require_attendance(meeting: Meeting, uow: UnitOfWork) -> Attendance:
 
 
 def _has_decided(meeting: Meeting, uow: UnitOfWork) -> bool:
-    decided = any(each.resolution_id for each in uow.store(Items).of(meeting.id))
-    return decided or bool(uow.store(WorkItems).of_all([meeting.id]))
+    """Return whether a meeting has resolved an item or assigned work."""
+    decided = any(each.resolution_id for each in uow.store(Items).lock_for_meeting(meeting.id))
+    return decided or bool(uow.store(WorkItems).list_for_decisions([meeting.id]))
 
 
 def _check_communities(codes: Iterable[str], uow: UnitOfWork) -> None:
@@ -266,9 +283,9 @@ def _save_meeting(meeting: Meeting, news: MeetingNews, uow: UnitOfWork) -> None:
         publish_news(event, meeting.id, uow)
 
 
-def _receipt(meeting: Meeting, uow: UnitOfWork) -> MeetingReceipt:
+def _build_receipt(meeting: Meeting, uow: UnitOfWork) -> MeetingReceipt:
     return MeetingReceipt(
-        meeting_id=meeting.id, items=tuple(each.id for each in uow.store(Items).of(meeting.id))
+        meeting_id=meeting.id, items=tuple(each.id for each in uow.store(Items).lock_for_meeting(meeting.id))
     )
 
 
@@ -290,7 +307,7 @@ def _add_work_item(certification: Certification, community: str, uow: UnitOfWork
     uow.store(WorkItems).put(item.case_id, item)
 
 
-def _responsible_account(subject: str) -> UUID:
+def _get_responsible_account(subject: str) -> UUID:
     """Return the account responsible for a resolution. Raises: Forbidden if the caller has none."""
     try:
         return UUID(subject)
@@ -344,12 +361,16 @@ def _log_step(item: Item, uow: UnitOfWork, *, kind: Trigger, step: Step, by: str
     uow.after_commit(counted.labels(step.value).inc)
 
 
-def _agenda_item_id(event: CaseEscalated) -> UUID:
-    return item_id_of(event.case_id, event.conference)
+def _derive_agenda_item_id(event: CaseEscalated) -> UUID:
+    return derive_item_id(event.case_id, event.conference)
 
 
 EVENTS: tuple[EventRoute, ...] = (
-    on(CaseEscalated, case_escalated, loads=((Items, _agenda_item_id), (WorkItems, lambda e: e.case_id))),
+    on(
+        CaseEscalated,
+        queue_escalated_case,
+        loads=((Items, _derive_agenda_item_id), (WorkItems, lambda e: e.case_id)),
+    ),
 )
 
 COMMANDS: tuple[CommandRoute, ...] = (

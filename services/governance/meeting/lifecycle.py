@@ -46,7 +46,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     held_on: date | None = None
 
 
-def due_after_the_meeting(facts: GuardInput) -> None:
+def require_due_after_meeting(facts: GuardInput) -> None:
     """The lead department's due date is not before the meeting. Raises: DueBeforeMeeting."""
     if facts.due_on is not None and facts.held_on is not None and facts.due_on < facts.held_on:
         raise DueBeforeMeeting("the due date is before the meeting", field="due_on")
@@ -62,7 +62,7 @@ TABLE: tuple[Row, ...] = (
     # One item each time a case comes before the conference: its id is made of the case and the count.
     Row(Trigger.FACT, None, Step.CASE_ESCALATED, State.WAITING, _INTAKE),
     command(State.WAITING, Step.CONVENE, State.ON_AGENDA, _DISPATCHER),
-    command(State.ON_AGENDA, Step.ADOPT, State.ADOPTED, _DISPATCHER, guard=(due_after_the_meeting,),
+    command(State.ON_AGENDA, Step.ADOPT, State.ADOPTED, _DISPATCHER, guard=(require_due_after_meeting,),
             emits=ResolutionAdopted),
     command(State.ON_AGENDA, Step.DECLINE, State.DECLINED, _DISPATCHER, emits=ResolutionDeclined),
     command(State.ON_AGENDA, Step.CLOSE, State.WAITING, _DISPATCHER),

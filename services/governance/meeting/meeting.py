@@ -19,13 +19,13 @@ from contracts.governance.commands.conference import (
 from contracts.governance.events import ResolutionAdopted, ResolutionDeclined
 from contracts.governance.views.conference import MeetingNote
 from contracts.intake.events import CaseEscalated
-from services.governance.decided_work.work import LONGEST_TEXT, SHORTEST_TEXT
+from services.governance.decided_work.work import MAX_TEXT_LENGTH, MIN_TEXT_LENGTH
 from services.governance.errors import AlreadyResolved
 from services.governance.meeting.errors import UnknownItem
 from services.governance.meeting.lifecycle import RESOLVED, By, GuardInput, State, Step, transition
 from services.wording import fit_text
 
-SHORTEST_TITLE, LONGEST_TITLE = 2, 200
+MIN_TITLE_LENGTH, MAX_TITLE_LENGTH = 2, 200
 
 
 class Meeting(msgspec.Struct, frozen=True, kw_only=True):
@@ -94,7 +94,7 @@ class Chair(NamedTuple):
     role: By
 
 
-def item_id_of(case_id: UUID, conference: int) -> UUID:
+def derive_item_id(case_id: UUID, conference: int) -> UUID:
     """Derive the id of a case's agenda item for its nth conference deterministically."""
     return uuid5(case_id, f"conference {conference}")
 
@@ -106,7 +106,7 @@ def escalate(event: CaseEscalated, existing: Item | None) -> Item | None:
     if row is None:
         return None
     return Item(
-        id=item_id_of(event.case_id, event.conference),
+        id=derive_item_id(event.case_id, event.conference),
         case_id=event.case_id,
         number=event.number,
         category=event.category,
@@ -120,19 +120,19 @@ def escalate(event: CaseEscalated, existing: Item | None) -> Item | None:
 
 def convene(command: ConveneMeeting, *, by: Chair, now: datetime) -> Meeting:
     """召集: convene the meeting. Raises: TextTooShort, TextTooLong."""
-    title = fit_text(command.title, "title", SHORTEST_TITLE, LONGEST_TITLE)
+    title = fit_text(command.title, "title", MIN_TITLE_LENGTH, MAX_TITLE_LENGTH)
     return Meeting(
         id=command.meeting_id,
         held_on=command.held_on,
         title=title,
         convened_at=now,
         convened_by=by.account,
-        venue=fit_text(command.venue, "venue", 0, LONGEST_TITLE),
+        venue=fit_text(command.venue, "venue", 0, MAX_TITLE_LENGTH),
     )
 
 
 def invite(meeting: Meeting, communities: Iterable[str]) -> Meeting:
-    """Return a meeting that concerns these communities as well."""
+    """Return the meeting with these communities added to those invited."""
     return msgspec.structs.replace(meeting, communities=tuple(sorted({*meeting.communities, *communities})))
 
 
@@ -142,27 +142,29 @@ def correct(meeting: Meeting, command: CorrectMeeting, *, now: datetime) -> Meet
     earlier = f"{meeting.title} {meeting.held_on} {meeting.venue}".strip()
     return msgspec.structs.replace(
         invite(note_correction(meeting, command.reason, earlier, now=now), command.communities),
-        title=fit_text(command.title, "title", SHORTEST_TITLE, LONGEST_TITLE),
+        title=fit_text(command.title, "title", MIN_TITLE_LENGTH, MAX_TITLE_LENGTH),
         held_on=command.held_on,
-        venue=fit_text(command.venue, "venue", 0, LONGEST_TITLE),
+        venue=fit_text(command.venue, "venue", 0, MAX_TITLE_LENGTH),
     )
 
 
 def note_correction(meeting: Meeting, reason: str, earlier: str, *, now: datetime) -> Meeting:
-    """Put a correction on the record. Raises: TextTooShort, TextTooLong."""
-    note = MeetingNote(at=now, text=fit_text(reason, "reason", SHORTEST_TEXT, LONGEST_TEXT), earlier=earlier)
+    """Add a note about a correction to the meeting. Raises: TextTooShort, TextTooLong."""
+    note = MeetingNote(
+        at=now, text=fit_text(reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH), earlier=earlier
+    )
     return msgspec.structs.replace(meeting, notes=(*meeting.notes, note))
 
 
 def reply(meeting: Meeting, command: ReplyToMeeting, *, of: tuple[str, ...], now: datetime) -> Meeting:
-    """回复: add a committee's reply; `of` is its community, then those it has taken over.
+    """回复: add a committee's reply. `of` lists its community, and then those that it has taken over.
 
     Raises: Forbidden, Conflict, TextTooLong.
     """
     if set(of).isdisjoint(meeting.communities):
         raise Forbidden("your community is not invited; ask the district centre to invite it")
     _refuse_if_closed(meeting)
-    text = fit_text(command.text, "text", 0, LONGEST_TEXT)
+    text = fit_text(command.text, "text", 0, MAX_TEXT_LENGTH)
     note = MeetingNote(at=now, text=text, community=of[0], attends=command.attends)
     return msgspec.structs.replace(meeting, notes=(*meeting.notes, note))
 
@@ -174,7 +176,10 @@ def close(meeting: Meeting, *, deferred: int, now: datetime) -> Meeting:
 
 
 def defer(item: Item, *, by: Chair) -> Item:
-    """Return an undecided item to those that wait. Raises: Forbidden, IllegalTransition."""
+    """Take an undecided item off the agenda, so that it waits for the next meeting.
+
+    Raises: Forbidden, IllegalTransition.
+    """
     row = transition(item.state, Step.CLOSE, GuardInput(by=by.role))
     return msgspec.structs.replace(item, state=row.target, meeting_id=None, version=item.version + 1)
 
@@ -197,10 +202,10 @@ def adopt(
         id=command.resolution_id,
         item_id=item.id,
         meeting_id=meeting.id,
-        outcome=_target_state(item, Step.ADOPT, facts),
+        outcome=_find_target_state(item, Step.ADOPT, facts),
         lead=command.lead,
         due_on=command.due_on,
-        text=fit_text(command.text, "text", SHORTEST_TEXT, LONGEST_TEXT),
+        text=fit_text(command.text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         recorded_at=now,
         recorded_by=by.account,
     )
@@ -213,7 +218,7 @@ def adopt(
         due_on=command.due_on,
         at=now,
     )
-    return ResolutionOutcome(_with_resolution(item, resolution), resolution, event)
+    return ResolutionOutcome(_apply_resolution(item, resolution), resolution, event)
 
 
 def decline(
@@ -227,17 +232,17 @@ def decline(
         id=command.resolution_id,
         item_id=item.id,
         meeting_id=meeting.id,
-        outcome=_target_state(item, Step.DECLINE, GuardInput(by=by.role)),
+        outcome=_find_target_state(item, Step.DECLINE, GuardInput(by=by.role)),
         lead=None,
         due_on=None,
-        text=fit_text(command.reason, "reason", SHORTEST_TEXT, LONGEST_TEXT),
+        text=fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         recorded_at=now,
         recorded_by=by.account,
     )
     event = ResolutionDeclined(
         resolution_id=resolution.id, item_id=item.id, meeting_id=meeting.id, case_id=item.case_id, at=now
     )
-    return ResolutionOutcome(_with_resolution(item, resolution), resolution, event)
+    return ResolutionOutcome(_apply_resolution(item, resolution), resolution, event)
 
 
 def require_on_agenda(item: Item | None, meeting: Meeting | None) -> tuple[Item, Meeting]:
@@ -252,14 +257,14 @@ def _refuse_if_closed(meeting: Meeting) -> None:
         raise Conflict("this meeting is closed; bring the matter to the next one")
 
 
-def _target_state(item: Item, step: Step, facts: GuardInput) -> State:
+def _find_target_state(item: Item, step: Step, facts: GuardInput) -> State:
     """Return the state to which a step takes an unresolved item. Raises: AlreadyResolved."""
     if item.state in RESOLVED:
         raise AlreadyResolved
     return transition(item.state, step, facts).target
 
 
-def _with_resolution(item: Item, resolution: Resolution) -> Item:
+def _apply_resolution(item: Item, resolution: Resolution) -> Item:
     return msgspec.structs.replace(
         item,
         state=resolution.outcome,

@@ -10,33 +10,35 @@ from contracts.vocabulary import Role
 from services.governance.meeting import reads
 from services.governance.meeting.lifecycle import OPEN
 
-MOST_WAITING = 500
+MAX_WAITING = 500
 NEWEST_MEETINGS = 50
 _SEES_AGENDA = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 
 
-def agenda(database: Database, principal: Principal, _query: GetAgenda) -> Agenda:
+def get_agenda(database: Database, principal: Principal, _query: GetAgenda) -> Agenda:
     """Return the waiting items, and the latest meetings with their items. Raises: Forbidden."""
     if not principal.has(*_SEES_AGENDA, Role.COMMITTEE):
         raise Forbidden("only the district centre can see the agenda")
     with database.reading() as connection:
         if principal.has(*_SEES_AGENDA):
-            return reads.agenda(connection, items=MOST_WAITING, meetings=NEWEST_MEETINGS)
-        return reads.agenda_of(
-            connection, principal.communities, items=MOST_WAITING, meetings=NEWEST_MEETINGS
+            return reads.read_agenda(connection, items=MAX_WAITING, meetings=NEWEST_MEETINGS)
+        return reads.read_agenda_for_communities(
+            connection, principal.communities, items=MAX_WAITING, meetings=NEWEST_MEETINGS
         )
 
 
-def meeting_results(database: Database, _query: ListMeetingResults) -> MeetingResults:
+def list_meeting_results(database: Database, _query: ListMeetingResults) -> MeetingResults:
     """Return the published results of the latest meetings."""
     with database.reading() as connection:
-        return MeetingResults(items=reads.results(connection, meetings=NEWEST_MEETINGS))
+        return MeetingResults(items=reads.list_results(connection, meetings=NEWEST_MEETINGS))
 
 
-def resolution_texts(database: Database, _principal: Principal, query: GetResolutionTexts) -> ResolutionTexts:
-    """Return the words of resolutions. The gateway takes their ids from a timeline."""
+def get_resolution_texts(
+    database: Database, _principal: Principal, query: GetResolutionTexts
+) -> ResolutionTexts:
+    """Return the texts of resolutions. The gateway takes their ids from a timeline."""
     with database.reading() as connection:
-        return ResolutionTexts(texts=reads.texts_of(connection, query.resolution_ids))
+        return ResolutionTexts(texts=reads.read_resolution_texts(connection, query.resolution_ids))
 
 
 def count_open(database: Database) -> dict[str, int]:
@@ -47,7 +49,7 @@ def count_open(database: Database) -> dict[str, int]:
 
 
 QUERIES = (
-    answer_anyone(ListMeetingResults, meeting_results),
-    answer(GetAgenda, agenda),
-    answer(GetResolutionTexts, resolution_texts),
+    answer_anyone(ListMeetingResults, list_meeting_results),
+    answer(GetAgenda, get_agenda),
+    answer(GetResolutionTexts, get_resolution_texts),
 )

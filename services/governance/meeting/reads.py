@@ -50,17 +50,19 @@ _OPEN = sa.text(
 )
 
 
-def agenda(connection: Connection, *, items: int, meetings: int) -> Agenda:
+def read_agenda(connection: Connection, *, items: int, meetings: int) -> Agenda:
     """Return the waiting items, oldest first, and the meetings, newest first.
 
     `items` and `meetings` are the maximum numbers to return.
     """
     waiting = fetch_values(connection, AgendaItem, _WAITING.limit(items))
     found = Meetings.fetch(connection, _MEETINGS.limit(meetings))
-    return Agenda(waiting=tuple(waiting), meetings=_views(connection, found))
+    return Agenda(waiting=tuple(waiting), meetings=_build_views(connection, found))
 
 
-def agenda_of(connection: Connection, communities: Sequence[str], *, items: int, meetings: int) -> Agenda:
+def read_agenda_for_communities(
+    connection: Connection, communities: Sequence[str], *, items: int, meetings: int
+) -> Agenda:
     """Return the agenda as a committee sees it: without other communities' items and replies."""
     waiting = fetch_values(connection, AgendaItem, _WAITING.limit(items))
     is_invited = meeting.c.communities.has_any(sa.literal(list(communities), sa.ARRAY(sa.Text)))
@@ -73,16 +75,16 @@ def agenda_of(connection: Connection, communities: Sequence[str], *, items: int,
                 items=tuple(each for each in view.items if each.community in communities),
                 notes=tuple(each for each in view.notes if each.community in (None, *communities)),
             )
-            for view in _views(connection, found)
+            for view in _build_views(connection, found)
         ),
     )
 
 
-def results(connection: Connection, *, meetings: int) -> tuple[MeetingResult, ...]:
-    """Return what is public of the latest meetings that were held and closed."""
+def list_results(connection: Connection, *, meetings: int) -> tuple[MeetingResult, ...]:
+    """Return the public results of the latest meetings that were held and closed."""
     closed = _MEETINGS.where(meeting.c.closed_at.is_not(None)).limit(meetings)
-    views = _views(connection, Meetings.fetch(connection, closed))
-    work = work_reads.for_decisions(connection, [each.meeting_id for each in views])
+    views = _build_views(connection, Meetings.fetch(connection, closed))
+    work = work_reads.list_for_decisions(connection, [each.meeting_id for each in views])
     alike = ("meeting_id", "held_on", "title", "members", "present", "departments", "communities", "deferred")
     return tuple(
         MeetingResult(
@@ -96,10 +98,10 @@ def results(connection: Connection, *, meetings: int) -> tuple[MeetingResult, ..
     )
 
 
-def _views(connection: Connection, found: Sequence[Meeting]) -> tuple[MeetingView, ...]:
+def _build_views(connection: Connection, found: Sequence[Meeting]) -> tuple[MeetingView, ...]:
     ids = [row.id for row in found]
-    by_meeting = _views_by_meeting(connection, _ITEMS_OF_MEETINGS, AgendaItem, ids)
-    certified = _views_by_meeting(connection, _CERTIFIED, CertifiedView, ids)
+    by_meeting = _read_views_by_meeting(connection, _ITEMS_OF_MEETINGS, AgendaItem, ids)
+    certified = _read_views_by_meeting(connection, _CERTIFIED, CertifiedView, ids)
     attended = Attendances.find(connection, ids)
     return tuple(
         MeetingView(
@@ -113,13 +115,13 @@ def _views(connection: Connection, found: Sequence[Meeting]) -> tuple[MeetingVie
             notes=row.notes,
             closed_at=row.closed_at,
             deferred=row.deferred,
-            **_attendance_fields(attended.get(row.id)),
+            **_get_attendance_fields(attended.get(row.id)),
         )
         for row in found
     )
 
 
-def _attendance_fields(attendance: Attendance | None) -> dict[str, Any]:
+def _get_attendance_fields(attendance: Attendance | None) -> dict[str, Any]:
     if attendance is None:
         return {}
     return {
@@ -131,8 +133,8 @@ def _attendance_fields(attendance: Attendance | None) -> dict[str, Any]:
     }
 
 
-def texts_of(connection: Connection, resolution_ids: Sequence[UUID]) -> dict[UUID, str]:
-    """Return the words of resolutions by their ids."""
+def read_resolution_texts(connection: Connection, resolution_ids: Sequence[UUID]) -> dict[UUID, str]:
+    """Return the texts of resolutions by their ids."""
     return {row.id: row.text for row in connection.execute(_TEXTS, {"ids": list(resolution_ids)})}
 
 
@@ -141,7 +143,7 @@ def count_open(connection: Connection) -> dict[str, int]:
     return {row.state: row.number for row in connection.execute(_OPEN)}
 
 
-def _views_by_meeting(
+def _read_views_by_meeting(
     connection: Connection, query: sa.Executable, view: type[V], meetings: list[UUID]
 ) -> dict[UUID, list[V]]:
     """Run a query for these meetings, and return its rows as views, grouped by meeting id."""

@@ -30,13 +30,13 @@ class Items(TableStore[UUID, Item], table=agenda_item, lock="UPDATE"):
 
     flush_order: ClassVar[int] = -1
 
-    def waiting(self) -> list[Item]:
+    def lock_waiting(self) -> list[Item]:
         """Lock and return the items that wait for a meeting, oldest first."""
         found = self.lock_where("WHERE state = 'waiting' ORDER BY id FOR UPDATE", {})
         items = [item for each in found if (item := self.get(each.id)) and item.state is State.WAITING]
         return sorted(items, key=lambda item: (item.escalated_at, item.id))
 
-    def of(self, meeting_id: UUID) -> list[Item]:
+    def lock_for_meeting(self, meeting_id: UUID) -> list[Item]:
         """Lock and return the items of a meeting, including this unit of work's changes."""
         found = self.lock_where("WHERE meeting_id = %(id)s ORDER BY id FOR UPDATE", {"id": meeting_id})
         items = {each.id: each for each in found} | self._kept | self._staged

@@ -17,16 +17,19 @@ from services.governance.reference.repository import (
 )
 
 
-def department_defined(event: DepartmentDefined, uow: UnitOfWork) -> None:
-    """Store a department. A conference gives work to the bureau, not to a body that it supervises."""
+def store_department(event: DepartmentDefined, uow: UnitOfWork) -> None:
+    """Store a department.
+
+    A body that a bureau supervises is stored as removed, because a conference gives work only to the bureau.
+    """
     takes_no_work = event.removed is True or bool(event.remit)
     uow.store(Departments).put(
         event.code, Department(event.code, event.name_zh, event.name_en, removed=takes_no_work)
     )
 
 
-def place_defined(event: PlaceDefined, uow: UnitOfWork) -> None:
-    """Store the district, a community or a grid; decisions name no other places."""
+def store_place(event: PlaceDefined, uow: UnitOfWork) -> None:
+    """Store the district, a community or a grid. Decisions refer to no other places."""
     if event.tier is Tier.DISTRICT:
         uow.store(Districts).put(event.code, District(event.code, event.valid_from, event.valid_to))
     if event.tier is Tier.COMMUNITY:
@@ -35,13 +38,13 @@ def place_defined(event: PlaceDefined, uow: UnitOfWork) -> None:
         uow.store(Grids).put(event.code, Grid(event.code, event.valid_from, event.valid_to, event.parent))
 
 
-def category_defined(event: CategoryDefined, uow: UnitOfWork) -> None:
+def store_category(event: CategoryDefined, uow: UnitOfWork) -> None:
     """Store a second-level category."""
     uow.store(Categories).put(event.code, Category(event.code, event.valid_from, event.valid_to))
 
 
 EVENTS: tuple[EventRoute, ...] = (
-    on(DepartmentDefined, department_defined),
-    on(PlaceDefined, place_defined),
-    on(CategoryDefined, category_defined),
+    on(DepartmentDefined, store_department),
+    on(PlaceDefined, store_place),
+    on(CategoryDefined, store_category),
 )

@@ -76,7 +76,7 @@ class Grid(msgspec.Struct, frozen=True):
 
 
 class District(msgspec.Struct, frozen=True):
-    """A code of the district; one that was corrected has ended."""
+    """A code of the district. A code that was corrected is marked as ended."""
 
     code: str
     valid_from: date
@@ -96,7 +96,7 @@ class Category(msgspec.Struct, frozen=True):
     valid_from: date
     valid_to: date | None = None
 
-    def in_force(self, at: datetime) -> bool:
+    def is_in_force(self, at: datetime) -> bool:
         """Return whether the category is in force on the day of `at`."""
         day = local_day(at)
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
@@ -122,13 +122,13 @@ class Categories(TableStore[str, Category], table=category, upsert=True):
     """The categories, by code."""
 
 
-def district_code(connection: sa.Connection) -> str | None:
-    """Return the district's code, None until it is named."""
+def read_district_code(connection: sa.Connection) -> str | None:
+    """Return the district's code, or None if it has not been set yet."""
     found: str | None = connection.scalar(_DISTRICT)
     return found
 
 
-def counts(connection: sa.Connection) -> tuple[int, int, int]:
+def count_rows(connection: sa.Connection) -> tuple[int, int, int]:
     """Return the numbers of departments, grids and categories."""
     found = connection.execute(_COUNTS).one()
     return (int(found[0]), int(found[1]), int(found[2]))

@@ -19,33 +19,37 @@ from contracts.governance.queries import GetCivicEffects
 from contracts.governance.views.funds import CivicEffects, FundsChange
 from contracts.registry.events import ReorganisationInForce, RepresentativesElected
 from contracts.vocabulary import Role
-from services.governance.concerned import reorganised
+from services.governance.concerned import reorganise_place
 from services.governance.consultation.repository import Consultations
 from services.governance.ledger import repository as ledger_repository
 from services.governance.ledger.ledger import Transfer, apply_transfers
 from services.governance.ledger.repository import Ledger
 from services.governance.reference import reorganisations
 from services.governance.reorganisation import heirs
-from services.governance.reorganisation.transfers import transfers_of
+from services.governance.reorganisation.transfers import plan_transfers
 from services.governance.small_hearing.repository import SmallHearings
 
 
 def apply_reorganisation(event: ReorganisationInForce, uow: UnitOfWork) -> None:
     """Move money, tasks and open decisions to their new communities."""
     ledger = uow.store(Ledger)
-    ledger.hold()
+    ledger.lock()
     if not reorganisations.record_if_new(uow.connection, event.reorganisation_id):
         return
-    undone = _reversible_transfers(uow.connection, event, ledger.about(event.undoes) if event.undoes else [])
-    for each in transfers_of(event, ledger.balances(_affected_holders(event, undone)), undone=undone):
+    undone = _list_reversible_transfers(
+        uow.connection, event, ledger.list_transfers(event.undoes) if event.undoes else []
+    )
+    for each in plan_transfers(
+        event, ledger.read_balances(_list_affected_holders(event, undone)), undone=undone
+    ):
         ledger.append(each)
     heirs.move_to_heirs(uow.connection, event)
     reorganisations.record_changed_communities(uow.connection, event)
-    _follow_places(event, uow)
+    _reorganise_places(event, uow)
 
 
-def _follow_places(event: ReorganisationInForce, uow: UnitOfWork) -> None:
-    """Keep consultations and small hearings that are not over with the households that they concern."""
+def _reorganise_places(event: ReorganisationInForce, uow: UnitOfWork) -> None:
+    """Update the places of open consultations and small hearings, so that they cover the same households."""
     since = {"since": first_moment(event.on)}
     kinds: tuple[tuple[TableStore[UUID, Any], str], ...] = (
         (uow.store(Consultations), "WHERE closes_at > %(since)s ORDER BY id FOR UPDATE"),
@@ -54,33 +58,35 @@ def _follow_places(event: ReorganisationInForce, uow: UnitOfWork) -> None:
     for store, clause in kinds:
         for locked in store.lock_where(clause, since):
             matter = store.get(locked.id) or locked
-            places = tuple(reorganised(each, event) for each in matter.places)
+            places = tuple(reorganise_place(each, event) for each in matter.places)
             store.put(matter.id, replace(matter, places=places))
 
 
-def representatives_elected(event: RepresentativesElected, uow: UnitOfWork) -> None:
+def record_representatives(event: RepresentativesElected, uow: UnitOfWork) -> None:
     """Record the election, so that the new community can hold a representative assembly."""
     reorganisations.record_representatives(uow.connection, event.community)
 
 
-def civic_effects(database: Database, principal: Principal, query: GetCivicEffects) -> CivicEffects:
+def get_civic_effects(database: Database, principal: Principal, query: GetCivicEffects) -> CivicEffects:
     """Preview a reorganisation's effects, or show the money that it has moved. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
     event = query.event
     with database.snapshot() as connection:
-        undone = _reversible_transfers(
-            connection, event, ledger_repository.transfers_for(connection, event.undoes)
+        undone = _list_reversible_transfers(
+            connection, event, ledger_repository.list_stored_transfers(connection, event.undoes)
         )
         concerned, is_applied = (
-            _affected_holders(event, undone),
+            _list_affected_holders(event, undone),
             reorganisations.is_applied(connection, event.reorganisation_id),
         )
-        balances = ledger_repository.balances_of(connection, concerned, before=event.reorganisation_id)
+        balances = ledger_repository.read_stored_balances(
+            connection, concerned, before=event.reorganisation_id
+        )
         moved = (
-            ledger_repository.transfers_for(connection, event.reorganisation_id)
+            ledger_repository.list_stored_transfers(connection, event.reorganisation_id)
             if is_applied
-            else transfers_of(event, balances, undone=undone)
+            else plan_transfers(event, balances, undone=undone)
         )
         under_way = () if is_applied else heirs.list_decisions_to_move(connection, event)
     had, has = Counter[str](), Counter[str]()
@@ -95,7 +101,7 @@ def civic_effects(database: Database, principal: Principal, query: GetCivicEffec
     )
 
 
-def _reversible_transfers(
+def _list_reversible_transfers(
     connection: Connection, event: ReorganisationInForce, undone: list[Transfer]
 ) -> list[Transfer]:
     """Return the transfers in `undone` whose paying community still exists or is being re-established."""
@@ -106,7 +112,7 @@ def _reversible_transfers(
     ]
 
 
-def _affected_holders(event: ReorganisationInForce, undone: list[Transfer]) -> list[str]:
+def _list_affected_holders(event: ReorganisationInForce, undone: list[Transfer]) -> list[str]:
     """Return the account holders whose balances a reorganisation may change."""
     giving = {code for each in event.shares for code in (each.giver, each.taker)}
     giving |= {code for each in undone for code in (each.giver, each.taker)}
@@ -117,6 +123,6 @@ def _affected_holders(event: ReorganisationInForce, undone: list[Transfer]) -> l
 
 EVENTS: tuple[EventRoute, ...] = (
     on(ReorganisationInForce, apply_reorganisation),
-    on(RepresentativesElected, representatives_elected),
+    on(RepresentativesElected, record_representatives),
 )
-QUERIES = (answer(GetCivicEffects, civic_effects),)
+QUERIES = (answer(GetCivicEffects, get_civic_effects),)

@@ -8,7 +8,7 @@ from contracts.registry.events import ReorganisationInForce
 from services.governance.ledger.ledger import BUDGET, Account, Transfer, apply_transfers, split_amount
 
 
-def transfers_of(
+def plan_transfers(
     event: ReorganisationInForce, balances: Mapping[Account, int], *, undone: Sequence[Transfer] = ()
 ) -> list[Transfer]:
     """Return the transfers of a reorganisation, which leave every dissolved unit without money.
@@ -16,7 +16,7 @@ def transfers_of(
     `undone` holds the transfers of an earlier reorganisation that this one undoes. They are reversed first,
     as far as the money remains.
     """
-    back = list(_reversals(event, balances, undone))
+    back = list(_plan_reversals(event, balances, undone))
     left, ended = apply_transfers(balances, back), {each.community: each.heir for each in event.ended}
     parts = defaultdict[str, dict[str, int]](dict)
     for share in event.shares:
@@ -32,7 +32,7 @@ def transfers_of(
     return [each for each in (*back, *shared) if each.amount_fen and each.giver != each.taker]
 
 
-def _reversals(
+def _plan_reversals(
     event: ReorganisationInForce, balances: Mapping[Account, int], undone: Sequence[Transfer]
 ) -> Iterator[Transfer]:
     """Yield the transfers that pay back the budget moved by `undone`, as far as the money remains."""

@@ -73,7 +73,7 @@ class RollEntryRow(NamedTuple):
 class Entries(Journal[RollEntryRow]):
     """The entries of rolls; they never change."""
 
-    def all_of(self, roll_id: UUID) -> list[RollEntry]:
+    def list_all(self, roll_id: UUID) -> list[RollEntry]:
         """Return every entry of a roll, including those of this unit of work."""
         rows = self.connection.execute(_ENTRIES, {"roll_id": roll_id}).mappings()
         new = [each.entry for each in (*self._kept, *self._staged) if each.roll_id == roll_id]
@@ -90,6 +90,6 @@ class Electorate(Store[tuple[UUID, UUID], RollEntry]):
 
     def load_many(self, keys: list[tuple[UUID, UUID]]) -> dict[tuple[UUID, UUID], RollEntry]:
         """Read the entries that are on the rolls of these votes."""
-        given = {"votes": [key[0] for key in keys], "entitlements": [key[1] for key in keys]}
-        rows = self.connection.execute(_OF_VOTES, given).mappings()
+        params = {"votes": [key[0] for key in keys], "entitlements": [key[1] for key in keys]}
+        rows = self.connection.execute(_OF_VOTES, params).mappings()
         return {(row["vote_id"], row["entitlement_id"]): msgspec.convert(row, RollEntry) for row in rows}

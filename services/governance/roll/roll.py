@@ -42,8 +42,8 @@ class Roll(msgspec.Struct, frozen=True, kw_only=True):
         return self.chunks is not None and self.received == self.chunks and self.fault is None
 
 
-def request(roll: Roll, places: tuple[str, ...] = ()) -> RollRequested:
-    """Return the event that requests the roll from registry, for `places` alone if there are any."""
+def build_request(roll: Roll, places: tuple[str, ...] = ()) -> RollRequested:
+    """Return the event that requests the roll from registry, limited to `places` if there are any."""
     return RollRequested(
         roll_id=roll.id,
         vote_id=roll.vote_id,
@@ -67,7 +67,7 @@ def is_expected(roll: Roll, answer: RollAnswered) -> bool:
     return answer.chunk == roll.received + 1 and (roll.chunks is None or answer.chunk <= roll.chunks)
 
 
-def receive(roll: Roll, answer: RollAnswered, entries: Iterable[RollEntry], *, now: datetime) -> Roll:
+def add_chunk(roll: Roll, answer: RollAnswered, entries: Iterable[RollEntry], *, now: datetime) -> Roll:
     """Return the roll updated with another chunk; `entries` holds all entries received so far.
 
     After the last chunk the totals are verified. A mismatch is stored, not raised, since no caller is
@@ -84,11 +84,11 @@ def receive(roll: Roll, answer: RollAnswered, entries: Iterable[RollEntry], *, n
     if received.received < answer.chunks:
         return received
     return msgspec.structs.replace(
-        received, fault=first_mismatch(received, entries, as_of=answer.as_of), answered_at=now
+        received, fault=find_mismatch(received, entries, as_of=answer.as_of), answered_at=now
     )
 
 
-def first_mismatch(roll: Roll, entries: Iterable[RollEntry], *, as_of: date | None = None) -> str | None:
+def find_mismatch(roll: Roll, entries: Iterable[RollEntry], *, as_of: date | None = None) -> str | None:
     """Return the name of the first total that does not match the entries, or None."""
     found = list(entries)
     checks = {
@@ -96,12 +96,12 @@ def first_mismatch(roll: Roll, entries: Iterable[RollEntry], *, as_of: date | No
         "chunks": roll.received == roll.chunks,
         "count": len(found) == len({each.entitlement_id for each in found}) == roll.count,
         "area_hundredths_m2": area_of(found) == roll.area_hundredths_m2,
-        "root": root_of(found) == roll.root,
+        "root": compute_root(found) == roll.root,
     }
     return next((name for name, holds in checks.items() if not holds), None)
 
 
-def root_of(entries: Iterable[RollEntry]) -> str:
+def compute_root(entries: Iterable[RollEntry]) -> str:
     """Return the RFC 6962 tree hash of a roll, in hex."""
     tree = Frontier()
     for leaf in leaves(entries):

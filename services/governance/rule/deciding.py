@@ -62,7 +62,7 @@ def decide(rule: DecisionRule, counts: Counts) -> Outcome:
     )
 
 
-def is_valid(rule: DecisionRule, counts: Counts) -> Outcome:
+def decide_quorum(rule: DecisionRule, counts: Counts) -> Outcome:
     """Check only the quorum, and return an `Outcome` whose `valid` field holds the result.
 
     The outcome's `passed` field is None. Raises: MissingCount, ImpossibleCounts.
@@ -119,7 +119,7 @@ def _evaluate_all(inequalities: Iterable[Inequality], counts: Counts) -> tuple[J
 
 
 def _evaluate(inequality: Inequality, counts: Counts) -> Judged:
-    left, right = _term_value(inequality.left, counts), _term_value(inequality.right, counts)
+    left, right = _evaluate_term(inequality.left, counts), _evaluate_term(inequality.right, counts)
     return Judged(
         inequality=f"{_format_term(inequality.left)} {inequality.op} {_format_term(inequality.right)}",
         left=left,
@@ -133,29 +133,29 @@ def _format_term(term: Term) -> str:
     return term.name if term.times == 1 else f"{term.times}{term.name}"
 
 
-def _term_value(term: Term, counts: Counts) -> int:
+def _evaluate_term(term: Term, counts: Counts) -> int:
     value: int | None = getattr(counts, term.name)
     if value is None:
         raise MissingCount(f"the rule compares {term.name}", field=term.name)
     return term.times * value
 
 
-def what_if(rule: DecisionRule, counts: Counts) -> Verdict:
+def evaluate_counts(rule: DecisionRule, counts: Counts) -> Verdict:
     """Evaluate a rule's demand, its outcome or both, depending on which counts are given.
 
     Without a count of yes votes, only the quorum is checked. Raises: UnusedCount, MissingCount,
     ImpossibleCounts.
     """
     named = msgspec.to_builtins(counts).keys()
-    demand, outcome = _count_names(rule.demand), _count_names((*rule.valid_if, *rule.passes_if))
+    demand, outcome = _list_count_names(rule.demand), _list_count_names((*rule.valid_if, *rule.passes_if))
     for name in sorted(named - demand - outcome):
         raise UnusedCount(f"the rule does not compare {name}", field=name)
     asking, deciding = named & (demand - outcome), named & (outcome - demand)
     if not asking and not deciding:
         missing = min((outcome | demand) - named)
         raise MissingCount(f"the rule compares {missing}", field=missing)
-    counted = named & (_count_names(rule.passes_if) - _count_names(rule.valid_if))
-    judge = decide if counted else is_valid
+    counted = named & (_list_count_names(rule.passes_if) - _list_count_names(rule.valid_if))
+    judge = decide if counted else decide_quorum
     return Verdict(
         rule=rule.code,
         demand=check_demand(rule, counts) if asking else None,
@@ -163,6 +163,6 @@ def what_if(rule: DecisionRule, counts: Counts) -> Verdict:
     )
 
 
-def _count_names(inequalities: Iterable[Inequality]) -> set[str]:
+def _list_count_names(inequalities: Iterable[Inequality]) -> set[str]:
     """Return the names of the counts that these inequalities use."""
     return {side.name for each in inequalities for side in (each.left, each.right)}

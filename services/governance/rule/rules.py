@@ -31,7 +31,7 @@ class RuleSet(NamedTuple):
     effective_from: date
     effective_until: date | None = None
 
-    def in_force(self, on: date) -> bool:
+    def is_in_force(self, on: date) -> bool:
         """Return whether the rule set is in force on a day."""
         return self.effective_from <= on and (self.effective_until is None or on < self.effective_until)
 
@@ -177,7 +177,7 @@ _METHODS = (
 )
 
 
-def _electoral_rules(
+def _build_electoral_rules(
     code: str,
     names: tuple[str, str],
     subject: Subject,
@@ -209,7 +209,7 @@ def _electoral_rules(
 # The roll 20 days before, objections within 5 days, rulings within 3.
 _ELECTORAL_ROLL = (20, 5, 3)
 _COMMITTEE = (
-    *_electoral_rules(
+    *_build_electoral_rules(
         "election",
         ("居委会选举", "committee election"),
         Subject.ELECTION,
@@ -217,7 +217,7 @@ _COMMITTEE = (
         passes_if=_MAJORITY,
         sources=_ELECTION,
     ),
-    *_electoral_rules(
+    *_build_electoral_rules(
         "run_off",
         ("居委会另行选举", "committee run-off"),
         Subject.RUN_OFF,
@@ -225,7 +225,7 @@ _COMMITTEE = (
         passes_if=("3y >= p",),
         sources=_ELECTION,
     ),
-    *_electoral_rules(
+    *_build_electoral_rules(
         "recall",
         ("罢免居委会成员", "recall of a committee's member"),
         Subject.RECALL,
@@ -236,7 +236,7 @@ _COMMITTEE = (
 )
 
 
-def _owners_rule(code: str, names: tuple[str, str], *passes_if: str) -> DecisionRule:
+def _build_owners_rule(code: str, names: tuple[str, str], *passes_if: str) -> DecisionRule:
     return _build_rule(
         CN_OWNERS,
         code,
@@ -251,13 +251,13 @@ def _owners_rule(code: str, names: tuple[str, str], *passes_if: str) -> Decision
 
 
 _BY_OWNERS = (
-    _owners_rule(
+    _build_owners_rule(
         "ordinary",
         ("业主共同决定一般事项", "owners, ordinary matters"),
         "2Y_area > P_area",
         "2Y_heads > P_heads",
     ),
-    _owners_rule(
+    _build_owners_rule(
         "major",
         ("业主共同决定重大事项 (第六至第八项)", "owners, major matters (items 6 to 8)"),
         "4Y_area >= 3P_area",
@@ -270,12 +270,12 @@ _BY_CODE = {rule.code: rule for rule in RULES}
 _SET_OF = {each.code: each for each in SETS}
 
 
-def rules_in_force(on: date) -> tuple[DecisionRule, ...]:
+def list_rules_in_force(on: date) -> tuple[DecisionRule, ...]:
     """Return the rules of the sets that are in force on a day."""
-    return tuple(rule for rule in RULES if _SET_OF[rule.set].in_force(on))
+    return tuple(rule for rule in RULES if _SET_OF[rule.set].is_in_force(on))
 
 
-def rule_of(code: str) -> DecisionRule:
+def get_rule(code: str) -> DecisionRule:
     """Return the rule of a code, in force or not. Raises: UnknownRule."""
     rule = _BY_CODE.get(code)
     if rule is None:
@@ -283,6 +283,6 @@ def rule_of(code: str) -> DecisionRule:
     return rule
 
 
-def rule_hash(rule: DecisionRule) -> str:
+def hash_rule(rule: DecisionRule) -> str:
     """Return the SHA-256 (hex) of a rule's canonical JSON (RFC 8785), to which a vote is bound."""
     return sha256(rfc8785.dumps(msgspec.to_builtins(rule))).hexdigest()

@@ -13,8 +13,8 @@ from contracts.governance.events import CourtyardChanged, TopicNews
 from contracts.governance.views.courtyard import SmallHearingReceipt
 from contracts.vocabulary import CourtyardNews, Role
 from services.governance import metrics
-from services.governance.authority import Actor, actor
-from services.governance.concerned import codes_of
+from services.governance.authority import Actor, authorize_actor
+from services.governance.concerned import list_current_codes
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
 from services.governance.live_notices import notify_pages, publish_news
@@ -23,67 +23,82 @@ from services.governance.reference.reorganisations import refuse_if_ended
 from services.governance.small_hearing import small_hearing as steps
 from services.governance.small_hearing.repository import SmallHearings
 from services.governance.small_hearing.small_hearing import SmallHearing
-from services.governance.topic.news import tell
+from services.governance.topic.news import notify_followers
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import require_in_community
 
 
 def announce(message: commands.AnnounceSmallHearing, uow: UnitOfWork) -> SmallHearingReceipt:
-    """通知. Raises: Forbidden, Conflict, UnknownTopic, Invalid, TextTooShort, TextTooLong."""
-    by = actor(uow.principal, Role.COMMITTEE)
+    """通知: announce a small hearing.
+
+    Raises: Forbidden, Conflict, UnknownTopic, Invalid, TextTooShort, TextTooLong.
+    """
+    by = authorize_actor(uow.principal, Role.COMMITTEE)
     refuse_if_ended(by.community, uow)
     if uow.store(SmallHearings).get(message.small_hearing_id) is not None:
         raise Conflict
     if message.topic_id is not None:
         require_in_community(uow.store(Topics).get(message.topic_id), by.community)
     announced = steps.announce(message, community=by.community, now=uow.now)
-    _tell_households(announced, CourtyardNews.INVITED, uow)
-    tell(announced.topic_id, TopicNews.HEARING_ANNOUNCED, uow, by=by.account_id)
+    _notify_households(announced, CourtyardNews.INVITED, uow)
+    notify_followers(announced.topic_id, TopicNews.HEARING_ANNOUNCED, uow, by=by.account_id)
     return _save(announced, uow, step="announce", by=by)
 
 
 def correct(message: commands.CorrectSmallHearing, uow: UnitOfWork) -> SmallHearingReceipt:
-    """更正通知. Raises: NotFound, Forbidden, Conflict, Invalid, TextTooShort, TextTooLong."""
+    """更正通知: correct the notice.
+
+    Raises: NotFound, Forbidden, Conflict, Invalid, TextTooShort, TextTooLong.
+    """
     found, by = _load(message.small_hearing_id, uow)
     corrected = steps.correct(found, message, now=uow.now)
     if corrected.held_at > uow.now:
-        _tell_of_correction(found, corrected, uow)
+        _notify_of_correction(found, corrected, uow)
     return _save(corrected, uow, step="correct", by=by)
 
 
 def record(message: commands.RecordSmallHearing, uow: UnitOfWork) -> SmallHearingReceipt:
-    """记录. Raises: NotFound, Forbidden, Conflict, TooEarly, UnknownGrid, UnknownCategory, TextTooShort."""
+    """记录: write or correct the record of what was said and agreed.
+
+    Raises: NotFound, Forbidden, Conflict, TooEarly, UnknownGrid, UnknownCategory, TextTooShort.
+    """
     found, by = _load(message.small_hearing_id, uow)
     recorded = steps.record(found, message, now=uow.now)
     source = Source(Origin.SMALL_HEARING, found.id, found.community, by.account_id, uow.now)
     commission_all(message.actions, source, uow, added_by=message.command_id)
     if found.state is not recorded.state:
-        tell(found.topic_id, TopicNews.HEARD, uow, by=by.account_id)
+        notify_followers(found.topic_id, TopicNews.HEARD, uow, by=by.account_id)
     return _save(recorded, uow, step="record", by=by)
 
 
 def cancel(message: commands.CancelSmallHearing, uow: UnitOfWork) -> SmallHearingReceipt:
-    """取消. Raises: NotFound, Forbidden, Conflict, TextTooShort, TextTooLong."""
+    """取消: cancel a small hearing. Raises: NotFound, Forbidden, Conflict, TextTooShort, TextTooLong."""
     found, by = _load(message.small_hearing_id, uow)
     cancelled = steps.cancel(found, message.reason)
     if found.held_at > uow.now:
-        _tell_households(found, CourtyardNews.CANCELLED, uow)
-    tell(found.topic_id, TopicNews.HEARING_CANCELLED, uow, by=by.account_id)
+        _notify_households(found, CourtyardNews.CANCELLED, uow)
+    notify_followers(found.topic_id, TopicNews.HEARING_CANCELLED, uow, by=by.account_id)
     return _save(cancelled, uow, step="cancel", by=by)
 
 
-def _tell_of_correction(before: SmallHearing, after: SmallHearing, uow: UnitOfWork) -> None:
-    """Ask those who were invited to look again, and invite the places that were added."""
-    invited = set(codes_of(before.places))
+def _notify_of_correction(before: SmallHearing, after: SmallHearing, uow: UnitOfWork) -> None:
+    """Notify households of a corrected notice.
+
+    Those already invited are notified if the time or venue changed, or a place was removed. Added places get
+    an invitation.
+    """
+    invited = set(list_current_codes(before.places))
     is_moved = (after.held_at, after.venue) != (before.held_at, before.venue)
-    if is_moved or not invited <= set(codes_of(after.places)):
-        _tell_households(before, CourtyardNews.MOVED, uow)
-    if added := tuple(each for each in after.places if invited.isdisjoint(codes_of([each]))):
-        _tell_households(replace(after, places=added), CourtyardNews.INVITED, uow)
+    if is_moved or not invited <= set(list_current_codes(after.places)):
+        _notify_households(before, CourtyardNews.MOVED, uow)
+    if added := tuple(each for each in after.places if invited.isdisjoint(list_current_codes([each]))):
+        _notify_households(replace(after, places=added), CourtyardNews.INVITED, uow)
 
 
-def _tell_households(hearing: SmallHearing, news: CourtyardNews, uow: UnitOfWork) -> None:
-    event = CourtyardChanged(matter_id=hearing.id, news=news, places=codes_of(hearing.places), at=uow.now)
+def _notify_households(hearing: SmallHearing, news: CourtyardNews, uow: UnitOfWork) -> None:
+    event = CourtyardChanged(
+        matter_id=hearing.id, news=news, places=list_current_codes(hearing.places), at=uow.now
+    )
     publish_news(event, hearing.id, uow)
 
 
@@ -91,7 +106,7 @@ def _load(small_hearing_id: UUID, uow: UnitOfWork) -> tuple[SmallHearing, Actor]
     found = uow.store(SmallHearings).get(small_hearing_id)
     if found is None:
         raise NotFound
-    return found, actor(uow.principal, Role.COMMITTEE, community=found.community)
+    return found, authorize_actor(uow.principal, Role.COMMITTEE, community=found.community)
 
 
 def _save(hearing: SmallHearing, uow: UnitOfWork, *, step: str, by: Actor) -> SmallHearingReceipt:

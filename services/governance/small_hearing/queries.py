@@ -20,7 +20,7 @@ _ALIKE = {*SmallHearingView.__struct_fields__} & {*SmallHearing.__struct_fields_
 
 def list_small_hearings(database: Database, query: ListSmallHearings) -> SmallHearingPage:
     """Return a page of small hearings, newest first. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
     page = paging.select_page(
         SmallHearings.select(),
         SmallHearings.table.c.announced_at,
@@ -31,7 +31,7 @@ def list_small_hearings(database: Database, query: ListSmallHearings) -> SmallHe
     with database.reading() as connection:
         found = SmallHearings.fetch(connection, page)
         items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.announced_at, last.id))
-        return SmallHearingPage(items=_views(connection, items), next_cursor=next_cursor)
+        return SmallHearingPage(items=_build_views(connection, items), next_cursor=next_cursor)
 
 
 def get_small_hearing(database: Database, query: GetSmallHearing) -> SmallHearingView:
@@ -40,11 +40,11 @@ def get_small_hearing(database: Database, query: GetSmallHearing) -> SmallHearin
         found = SmallHearings.find(connection, [query.small_hearing_id]).get(query.small_hearing_id)
         if found is None:
             raise NotFound
-        return _views(connection, [found])[0]
+        return _build_views(connection, [found])[0]
 
 
-def _views(connection: Connection, found: Sequence[SmallHearing]) -> tuple[SmallHearingView, ...]:
-    work = work_reads.for_decisions(connection, [each.id for each in found])
+def _build_views(connection: Connection, found: Sequence[SmallHearing]) -> tuple[SmallHearingView, ...]:
+    work = work_reads.list_for_decisions(connection, [each.id for each in found])
     return tuple(
         SmallHearingView(
             small_hearing_id=each.id,

@@ -16,14 +16,14 @@ from contracts.governance.commands.courtyard import (
 )
 from contracts.governance.views.courtyard import Amendment, ConcernedPlace
 from contracts.governance.views.courtyard import SmallHearingState as State
-from services.governance.amendments import appended
-from services.governance.concerned import concerned
+from services.governance.amendments import add_amendment
+from services.governance.concerned import resolve_places
 from services.governance.errors import TooEarly
 from services.wording import fit_text
 
 
 class SmallHearing(msgspec.Struct, frozen=True, kw_only=True):
-    """A talk among neighbours. It never counts as the hearing that a listed subject needs."""
+    """An informal meeting of neighbours. It never replaces the formal hearing that some subjects require."""
 
     id: UUID
     community: str
@@ -44,14 +44,14 @@ class SmallHearing(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def announce(command: AnnounceSmallHearing, *, community: str, now: datetime) -> SmallHearing:
-    """通知: announce it. Raises: Invalid, TextTooShort, TextTooLong."""
+    """通知: announce a small hearing. Raises: Invalid, TextTooShort, TextTooLong."""
     return SmallHearing(
         id=command.small_hearing_id,
         community=community,
         topic_id=command.topic_id,
-        places=concerned(command.places, command.found_places, community),
+        places=resolve_places(command.places, command.found_places, community),
         announced_at=now,
-        **_notice_fields(command, announced_at=now),
+        **_validate_notice(command, announced_at=now),
     )
 
 
@@ -60,10 +60,10 @@ def correct(hearing: SmallHearing, command: CorrectSmallHearing, *, now: datetim
     _refuse_if_cancelled(hearing)
     places, earlier = hearing.places, [hearing.title, hearing.text, hearing.venue]
     if command.places is not None:
-        places = concerned(command.places, command.found_places, hearing.community)
+        places = resolve_places(command.places, command.found_places, hearing.community)
         earlier.append("、".join(each.name_zh for each in hearing.places))
     amended = _amend(hearing, command, tuple(earlier), now=now)
-    return replace(amended, places=places, **_notice_fields(command, announced_at=hearing.announced_at))
+    return replace(amended, places=places, **_validate_notice(command, announced_at=hearing.announced_at))
 
 
 def record(hearing: SmallHearing, command: RecordSmallHearing, *, now: datetime) -> SmallHearing:
@@ -84,14 +84,14 @@ def record(hearing: SmallHearing, command: RecordSmallHearing, *, now: datetime)
 
 
 def cancel(hearing: SmallHearing, reason: str) -> SmallHearing:
-    """取消: cancel it. Raises: Conflict, TextTooShort, TextTooLong."""
+    """取消: cancel a small hearing. Raises: Conflict, TextTooShort, TextTooLong."""
     _refuse_if_cancelled(hearing)
     if hearing.state is State.RECORDED:
         raise Conflict("this hearing was held; correct its record instead")
     return replace(hearing, state=State.CANCELLED, reason=fit_text(reason, "reason", 2, 5_000))
 
 
-def _notice_fields(
+def _validate_notice(
     command: AnnounceSmallHearing | CorrectSmallHearing, *, announced_at: datetime
 ) -> dict[str, Any]:
     if command.held_at < announced_at:
@@ -113,7 +113,9 @@ def _amend(
 ) -> SmallHearing:
     reason = fit_text(command.reason, "reason", 2, 5_000)
     amendment = Amendment(at=now, reason=reason, earlier=earlier, earlier_time=hearing.held_at)
-    return replace(hearing, amendments=appended(hearing.amendments, amendment, erase=command.erase_earlier))
+    return replace(
+        hearing, amendments=add_amendment(hearing.amendments, amendment, erase=command.erase_earlier)
+    )
 
 
 def _refuse_if_cancelled(hearing: SmallHearing) -> None:

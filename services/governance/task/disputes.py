@@ -1,4 +1,4 @@
-"""A committee disputes a task, and the district rules. Pure."""
+"""A committee's dispute of a task, and the district's ruling on it. Pure."""
 
 from datetime import date, datetime
 from uuid import UUID
@@ -10,10 +10,10 @@ from chassis.refusal import Conflict, Invalid
 from contracts.governance.commands.tasks import DisputeTask, RuleOnTask
 from contracts.governance.views.tasks import TaskDispute, TaskOutcome, TaskRuling
 from services.governance.task.task import (
-    LONGEST_TEXT,
+    MAX_FUNDING_FEN,
+    MAX_TEXT_LENGTH,
+    MIN_TEXT_LENGTH,
     MONEY_WITHIN,
-    MOST_FUNDING_FEN,
-    SHORTEST_TEXT,
     Task,
     require_open,
     revoke_names,
@@ -22,14 +22,14 @@ from services.wording import fit_text
 
 
 def dispute(task: Task, command: DisputeTask, *, now: datetime) -> Task:
-    """提出异议: stop the clock. Raises: Conflict, TextTooShort, TextTooLong."""
+    """提出异议: dispute a task, which suspends its deadline. Raises: Conflict, TextTooShort, TextTooLong."""
     require_open(task)
     if any(each.rulings and each.ground is command.ground for each in task.disputes):
         raise Conflict("the district has ruled on this ground; ask an inspector to correct the ruling")
     raised = TaskDispute(
         at=now,
         ground=command.ground,
-        reason=fit_text(command.reason, "reason", SHORTEST_TEXT, LONGEST_TEXT),
+        reason=fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         funding_fen=task.funding_fen,
         funding_on=task.money_due_on,
     )
@@ -37,24 +37,27 @@ def dispute(task: Task, command: DisputeTask, *, now: datetime) -> Task:
 
 
 def retract(task: Task, *, now: datetime) -> Task:
-    """撤回异议: restart the clock. No days are added, or disputing would buy time. Raises: Conflict."""
+    """撤回异议: retract a dispute. The deadline is not extended, so that disputing cannot gain time.
+
+    Raises: Conflict.
+    """
     index = _find_dispute(task, ruled=False)
-    return _settle(task, index, replace(task.disputes[index], retracted_at=now))
+    return _end_dispute(task, index, replace(task.disputes[index], retracted_at=now))
 
 
-def rule(task: Task, command: RuleOnTask, *, arrived_fen: int, by: UUID, now: datetime) -> Task:
+def rule_on_dispute(task: Task, command: RuleOnTask, *, arrived_fen: int, by: UUID, now: datetime) -> Task:
     """裁定: rule on a dispute, or correct the last ruling. Raises: Conflict, Invalid, a text's length."""
     index, today = _find_dispute(task, ruled=command.corrects), local_day(now)
     disputed, withdraws = task.disputes[index], command.ruling is TaskOutcome.WITHDRAWN
     if withdraws and task.done_at:
         raise Conflict("this task is reported as done; reopen it if that is wrong")
-    funding_fen, funding_on = _funding(disputed, command, today)
+    funding_fen, funding_on = _decide_funding(disputed, command, today)
     funding_fen = max(funding_fen, arrived_fen)
-    reason = fit_text(command.reason, "reason", SHORTEST_TEXT, LONGEST_TEXT)
+    reason = fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH)
     ruling = TaskRuling(at=now, by=by, ruling=command.ruling, reason=reason, funding_fen=funding_fen)
     stopped_at = task.disputed_at or task.withdrawn_at
     task = replace(
-        _settle(task, index, replace(disputed, rulings=(*disputed.rulings, ruling))),
+        _end_dispute(task, index, replace(disputed, rulings=(*disputed.rulings, ruling))),
         due_on=task.due_on + (today - local_day(stopped_at or now)),
         withdrawn_at=now if withdraws else None,
         funding_fen=funding_fen,
@@ -64,22 +67,24 @@ def rule(task: Task, command: RuleOnTask, *, arrived_fen: int, by: UUID, now: da
     return revoke_names(task, now=now) if withdraws else task
 
 
-def _funding(disputed: TaskDispute, command: RuleOnTask, today: date) -> tuple[int, date]:
+def _decide_funding(disputed: TaskDispute, command: RuleOnTask, today: date) -> tuple[int, date]:
+    """Return a task's funding and its due date after a ruling."""
     if command.ruling is not TaskOutcome.FUNDED:
         return disputed.funding_fen, disputed.funding_on
-    if not disputed.funding_fen < command.funding_fen <= MOST_FUNDING_FEN:
+    if not disputed.funding_fen < command.funding_fen <= MAX_FUNDING_FEN:
         raise Invalid("enter the new total, which is more than the disputed funding", field="funding_fen")
     return command.funding_fen, today + MONEY_WITHIN
 
 
 def _find_dispute(task: Task, *, ruled: bool) -> int:
-    """Return the index of the last dispute that was not taken back. Raises: Conflict."""
+    """Return the index of the last dispute that was not retracted. Raises: Conflict."""
     standing = [index for index, each in enumerate(task.disputes) if not each.retracted_at]
     if not standing or bool(task.disputes[standing[-1]].rulings) != ruled:
         raise Conflict("this dispute has changed; reload the page to see how it stands")
     return standing[-1]
 
 
-def _settle(task: Task, index: int, settled: TaskDispute) -> Task:
+def _end_dispute(task: Task, index: int, settled: TaskDispute) -> Task:
+    """Return the task as no longer disputed, with the dispute at `index` replaced by `settled`."""
     disputes = (*task.disputes[:index], settled, *task.disputes[index + 1 :])
     return replace(task, disputed_at=None, disputes=disputes)

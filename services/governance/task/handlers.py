@@ -25,7 +25,7 @@ from contracts.governance.views.tasks import TaskReceipt
 from contracts.procedures import GUIDANCE_CENTRE
 from contracts.vocabulary import Role
 from services.governance import metrics
-from services.governance.authority import account_of, authorize
+from services.governance.authority import authorize, require_account
 from services.governance.ledger.repository import Ledger
 from services.governance.live_notices import publish_news
 from services.governance.reference.reorganisations import is_active
@@ -53,8 +53,8 @@ def propose_task(message: ProposeTask, uow: UnitOfWork) -> TaskReceipt:
         raise Forbidden("only a department can propose a task")
     if uow.store(Tasks).get(message.task_id) is not None:
         raise TaskExists
-    task = propose(message, department=department, by=account_of(uow.principal), now=uow.now)
-    uow.store(Ledger).hold()
+    task = propose(message, department=department, by=require_account(uow.principal), now=uow.now)
+    uow.store(Ledger).lock()
     if not is_active(uow.connection, task.community):
         raise UnknownCommunity(community=task.community)
     return _save(task, TaskNews.GIVEN, uow, step="propose")
@@ -64,7 +64,7 @@ def report_task_done(message: ReportTaskDone, uow: UnitOfWork) -> TaskReceipt:
     """办结: report a task as done. Raises: NotFound, Forbidden, Conflict, TextTooLong."""
     task = _load(message.task_id, uow)
     role = authorize(uow.principal, task.community, Role.CLERK, Role.COMMITTEE)
-    task = report_done(task, message, role=role, by=account_of(uow.principal), now=uow.now)
+    task = report_done(task, message, role=role, by=require_account(uow.principal), now=uow.now)
     return _save(task, TaskNews.DONE, uow, step="report_done")
 
 
@@ -83,7 +83,7 @@ def dispute_task(message: DisputeTask, uow: UnitOfWork) -> TaskReceipt:
 
 
 def retract_dispute(message: RetractTaskDispute, uow: UnitOfWork) -> TaskReceipt:
-    """撤回异议: take a dispute back. Raises: NotFound, Forbidden, Conflict."""
+    """撤回异议: retract a dispute. Raises: NotFound, Forbidden, Conflict."""
     task = disputes.retract(_load_as(Role.COMMITTEE, message.task_id, uow), now=uow.now)
     return _save(task, TaskNews.RETRACTED, uow, step="retract_dispute")
 
@@ -92,45 +92,49 @@ def rule_on_task(message: RuleOnTask, uow: UnitOfWork) -> TaskReceipt:
     """裁定: rule on a disputed task. Raises: NotFound, Forbidden, Conflict, Invalid, a text's length."""
     if not uow.principal.has(Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
-    task, by = _load(message.task_id, uow), account_of(uow.principal)
+    task, by = _load(message.task_id, uow), require_account(uow.principal)
     if by == task.proposed_by or (
         task.department == GUIDANCE_CENTRE and not uow.principal.has(Role.INSPECTOR)
     ):
         raise Forbidden("you or your office gave this task; leave the ruling to an inspector")
-    task = disputes.rule(
-        task, message, arrived_fen=uow.store(Ledger).arrived_fen(task.id), by=by, now=uow.now
+    task = disputes.rule_on_dispute(
+        task, message, arrived_fen=uow.store(Ledger).sum_arrived_fen(task.id), by=by, now=uow.now
     )
     return _save(task, TaskNews.RULED, uow, step="rule")
 
 
 def link_canvass(message: LinkTaskCanvass, uow: UnitOfWork) -> TaskReceipt:
-    """Note which canvass answers a task. Raises: NotFound, Forbidden, Conflict."""
+    """Link a task to the canvass that collects its answers. Raises: NotFound, Forbidden, Conflict."""
     task = _load_as(Role.CLERK, message.task_id, uow)
     require_open(task)
     return _save(replace(task, canvass_id=message.canvass_id), None, uow, step="link_canvass")
 
 
 def release_task_names(message: ReleaseTaskNames, uow: UnitOfWork) -> TaskReceipt:
-    """提供名单: open a list to the department. Raises: NotFound, Forbidden, Conflict, a text's length."""
+    """提供名单: give the department access to a list of names.
+
+    Raises: NotFound, Forbidden, Conflict, a text's length.
+    """
     task = _load_as(Role.CLERK, message.task_id, uow)
-    task = release_names(task, message, by=account_of(uow.principal), now=uow.now)
+    task = release_names(task, message, by=require_account(uow.principal), now=uow.now)
     return _save(task, TaskNews.RELEASED, uow, step="release_names")
 
 
 def revoke_task_names(message: RevokeTaskNames, uow: UnitOfWork) -> TaskReceipt:
-    """收回名单: close a released list. Raises: NotFound, Forbidden."""
+    """收回名单: revoke the department's access to a list of names. Raises: NotFound, Forbidden."""
     task = revoke_names(_load_as(Role.CLERK, message.task_id, uow), now=uow.now)
     return _save(task, None, uow, step="revoke_names")
 
 
 def _load_as(role: Role, task_id: UUID, uow: UnitOfWork) -> Task:
+    """Load a task, and check that the caller has this role in its community."""
     task = _load(task_id, uow)
     authorize(uow.principal, task.community, role)
     return task
 
 
 def _load(task_id: UUID, uow: UnitOfWork) -> Task:
-    uow.store(Ledger).hold()
+    uow.store(Ledger).lock()
     task = uow.store(Tasks).get(task_id)
     if task is None:
         raise NotFound
@@ -151,7 +155,7 @@ def _publish(task: Task, news: TaskNews, uow: UnitOfWork) -> None:
         news=news,
         community=task.community,
         department=task.department,
-        by=account_of(uow.principal),
+        by=require_account(uow.principal),
         at=uow.now,
         for_clerks=True if task.request else UNSET,
     )

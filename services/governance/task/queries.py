@@ -38,7 +38,7 @@ from contracts.governance.views.tasks import (
 from contracts.procedures import GUIDANCE_CENTRE
 from contracts.vocabulary import Role
 from services.governance import paging
-from services.governance.authority import authorize, community_of
+from services.governance.authority import authorize, require_community
 from services.governance.paging import CURSORS, Cursor
 from services.governance.task.repository import Tasks, committee_task
 from services.governance.task.task import ENTRY_LIST, release_names
@@ -87,7 +87,7 @@ GROUP BY department ORDER BY tasks DESC, department
 """)
 
 
-def entry_list(_database: Database, _query: GetEntryList) -> EntryList:
+def get_entry_list(_database: Database, _query: GetEntryList) -> EntryList:
     """Return the tasks that committees may be given, and the departments that may assign them."""
     return EntryList(
         items=tuple(
@@ -103,9 +103,9 @@ def entry_list(_database: Database, _query: GetEntryList) -> EntryList:
     )
 
 
-def tasks(database: Database, query: ListTasks) -> TaskPage:
+def list_tasks(database: Database, query: ListTasks) -> TaskPage:
     """Return a page of the tasks assigned to committees, newest first. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
     page = paging.select_page(
         _PUBLIC, _task.proposed_at, community=query.community, behind=behind, limit=limit
     )
@@ -117,12 +117,12 @@ def tasks(database: Database, query: ListTasks) -> TaskPage:
     return TaskPage(items=items, next_cursor=next_cursor)
 
 
-def own_tasks(database: Database, principal: Principal, _query: ListOwnTasks) -> OwnTasks:
+def list_own_tasks(database: Database, principal: Principal, _query: ListOwnTasks) -> OwnTasks:
     """Return the tasks of the caller's department or community. Raises: Forbidden."""
     return OwnTasks(items=_read_own(database, principal, only=None))
 
 
-def own_task(database: Database, principal: Principal, query: GetOwnTask) -> OwnTask:
+def get_own_task(database: Database, principal: Principal, query: GetOwnTask) -> OwnTask:
     """Return a task of the caller's department or community. Raises: Forbidden, NotFound."""
     found = _read_own(database, principal, only=query.task_id)
     if not found:
@@ -135,17 +135,20 @@ def _read_own(database: Database, principal: Principal, *, only: UUID | None) ->
     if department:
         query = _OWN.where(_task.department == department)
     else:
-        query = _OWN.where(_task.community == community_of(principal, Role.COMMITTEE, Role.CLERK))
+        query = _OWN.where(_task.community == require_community(principal, Role.COMMITTEE, Role.CLERK))
     if only is not None:
         query = query.where(_task.id == only)
     with database.reading() as connection:
         found = fetch_values(connection, OwnTask, query)
         now = cell_now(connection)
-    return tuple(_without_earlier_files(each, now) if department else each for each in found)
+    return tuple(_hide_earlier_files(each, now) if department else each for each in found)
 
 
-def _without_earlier_files(task: OwnTask, now: datetime) -> OwnTask:
-    """Hide the files of reports that are old or were taken back, so that reopening recalls a wrong file."""
+def _hide_earlier_files(task: OwnTask, now: datetime) -> OwnTask:
+    """Remove the files from all reports but the latest, and from that one too once it is old.
+
+    A committee can thus withdraw a wrong file by reopening the task.
+    """
     reports = (
         each if each is task.reports[-1] and now < each.at + _FILES_OPEN_FOR else replace(each, evidence=())
         for each in task.reports
@@ -153,7 +156,7 @@ def _without_earlier_files(task: OwnTask, now: datetime) -> OwnTask:
     return replace(task, reports=tuple(reports))
 
 
-def disputed_tasks(database: Database, principal: Principal, _query: ListDisputedTasks) -> OwnTasks:
+def list_disputed_tasks(database: Database, principal: Principal, _query: ListDisputedTasks) -> OwnTasks:
     """Return the disputed tasks that the caller's role rules on. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
@@ -164,8 +167,11 @@ def disputed_tasks(database: Database, principal: Principal, _query: ListDispute
         return OwnTasks(items=tuple(fetch_values(connection, OwnTask, query)))
 
 
-def burden(database: Database, principal: Principal, query: GetTaskBurden) -> TaskBurdens:
-    """Return what each department has asked of communities. Raises: Forbidden."""
+def get_task_burden(database: Database, principal: Principal, query: GetTaskBurden) -> TaskBurdens:
+    """Return, for each department, the numbers and the funding of the tasks that it has given to communities.
+
+    Raises: Forbidden.
+    """
     if not principal.has(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR):
         raise Forbidden
     params = {"since": query.since or date.min, "until": query.until or date.max}
@@ -173,9 +179,9 @@ def burden(database: Database, principal: Principal, query: GetTaskBurden) -> Ta
         return TaskBurdens(items=tuple(fetch_values(connection, TaskBurden, _BURDEN, params)))
 
 
-def desk_counts(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
+def count_desks(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
     """Return how many tasks wait for the caller's committee, if any do. Raises: Forbidden."""
-    community = community_of(principal, Role.COMMITTEE)
+    community = require_community(principal, Role.COMMITTEE)
     with database.reading() as connection:
         params = {"community": community, "today": local_day(cell_now(connection))}
         waiting, oldest, late = connection.execute(_OPEN, params).one()
@@ -196,11 +202,11 @@ def check_release(database: Database, principal: Principal, query: CheckTaskRele
 
 QUERIES = (
     answer(CheckTaskRelease, check_release),
-    answer(CountDesks, desk_counts),
-    answer(ListOwnTasks, own_tasks),
-    answer(GetOwnTask, own_task),
-    answer(ListDisputedTasks, disputed_tasks),
-    answer(GetTaskBurden, burden),
-    answer_anyone(GetEntryList, entry_list),
-    answer_anyone(ListTasks, tasks),
+    answer(CountDesks, count_desks),
+    answer(ListOwnTasks, list_own_tasks),
+    answer(GetOwnTask, get_own_task),
+    answer(ListDisputedTasks, list_disputed_tasks),
+    answer(GetTaskBurden, get_task_burden),
+    answer_anyone(GetEntryList, get_entry_list),
+    answer_anyone(ListTasks, list_tasks),
 )

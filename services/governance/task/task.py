@@ -17,8 +17,8 @@ from contracts.vocabulary import Role
 from services.governance.task.errors import NotOnEntryList
 from services.wording import fit_text
 
-SHORTEST_TEXT, LONGEST_TEXT = 2, 5_000
-MOST_FUNDING_FEN = 10**12
+MIN_TEXT_LENGTH, MAX_TEXT_LENGTH = 2, 5_000
+MAX_FUNDING_FEN = 10**12
 MONEY_WITHIN = timedelta(days=30)
 
 
@@ -63,13 +63,13 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
         """The date by which the funding is due."""
         return self.funding_on or local_day(self.proposed_at) + MONEY_WITHIN
 
-    def promised_fen(self, arrived_fen: int) -> int:
-        """Return the funding; nothing more is owed for a withdrawn task."""
+    def compute_promised_fen(self, arrived_fen: int) -> int:
+        """Return the funding that is owed in total. For a withdrawn task, that is only what has arrived."""
         return arrived_fen if self.withdrawn_at else self.funding_fen
 
     def is_late(self, arrived_fen: int, today: date) -> bool:
         """Return whether the funding is overdue and not yet fully paid."""
-        return arrived_fen < self.promised_fen(arrived_fen) and today > self.money_due_on
+        return arrived_fen < self.compute_promised_fen(arrived_fen) and today > self.money_due_on
 
 
 def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -> Task:
@@ -82,7 +82,7 @@ def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -
         raise NotOnEntryList(item=command.item, department=department)
     if command.due_on < local_day(now):
         raise Invalid("the due date is before the request", field="due_on")
-    if not 0 <= command.funding_fen <= MOST_FUNDING_FEN:
+    if not 0 <= command.funding_fen <= MAX_FUNDING_FEN:
         raise Invalid("not a valid amount", field="funding_fen")
     funding_on = command.funding_on or None
     if funding_on is not None and funding_on < local_day(now):
@@ -92,7 +92,7 @@ def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -
         department=department,
         community=command.community,
         item=command.item,
-        text=fit_text(command.text, "text", SHORTEST_TEXT, LONGEST_TEXT),
+        text=fit_text(command.text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         due_on=command.due_on,
         funding_fen=command.funding_fen,
         proposed_at=now,
@@ -113,7 +113,7 @@ def _validate_request(request: TaskRequest) -> TaskRequest:
     if not 1 <= len(request.questions) <= MAX_QUESTIONS:
         raise Invalid("write one to ten questions", field="questions")
     questions = tuple(
-        fit_text(each, "questions", SHORTEST_TEXT, MAX_QUESTION_LENGTH) for each in request.questions
+        fit_text(each, "questions", MIN_TEXT_LENGTH, MAX_QUESTION_LENGTH) for each in request.questions
     )
     return msgspec.structs.replace(request, questions=questions)
 
@@ -134,9 +134,12 @@ def require_open(task: Task) -> None:
 
 
 def release_names(task: Task, command: ReleaseTaskNames, *, by: UUID, now: datetime) -> Task:
-    """提供名单: record a release, which ends any earlier one. Raises: Conflict, a text's length."""
+    """提供名单: record that a list of names is released to the department. Any earlier release ends.
+
+    Raises: Conflict, a text's length.
+    """
     require_in_force(task)
-    reason = fit_text(command.reason, "reason", SHORTEST_TEXT, LONGEST_TEXT)
+    reason = fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH)
     release = TaskRelease(
         **msgspec.structs.asdict(command.released), at=now, by=by, columns=command.columns, reason=reason
     )
@@ -144,7 +147,7 @@ def release_names(task: Task, command: ReleaseTaskNames, *, by: UUID, now: datet
 
 
 def revoke_names(task: Task, *, now: datetime) -> Task:
-    """收回名单: end the release that is open, if there is one."""
+    """收回名单: end the current release of names, if there is one."""
     releases = (
         each if each.revoked_at or each.until <= now else msgspec.structs.replace(each, revoked_at=now)
         for each in task.releases
@@ -162,7 +165,7 @@ def report_done(task: Task, command: ReportTaskDone, *, role: Role, by: UUID, no
         done=True,
         role=role,
         by=by,
-        text=fit_text(command.text, "text", 0, LONGEST_TEXT),
+        text=fit_text(command.text, "text", 0, MAX_TEXT_LENGTH),
         counts=command.counts or None,
         evidence=command.evidence or (),
     )
@@ -170,10 +173,10 @@ def report_done(task: Task, command: ReportTaskDone, *, role: Role, by: UUID, no
 
 
 def reopen(task: Task, reason: str, *, by: Role, now: datetime) -> Task:
-    """重新办理: take back the report that a task is done. Raises: Conflict, TextTooShort, TextTooLong."""
+    """重新办理: reopen a task that was reported as done. Raises: Conflict, TextTooShort, TextTooLong."""
     if task.done_at is None:
         raise Conflict("this task is still open; there is no report to take back")
-    text = fit_text(reason, "reason", SHORTEST_TEXT, LONGEST_TEXT)
+    text = fit_text(reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH)
     report = TaskReport(at=now, done=False, role=by, text=text)
     return msgspec.structs.replace(task, done_at=None, reports=(*task.reports, report))
 

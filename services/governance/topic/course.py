@@ -39,26 +39,26 @@ _ORIGINS = sa.select(_proceeding.origin).where(_proceeding.topic_id == sa.bindpa
 _TOPIC = sa.select(_proceeding.topic_id).where(_proceeding.origin == sa.bindparam("id"))
 
 
-def course_of(connection: Connection, topic_id: UUID) -> TopicCourse:
+def read_course(connection: Connection, topic_id: UUID) -> TopicCourse:
     """Return the published proceedings on a topic, and their work."""
     return TopicCourse(
         proceedings=tuple(fetch_values(connection, Proceeding, _OF_TOPIC, {"id": topic_id})),
-        work=work_reads.for_decisions(connection, origins_of(connection, topic_id)),
+        work=work_reads.list_for_decisions(connection, list_origins(connection, topic_id)),
     )
 
 
-def was_taken_up(connection: Connection, topic_id: UUID) -> bool:
-    """Return whether a proceeding that needs an admitted topic was published for this one."""
+def has_formal_proceeding(connection: Connection, topic_id: UUID) -> bool:
+    """Return whether a hearing, an assembly or a vote on this topic has been published."""
     found = fetch_values(connection, Proceeding, _OF_TOPIC, {"id": topic_id})
     return any(each.kind in ("hearing", "assembly", "vote") for each in found)
 
 
-def origins_of(connection: Connection, topic_id: UUID) -> list[UUID]:
+def list_origins(connection: Connection, topic_id: UUID) -> list[UUID]:
     """Return the ids of the decisions on a topic that can lead to work."""
     return list(connection.scalars(_ORIGINS, {"id": topic_id}))
 
 
-def topic_of(connection: Connection, origin_id: UUID) -> UUID | None:
+def find_topic_id(connection: Connection, origin_id: UUID) -> UUID | None:
     """Return the id of the topic that a decision is about, if it has one."""
     found: UUID | None = connection.scalar(_TOPIC, {"id": origin_id})
     return found

@@ -1,4 +1,7 @@
-"""Guards for the steps of a topic. Pure."""
+"""Guards for the steps of a topic. Pure.
+
+Each docstring states the condition that must hold; the guard raises a refusal otherwise.
+"""
 
 from uuid import UUID
 
@@ -12,7 +15,7 @@ from services.governance.topic.errors import (
     TopicUnderWay,
     UnknownCase,
 )
-from services.governance.topic.subjects import subject_of
+from services.governance.topic.subjects import get_subject
 
 
 class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
@@ -32,7 +35,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     under_way: bool = False
 
 
-def case_may_be_promoted(facts: GuardInput) -> None:
+def require_usable_case(facts: GuardInput) -> None:
     """The caller may raise a topic from the named case.
 
     A resident may use their own cases, and the committee any case in its community. Raises: UnknownCase.
@@ -41,35 +44,35 @@ def case_may_be_promoted(facts: GuardInput) -> None:
         raise UnknownCase(case_id=str(facts.unknown_case))
 
 
-def not_signed(facts: GuardInput) -> None:
+def require_not_signed(facts: GuardInput) -> None:
     """The caller has not signed yet. Raises: SupportedBefore."""
     if facts.signed:
         raise SupportedBefore
 
 
-def signed(facts: GuardInput) -> None:
+def require_signed(facts: GuardInput) -> None:
     """The caller has signed. Raises: NotSupported."""
     if not facts.signed:
         raise NotSupported
 
 
-def hearing_stays_required(facts: GuardInput) -> None:
+def require_hearing_kept(facts: GuardInput) -> None:
     """If the topic requires a hearing, its new subject requires a hearing too.
 
     Raises: UnknownSubject, HearingRequired.
     """
-    subject = subject_of(facts.subject)
+    subject = get_subject(facts.subject)
     if facts.hearing_required and not subject.hearing:
         raise HearingRequired(subject=subject.code)
 
 
-def nothing_under_way(facts: GuardInput) -> None:
+def require_nothing_under_way(facts: GuardInput) -> None:
     """Every hearing, assembly and vote on the topic is over or cancelled. Raises: TopicUnderWay."""
     if facts.under_way:
         raise TopicUnderWay
 
 
-def heard_where_required(facts: GuardInput) -> None:
+def require_hearing_held(facts: GuardInput) -> None:
     """A hearing has been held if the subject requires a hearing. Raises: HearingRequired."""
     if facts.hearing_required and facts.hearing_id is None:
         raise HearingRequired(topic_id=str(facts.topic_id))

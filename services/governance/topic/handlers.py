@@ -19,7 +19,7 @@ from contracts.governance.events import TopicNews
 from contracts.governance.views.topics import TopicReceipt
 from contracts.vocabulary import Role
 from services.governance import metrics
-from services.governance.authority import Actor, actor
+from services.governance.authority import Actor, authorize_actor
 from services.governance.decided_work.repository import ReportedCases
 from services.governance.live_notices import notify_pages
 from services.governance.record import Record, RecordEntry
@@ -27,7 +27,7 @@ from services.governance.reference.reorganisations import refuse_if_ended
 from services.governance.topic import topic as topic_steps
 from services.governance.topic.errors import TopicExists, UnknownTopic
 from services.governance.topic.lifecycle import Step, roles_of
-from services.governance.topic.news import tell
+from services.governance.topic.news import notify_followers
 from services.governance.topic.repository import Supports, Topics
 from services.governance.topic.topic import Topic
 
@@ -37,7 +37,7 @@ def raise_topic(message: RaiseTopic, uow: UnitOfWork) -> TopicReceipt:
 
     Raises: Forbidden, TopicExists, UnknownCase, UnknownSubject, TextTooShort, TextTooLong.
     """
-    by = actor(uow.principal, *roles_of(Step.RAISE, None))
+    by = authorize_actor(uow.principal, *roles_of(Step.RAISE, None))
     refuse_if_ended(by.community, uow)
     if uow.store(Topics).get(message.topic_id) is not None:
         raise TopicExists
@@ -78,7 +78,7 @@ def admit_topic(message: AdmitTopic, uow: UnitOfWork) -> TopicReceipt:
     TextTooLong.
     """
     topic, by = _load_for_step(message.topic_id, Step.ADMIT, uow)
-    tell(topic.id, TopicNews.ADMITTED, uow, by=by.account_id)
+    notify_followers(topic.id, TopicNews.ADMITTED, uow, by=by.account_id)
     return save(topic_steps.admit(topic, message, by=by), uow, step=Step.ADMIT, by=by)
 
 
@@ -89,12 +89,15 @@ def decline_topic(message: DeclineTopic, uow: UnitOfWork) -> TopicReceipt:
     """
     topic, by = _load_for_step(message.topic_id, Step.DECLINE, uow)
     declined = topic_steps.decline(topic, message, by=by, under_way=uow.store(Topics).is_under_way(topic.id))
-    tell(topic.id, TopicNews.DECLINED, uow, by=by.account_id)
+    notify_followers(topic.id, TopicNews.DECLINED, uow, by=by.account_id)
     return save(declined, uow, step=Step.DECLINE, by=by)
 
 
 def correct_title(message: CorrectTopicTitle, uow: UnitOfWork) -> TopicReceipt:
-    """更正标题. Raises: Forbidden, UnknownTopic, IllegalTransition, Invalid, TextTooShort, TextTooLong."""
+    """更正标题: correct the title.
+
+    Raises: Forbidden, UnknownTopic, IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
     topic, by = _load_for_step(message.topic_id, Step.CORRECT_TITLE, uow)
     return save(topic_steps.correct_title(topic, message.title, by=by), uow, step=Step.CORRECT_TITLE, by=by)
 
@@ -133,7 +136,7 @@ def _load_for_step(topic_id: UUID, step: Step, uow: UnitOfWork) -> tuple[Topic, 
     topic = uow.store(Topics).get(topic_id)
     if topic is None:
         raise UnknownTopic
-    return topic, actor(uow.principal, *roles_of(step, topic.state), community=topic.community)
+    return topic, authorize_actor(uow.principal, *roles_of(step, topic.state), community=topic.community)
 
 
 def _may_raise_from_case(case_id: UUID, by: Actor, uow: UnitOfWork) -> bool:

@@ -33,20 +33,21 @@ _ANYBODY = _RESIDENT | _COMMITTEE
 
 # fmt: off
 TABLE: tuple[Row, ...] = (
-    command(None, Step.RAISE, State.RAISED, _ANYBODY, guard=(guards.case_may_be_promoted,)),
-    command(State.RAISED, Step.SUPPORT, State.RAISED, _RESIDENT, guard=(guards.not_signed,)),
-    command(State.RAISED, Step.RETRACT, State.RAISED, _RESIDENT, guard=(guards.signed,)),
+    command(None, Step.RAISE, State.RAISED, _ANYBODY, guard=(guards.require_usable_case,)),
+    command(State.RAISED, Step.SUPPORT, State.RAISED, _RESIDENT, guard=(guards.require_not_signed,)),
+    command(State.RAISED, Step.RETRACT, State.RAISED, _RESIDENT, guard=(guards.require_signed,)),
     command(State.RAISED, Step.WITHDRAW, State.WITHDRAWN, _ANYBODY),
     command(State.RAISED, Step.DECLINE, State.DECLINED, _COMMITTEE),
-    command(State.RAISED, Step.ADMIT, State.ADMITTED, _COMMITTEE, guard=(guards.hearing_stays_required,)),
-    command(State.ADMITTED, Step.SUPPORT, State.ADMITTED, _RESIDENT, guard=(guards.not_signed,)),
-    command(State.ADMITTED, Step.RETRACT, State.ADMITTED, _RESIDENT, guard=(guards.signed,)),
+    command(State.RAISED, Step.ADMIT, State.ADMITTED, _COMMITTEE, guard=(guards.require_hearing_kept,)),
+    command(State.ADMITTED, Step.SUPPORT, State.ADMITTED, _RESIDENT, guard=(guards.require_not_signed,)),
+    command(State.ADMITTED, Step.RETRACT, State.ADMITTED, _RESIDENT, guard=(guards.require_signed,)),
     command(State.ADMITTED, Step.CORRECT_TITLE, State.ADMITTED, _COMMITTEE),
-    command(State.ADMITTED, Step.DECLINE, State.DECLINED, _COMMITTEE, guard=(guards.nothing_under_way,)),
+    command(State.ADMITTED, Step.DECLINE, State.DECLINED, _COMMITTEE,
+            guard=(guards.require_nothing_under_way,)),
     # The report of its hearing is published.
     command(State.ADMITTED, Step.HEAR, State.ADMITTED, _COMMITTEE),
     # By an assembly or a vote, whichever way.
-    command(State.ADMITTED, Step.DECIDE, State.DECIDED, _COMMITTEE, guard=(guards.heard_where_required,)),
+    command(State.ADMITTED, Step.DECIDE, State.DECIDED, _COMMITTEE, guard=(guards.require_hearing_held,)),
 )
 # fmt: on
 

@@ -32,17 +32,20 @@ from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.subjects import SUBJECTS, Subject
 
 
-def subjects(_database: Database, _query: ListSubjects) -> Subjects:
+def list_subjects(_database: Database, _query: ListSubjects) -> Subjects:
     """Return the subjects that a topic can have."""
-    return _subject_views(SUBJECTS.values())
+    return _build_subject_views(SUBJECTS.values())
 
 
 def find_doubted_subjects(_database: Database, query: FindDoubtedSubjects) -> Subjects:
-    """Return the subjects that a question would be marked with on an agenda. Raises: UnknownSubject."""
-    return _subject_views(wording.doubted_for_residents(query.text, query.subject))
+    """Return the subjects with special rules that a question's wording suggests, as an agenda shows them.
+
+    Raises: UnknownSubject.
+    """
+    return _build_subject_views(wording.list_doubted_for_residents(query.text, query.subject))
 
 
-def _subject_views(found: Iterable[Subject]) -> Subjects:
+def _build_subject_views(found: Iterable[Subject]) -> Subjects:
     return Subjects(
         items=tuple(
             SubjectView(
@@ -60,9 +63,9 @@ def _subject_views(found: Iterable[Subject]) -> Subjects:
 
 def list_topics(database: Database, query: ListTopics) -> TopicPage:
     """Return a public page of admitted topics. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
     with database.reading() as connection:
-        return reads.page(
+        return reads.read_page(
             connection, community=query.community, states=reads.PUBLISHED, behind=behind, limit=limit
         )
 
@@ -74,20 +77,20 @@ def get_topic(database: Database, query: GetTopic) -> TopicView:
     """
     with database.reading() as connection:
         topic = reads.find(connection, query.topic_id, states=reads.PUBLISHED)
-        if topic is None and course.was_taken_up(connection, query.topic_id):
+        if topic is None and course.has_formal_proceeding(connection, query.topic_id):
             topic = reads.find(connection, query.topic_id, states=(TopicState.DECLINED,))
     if topic is None:
         raise UnknownTopic
-    return reads.view_of(topic)
+    return reads.build_view(topic)
 
 
-def topic_course(database: Database, query: GetTopicCourse) -> TopicCourse:
-    """Return what is public of a topic's course; it is empty for an unknown topic."""
+def get_topic_course(database: Database, query: GetTopicCourse) -> TopicCourse:
+    """Return a topic's published proceedings and their work; empty for an unknown topic."""
     with database.reading() as connection:
-        return course.course_of(connection, query.topic_id)
+        return course.read_course(connection, query.topic_id)
 
 
-def topic_actions(database: Database, principal: Principal, query: ListTopicActions) -> TopicActions:
+def list_topic_actions(database: Database, principal: Principal, query: ListTopicActions) -> TopicActions:
     """Return the steps that the caller may take on a topic. Raises: UnknownTopic."""
     with database.reading() as connection:
         topic = reads.find(connection, query.topic_id, states=tuple(TopicState))
@@ -106,19 +109,19 @@ def list_community_topics(
     """
     if not may_see_unpublished(principal, query.community):
         raise Forbidden("you do not belong to this community")
-    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
     with database.reading() as connection:
-        return reads.page(
+        return reads.read_page(
             connection, community=query.community, states=tuple(TopicState), behind=behind, limit=limit
         )
 
 
 QUERIES = (
-    answer_anyone(ListSubjects, subjects),
+    answer_anyone(ListSubjects, list_subjects),
     answer_anyone(FindDoubtedSubjects, find_doubted_subjects),
     answer_anyone(ListTopics, list_topics),
     answer_anyone(GetTopic, get_topic),
-    answer_anyone(GetTopicCourse, topic_course),
-    answer(ListTopicActions, topic_actions),
+    answer_anyone(GetTopicCourse, get_topic_course),
+    answer(ListTopicActions, list_topic_actions),
     answer(ListTopicsOfCommunity, list_community_topics),
 )

@@ -19,7 +19,7 @@ _HEARD_NOW = sa.text(
 )
 
 
-def page(
+def read_page(
     connection: Connection,
     *,
     community: str | None,
@@ -34,7 +34,7 @@ def page(
     )
     found = Topics.fetch(connection, query)
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.raised_at, last.id))
-    return TopicPage(items=tuple(map(view_of, items)), next_cursor=next_cursor)
+    return TopicPage(items=tuple(map(build_view, items)), next_cursor=next_cursor)
 
 
 def find(connection: Connection, topic_id: UUID, *, states: tuple[TopicState, ...]) -> Topic | None:
@@ -48,7 +48,7 @@ def has_open_hearing(connection: Connection, topic_id: UUID) -> bool:
     return bool(connection.scalar(_HEARD_NOW, {"topic_id": topic_id}))
 
 
-def view_of(topic: Topic) -> TopicView:
+def build_view(topic: Topic) -> TopicView:
     """Return the public view of a topic, which names no accounts."""
     return TopicView(
         topic_id=topic.id,

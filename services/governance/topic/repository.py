@@ -75,8 +75,8 @@ class Topics(TableStore[UUID, Topic], table=topic, lock="UPDATE"):
 class Supports(TableStore[tuple[UUID, UUID], Support], table=topic_support):
     """The signatures by topic and account, protected by the lock on the topic."""
 
-    def supporters(self, topic_id: UUID) -> set[UUID]:
-        """Return the accounts whose signatures stand, including this unit of work's changes."""
+    def list_supporters(self, topic_id: UUID) -> set[UUID]:
+        """Return the accounts that currently support a topic, including this unit of work's changes."""
         stored = self.read(self.connection, "WHERE topic_id = %(id)s", {"id": topic_id})
         signatures = {(each.topic_id, each.account_id): each for each in stored} | self._kept
         return {each.account_id for each in signatures.values() if each.topic_id == topic_id and each.stands}

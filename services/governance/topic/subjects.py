@@ -48,7 +48,7 @@ def _load_subjects() -> dict[str, Subject]:
 SUBJECTS = _load_subjects()
 
 
-def subject_of(code: str) -> Subject:
+def get_subject(code: str) -> Subject:
     """Return the subject with this code. Raises: UnknownSubject."""
     subject = SUBJECTS.get(code)
     if subject is None:

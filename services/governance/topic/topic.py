@@ -11,16 +11,16 @@ from contracts.governance.commands.topics import AdmitTopic, DeclineTopic, Raise
 from contracts.governance.views.topics import TopicState as State
 from contracts.vocabulary import Role
 from services.governance.authority import Actor
-from services.governance.corrected_titles import title_changes
+from services.governance.corrected_titles import build_title_changes
 from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.guards import GuardInput
 from services.governance.topic.lifecycle import Row, Step, roles_of, transition
-from services.governance.topic.subjects import subject_of
+from services.governance.topic.subjects import get_subject
 from services.wording import fit_text
 
-SHORTEST_TITLE, LONGEST_TITLE = 2, 200
-SHORTEST_TEXT, LONGEST_TEXT = 1, 5_000
-SHORTEST_REASON, LONGEST_REASON = 2, 5_000
+MIN_TITLE_LENGTH, MAX_TITLE_LENGTH = 2, 200
+MIN_TEXT_LENGTH, MAX_TEXT_LENGTH = 1, 5_000
+MIN_REASON_LENGTH, MAX_REASON_LENGTH = 2, 5_000
 
 
 class Topic(msgspec.Struct, frozen=True, kw_only=True):
@@ -73,13 +73,13 @@ def raise_topic(command: RaiseTopic, *, by: Actor, promotable: bool = True, now:
         id=command.topic_id,
         community=by.community,
         subject=command.subject,
-        title=fit_text(command.title, "title", SHORTEST_TITLE, LONGEST_TITLE),
-        text=fit_text(command.text, "text", SHORTEST_TEXT, LONGEST_TEXT),
+        title=fit_text(command.title, "title", MIN_TITLE_LENGTH, MAX_TITLE_LENGTH),
+        text=fit_text(command.text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         state=row.target,
         raised_by=by.account_id,
         raised_as=by.role,
         raised_at=now,
-        hearing_required=subject_of(command.subject).hearing,
+        hearing_required=get_subject(command.subject).hearing,
         case_id=command.case_id,
     )
 
@@ -115,8 +115,8 @@ def admit(topic: Topic, command: AdmitTopic, *, by: Actor) -> Topic:
         topic,
         row,
         subject=subject,
-        hearing_required=subject_of(subject).hearing,
-        reason=fit_text(command.reason, "reason", SHORTEST_REASON, LONGEST_REASON),
+        hearing_required=get_subject(subject).hearing,
+        reason=fit_text(command.reason, "reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH),
     )
 
 
@@ -126,14 +126,17 @@ def decline(topic: Topic, command: DeclineTopic, *, by: Actor, under_way: bool =
     Raises: Forbidden, IllegalTransition, TopicUnderWay, TextTooShort, TextTooLong.
     """
     row = _check_step(topic, Step.DECLINE, by.role, under_way=under_way)
-    reason = fit_text(command.reason, "reason", SHORTEST_REASON, LONGEST_REASON)
+    reason = fit_text(command.reason, "reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH)
     return _apply_row(topic, row, reason=reason)
 
 
 def correct_title(topic: Topic, title: str, *, by: Actor) -> Topic:
-    """更正标题. Raises: Forbidden, IllegalTransition, Invalid, TextTooShort, TextTooLong."""
+    """更正标题: correct the title, and keep the earlier one on record.
+
+    Raises: Forbidden, IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
     row = _check_step(topic, Step.CORRECT_TITLE, by.role)
-    return _apply_row(topic, row, **title_changes(topic.title, topic.earlier_titles, title))
+    return _apply_row(topic, row, **build_title_changes(topic.title, topic.earlier_titles, title))
 
 
 def record_hearing(topic: Topic, *, hearing_id: UUID, by: Role) -> Topic:

@@ -5,7 +5,7 @@ import re
 from importlib import resources
 from typing import NamedTuple
 
-from services.governance.topic.subjects import SUBJECTS, Subject, subject_of
+from services.governance.topic.subjects import SUBJECTS, Subject, get_subject
 
 _SENTENCES = re.compile(r"[。?？!！;；\n]")
 
@@ -21,9 +21,10 @@ class SubjectMatch(NamedTuple):
 
 
 class _Phrase(NamedTuple):
-    """A verb and an object that, in one sentence, indicate a subject.
+    """A verb and an object that indicate a subject when they occur in one sentence.
 
-    A phrase that is not `certain` suggests its subject if no phrase is certain, or `always`.
+    A phrase that is not `certain` only suggests its subject. It is ignored if a certain phrase matches,
+    unless `always` is set.
     """
 
     subject: Subject
@@ -40,7 +41,7 @@ def _load_phrases() -> tuple[_Phrase, ...]:
     path = resources.files("services.governance").joinpath("data", "subject_words.csv")
     return tuple(
         _Phrase(
-            subject_of(row["subject"]),
+            get_subject(row["subject"]),
             row["certain"] == "yes",
             row["certain"] == "always",
             re.compile(row["verbs"]),
@@ -53,21 +54,21 @@ def _load_phrases() -> tuple[_Phrase, ...]:
 _PHRASES = _load_phrases()
 
 
-def from_code(code: str) -> SubjectMatch:
+def match_code(code: str) -> SubjectMatch:
     """Return the match for an explicitly named subject. Raises: UnknownSubject."""
-    return SubjectMatch((subject_of(code),))
+    return SubjectMatch((get_subject(code),))
 
 
-def from_code_and_text(code: str, text: str) -> SubjectMatch:
-    """Return the match for a named subject, and for the altering of a building that is part of a renewal."""
-    named = from_code(code)
+def match_code_and_text(code: str, text: str) -> SubjectMatch:
+    """Return the match for a named subject. A housing renewal also matches rebuilding if its text says so."""
+    named = match_code(code)
     rebuilding = SUBJECTS["rebuilding"]
-    if code == "housing_renewal" and rebuilding in from_text(text).subjects:
+    if code == "housing_renewal" and rebuilding in match_text(text).subjects:
         return SubjectMatch((*named.subjects, rebuilding))
     return named
 
 
-def from_text(text: str) -> SubjectMatch:
+def match_text(text: str) -> SubjectMatch:
     """Infer the subjects of a question from its text.
 
     Certain matches of listed subjects, which require a hearing or the owners' vote, take precedence. Next
@@ -78,17 +79,17 @@ def from_text(text: str) -> SubjectMatch:
     certain = {each.subject.code for each in found if each.certain}
     listed = {code for code in certain if SUBJECTS[code].listed}
     perhaps = {each.subject.code for each in found if each.always or not certain} - certain
-    return SubjectMatch(_subjects_in_table_order(listed or certain), _subjects_in_table_order(perhaps))
+    return SubjectMatch(_sort_subjects(listed or certain), _sort_subjects(perhaps))
 
 
-def doubted_subjects(text: str, code: str | None) -> tuple[Subject, ...]:
+def list_doubted_subjects(text: str, code: str | None) -> tuple[Subject, ...]:
     """Return the subjects with special rules that a text suggests but is not being treated under.
 
     Special rules are a required hearing or a vote of the owners. `code` is the subject that the author named.
     If it is None, subjects that the text clearly indicates are not returned, because their rules do apply.
     """
-    recognised = from_text(text)
-    treated = recognised.subjects if code is None else from_code_and_text(code, text).subjects
+    recognised = match_text(text)
+    treated = recognised.subjects if code is None else match_code_and_text(code, text).subjects
     suggested = (each for each in (*recognised.subjects, *recognised.perhaps) if each not in treated)
     if not any(each.hearing or each.major for each in treated):
         return tuple(each for each in suggested if each.listed)
@@ -98,11 +99,11 @@ def doubted_subjects(text: str, code: str | None) -> tuple[Subject, ...]:
     return tuple(each for each in suggested if each.of_owners and not any(one.major for one in treated))
 
 
-def doubted_for_residents(text: str, code: str | None) -> tuple[Subject, ...]:
-    """Return the doubted subjects of a question put to residents, who decide no subject of the owners."""
-    theirs = (each for each in from_text(text).subjects if each.of_owners)
-    return tuple(dict.fromkeys((*doubted_subjects(text, code), *theirs)))
+def list_doubted_for_residents(text: str, code: str | None) -> tuple[Subject, ...]:
+    """Return the doubted subjects of a question for residents, who may not decide the owners' subjects."""
+    theirs = (each for each in match_text(text).subjects if each.of_owners)
+    return tuple(dict.fromkeys((*list_doubted_subjects(text, code), *theirs)))
 
 
-def _subjects_in_table_order(codes: set[str]) -> tuple[Subject, ...]:
+def _sort_subjects(codes: set[str]) -> tuple[Subject, ...]:
     return tuple(each for each in SUBJECTS.values() if each.code in codes)

@@ -12,15 +12,15 @@ from chassis.refusal import Forbidden, Refusal
 from contracts.governance.views.actions import DecisionAction, DecisionLack
 from contracts.governance.views.rules import DecisionRule
 from contracts.vocabulary import Role
-from services.governance.errors import AlreadyResolved, ObjectionsOpen, RuleUnfit, TooEarly
+from services.governance.errors import AlreadyResolved, ObjectionsOpen, TooEarly, UnsuitableRule
 from services.governance.roll.roll import Roll
-from services.governance.rule.rules import rules_in_force
+from services.governance.rule.rules import list_rules_in_force
 from services.governance.topic.wording import SubjectMatch
 from services.governance.vote.errors import BoxesMissing, SlipsMissing, TooFewElectors
 from services.governance.vote.guards import GuardInput
 from services.governance.vote.lifecycle import VOTE, State, Step
-from services.governance.vote.results import ObjectionCounts, roll_was_upheld_late
-from services.governance.vote.vote import Vote, guard_input, leads, role_in_vote
+from services.governance.vote.results import ObjectionCounts, was_roll_objection_upheld_late
+from services.governance.vote.vote import Vote, authorize_in_vote, build_guard_input, is_leader
 
 # What leads on from each state; in the others, a vote waits for a time or for registry.
 _NEXT_STEP = {
@@ -55,7 +55,7 @@ class VoteContext(NamedTuple):
     settled_boxes: int = 0
 
 
-def next_step(vote: Vote, context: VoteContext) -> str | None:
+def find_next_step(vote: Vote, context: VoteContext) -> str | None:
     """Return the step that normally comes next, or None."""
     if vote.has_boxes and vote.state in _BEFORE_ANNOUNCEMENT:
         return ANNOUNCE_RESULT
@@ -75,42 +75,43 @@ def actions_of(
     steps = [
         each for each in VOTE.commands_in(vote.state) if not (vote.has_boxes and each in _ANNOUNCED_STEPS)
     ]
-    found = [_action_if_allowed(vote, step, context, principal, now) for step in steps]
-    if next_step(vote, context) == ANNOUNCE_RESULT and leads(vote, principal):
-        found.insert(0, _announcement(context))
+    found = [_build_action_if_allowed(vote, step, context, principal, now) for step in steps]
+    if find_next_step(vote, context) == ANNOUNCE_RESULT and is_leader(vote, principal):
+        found.insert(0, _build_announce_action(context))
     waits_for_district = vote.election_id is not None and context.to_result.open + context.complaints.open
     if waits_for_district and principal.has(Role.DISPATCHER):
         found.append(DecisionAction(step=Step.ANSWER_OBJECTION))
     return tuple(each for each in found if each is not None)
 
 
-def _announcement(context: VoteContext) -> DecisionAction:
+def _build_announce_action(context: VoteContext) -> DecisionAction:
+    """Return the action of announcing the result, which requires every box to be settled."""
     lack = DecisionLack(code=BoxesMissing.code, there=context.settled_boxes, needed=context.boxes)
     return DecisionAction(
         step=ANNOUNCE_RESULT, lacks=(lack,) if context.settled_boxes < context.boxes else ()
     )
 
 
-def _action_if_allowed(
+def _build_action_if_allowed(
     vote: Vote, step: Step, context: VoteContext, principal: Principal, now: datetime
 ) -> DecisionAction | None:
     """Return a step with its unmet requirements, or None if it is not available to the caller."""
     try:
-        by = role_in_vote(vote, principal, step)
+        by = authorize_in_vote(vote, principal, step)
     except Forbidden:
         return None
-    facts = guard_input(vote, by=by, now=now, **_guard_fields(vote, step, context, now))
+    facts = build_guard_input(vote, by=by, now=now, **_build_guard_fields(vote, step, context, now))
     if step is Step.BIND_RULE:
-        return _bind_rule_action(vote, facts)
+        return _build_bind_rule_action(vote, facts)
     refusals = VOTE.refusals(vote.state, step, facts)
     if refusals is None or any(isinstance(each, AlreadyResolved) for each in refusals):
         return None
     if step is Step.FINISH_COUNT and context.settled != context.handed_in:
         refusals.append(SlipsMissing(handed_in=context.handed_in, settled=context.settled))
-    return _build_action(step, refusals, _blocking_objections(step, context), facts)
+    return _build_action(step, refusals, _get_blocking_objections(step, context), facts)
 
 
-def _guard_fields(vote: Vote, step: Step, context: VoteContext, now: datetime) -> dict[str, Any]:
+def _build_guard_fields(vote: Vote, step: Step, context: VoteContext, now: datetime) -> dict[str, Any]:
     """Return the guards' input fields for a command whose own fields are still empty."""
     of_result = vote.published_at is not None
     to_roll, to_result = context.to_roll, context.to_result
@@ -123,7 +124,7 @@ def _guard_fields(vote: Vote, step: Step, context: VoteContext, now: datetime) -
         "open_objections": to_roll.open + (to_result.open + context.complaints.open if of_result else 0),
         "upheld_at": to_result.upheld_at if of_result else to_roll.upheld_at,
         "complaint_upheld_at": context.complaints.upheld_at,
-        "roll_upheld": roll_was_upheld_late(vote, to_roll.upheld_at),
+        "roll_upheld": was_roll_objection_upheld_late(vote, to_roll.upheld_at),
         "answered": not to_roll.open + (to_result.open if vote.election_id is None else 0),
         "papers": context.settled + context.boxes,
     }
@@ -132,19 +133,21 @@ def _guard_fields(vote: Vote, step: Step, context: VoteContext, now: datetime) -
     return more | (dict.fromkeys(announced) if step in (Step.GIVE_NOTICE, Step.CORRECT_NOTICE) else {})
 
 
-def _bind_rule_action(vote: Vote, facts: GuardInput) -> DecisionAction:
+def _build_bind_rule_action(vote: Vote, facts: GuardInput) -> DecisionAction:
     """Return the action of binding a rule, with the suitable rules and their common requirements."""
-    refusals = {rule.code: _refusals_for_rule(vote, facts, rule) for rule in rules_in_force(facts.today)}
+    refusals = {
+        rule.code: _list_refusals_for_rule(vote, facts, rule) for rule in list_rules_in_force(facts.today)
+    }
     fitting = {
         code: found
         for code, found in refusals.items()
-        if not any(isinstance(each, RuleUnfit) for each in found)
+        if not any(isinstance(each, UnsuitableRule) for each in found)
     }
-    lacking = next(iter(fitting.values()), [RuleUnfit()])
+    lacking = next(iter(fitting.values()), [UnsuitableRule()])
     return _build_action(Step.BIND_RULE, lacking, ObjectionCounts(), facts, rules=tuple(fitting))
 
 
-def _refusals_for_rule(vote: Vote, facts: GuardInput, rule: DecisionRule) -> list[Refusal]:
+def _list_refusals_for_rule(vote: Vote, facts: GuardInput, rule: DecisionRule) -> list[Refusal]:
     """Return the refusals that binding the vote to this rule would cause."""
     tried = msgspec.structs.replace(facts, rule=rule, rule_in_force=True)
     return VOTE.refusals(vote.state, Step.BIND_RULE, tried) or []
@@ -164,12 +167,12 @@ def _build_action(
         if isinstance(each, TooEarly)
     ]
     lacks = [
-        _unmet_requirement(each, objections, facts) for each in refusals if not isinstance(each, TooEarly)
+        _describe_requirement(each, objections, facts) for each in refusals if not isinstance(each, TooEarly)
     ]
     return DecisionAction(step=step, not_before=max(times, default=None), lacks=tuple(lacks), rules=rules)
 
 
-def _unmet_requirement(refusal: Refusal, objections: ObjectionCounts, facts: GuardInput) -> DecisionLack:
+def _describe_requirement(refusal: Refusal, objections: ObjectionCounts, facts: GuardInput) -> DecisionLack:
     """Describe a guard's refusal as a requirement, with the actual and required numbers if known."""
     there, needed = None, None
     if isinstance(refusal, ObjectionsOpen):
@@ -181,7 +184,7 @@ def _unmet_requirement(refusal: Refusal, objections: ObjectionCounts, facts: Gua
     return DecisionLack(code=refusal.code, there=there, needed=needed)
 
 
-def _blocking_objections(step: Step, context: VoteContext) -> ObjectionCounts:
+def _get_blocking_objections(step: Step, context: VoteContext) -> ObjectionCounts:
     """Return the counts of the objections that block a step."""
     if step is not Step.CERTIFY:
         return context.to_roll

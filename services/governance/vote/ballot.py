@@ -27,7 +27,7 @@ class Ballot(msgspec.Struct, frozen=True, kw_only=True):
     area_hundredths_m2: int = 0
 
 
-def leaf_of(ballot: Ballot) -> bytes:
+def encode_leaf(ballot: Ballot) -> bytes:
     """Return the published form of a ballot, which is also what is hashed: RFC 8785 JSON."""
     leaf: dict[str, Any] = {
         "ballot_id": str(ballot.id),
@@ -42,6 +42,6 @@ def leaf_of(ballot: Ballot) -> bytes:
     return rfc8785.dumps(leaf)
 
 
-def receipt_of(ballot: Ballot) -> str:
+def compute_receipt(ballot: Ballot) -> str:
     """Return the receipt 回执, in hex: the leaf's hash by RFC 6962."""
-    return merkle.hash_leaf(leaf_of(ballot)).hex()
+    return merkle.hash_leaf(encode_leaf(ballot)).hex()

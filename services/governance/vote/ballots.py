@@ -95,7 +95,7 @@ class BallotBox(Store[UUID, BoxedBallot]):
 
     def save_many(self, changes: list[Change[UUID, BoxedBallot]]) -> None:
         """Insert new ballots in random order."""
-        new = [_box_row(change.new) for change in changes]
+        new = [_to_box_row(change.new) for change in changes]
         _rng.shuffle(new)
         bulk.insert(self.connection, ballot_box, new)
 
@@ -109,7 +109,7 @@ class OpenBallots(Store[Key, tuple[OpenBallot, ...]]):
     def load_many(self, keys: list[Key]) -> dict[Key, tuple[OpenBallot, ...]]:
         """Read the ballots of these entitlements."""
         found: dict[Key, tuple[OpenBallot, ...]] = {}
-        for row in self.connection.execute(_NAMED, _key_parameters(keys)).mappings():
+        for row in self.connection.execute(_NAMED, _to_key_params(keys)).mappings():
             key = (row["vote_id"], row["entitlement_id"])
             cast = msgspec.convert({**row, "ballot": msgspec.convert(row, Ballot)}, OpenBallot)
             found[key] = (*found.get(key, ()), cast)
@@ -118,9 +118,9 @@ class OpenBallots(Store[Key, tuple[OpenBallot, ...]]):
     def save_many(self, changes: list[Change[Key, tuple[OpenBallot, ...]]]) -> None:
         """Insert new ballots."""
         new = [each for change in changes for each in change.new[len(change.old or ()) :]]
-        bulk.insert(self.connection, open_ballot, [_open_ballot_row(each) for each in new])
+        bulk.insert(self.connection, open_ballot, [_to_open_ballot_row(each) for each in new])
 
-    def quarantined(self, vote_id: UUID) -> int:
+    def count_quarantined(self, vote_id: UUID) -> int:
         """Return the number of entitlements whose co-owners contradict each other."""
         return int(self.connection.scalar(_QUARANTINED, {"vote_id": vote_id}) or 0)
 
@@ -151,7 +151,7 @@ class BallotShuffles(Journal[UUID]):
     def write_many(self, rows: list[UUID]) -> None:
         """Rewrite these votes' ballots in random order; the votes are locked against new ballots."""
         for vote_id in rows:
-            box_rows = [_box_row(each) for each in _secret_ballots(self.connection, vote_id)]
+            box_rows = [_to_box_row(each) for each in _list_secret_ballots(self.connection, vote_id)]
             _rng.shuffle(box_rows)
             direct.execute(self.connection, _EMPTY_BOX, {"vote_id": vote_id})
             direct.execute(self.connection, _EMPTY_TABLE, {"vote_id": vote_id})
@@ -177,43 +177,42 @@ class PaperRecounts(Journal[PaperRecount]):
                 direct.execute(self.connection, statement, each._asdict())
 
 
-def ballots_of(connection: sa.Connection, vote: Vote) -> tuple[Ballot, ...]:
+def list_ballots(connection: sa.Connection, vote: Vote) -> tuple[Ballot, ...]:
     """Return the ballots that count, in no particular order."""
     if vote.mode is BallotMode.SECRET:
-        return tuple(each.ballot for each in _secret_ballots(connection, vote.id))
+        return tuple(each.ballot for each in _list_secret_ballots(connection, vote.id))
     rows = connection.execute(_COUNTED, {"vote_id": vote.id}).mappings()
-    return tuple(_ballot_from_columns(**row) for row in rows)
+    return tuple(_build_ballot(**row) for row in rows)
 
 
-def _secret_ballots(connection: sa.Connection, vote_id: UUID) -> list[BoxedBallot]:
+def _list_secret_ballots(connection: sa.Connection, vote_id: UUID) -> list[BoxedBallot]:
     rows = direct.rows(connection, _BOTH, {"vote_id": vote_id})
     return [
-        BoxedBallot(vote_id, _ballot_from_columns(id=row[0], choice=row[1], nonce=row[2]), row[3])
-        for row in rows
+        BoxedBallot(vote_id, _build_ballot(id=row[0], choice=row[1], nonce=row[2]), row[3]) for row in rows
     ]
 
 
-def _ballot_from_columns(*, choice: list[str], **fields: Any) -> Ballot:
+def _build_ballot(*, choice: list[str], **fields: Any) -> Ballot:
     return Ballot(choice=tuple(choice), **fields)
 
 
-def _key_parameters(keys: list[Key]) -> dict[str, list[UUID]]:
+def _to_key_params(keys: list[Key]) -> dict[str, list[UUID]]:
     """Return (vote, entitlement) keys as two parallel arrays, for use as SQL parameters."""
     return {"votes": [key[0] for key in keys], "entitlements": [key[1] for key in keys]}
 
 
-def _box_row(each: BoxedBallot) -> dict[str, object]:
-    return {**_ballot_row(each.vote_id, each.ballot), "on_paper": each.on_paper}
+def _to_box_row(each: BoxedBallot) -> dict[str, object]:
+    return {**_to_ballot_row(each.vote_id, each.ballot), "on_paper": each.on_paper}
 
 
-def _ballot_row(vote_id: UUID, each: Ballot) -> dict[str, object]:
+def _to_ballot_row(vote_id: UUID, each: Ballot) -> dict[str, object]:
     return {"id": each.id, "vote_id": vote_id, "choice": each.choice, "nonce": each.nonce}
 
 
-def _open_ballot_row(each: OpenBallot) -> dict[str, object]:
+def _to_open_ballot_row(each: OpenBallot) -> dict[str, object]:
     named = each.ballot
     return {
-        **_ballot_row(each.vote_id, named),
+        **_to_ballot_row(each.vote_id, named),
         "entitlement_id": named.entitlement_id,
         "area_hundredths_m2": named.area_hundredths_m2,
         "cast_by": each.cast_by,

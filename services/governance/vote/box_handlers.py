@@ -6,7 +6,7 @@ from chassis.refusal import Conflict
 from contracts.governance.commands import boxes as commands
 from contracts.governance.views.boxes import BoxReceipt, BoxStage
 from contracts.governance.views.votes import VoteReceipt
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 from services.governance.vote import (
     box_access,
     box_repository,
@@ -19,9 +19,9 @@ from services.governance.vote import (
 from services.governance.vote.box_repository import Pollings
 from services.governance.vote.boxes import Entry, Polling
 from services.governance.vote.lifecycle import By, State
-from services.governance.vote.persistence import load, load_for_command, save, save_unstepped
+from services.governance.vote.persistence import load, load_for_command, save, save_without_step
 from services.governance.vote.repository import Votes
-from services.governance.vote.vote import LONGEST_TEXT, SHORTEST, Nominee, Vote, leads
+from services.governance.vote.vote import MAX_TEXT_LENGTH, MIN_TEXT_LENGTH, Nominee, Vote, is_leader
 from services.wording import fit_text
 
 
@@ -29,48 +29,50 @@ def plan_boxes(message: commands.PlanBoxes, uow: UnitOfWork) -> VoteReceipt:
     """设置票箱: set a vote's boxes. Raises: UnknownVote, Forbidden, and the refusals of `boxes.plan`."""
     vote, store = load_for_command(message, uow), uow.store(Pollings)
     box_access.require_leader(vote, uow.principal)
-    before, roll = store.get(vote.id), box_repository.entitlements_on(uow.connection, vote.roll_id)
+    before, roll = store.get(vote.id), box_repository.list_entitlements(uow.connection, vote.roll_id)
     edition = 1 if before is None else before.edition + 1
     planned = boxes.plan(vote, message, roll, edition=edition, now=uow.now)
     if before is not None:
         boxes.check_late_change(vote, before, planned, now=uow.now)
     store.put(vote.id, planned)
-    return save_unstepped(vote, uow, action="plan_boxes")
+    return save_without_step(vote, uow, action="plan_boxes")
 
 
 def enter_box_totals(message: commands.EnterBoxTotals, uow: UnitOfWork) -> BoxReceipt:
     """录入票箱: enter a tally sheet. Raises: UnknownVote, Forbidden, Conflict, and those of `sheets`."""
     vote, polling = _load_for_count(message, uow)
-    box, figures = polling.box(message.box), box_sheets.figures_of(vote, message)
-    box_sheets.refuse_seated(figures, _earlier_winners(vote, uow))
+    box, figures = polling.get_box(message.box), box_sheets.validate_figures(vote, message)
+    box_sheets.refuse_seated(figures, _list_earlier_winners(vote, uow))
     entry = Entry(
-        by=account_of(uow.principal),
+        by=require_account(uow.principal),
         at=uow.now,
-        leads=leads(vote, uow.principal),
+        leads=is_leader(vote, uow.principal),
         figures=figures,
         evidence=message.evidence,
     )
-    sizes = box_repository.list_sizes(uow.connection, polling)
-    box_sheets.check_arithmetic(vote, figures, listed=sum(sizes[each] for each in polling.counted_with(box)))
+    sizes = box_repository.count_listed(uow.connection, polling)
+    box_sheets.check_arithmetic(
+        vote, figures, listed=sum(sizes[each] for each in polling.list_counted_together(box))
+    )
     entered = box_sheets.enter(polling, box, entry, needs_leader=vote.election_id is not None)
     if vote.state is State.CLOSED:
         save(counting.begin_count_of_boxes(vote, now=uow.now), uow, by=By.SYSTEM)
-    return _save(polling.with_box(entered), message.box, uow)
+    return _save(polling.replace_box(entered), message.box, uow)
 
 
-def _earlier_winners(vote: Vote, uow: UnitOfWork) -> tuple[Nominee, ...]:
-    """Return those elected in the rounds that have led to a run-off."""
+def _list_earlier_winners(vote: Vote, uow: UnitOfWork) -> tuple[Nominee, ...]:
+    """Return the winners of the rounds before a run-off."""
     if vote.run_off_of is None:
         return ()
     earlier = Votes.find(uow.connection, [vote.run_off_of])[vote.run_off_of]
-    return (*_earlier_winners(earlier, uow), *earlier.winners)
+    return (*_list_earlier_winners(earlier, uow), *earlier.winners)
 
 
 def mix_boxes(message: commands.MixBoxes, uow: UnitOfWork) -> BoxReceipt:
     """并箱: record that two boxes are counted together. Raises: UnknownVote, Forbidden, Conflict."""
     vote, polling = _load_for_count(message, uow)
     mixed = boxes.mix(polling, message.box, message.into)
-    save_unstepped(vote, uow, action="mix_boxes")
+    save_without_step(vote, uow, action="mix_boxes")
     return _save(mixed, message.box, uow)
 
 
@@ -78,24 +80,30 @@ def recount_box(message: commands.RecountBox, uow: UnitOfWork) -> BoxReceipt:
     """重新计票: count a box again. Raises: UnknownVote, Forbidden, Conflict, IllegalTransition."""
     vote = load(message.vote_id, uow)
     box_access.require_leader(vote, uow.principal)
-    polling, reason = _polling_of(vote, uow), fit_text(message.reason, "reason", SHORTEST, LONGEST_TEXT)
-    box = polling.box(message.box)
+    polling, reason = (
+        _require_polling(vote, uow),
+        fit_text(message.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
+    )
+    box = polling.get_box(message.box)
     if box.stage in (BoxStage.SEALED, BoxStage.MIXED):
         raise Conflict("this box has no totals to replace; enter its sheet")
     if vote.state is not State.COUNTING:
         result_handlers.withdraw_count(vote, reason, uow)
-    reopened = boxes.reopen(box, by=account_of(uow.principal), reason=reason, now=uow.now)
-    return _save(polling.with_box(reopened), message.box, uow)
+    reopened = boxes.reopen(box, by=require_account(uow.principal), reason=reason, now=uow.now)
+    return _save(polling.replace_box(reopened), message.box, uow)
 
 
 def announce_result(message: commands.AnnounceResult, uow: UnitOfWork) -> VoteReceipt:
-    """当场宣布结果: take the steps up to publication. Raises: as each of them."""
+    """当场宣布结果: begin the count, finish it and publish the result, in one command.
+
+    Raises: as each of them.
+    """
     vote = load_for_command(message, uow)
     if vote.state is State.CLOSED:
         begun = counting.begin_count(vote, uow.principal, now=uow.now)
         vote, _ = begun.vote, save(begun, uow)
     if vote.state is State.COUNTING:
-        counted = result_handlers.count(vote, uow.principal, uow)
+        counted = result_handlers.count_stored_ballots(vote, uow.principal, uow)
         vote, receipt = counted.vote, save(counted, uow)
         if vote.state is State.FAILED_QUORUM:
             return receipt
@@ -105,14 +113,14 @@ def announce_result(message: commands.AnnounceResult, uow: UnitOfWork) -> VoteRe
 def _load_for_count(message: commands.BoxCommand, uow: UnitOfWork) -> tuple[Vote, Polling]:
     vote = load(message.vote_id, uow)
     box_access.require_counter(vote, uow.principal)
-    polling = _polling_of(vote, uow)
+    polling = _require_polling(vote, uow)
     if vote.state not in box_access.COUNTING:
         raise Conflict("ballot boxes are counted after voting has closed, until the result is announced")
     return vote, polling
 
 
-def _polling_of(vote: Vote, uow: UnitOfWork) -> Polling:
-    polling = uow.store(Pollings).of(vote)
+def _require_polling(vote: Vote, uow: UnitOfWork) -> Polling:
+    polling = uow.store(Pollings).find_current(vote)
     if polling is None:
         raise Conflict("this vote has no ballot boxes")
     return polling
@@ -120,9 +128,12 @@ def _polling_of(vote: Vote, uow: UnitOfWork) -> Polling:
 
 def _save(polling: Polling, number: int, uow: UnitOfWork) -> BoxReceipt:
     uow.store(Pollings).put(polling.vote_id, polling)
-    box = polling.box(number)
+    box = polling.get_box(number)
     return BoxReceipt(
-        vote_id=polling.vote_id, box=number, stage=box.stage, differences=box_sheets.disputed_figures(box)
+        vote_id=polling.vote_id,
+        box=number,
+        stage=box.stage,
+        differences=box_sheets.list_disputed_figures(box),
     )
 
 

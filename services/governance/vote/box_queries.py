@@ -13,16 +13,16 @@ from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Conflict
 from contracts.governance.election_queries import GetCountDesk, GetListedEntitlements, ListBoxes
 from contracts.governance.views import boxes as views
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 from services.governance.roll.repository import Rolls
 from services.governance.vote import box_access, box_repository, box_sheets, counting, reads
-from services.governance.vote.ballots import ballots_of
-from services.governance.vote.box_subtotals import subtotals
-from services.governance.vote.boxes import Box, Polling, can_plan, lists_from
+from services.governance.vote.ballots import list_ballots
+from services.governance.vote.box_subtotals import compute_subtotals
+from services.governance.vote.boxes import Box, Polling, can_plan, compute_lists_final_at
 from services.governance.vote.errors import UnknownVote
-from services.governance.vote.guards import not_before
+from services.governance.vote.guards import check_not_before
 from services.governance.vote.lifecycle import FINAL, State
-from services.governance.vote.vote import Vote, leads
+from services.governance.vote.vote import Vote, is_leader
 
 
 def list_boxes(database: Database, query: ListBoxes) -> views.Boxes:
@@ -41,50 +41,56 @@ def list_boxes(database: Database, query: ListBoxes) -> views.Boxes:
     return views.Boxes(
         vote_id=vote.id,
         edition=polling.edition,
-        items=tuple(_box_view(each, sizes) for each in polling.boxes),
-        subtotals=subtotals(vote, polling, sizes) if is_counted else (),
+        items=tuple(_build_box_view(each, sizes) for each in polling.boxes),
+        subtotals=compute_subtotals(vote, polling, sizes) if is_counted else (),
         recounts=tuple(sorted(recounts, key=lambda each: each.at)),
     )
 
 
-def count_desk(database: Database, principal: Principal, query: GetCountDesk) -> views.CountDesk:
-    """Return a vote's boxes with their sheets. Raises: UnknownVote, Forbidden."""
+def get_count_desk(database: Database, principal: Principal, query: GetCountDesk) -> views.CountDesk:
+    """Return a vote's boxes with their tally sheets, for those who count or supervise.
+
+    Raises: UnknownVote, Forbidden.
+    """
     with database.snapshot() as connection:
         (vote, polling, sizes), now = _read(connection, query.vote_id), cell_now(connection)
         box_access.require_reader(vote, principal)
-        is_leader = leads(vote, principal)
-        preview = _preview(connection, vote, polling) if is_leader and polling is not None else None
-    is_counter, printable_from = box_access.counts(vote, principal) and vote.has_boxes, lists_from(vote)
+        leads = is_leader(vote, principal)
+        preview = _preview_result(connection, vote, polling) if leads and polling is not None else None
+    is_counter, printable_from = (
+        box_access.can_count(vote, principal) and vote.has_boxes,
+        compute_lists_final_at(vote),
+    )
     return views.CountDesk(
         vote_id=vote.id,
         edition=0 if polling is None else polling.edition,
-        items=() if polling is None else _box_counts(polling, sizes, account_of(principal)),
+        items=() if polling is None else _build_box_counts(polling, sizes, require_account(principal)),
         lists_from=printable_from,
-        may_plan=is_leader and can_plan(vote, now),
+        may_plan=leads and can_plan(vote, now),
         may_print=is_counter and vote.state not in FINAL and (printable_from or now) <= now,
         may_enter=is_counter and vote.state in box_access.COUNTING,
-        may_recount=is_leader and vote.has_boxes and vote.state in box_access.RECOUNTABLE,
-        write_ins=() if polling is None else _write_ins(polling),
+        may_recount=leads and vote.has_boxes and vote.state in box_access.RECOUNTABLE,
+        write_ins=() if polling is None else _list_write_ins(polling),
         preview=preview,
     )
 
 
-def listed_entitlements(
+def get_listed_entitlements(
     database: Database, principal: Principal, query: GetListedEntitlements
 ) -> views.ListedEntitlements:
-    """Return who is on a box's signing list. Raises: UnknownVote, Forbidden, Conflict, TooEarly."""
+    """Return the entitlements on a box's signing list. Raises: UnknownVote, Forbidden, Conflict, TooEarly."""
     with database.snapshot() as connection:
         vote, polling, _ = _read(connection, query.vote_id)
         box_access.require_counter(vote, principal)
-        printable_from = lists_from(vote)
+        printable_from = compute_lists_final_at(vote)
         if polling is None or printable_from is None or vote.state in FINAL:
             raise Conflict("signing lists are printed after the notice, until the vote is final")
-        not_before(printable_from, cell_now(connection))
-        roll = box_repository.entitlements_on(connection, polling.roll_id)
-        listed = polling.list_of(
-            polling.box(query.box), roll, box_repository.voted_online(connection, vote.id)
+        check_not_before(printable_from, cell_now(connection))
+        roll = box_repository.list_entitlements(connection, polling.roll_id)
+        listed = polling.list_entitlements(
+            polling.get_box(query.box), roll, box_repository.list_voted_online(connection, vote.id)
         )
-        proxies = box_repository.proxies(connection, polling)
+        proxies = box_repository.read_proxy_names(connection, polling)
     return views.ListedEntitlements(
         roll_id=polling.roll_id,
         edition=polling.edition,
@@ -95,14 +101,14 @@ def listed_entitlements(
 
 def _read(connection: Connection, vote_id: UUID) -> tuple[Vote, Polling | None, dict[int, int]]:
     """Return a vote, its boxes and the lengths of their lists. Raises: UnknownVote."""
-    vote = reads.vote(connection, vote_id)
+    vote = reads.find_vote(connection, vote_id)
     if vote is None:
         raise UnknownVote
-    polling = box_repository.polling_of(connection, vote)
-    return vote, polling, {} if polling is None else box_repository.list_sizes(connection, polling)
+    polling = box_repository.find_polling(connection, vote)
+    return vote, polling, {} if polling is None else box_repository.count_listed(connection, polling)
 
 
-def _box_view(box: Box, sizes: Mapping[int, int]) -> views.BoxView:
+def _build_box_view(box: Box, sizes: Mapping[int, int]) -> views.BoxView:
     return views.BoxView(
         number=box.number,
         name=box.name,
@@ -114,23 +120,25 @@ def _box_view(box: Box, sizes: Mapping[int, int]) -> views.BoxView:
     )
 
 
-def _box_counts(polling: Polling, sizes: Mapping[int, int], account: UUID) -> tuple[views.BoxCount, ...]:
+def _build_box_counts(
+    polling: Polling, sizes: Mapping[int, int], account: UUID
+) -> tuple[views.BoxCount, ...]:
     return tuple(
         views.BoxCount(
-            **asdict(_box_view(box, sizes)),
+            **asdict(_build_box_view(box, sizes)),
             named=box.named,
-            at_most=sum(sizes[each] for each in polling.counted_with(box)),
-            differences=box_sheets.disputed_figures(box),
+            at_most=sum(sizes[each] for each in polling.list_counted_together(box)),
+            differences=box_sheets.list_disputed_figures(box),
             mine=box.reading.latest[account].figures if account in box.reading.latest else None,
             figures=box.reading.settled,
             evidence=() if box.reading.settled is None else box.reading.evidence,
-            replaced=_replaced_sheets(box),
+            replaced=_list_replaced_sheets(box),
         )
         for box in polling.boxes
     )
 
 
-def _replaced_sheets(box: Box) -> tuple[views.ReplacedSheet, ...]:
+def _list_replaced_sheets(box: Box) -> tuple[views.ReplacedSheet, ...]:
     return tuple(
         views.ReplacedSheet(
             figures=each.reading.settled,
@@ -143,18 +151,19 @@ def _replaced_sheets(box: Box) -> tuple[views.ReplacedSheet, ...]:
     )
 
 
-def _write_ins(polling: Polling) -> tuple[views.WriteInVotes, ...]:
+def _list_write_ins(polling: Polling) -> tuple[views.WriteInVotes, ...]:
+    """Return each person written in on a settled sheet once, with the votes set to 0."""
     return tuple(
         dict.fromkeys(replace(each, votes=0) for sheet in polling.sheets for each in sheet.write_ins)
     )
 
 
-def _preview(connection: Connection, vote: Vote, polling: Polling) -> views.CountPreview | None:
+def _preview_result(connection: Connection, vote: Vote, polling: Polling) -> views.CountPreview | None:
     """Return the result that would be announced, once every box is settled."""
     if vote.state not in (State.COUNTING, State.PRELIMINARY) or len(polling.sheets) < len(polling.counted):
         return None
     roll = Rolls.find(connection, [polling.roll_id])[polling.roll_id]
-    result = counting.count_ballots(vote, roll, ballots_of(connection, vote), sheets=polling.sheets)
+    result = counting.count_ballots(vote, roll, list_ballots(connection, vote), sheets=polling.sheets)
     return views.CountPreview(
         roll=result.totals.roll,
         ballots=result.totals.ballots,
@@ -169,6 +178,6 @@ def _preview(connection: Connection, vote: Vote, polling: Polling) -> views.Coun
 
 QUERIES = (
     answer_anyone(ListBoxes, list_boxes),
-    answer(GetCountDesk, count_desk),
-    answer(GetListedEntitlements, listed_entitlements),
+    answer(GetCountDesk, get_count_desk),
+    answer(GetListedEntitlements, get_listed_entitlements),
 )

@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
-from services.governance.vote.boxes import Polling, lists_from
+from services.governance.vote.boxes import Polling, compute_lists_final_at
 from services.governance.vote.models import polling
 from services.governance.vote.vote import Vote
 
@@ -22,47 +22,47 @@ JOIN roll_entry e ON e.roll_id = :roll_id AND e.electors @> ARRAY[m.giver] WHERE
 
 
 class Pollings(TableStore[UUID, Polling], table=polling):
-    """The boxes of votes, by vote; the lock of the vote guards them."""
+    """The boxes of each vote, protected by the lock on the vote."""
 
-    def of(self, vote: Vote) -> Polling | None:
+    def find_current(self, vote: Vote) -> Polling | None:
         """Return a vote's boxes, or None if it has none."""
-        return _if_current(self.get(vote.id), vote)
+        return _keep_if_current(self.get(vote.id), vote)
 
 
-def polling_of(connection: Connection, vote: Vote) -> Polling | None:
+def find_polling(connection: Connection, vote: Vote) -> Polling | None:
     """Return a vote's boxes without a unit of work, or None if it has none."""
-    return _if_current(Pollings.find(connection, [vote.id]).get(vote.id), vote)
+    return _keep_if_current(Pollings.find(connection, [vote.id]).get(vote.id), vote)
 
 
-def _if_current(found: Polling | None, vote: Vote) -> Polling | None:
-    """Lists that were made from an earlier roll name nobody."""
+def _keep_if_current(found: Polling | None, vote: Vote) -> Polling | None:
+    """Return the boxes, or None if there are none or their lists were made from an earlier roll."""
     return found if found is not None and found.boxes and found.roll_id == vote.roll_id else None
 
 
 def outdate_lists(vote: Vote, uow: UnitOfWork) -> None:
-    """Begin a new edition of a vote's signing lists, if the present one may have been printed."""
-    printable_from, found = lists_from(vote), uow.store(Pollings).of(vote)
+    """Increase the edition of a vote's signing lists if the current edition may have been printed."""
+    printable_from, found = compute_lists_final_at(vote), uow.store(Pollings).find_current(vote)
     if found is not None and printable_from is not None and printable_from <= uow.now:
         uow.store(Pollings).put(vote.id, replace(found, edition=found.edition + 1))
 
 
-def voted_online(connection: Connection, vote_id: UUID) -> frozenset[UUID]:
-    """Return the entitlements that were used in a vote with boxes, where only online ballots are recorded."""
+def list_voted_online(connection: Connection, vote_id: UUID) -> frozenset[UUID]:
+    """Return the entitlements that have voted online. A vote with boxes records no other participations."""
     return frozenset(connection.scalars(_ONLINE, {"vote_id": vote_id}))
 
 
-def entitlements_on(connection: Connection, roll_id: UUID | None) -> frozenset[UUID]:
+def list_entitlements(connection: Connection, roll_id: UUID | None) -> frozenset[UUID]:
     """Return the entitlements of a roll."""
     return frozenset(connection.scalars(_ROLL, {"roll_id": roll_id}))
 
 
-def list_sizes(connection: Connection, found: Polling) -> dict[int, int]:
+def count_listed(connection: Connection, found: Polling) -> dict[int, int]:
     """Return the length of each box's signing list, by its number."""
     count = connection.scalar(_ROLL_COUNT, {"roll_id": found.roll_id})
-    return found.sizes(int(count), voted_online(connection, found.vote_id))
+    return found.count_listed(int(count), list_voted_online(connection, found.vote_id))
 
 
-def proxies(connection: Connection, found: Polling) -> dict[UUID, str]:
+def read_proxy_names(connection: Connection, found: Polling) -> dict[UUID, str]:
     """Return the names of the proxies, by the entitlement for which they vote."""
     rows = connection.execute(_PROXIES, {"vote_id": found.vote_id, "roll_id": found.roll_id})
     return {row.entitlement_id: row.holder_name for row in rows}

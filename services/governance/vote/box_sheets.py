@@ -16,23 +16,26 @@ from services.governance.vote.tally import Tally, Total
 from services.governance.vote.vote import Nominee, Vote
 
 # Fewer papers would tell too much about each of them.
-FEWEST_PAPERS = 10
+MIN_PAPERS = 10
 _PAPERS = ("issued", "returned", "invalid", "blank")
 
 
-def figures_of(vote: Vote, command: EnterBoxTotals) -> SheetFigures:
-    """Return the figures of an entry, in an order that makes equal entries equal. Raises: Invalid."""
+def validate_figures(vote: Vote, command: EnterBoxTotals) -> SheetFigures:
+    """Return the figures of an entered sheet in a fixed order, so that two entries can be compared.
+
+    Raises: Invalid.
+    """
     votes = {each.option: each.votes for each in command.votes}
     if len(votes) < len(command.votes) or votes.keys() != {*vote.printed_options}:
         raise Invalid("enter the votes of every line on the ballot paper, each once", field="votes")
     return SheetFigures(
         **{name: getattr(command, name) for name in _PAPERS},
         votes={option: votes[option] for option in vote.printed_options},
-        write_ins=_write_ins(vote, command),
+        write_ins=_validate_write_ins(vote, command),
     )
 
 
-def _write_ins(vote: Vote, command: EnterBoxTotals) -> tuple[WriteInVotes, ...]:
+def _validate_write_ins(vote: Vote, command: EnterBoxTotals) -> tuple[WriteInVotes, ...]:
     names = {each.person_id: each.name for each in command.found_persons}
     lines = {(each.post, each.person_id): each.votes for each in command.write_ins}
     if not {post for post, _ in lines} <= {each.post for each in vote.posts}:
@@ -50,7 +53,7 @@ def _write_ins(vote: Vote, command: EnterBoxTotals) -> tuple[WriteInVotes, ...]:
 
 
 def refuse_seated(figures: SheetFigures, seated: Iterable[Nominee]) -> None:
-    """Refuse write-ins for those who have won that post or a higher one already. Raises: Invalid."""
+    """Refuse write-ins for people who have already won that post or a higher one. Raises: Invalid."""
     held = {(each.account, post) for each in seated for post in [*Post][[*Post].index(each.post) :]}
     if any((each.person_id, each.post) in held for each in figures.write_ins):
         raise Invalid(
@@ -60,7 +63,10 @@ def refuse_seated(figures: SheetFigures, seated: Iterable[Nominee]) -> None:
 
 
 def check_arithmetic(vote: Vote, figures: SheetFigures, *, listed: int) -> None:
-    """Check that real papers can give these figures, for a list of `listed`. Raises: TotalsDoNotAddUp."""
+    """Check that a sheet's figures add up, for a box with `listed` electors on its signing list.
+
+    Raises: TotalsDoNotAddUp.
+    """
     issued, returned = figures.issued, figures.returned
     valid = returned - figures.invalid - figures.blank
     if issued > listed:
@@ -103,9 +109,11 @@ def _check_votes(vote: Vote, figures: SheetFigures, valid: int) -> None:
 
 
 def enter(polling: Polling, box: Box, entry: Entry, *, needs_leader: bool) -> Box:
-    """录入票箱: add an entry, and settle the box if somebody else has entered the same.
+    """录入票箱: add an entry, and settle the box if another person has entered the same figures.
 
-    With `needs_leader`, two clerks are not enough. Raises: Conflict, Invalid, BoxTooSmall.
+    With `needs_leader`, one of the two must be on the committee that leads the vote.
+
+    Raises: Conflict, Invalid, BoxTooSmall.
     """
     if box.stage is BoxStage.MIXED:
         raise Conflict("this box was mixed into another; enter the sheet there")
@@ -114,18 +122,18 @@ def enter(polling: Polling, box: Box, entry: Entry, *, needs_leader: bool) -> Bo
     if not entry.evidence and not box.reading.evidence:
         raise Invalid("add a photo of the signed tally sheet", field="evidence")
     can_mix = box.is_unopened and any(each.is_unopened for each in polling.boxes if each is not box)
-    if can_mix and 0 < entry.figures.returned < FEWEST_PAPERS:
-        raise BoxTooSmall(at_least=FEWEST_PAPERS)
+    if can_mix and 0 < entry.figures.returned < MIN_PAPERS:
+        raise BoxTooSmall(at_least=MIN_PAPERS)
     others = [each for each in box.reading.latest.values() if each.by != entry.by]
     partners = [each for each in others if entry.leads or each.leads or not needs_leader]
     if others and not partners:
         raise Conflict("a clerk has entered this box; a member of the election committee enters it next")
-    agrees = any(not differences(entry.figures, each.figures) for each in partners)
+    agrees = any(not list_differences(entry.figures, each.figures) for each in partners)
     reading = BoxReading(entries=(*box.reading.entries, entry), settled=entry.figures if agrees else None)
     return replace(box, reading=reading)
 
 
-def differences(one: SheetFigures, other: SheetFigures) -> tuple[str, ...]:
+def list_differences(one: SheetFigures, other: SheetFigures) -> tuple[str, ...]:
     """Return the names of the figures in which two entries differ."""
     written = [
         [(each.post, each.person_id, each.votes) for each in sheet.write_ins] for sheet in (one, other)
@@ -137,17 +145,17 @@ def differences(one: SheetFigures, other: SheetFigures) -> tuple[str, ...]:
     )
 
 
-def disputed_figures(box: Box) -> tuple[str, ...]:
+def list_disputed_figures(box: Box) -> tuple[str, ...]:
     """Return the figures in which the last two people to enter a box disagree."""
     if box.stage is not BoxStage.DISPUTED:
         return ()
     last = box.reading.entries[-1]
     before = next(each for each in reversed(box.reading.entries) if each.by != last.by)
-    return differences(last.figures, before.figures)
+    return list_differences(last.figures, before.figures)
 
 
-def with_write_ins(vote: Vote, sheets: Iterable[SheetFigures]) -> Vote:
-    """Return the vote with an option for everybody whom these sheets name as written in."""
+def add_write_ins(vote: Vote, sheets: Iterable[SheetFigures]) -> Vote:
+    """Return the vote with an added option for each person written in on these sheets."""
     if not vote.posts:
         return vote
     names = {(Post(each.post), each.person_id): each.name for sheet in sheets for each in sheet.write_ins}
@@ -170,21 +178,21 @@ def with_write_ins(vote: Vote, sheets: Iterable[SheetFigures]) -> Vote:
     return replace(vote, slate=slate, options=tuple(each.code for each in slate))
 
 
-def votes_of(vote: Vote, sheet: SheetFigures) -> dict[str, int]:
-    """Return a sheet's votes for every option of a vote that has its write-ins."""
+def get_votes_by_option(vote: Vote, sheet: SheetFigures) -> dict[str, int]:
+    """Return a sheet's votes by option. The vote must already have options for its write-ins."""
     codes = {(each.post.value, each.account): each.code for each in vote.slate if each.write_in}
     written = {codes[each.post, each.person_id]: each.votes for each in sheet.write_ins}
     return dict.fromkeys(vote.options, 0) | sheet.votes | written
 
 
 def add_sheets(counted: Tally, vote: Vote, sheets: Sequence[SheetFigures]) -> Tally:
-    """Add tally sheets to the tally of single ballots. A blank paper counts as an invalid one does."""
-    votes = [votes_of(vote, each) for each in sheets]
+    """Add tally sheets to the tally of single ballots. Blank papers count as invalid."""
+    votes = [get_votes_by_option(vote, each) for each in sheets]
     return Tally(
-        all=counted.all.and_all(Total(heads=sum(each.returned for each in sheets))),
+        all=counted.all.add_total(Total(heads=sum(each.returned for each in sheets))),
         options={
-            option: total.and_all(Total(heads=sum(each[option] for each in votes)))
+            option: total.add_total(Total(heads=sum(each[option] for each in votes)))
             for option, total in counted.options.items()
         },
-        invalid=counted.invalid.and_all(Total(heads=sum(each.invalid + each.blank for each in sheets))),
+        invalid=counted.invalid.add_total(Total(heads=sum(each.invalid + each.blank for each in sheets))),
     )

@@ -1,40 +1,40 @@
 """The subtotals that are published with a result. Pure.
 
-They add up to the result, so a part that was left out could be found by subtraction. A part with fewer than
-ten papers is therefore added to another.
+To keep ballots secret, a subtotal with fewer than ten papers is merged into another. Leaving it out would not
+help, because it could be found by subtraction from the result.
 """
 
 from collections.abc import Mapping, Sequence
 
 from contracts.governance.views.boxes import Subtotal
-from services.governance.vote.box_sheets import FEWEST_PAPERS, votes_of
+from services.governance.vote.box_sheets import MIN_PAPERS, get_votes_by_option
 from services.governance.vote.boxes import Box, Polling
 from services.governance.vote.vote import Vote
 
 _SUMMED = ("online", "listed", "issued", "returned", "invalid", "blank")
 
 
-def subtotals(vote: Vote, polling: Polling, sizes: Mapping[int, int]) -> tuple[Subtotal, ...]:
+def compute_subtotals(vote: Vote, polling: Polling, sizes: Mapping[int, int]) -> tuple[Subtotal, ...]:
     """Return the subtotals of a counted vote; `sizes` has the length of each box's list."""
-    boxes = [_of_box(vote, polling, each, sizes) for each in polling.counted]
-    online = _online(vote, boxes)
-    while len(boxes) > 1 and min(map(_papers, boxes)) < FEWEST_PAPERS:
-        first, second, *rest = sorted(boxes, key=_papers)
-        boxes = [_sum(first, second), *rest]
-    smallest, *rest = sorted(boxes, key=_papers)
-    if online.returned and any(0 < each.returned < FEWEST_PAPERS for each in (online, smallest)):
-        boxes = [_sum(smallest, online), *rest]
+    boxes = [_build_box_subtotal(vote, polling, each, sizes) for each in polling.counted]
+    online = _compute_online_subtotal(vote, boxes)
+    while len(boxes) > 1 and min(map(_count_papers, boxes)) < MIN_PAPERS:
+        first, second, *rest = sorted(boxes, key=_count_papers)
+        boxes = [_merge(first, second), *rest]
+    smallest, *rest = sorted(boxes, key=_count_papers)
+    if online.returned and any(0 < each.returned < MIN_PAPERS for each in (online, smallest)):
+        boxes = [_merge(smallest, online), *rest]
     elif online.returned:
         boxes.append(online)
     return tuple(sorted(boxes, key=lambda each: (not each.boxes, each.boxes)))
 
 
-def _papers(subtotal: Subtotal) -> int:
+def _count_papers(subtotal: Subtotal) -> int:
     return subtotal.returned
 
 
-def _of_box(vote: Vote, polling: Polling, box: Box, sizes: Mapping[int, int]) -> Subtotal:
-    sheet, numbers = box.reading.settled, polling.counted_with(box)
+def _build_box_subtotal(vote: Vote, polling: Polling, box: Box, sizes: Mapping[int, int]) -> Subtotal:
+    sheet, numbers = box.reading.settled, polling.list_counted_together(box)
     assert sheet is not None, "every box of a counted vote is settled"
     return Subtotal(
         boxes=numbers,
@@ -44,15 +44,15 @@ def _of_box(vote: Vote, polling: Polling, box: Box, sizes: Mapping[int, int]) ->
         returned=sheet.returned,
         invalid=sheet.invalid,
         blank=sheet.blank,
-        votes=votes_of(vote, sheet),
+        votes=get_votes_by_option(vote, sheet),
         sheets=tuple(each.sha256 for each in box.reading.evidence),
     )
 
 
-def _online(vote: Vote, boxes: Sequence[Subtotal]) -> Subtotal:
-    """Return what the result has beyond its boxes. No online ballot is invalid or blank."""
+def _compute_online_subtotal(vote: Vote, boxes: Sequence[Subtotal]) -> Subtotal:
+    """Return the subtotal of online ballots: the result minus the boxes. None of them is invalid or blank."""
     assert vote.totals is not None, "the vote is counted"
-    ballots = vote.totals.ballots - sum(map(_papers, boxes))
+    ballots = vote.totals.ballots - sum(map(_count_papers, boxes))
     votes = {
         option: total - sum(each.votes[option] for each in boxes)
         for option, total in vote.totals.options.items()
@@ -69,7 +69,7 @@ def _online(vote: Vote, boxes: Sequence[Subtotal]) -> Subtotal:
     )
 
 
-def _sum(one: Subtotal, other: Subtotal) -> Subtotal:
+def _merge(one: Subtotal, other: Subtotal) -> Subtotal:
     return Subtotal(
         boxes=tuple(sorted((*one.boxes, *other.boxes))),
         **{name: getattr(one, name) + getattr(other, name) for name in _SUMMED},

@@ -1,6 +1,7 @@
 """The ballot boxes of a vote and their signing lists. Pure.
 
-Each elector is on exactly one list: the first box has everybody who is on no other and has not voted online.
+Each elector is on exactly one list. The first box lists everybody who is on no other list and has not voted
+online.
 """
 
 from collections.abc import Collection, Sequence
@@ -17,17 +18,17 @@ from contracts.governance.views.boxes import BoxKind, BoxStage, SheetFigures
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import Evidence
 from services.governance.vote.lifecycle import CASTING, State
-from services.governance.vote.vote import SHORTEST, Vote
+from services.governance.vote.vote import MIN_TEXT_LENGTH, Vote
 from services.wording import fit_text
 
-LONGEST_NAME = 60
+MAX_NAME_LENGTH = 60
 # A ballot that was sent in the last second of online voting is stored by then.
 _LAST_BALLOT = timedelta(minutes=1)
 _EVE = timedelta(days=1)
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
-    """One person's entry of a tally sheet; `leads` is false for a clerk."""
+    """One person's entry of a tally sheet. `leads` is true if they are on the leading committee."""
 
     by: UUID
     at: datetime
@@ -63,7 +64,7 @@ class ReplacedReading(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Box(msgspec.Struct, frozen=True, kw_only=True):
-    """A ballot box. `entitlements` is its whole list, but empty for the first box."""
+    """A ballot box. `entitlements` is its signing list, except for the first box, whose list is implied."""
 
     number: int
     name: str
@@ -77,7 +78,7 @@ class Box(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def stage(self) -> BoxStage:
-        """How far the count of the box has come."""
+        """The stage that the count of the box has reached."""
         if self.mixed_into is not None:
             return BoxStage.MIXED
         if self.reading.settled is not None:
@@ -109,37 +110,37 @@ class Polling(msgspec.Struct, frozen=True, kw_only=True):
         """The figures of the settled boxes."""
         return tuple(each.reading.settled for each in self.counted if each.reading.settled is not None)
 
-    def box(self, number: int) -> Box:
+    def get_box(self, number: int) -> Box:
         """Return a box by its number. Raises: NotFound."""
         if not 1 <= number <= len(self.boxes):
             raise NotFound("this vote has no such ballot box")
         return self.boxes[number - 1]
 
-    def with_box(self, box: Box) -> "Polling":
+    def replace_box(self, box: Box) -> "Polling":
         """Return the boxes with one of them replaced."""
         return replace(self, boxes=tuple(box if each.number == box.number else each for each in self.boxes))
 
-    def counted_with(self, box: Box) -> tuple[int, ...]:
+    def list_counted_together(self, box: Box) -> tuple[int, ...]:
         """Return the numbers of a box and of those that were emptied into it."""
         return tuple(each.number for each in self.boxes if box.number in (each.number, each.mixed_into))
 
-    def number_of(self, entitlement: UUID) -> int:
+    def find_box_number(self, entitlement: UUID) -> int:
         """Return the number of the box at which an entitlement votes on paper."""
         return next((each.number for each in self.boxes if entitlement in each.entitlements), 1)
 
-    def sizes(self, roll_count: int, online: frozenset[UUID]) -> dict[int, int]:
+    def count_listed(self, roll_count: int, online: frozenset[UUID]) -> dict[int, int]:
         """Return the length of each box's list, without those who have voted `online`."""
         sizes = {each.number: len({*each.entitlements} - online) for each in self.boxes}
         return sizes | {1: roll_count - len(online) - sum(sizes.values())}
 
-    def list_of(self, box: Box, roll: frozenset[UUID], online: frozenset[UUID]) -> frozenset[UUID]:
+    def list_entitlements(self, box: Box, roll: frozenset[UUID], online: frozenset[UUID]) -> frozenset[UUID]:
         """Return the entitlements on a box's signing list."""
         elsewhere = {each for other in self.boxes if other is not box for each in other.entitlements}
         return frozenset((roll if box.number == 1 else {*box.entitlements}) - elsewhere - online)
 
 
-def lists_from(vote: Vote) -> datetime | None:
-    """Return the time from which nobody leaves a signing list by voting online; None before the notice."""
+def compute_lists_final_at(vote: Vote) -> datetime | None:
+    """Return when the signing lists are final, because online voting is over; None before the notice."""
     if vote.polls_open_at is None:
         return None
     return vote.drafted_at if vote.online_until is None else vote.online_until + _LAST_BALLOT
@@ -163,11 +164,11 @@ def plan(vote: Vote, command: PlanBoxes, roll: frozenset[UUID], *, edition: int,
     if vote.has_boxes and not command.boxes:
         raise Invalid("the notice has announced ballot boxes; keep at least one", field="boxes")
     _check_boxes(command.boxes, roll)
-    lists = _lists(command.boxes, command.found_entitlements, roll)
+    lists = _build_lists(command.boxes, command.found_entitlements, roll)
     boxes = tuple(
         Box(
             number=number,
-            name=fit_text(each.name, "name", SHORTEST, LONGEST_NAME),
+            name=fit_text(each.name, "name", MIN_TEXT_LENGTH, MAX_NAME_LENGTH),
             kind=each.kind,
             places=each.places,
             named=tuple(dict.fromkeys(each.named)),
@@ -181,7 +182,10 @@ def plan(vote: Vote, command: PlanBoxes, roll: frozenset[UUID], *, edition: int,
 
 
 def check_late_change(vote: Vote, before: Polling, after: Polling, *, now: datetime) -> None:
-    """On the eve of the polls, electors may change lists, but no building. Raises: Conflict."""
+    """In the last day before the polls, refuse to remove a box or to change the places that it serves.
+
+    Raises: Conflict.
+    """
     if vote.polls_open_at is None or now < vote.polls_open_at - _EVE:
         return
     old, new = ({each.number: {*each.places} for each in one.boxes if each.places} for one in (before, after))
@@ -200,10 +204,10 @@ def _check_boxes(boxes: Sequence[PlannedBox], roll: frozenset[UUID]) -> None:
         raise Invalid("somebody on a list is not on the roll; choose them again", field="boxes")
 
 
-def _lists(
+def _build_lists(
     boxes: Sequence[PlannedBox], at_places: Sequence[Collection[UUID]], roll: frozenset[UUID]
 ) -> list[set[UUID]]:
-    """Return each box's entitlements: those named for it, and those at its places who are named for none."""
+    """Return each box's entitlements: those assigned to it by name, and the unassigned ones at its places."""
     named, living = [{*each.named} for each in boxes], [{*each} & roll for each in at_places]
     all_named = set[UUID]().union(*named)
     if len(all_named) < sum(map(len, named)):
@@ -214,26 +218,26 @@ def _lists(
 
 
 def mix(polling: Polling, number: int, into: int | None) -> Polling:
-    """并箱: empty an unopened box into another, or take that back. Raises: NotFound, Conflict."""
-    box = polling.box(number)
+    """并箱: record that an unopened box is emptied into another, or undo that. Raises: NotFound, Conflict."""
+    box = polling.get_box(number)
     if into is None:
-        if box.mixed_into is not None and polling.box(box.mixed_into).stage is not BoxStage.SEALED:
+        if box.mixed_into is not None and polling.get_box(box.mixed_into).stage is not BoxStage.SEALED:
             raise Conflict("the mixed boxes have been entered; recount them first")
-        return polling.with_box(replace(box, mixed_into=None))
-    if into == number or not all(each.stage is BoxStage.SEALED for each in (box, polling.box(into))):
+        return polling.replace_box(replace(box, mixed_into=None))
+    if into == number or not all(each.stage is BoxStage.SEALED for each in (box, polling.get_box(into))):
         raise Conflict("choose two boxes that nobody has entered yet")
-    for each in polling.counted_with(box):
-        polling = polling.with_box(replace(polling.box(each), mixed_into=into))
+    for each in polling.list_counted_together(box):
+        polling = polling.replace_box(replace(polling.get_box(each), mixed_into=into))
     return polling
 
 
 def reopen(box: Box, *, by: UUID, reason: str, now: datetime) -> Box:
-    """重新计票: set a box's count aside, so that it is entered again."""
+    """重新计票: archive a box's count, so that it must be entered again."""
     replaced = ReplacedReading(reading=box.reading, at=now, by=by, reason=reason)
     return replace(box, reading=BoxReading(), replaced=(*box.replaced, replaced))
 
 
-def unopened_copy(polling: Polling, vote_id: UUID) -> Polling:
+def copy_unopened(polling: Polling, vote_id: UUID) -> Polling:
     """Return the same boxes and lists for the next round of an election."""
     boxes = tuple(replace(each, mixed_into=None, reading=BoxReading(), replaced=()) for each in polling.boxes)
     return replace(polling, vote_id=vote_id, edition=1, boxes=boxes)

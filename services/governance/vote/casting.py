@@ -14,10 +14,10 @@ from contracts.governance.commands.votes import CastBallot
 from contracts.governance.views.votes import BallotMode, Standing
 from contracts.registry.events import RollEntry
 from contracts.registry.views.phones import BEFORE_ROLL
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.errors import (
-    BallotUnfit,
+    InvalidBallot,
     NotOnRoll,
     NotOpen,
     Participated,
@@ -86,9 +86,9 @@ def cast(
     mandate. `used` is the entitlement's existing participation, if any. `before` holds the open ballots
     already cast for the entitlement.
 
-    Raises: Forbidden, NotOpen, ProofNeeded, NotOnRoll, BallotUnfit, UnknownOption, Participated.
+    Raises: Forbidden, NotOpen, ProofNeeded, NotOnRoll, InvalidBallot, UnknownOption, Participated.
     """
-    account = account_of(principal)
+    account = require_account(principal)
     refuse_unless_open(vote, now)
     if vote.has_boxes and (vote.online_until is None or vote.online_until <= now):
         raise NotOpen("ballots are cast on paper now; go to your polling place")
@@ -107,7 +107,7 @@ def cast(
 
 
 def is_number_too_new(since: datetime, *, frozen_at: datetime) -> bool:
-    """Return whether an unconfirmed number was entered too late to vote online on a roll."""
+    """Return whether an unconfirmed phone number was entered too recently to be used for voting online."""
     return since >= frozen_at - BEFORE_ROLL
 
 
@@ -128,11 +128,11 @@ def refuse_unless_open(vote: Vote, now: datetime) -> None:
 
 
 def check_ballot(vote: Vote, command: CastBallot) -> None:
-    """Check a ballot's id, nonce and choice. Raises: BallotUnfit, UnknownOption."""
+    """Check a ballot's id, nonce and choice. Raises: InvalidBallot, UnknownOption."""
     if command.ballot_id.version != _RANDOM:
-        raise BallotUnfit("a random UUID, version 4", field="ballot_id")
+        raise InvalidBallot("a random UUID, version 4", field="ballot_id")
     if not _NONCE.fullmatch(command.nonce):
-        raise BallotUnfit("32 random bytes, as 64 hex digits", field="nonce")
+        raise InvalidBallot("32 random bytes, as 64 hex digits", field="nonce")
     check_choice(vote, command.choice)
 
 

@@ -8,7 +8,7 @@ from contracts.governance.commands.votes import CastBallot
 from contracts.governance.views.votes import BallotMode, BallotReceipt, Standing
 from contracts.registry.events import RollEntry
 from services.governance import metrics
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 from services.governance.roll.repository import Electorate
 from services.governance.vote.ballots import (
     BallotBox,
@@ -32,7 +32,7 @@ def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
         raise UnknownVote
     if is_paper_only(uow.connection, vote, uow.principal):
         raise PhoneUnconfirmed
-    key = _entitlement_key(command)
+    key = _get_entitlement_key(command)
     before = uow.store(OpenBallots).get(key) or () if vote.mode is BallotMode.OPEN else ()
     entry = uow.store(Electorate).get(key)
     outcome = cast(
@@ -42,11 +42,11 @@ def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
         uow.principal,
         used=uow.store(Participations).get(key),
         before=before,
-        givers=_mandate_givers(vote.id, entry, uow),
+        givers=_list_mandate_givers(vote.id, entry, uow),
         now=uow.now,
     )
     if outcome.standing is Standing.AGREED:
-        uow.store(CoOwnerAgreements).append(CoOwnerAgreement(*key, account_of(uow.principal)))
+        uow.store(CoOwnerAgreements).append(CoOwnerAgreement(*key, require_account(uow.principal)))
     _save_ballot(outcome, vote.id, uow)
     if outcome.named is not None:
         uow.store(OpenBallots).put(key, (*before, outcome.named))
@@ -65,16 +65,16 @@ def _save_ballot(outcome: CastOutcome, vote_id: UUID, uow: UnitOfWork) -> None:
         uow.store(Participations).put((used.vote_id, used.entitlement_id), used)
 
 
-def _mandate_givers(vote_id: UUID, entry: RollEntry | None, uow: UnitOfWork) -> frozenset[UUID]:
+def _list_mandate_givers(vote_id: UUID, entry: RollEntry | None, uow: UnitOfWork) -> frozenset[UUID]:
     """Return the electors whose mandates the caller holds; empty for the caller's own entitlement."""
-    account = account_of(uow.principal)
+    account = require_account(uow.principal)
     if entry is None or account in entry.electors:
         return frozenset()
     mandates = uow.store(MandateStore).get(vote_id) or ()
     return frozenset(each.giver for each in mandates if each.holder == account)
 
 
-def _entitlement_key(command: CastBallot) -> tuple[UUID, UUID]:
+def _get_entitlement_key(command: CastBallot) -> tuple[UUID, UUID]:
     return (command.vote_id, command.entitlement_id)
 
 
@@ -85,8 +85,8 @@ COMMANDS: tuple[CommandRoute, ...] = (
         kept=False,
         loads=(
             (RunningVotes, lambda command: command.vote_id),
-            (Electorate, _entitlement_key),
-            (Participations, _entitlement_key),
+            (Electorate, _get_entitlement_key),
+            (Participations, _get_entitlement_key),
             (BallotBox, lambda command: command.ballot_id),
         ),
     ),

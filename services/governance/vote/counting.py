@@ -16,9 +16,9 @@ from contracts.governance.views.rules import Counts, DecisionRule, Outcome
 from contracts.governance.views.votes import Totals
 from contracts.vocabulary import RollKind
 from services.governance.roll.roll import Roll
-from services.governance.rule.deciding import decide, is_valid
+from services.governance.rule.deciding import decide, decide_quorum
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.box_sheets import add_sheets, with_write_ins
+from services.governance.vote.box_sheets import add_sheets, add_write_ins
 from services.governance.vote.lifecycle import By, State, Step, transition
 from services.governance.vote.tally import Tally, Total, tally
 from services.governance.vote.vote import (
@@ -27,9 +27,9 @@ from services.governance.vote.vote import (
     StepOutcome,
     Vote,
     apply_row,
+    authorize_in_vote,
+    build_guard_input,
     check_step,
-    guard_input,
-    role_in_vote,
 )
 
 
@@ -46,7 +46,7 @@ def elect(rule: DecisionRule, counts: Counts, votes: Mapping[str, Total], *, sea
     }
     enough = [(votes[code].heads, code) for code, outcome in outcomes.items() if outcome.passed]
     elected, tied = _fill_seats(sorted(enough, key=lambda each: (-each[0], each[1])), seats)
-    validity = is_valid(rule, counts)
+    validity = decide_quorum(rule, counts)
     return Elected(
         valid=validity.valid,
         decided_by=validity.decided_by,
@@ -57,10 +57,10 @@ def elect(rule: DecisionRule, counts: Counts, votes: Mapping[str, Total], *, sea
     )
 
 
-def outcome_of(rule: DecisionRule, counts: Counts, result: Elected) -> Outcome:
+def compute_election_outcome(rule: DecisionRule, counts: Counts, result: Elected) -> Outcome:
     """Return the outcome of an election, which counts as passed if anyone is elected."""
     passed = bool(result.elected) if result.valid else None
-    return msgspec.structs.replace(is_valid(rule, counts), passed=passed)
+    return msgspec.structs.replace(decide_quorum(rule, counts), passed=passed)
 
 
 def _fill_seats(ranked: Sequence[tuple[int, str]], seats: int) -> tuple[tuple[str, ...], tuple[str, ...]]:
@@ -76,7 +76,7 @@ def _fill_seats(ranked: Sequence[tuple[int, str]], seats: int) -> tuple[tuple[st
     return tuple(elected), ()
 
 
-def run_off(rule: DecisionRule, result: Elected, votes: Mapping[str, Total]) -> RunOff | None:
+def plan_run_off(rule: DecisionRule, result: Elected, votes: Mapping[str, Total]) -> RunOff | None:
     """Return the run-off for the seats that an election left vacant, or None.
 
     Under 居委会组织法 (2026) articles 18 and 19, the unelected candidates with the most votes stand: one
@@ -86,18 +86,20 @@ def run_off(rule: DecisionRule, result: Elected, votes: Mapping[str, Total]) -> 
     """
     if not result.valid or not result.vacant:
         return None
-    standing = _top_unelected(votes, result.elected, at_least=result.vacant + 1)
+    standing = _list_top_unelected(votes, result.elected, at_least=result.vacant + 1)
     if not standing:
         return None
-    return RunOff(rule=run_off_rule(rule.code), candidates=standing, seats=result.vacant)
+    return RunOff(rule=derive_run_off_rule(rule.code), candidates=standing, seats=result.vacant)
 
 
-def run_off_rule(code: str) -> str:
+def derive_run_off_rule(code: str) -> str:
     """Return the code of the rule for an election's run-off; a run-off rule maps to itself."""
     return code.replace(".election", ".run_off")
 
 
-def _top_unelected(votes: Mapping[str, Total], elected: Sequence[str], *, at_least: int) -> tuple[str, ...]:
+def _list_top_unelected(
+    votes: Mapping[str, Total], elected: Sequence[str], *, at_least: int
+) -> tuple[str, ...]:
     """Return the `at_least` unelected candidates with the most votes, plus any tied with the last."""
     left = [(total.heads, code) for code, total in votes.items() if code not in elected and total.heads]
     ranked = sorted(left, key=lambda each: (-each[0], each[1]))
@@ -106,14 +108,14 @@ def _top_unelected(votes: Mapping[str, Total], elected: Sequence[str], *, at_lea
 
 
 def elect_to_posts(vote: Vote, counts: Counts, votes: Mapping[str, Total]) -> tuple[PostResult, ...]:
-    """Fill each post, the highest first. Whoever has won a post is out of the running for lower ones."""
+    """Fill each post, starting with the highest. The winner of a post cannot also win a lower one."""
     assert vote.rule is not None, "a vote that was noticed has its rule"
     results, seated = [], set[UUID]()
     for each in vote.posts:
         running = {one.code: one for one in vote.slate if one.post is each.post and one.account not in seated}
         elected = elect(vote.rule, counts, {code: votes[code] for code in running}, seats=each.seats)
         willing = {code: votes[code] for code in running if code not in vote.withdrawn}
-        again = run_off(vote.rule, elected, willing)
+        again = plan_run_off(vote.rule, elected, willing)
         standing = () if again is None else again.candidates
         results.append(PostResult(post=each.post, seats=each.seats, elected=elected, run_off=standing))
         seated |= {running[code].account for code in elected.elected}
@@ -121,7 +123,7 @@ def elect_to_posts(vote: Vote, counts: Counts, votes: Mapping[str, Total]) -> tu
 
 
 def _join_posts(rule: DecisionRule, posts: Sequence[PostResult]) -> tuple[Elected, RunOff | None]:
-    """Return the outcomes and the run-offs of several posts as one."""
+    """Combine the results of several posts into one result and one run-off."""
     results, open_posts = [each.elected for each in posts], [each for each in posts if each.run_off]
     joined = msgspec.structs.replace(
         results[0],
@@ -131,15 +133,15 @@ def _join_posts(rule: DecisionRule, posts: Sequence[PostResult]) -> tuple[Electe
         candidates={code: outcome for each in results for code, outcome in each.candidates.items()},
     )
     again = RunOff(
-        rule=run_off_rule(rule.code),
+        rule=derive_run_off_rule(rule.code),
         candidates=tuple(code for each in open_posts for code in each.run_off),
         seats=sum(each.elected.vacant for each in open_posts),
     )
     return joined, again if open_posts else None
 
 
-def run_off_ballot(vote: Vote) -> tuple[tuple[PostSeats, ...], tuple[Nominee, ...]]:
-    """Return the posts and the candidates of the run-off that a counted round calls for; none if none."""
+def plan_run_off_ballot(vote: Vote) -> tuple[tuple[PostSeats, ...], tuple[Nominee, ...]]:
+    """Return the posts and the candidates of the run-off after a counted round; both may be empty."""
     by_code = {each.code: each for each in vote.slate if each.code not in vote.withdrawn}
     standing = (by_code[code] for each in vote.post_results for code in each.run_off if code in by_code)
     slate = tuple(msgspec.structs.replace(each, write_in=False) for each in standing)
@@ -167,7 +169,7 @@ class CountResult(NamedTuple):
     post_results: tuple[PostResult, ...] = ()
 
 
-def counts_of(roll: Roll, counted: Tally) -> Counts:
+def compute_counts(roll: Roll, counted: Tally) -> Counts:
     """Return the counts that a rule compares: numbers of people and, for owners, also areas.
 
     Abstentions count as taking part (`p`) but not as yes votes (`y`). An election has no overall `y`, because
@@ -188,7 +190,7 @@ def counts_of(roll: Roll, counted: Tally) -> Counts:
     return Counts(n=roll.count, p=counted.all.heads, y=yes.heads)
 
 
-def totals_of(roll: Roll, counted: Tally, *, quarantined: int) -> Totals:
+def compute_totals(roll: Roll, counted: Tally, *, quarantined: int) -> Totals:
     """Return the totals that are published."""
     return Totals(
         roll=roll.count or 0,
@@ -204,15 +206,15 @@ def totals_of(roll: Roll, counted: Tally, *, quarantined: int) -> Totals:
     )
 
 
-def quorum_met(vote: Vote, roll: Roll, ballots: Sequence[Ballot], *, waiting: Total) -> bool:
+def is_quorum_met(vote: Vote, roll: Roll, ballots: Sequence[Ballot], *, waiting: Total) -> bool:
     """Return whether the turnout so far meets the quorum.
 
     `waiting` is the total of paper ballots that have been handed in but not yet entered.
     """
     assert vote.rule is not None, "a vote that was noticed has its rule"
     counted = tally(ballots, vote.options)
-    taking_part = msgspec.structs.replace(counted, all=counted.all.and_all(waiting))
-    return is_valid(vote.rule, counts_of(roll, taking_part)).valid
+    taking_part = msgspec.structs.replace(counted, all=counted.all.add_total(waiting))
+    return decide_quorum(vote.rule, compute_counts(roll, taking_part)).valid
 
 
 def begin_count(vote: Vote, principal: Principal, *, now: datetime) -> StepOutcome:
@@ -221,9 +223,9 @@ def begin_count(vote: Vote, principal: Principal, *, now: datetime) -> StepOutco
 
 
 def begin_count_of_boxes(vote: Vote, *, now: datetime) -> StepOutcome:
-    """开始计票: begin the count for whoever leads the vote, because its first box has been entered."""
+    """开始计票: begin the count on behalf of the leading committee, when the first box is entered."""
     return apply_row(
-        vote, transition(vote.state, Step.BEGIN_COUNT, guard_input(vote, by=By.COMMITTEE, now=now))
+        vote, transition(vote.state, Step.BEGIN_COUNT, build_guard_input(vote, by=By.COMMITTEE, now=now))
     )
 
 
@@ -238,12 +240,12 @@ def finish_count(
     now: datetime,
 ) -> StepOutcome:
     """完成计票: count the ballots and apply the rule. Raises: Forbidden, IllegalTransition."""
-    by = role_in_vote(vote, principal, Step.FINISH_COUNT)
+    by = authorize_in_vote(vote, principal, Step.FINISH_COUNT)
     counted = None
     if vote.state is State.COUNTING:
         counted = count_ballots(vote, roll, ballots, quarantined=quarantined, sheets=sheets)
     outcome = None if counted is None else counted.outcome
-    row = transition(vote.state, Step.FINISH_COUNT, guard_input(vote, by=by, now=now, outcome=outcome))
+    row = transition(vote.state, Step.FINISH_COUNT, build_guard_input(vote, by=by, now=now, outcome=outcome))
     assert counted is not None, "no other state has a row"
     ended_at = now if row.target is State.FAILED_QUORUM else None
     return apply_row(vote, row, **counted._asdict(), counted_at=now, ended_at=ended_at, swept=False)
@@ -282,12 +284,12 @@ def count_ballots(
     sheets: Sequence[SheetFigures] = (),
 ) -> CountResult:
     """Add up single ballots and the tally sheets of boxes, and apply the vote's rule."""
-    vote, rule = with_write_ins(vote, sheets), vote.rule
+    vote, rule = add_write_ins(vote, sheets), vote.rule
     assert rule is not None, "a vote that was noticed has its rule"
     assert roll is not None, "and its roll"
     counted = add_sheets(tally(ballots, vote.options), vote, sheets)
-    counts = counts_of(roll, counted)
-    figures = (vote.options, vote.slate, totals_of(roll, counted, quarantined=quarantined), counts)
+    counts = compute_counts(roll, counted)
+    figures = (vote.options, vote.slate, compute_totals(roll, counted, quarantined=quarantined), counts)
     if not vote.elects:
         return CountResult(*figures, decide(rule, counts))
     posts = elect_to_posts(vote, counts, counted.options)
@@ -295,5 +297,5 @@ def count_ballots(
         result, again = _join_posts(rule, posts)
     else:
         result = elect(rule, counts, counted.options, seats=vote.seats)
-        again = run_off(rule, result, counted.options)
-    return CountResult(*figures, outcome_of(rule, counts, result), result, again, posts)
+        again = plan_run_off(rule, result, counted.options)
+    return CountResult(*figures, compute_election_outcome(rule, counts, result), result, again, posts)

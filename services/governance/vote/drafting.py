@@ -12,24 +12,24 @@ from contracts.governance.commands import votes as commands
 from contracts.governance.views.elections import ELECTING, Office, RunOff
 from contracts.governance.views.rules import Subject
 from contracts.vocabulary import RollKind
-from services.governance.errors import RuleUnfit
+from services.governance.errors import UnsuitableRule
 from services.governance.topic import wording
-from services.governance.topic.subjects import subject_of
+from services.governance.topic.subjects import get_subject
 from services.governance.topic.topic import Topic
 from services.governance.vote.guards import MAJOR_RULE, GuardInput
 from services.governance.vote.lifecycle import Row, State, Step, transition
 from services.governance.vote.vote import (
     ABSTAIN,
-    LONGEST_TEXT,
-    LONGEST_TITLE,
+    MAX_TEXT_LENGTH,
+    MAX_TITLE_LENGTH,
+    MIN_TEXT_LENGTH,
     NO,
-    SHORTEST,
     YES,
     StepOutcome,
     Vote,
     apply_row,
+    authorize_in_community,
     check_step,
-    role_in,
 )
 from services.wording import fit_text
 
@@ -65,8 +65,8 @@ def draft(
 ) -> StepOutcome:
     """草拟: draft a vote for a place in `community`.
 
-    Raises: Forbidden, NotRepeatable, RuleUnfit, TextTooShort, TextTooLong; for elections also TooManySeats,
-    NoElection, NoRunOff, RunOffDiffers, RunOffExists.
+    Raises: Forbidden, NotRepeatable, UnsuitableRule, TextTooShort, TextTooLong; for elections also
+    TooManySeats, NoElection, NoRunOff, RunOffDiffers, RunOffExists.
     """
     row = _check_draft(command, principal, None, Step.DRAFT, community, before=before, now=now)
     vote = Vote(
@@ -75,7 +75,7 @@ def draft(
         drafted_at=now,
         drafted_by=principal.subject,
         state=row.target,
-        **_draft_fields(command, before),
+        **_validate_draft(command, before),
     )
     return StepOutcome(vote, row)
 
@@ -96,11 +96,11 @@ def _check_draft(
     if any(each is not None and each.election_id is not None for each in (before.repeats, before.election)):
         raise Forbidden("only the election committee may do this")
     if command.roll_kind is RollKind.REPRESENTATIVES:
-        raise RuleUnfit(
+        raise UnsuitableRule(
             "representatives decide in an assembly, and vote only to elect a committee", field="roll_kind"
         )
     facts = GuardInput(
-        by=role_in(principal, community, step, state),
+        by=authorize_in_community(principal, community, step, state),
         now=now,
         today=local_day(now),
         repeats=None if before.repeats is None else before.repeats.state.value,
@@ -108,22 +108,24 @@ def _check_draft(
         roll_kind=command.roll_kind,
         mode=command.mode,
         seats=command.seats,
-        office=_office_of(command, before),
-        left=required_run_off(before.election),
-        differs=_run_off_mismatch(command, before.election),
+        office=_get_office(command, before),
+        left=find_required_run_off(before.election),
+        differs=_find_run_off_mismatch(command, before.election),
         run_off_exists=before.run_off_exists,
     )
     return transition(state, step, facts)
 
 
-def _draft_fields(command: commands.VoteContent, before: RelatedVotes) -> dict[str, Any]:
+def _validate_draft(command: commands.VoteContent, before: RelatedVotes) -> dict[str, Any]:
     """Validate and return the fields of a draft.
 
-    A question can be put to some places, and a residents' group 居民小组 elects its own representatives;
-    all else has the roll that the law gives it. Raises: Invalid, UnknownSubject, TextTooShort, TextTooLong.
+    A question may be limited to some places, and a residents' group 居民小组 elects its own representatives.
+    Every other vote has the roll that the law prescribes.
+
+    Raises: Invalid, UnknownSubject, TextTooShort, TextTooLong.
     """
-    left = required_run_off(before.election)
-    is_of_group = _office_of(command, before) is Office.REPRESENTATIVES
+    left = find_required_run_off(before.election)
+    is_of_group = _get_office(command, before) is Office.REPRESENTATIVES
     if command.places and command.subject is not Subject.QUESTION and not is_of_group:
         raise Invalid(field="places", reason="not_one_of_these")
     return {
@@ -133,21 +135,21 @@ def _draft_fields(command: commands.VoteContent, before: RelatedVotes) -> dict[s
         "subject": command.subject,
         "roll_kind": command.roll_kind,
         "mode": command.mode,
-        "title": fit_text(command.title, "title", SHORTEST, LONGEST_TITLE),
-        "text": fit_text(command.text, "text", SHORTEST, LONGEST_TEXT),
+        "title": fit_text(command.title, "title", MIN_TEXT_LENGTH, MAX_TITLE_LENGTH),
+        "text": fit_text(command.text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         "options": () if command.subject in ELECTING else (YES, NO, ABSTAIN),
         "seats": command.seats or (1 if left is None else left.seats),
-        "office": _office_of(command, before),
+        "office": _get_office(command, before),
         "important": command.important,
         "topic_id": command.topic_id,
-        "topic_subject": None if command.topic_subject is None else subject_of(command.topic_subject).code,
+        "topic_subject": None if command.topic_subject is None else get_subject(command.topic_subject).code,
         "repeats": command.repeats,
         "run_off_of": command.run_off_of,
     }
 
 
-def _office_of(command: commands.VoteContent, before: RelatedVotes) -> Office | None:
-    """Return what an election fills, if that was said; a run-off fills what its election did."""
+def _get_office(command: commands.VoteContent, before: RelatedVotes) -> Office | None:
+    """Return the office that an election fills, if it names one. A run-off fills the same as its election."""
     if before.election is not None:
         return before.election.office
     return (command.office or None) if command.subject is Subject.ELECTION else None
@@ -158,7 +160,7 @@ def edit(
 ) -> StepOutcome:
     """修改草案: replace a draft's content. Raises: IllegalTransition, and the refusals of `draft`."""
     row = _check_draft(command, principal, vote.state, Step.EDIT, vote.community, before=before, now=now)
-    return apply_row(vote, row, **_draft_fields(command, before))
+    return apply_row(vote, row, **_validate_draft(command, before))
 
 
 def take_back(vote: Vote, principal: Principal, *, now: datetime) -> StepOutcome:
@@ -169,13 +171,13 @@ def take_back(vote: Vote, principal: Principal, *, now: datetime) -> StepOutcome
     return apply_row(vote, row, candidates=(), slate=(), options=options, **_FIELDS_TO_RESET[vote.state])
 
 
-def required_run_off(election: Vote | None) -> RunOff | None:
+def find_required_run_off(election: Vote | None) -> RunOff | None:
     """Return the run-off that an election requires; None if there is none or it is not final yet."""
     final = election is not None and election.state in (State.CERTIFIED, State.REJECTED)
     return election.run_off if election is not None and final else None
 
 
-def _run_off_mismatch(command: commands.VoteContent, election: Vote | None) -> str | None:
+def _find_run_off_mismatch(command: commands.VoteContent, election: Vote | None) -> str | None:
     """Return the name of the first field in which a run-off does not fit its election, or None."""
     if election is None:
         return None
@@ -188,7 +190,7 @@ def _run_off_mismatch(command: commands.VoteContent, election: Vote | None) -> s
     return next((name for name, holds in same.items() if not holds), None)
 
 
-def subjects_of(vote: Vote, topic: Topic | None) -> wording.SubjectMatch:
+def match_subjects(vote: Vote, topic: Topic | None) -> wording.SubjectMatch:
     """Return the subjects of a vote's question.
 
     The subject named in the vote applies first, then the subject of its topic, then any inferred from the
@@ -198,25 +200,25 @@ def subjects_of(vote: Vote, topic: Topic | None) -> wording.SubjectMatch:
         return wording.SubjectMatch()
     code = vote.topic_subject or (None if topic is None else topic.subject)
     text = f"{vote.title}\n{vote.text}"
-    return wording.from_text(text) if code is None else wording.from_code_and_text(code, text)
+    return wording.match_text(text) if code is None else wording.match_code_and_text(code, text)
 
 
-def subjects_after_correction(
+def match_corrected_subjects(
     vote: Vote, command: commands.CorrectNotice, topic: Topic | None
 ) -> wording.SubjectMatch:
     """Return the subject of a corrected notice; empty if its wording is unchanged."""
     corrected = msgspec.structs.replace(
         vote, title=command.title or vote.title, text=command.text or vote.text
     )
-    return wording.SubjectMatch() if corrected == vote else subjects_of(corrected, topic)
+    return wording.SubjectMatch() if corrected == vote else match_subjects(corrected, topic)
 
 
-def doubted_subjects(vote: Vote, topic: Topic | None = None) -> tuple[str, ...]:
-    """Return the listed subjects that a question may concern, although it is not held to their rules."""
+def list_doubted_subjects(vote: Vote, topic: Topic | None = None) -> tuple[str, ...]:
+    """Return the subjects with special rules that a question may concern, but whose rules are not applied."""
     if vote.subject is not Subject.QUESTION:
         return ()
     code = vote.topic_subject or (None if topic is None else topic.subject)
-    doubted = wording.doubted_subjects(f"{vote.title}\n{vote.text}", code)
+    doubted = wording.list_doubted_subjects(f"{vote.title}\n{vote.text}", code)
     if vote.topic_subject is None and topic is not None:
         # Whether it needs a hearing was settled when the topic was admitted.
         doubted = tuple(each for each in doubted if each.of_owners)

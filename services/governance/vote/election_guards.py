@@ -1,4 +1,7 @@
-"""Guards that apply only to elections. Pure."""
+"""Guards that apply only to elections. Pure.
+
+Each docstring states a condition. A `require_` guard raises a refusal if it does not hold.
+"""
 
 from datetime import timedelta
 
@@ -14,28 +17,28 @@ from services.governance.vote.errors import (
     RunOffExists,
     TooManySeats,
 )
-from services.governance.vote.guards import GuardInput, not_before
+from services.governance.vote.guards import GuardInput, check_not_before
 
-MOST_SEATS = 9
+MAX_SEATS = 9
 _TO_VOID = timedelta(days=10)
 # A ballot holds fifty names, and there are more candidates than seats.
-MOST_REPRESENTATIVES = 40
+MAX_REPRESENTATIVES = 40
 
 
-def seats_valid(facts: GuardInput) -> None:
+def require_valid_seats(facts: GuardInput) -> None:
     """A committee has one to nine seats, representatives up to forty, and other votes none.
 
     Raises: TooManySeats, NoElection.
     """
     if facts.subject is Subject.ELECTION:
-        most = MOST_REPRESENTATIVES if facts.office is Office.REPRESENTATIVES else MOST_SEATS
+        most = MAX_REPRESENTATIVES if facts.office is Office.REPRESENTATIVES else MAX_SEATS
         if facts.seats is None or not 1 <= facts.seats <= most:
             raise TooManySeats(field="seats", reason="out_of_range", at_most=most)
     elif facts.seats is not None:
         raise NoElection("only an election has seats", field="seats")
 
 
-def run_off_valid(facts: GuardInput) -> None:
+def require_valid_run_off(facts: GuardInput) -> None:
     """An election has at most one run-off, for the seats that it left vacant.
 
     Raises: NoRunOff, RunOffDiffers, RunOffExists.
@@ -50,7 +53,7 @@ def run_off_valid(facts: GuardInput) -> None:
         raise RunOffExists
 
 
-def is_an_election(facts: GuardInput) -> None:
+def require_election(facts: GuardInput) -> None:
     """The vote is an election or its run-off. Raises: NoElection."""
     if facts.subject not in ELECTING:
         raise NoElection("this vote has no candidates")
@@ -62,39 +65,45 @@ def is_round(facts: GuardInput) -> bool:
 
 
 def is_outdated(facts: GuardInput) -> bool:
-    """The vote is a run-off that the round before it no longer calls for."""
+    """The vote is a run-off that the result of the previous round no longer requires."""
     return facts.is_outdated
 
 
-def district_had_time(facts: GuardInput) -> None:
-    """Ten days have passed since a complaint was upheld, in which the district can void. Raises: TooEarly."""
+def require_voiding_period_over(facts: GuardInput) -> None:
+    """The ten days in which the district can void the vote after upholding a complaint have passed.
+
+    Raises: TooEarly.
+    """
     if facts.complaint_upheld_at is not None:
-        not_before(facts.complaint_upheld_at + _TO_VOID, facts.now)
+        check_not_before(facts.complaint_upheld_at + _TO_VOID, facts.now)
 
 
 def shares_roll(facts: GuardInput) -> bool:
-    """The round has the roll of an earlier one."""
+    """The round uses the roll of an earlier round."""
     return facts.shares_roll
 
 
 def has_own_roll(facts: GuardInput) -> bool:
-    """The vote's roll is made for it."""
+    """The vote has a roll of its own."""
     return not facts.shares_roll
 
 
-def no_round(facts: GuardInput) -> None:
-    """The vote is no round of a committee's election, whose rule follows from its form. Raises: Conflict."""
+def require_not_a_round(facts: GuardInput) -> None:
+    """The vote is not a round of a committee's election, whose rule is set by the method of election.
+
+    Raises: Conflict.
+    """
     if facts.is_round:
         raise Conflict("to change the form of an election, void this round and call the election again")
 
 
-def mandate_unused(facts: GuardInput) -> None:
+def require_mandate_unused(facts: GuardInput) -> None:
     """Nobody has voted for the giver of the mandate yet. Raises: Participated."""
     if facts.mandate_used:
         raise Participated
 
 
-def candidates_named(facts: GuardInput) -> None:
+def require_candidates_named(facts: GuardInput) -> None:
     """The candidates of an election have been named. Raises: NoCandidates."""
     if facts.subject in ELECTING and not facts.options:
         raise NoCandidates

@@ -94,7 +94,7 @@ class ProofNeeded(Refusal):
 
 
 class PhoneUnconfirmed(Refusal):
-    """Staff entered the elector's number around the time of the vote, and nobody has confirmed it."""
+    """Staff entered the elector's phone number around the time of the vote, and nobody has confirmed it."""
 
     code = "phone_unconfirmed"
 
@@ -111,7 +111,7 @@ class Participated(Refusal):
     code = "participated"
 
 
-class BallotUnfit(Refusal):
+class InvalidBallot(Refusal):
     """The ballot does not have the required form; `field` says where."""
 
     code = "ballot_unfit"
@@ -127,7 +127,7 @@ class BallotExists(Conflict):
     """Another ballot has this id; the client has to make a new one."""
 
 
-class SlipUnfit(Invalid):
+class InvalidSlip(Invalid):
     """A slip needs a number in a secret vote and an entitlement in an open one; see `field`."""
 
 
@@ -183,13 +183,13 @@ class SlipsMissing(Refusal):
 
 
 class BoxesMissing(Refusal):
-    """Only `settled` of a vote's `boxes` have totals on which two people agree."""
+    """Some boxes are not settled: two people agree on the totals of only `settled` of the `boxes`."""
 
     code = "boxes_missing"
 
 
 class TotalsDoNotAddUp(Refusal):
-    """No real papers can give the figures of a tally sheet; `field` says where to look."""
+    """The figures of a tally sheet are impossible; `field` names the one to check."""
 
     code = "totals_do_not_add_up"
 
@@ -244,7 +244,7 @@ class RunOffExists(Conflict):
     """The election has a run-off already."""
 
 
-class CodeUnfit(Invalid):
+class InvalidCandidateCode(Invalid):
     """A candidate's code is not valid.
 
     A code has at most twenty lower-case letters, digits and hyphens, and cannot be "yes", "no" or "abstain".
@@ -289,7 +289,7 @@ class NotWritten(Invalid):
     says = "a mandate is written: add its scan"
 
 
-class HolderUnfit(Invalid):
+class InvalidHolder(Invalid):
     """The holder of a mandate has to be another elector on the same roll, and not a candidate."""
 
 

@@ -1,6 +1,7 @@
-"""Conditions of a vote's life-cycle table: predicates select a row, guards refuse a step. Pure.
+"""The conditions of a vote's life-cycle table. Pure.
 
-Periods come from the vote's rule, in days of 24 hours.
+Each docstring states a condition. A predicate selects a row of the table, and a `require_` guard raises a
+refusal if its condition does not hold. Periods come from the vote's rule, in days of 24 hours.
 """
 
 from datetime import date, datetime, timedelta
@@ -12,7 +13,7 @@ from contracts.governance.views.elections import Office, RunOff
 from contracts.governance.views.rules import DecisionRule, Outcome, Subject
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
-from services.governance.errors import AlreadyResolved, ObjectionsOpen, RuleUnfit, TooEarly
+from services.governance.errors import AlreadyResolved, ObjectionsOpen, TooEarly, UnsuitableRule
 from services.governance.roll.roll import Roll, describe_electorate
 from services.governance.topic.errors import HearingRequired
 from services.governance.topic.wording import SubjectMatch
@@ -101,66 +102,66 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     polls_open_at: datetime | None = None
 
 
-def opening_due(facts: GuardInput) -> bool:
+def is_opening_due(facts: GuardInput) -> bool:
     """The announced opening time has come."""
     return facts.opens_at is not None and facts.opens_at <= facts.now
 
 
-def _closing_time_passed(facts: GuardInput) -> bool:
+def _has_closing_time_passed(facts: GuardInput) -> bool:
     return facts.closes_at is not None and facts.closes_at <= facts.now
 
 
-def extension_due(facts: GuardInput) -> bool:
+def is_extension_due(facts: GuardInput) -> bool:
     """The announced closing time has come, too few have taken part, and an extension was announced."""
-    return _closing_time_passed(facts) and not facts.quorum_met and facts.extended_until is not None
+    return _has_closing_time_passed(facts) and not facts.quorum_met and facts.extended_until is not None
 
 
-def closing_due(facts: GuardInput) -> bool:
+def is_closing_due(facts: GuardInput) -> bool:
     """The announced closing time has come."""
-    return _closing_time_passed(facts)
+    return _has_closing_time_passed(facts)
 
 
-def quorum_reached(facts: GuardInput) -> bool:
+def has_quorum(facts: GuardInput) -> bool:
     """Turnout meets the quorum."""
     return facts.outcome is not None and facts.outcome.valid
 
 
-def quorum_missed(facts: GuardInput) -> bool:
+def lacks_quorum(facts: GuardInput) -> bool:
     """Turnout misses the quorum, so nothing is decided."""
-    return not quorum_reached(facts)
+    return not has_quorum(facts)
 
 
-def passed(facts: GuardInput) -> bool:
+def has_passed(facts: GuardInput) -> bool:
     """The question has passed."""
     return facts.outcome is not None and facts.outcome.passed is True
 
 
-def not_passed(facts: GuardInput) -> bool:
+def has_not_passed(facts: GuardInput) -> bool:
     """The question has not passed."""
-    return not passed(facts)
+    return not has_passed(facts)
 
 
-def studied(facts: GuardInput) -> bool:
+def is_studied(facts: GuardInput) -> bool:
     """The Party organisation has studied the matter."""
     return facts.studied
 
 
-def not_studied(facts: GuardInput) -> bool:
+def is_not_studied(facts: GuardInput) -> bool:
     """The Party organisation has not studied the matter."""
     return not facts.studied
 
 
-def voted_on_paper(facts: GuardInput) -> bool:
+def has_paper_ballots(facts: GuardInput) -> bool:
     """There are paper ballots."""
     return facts.papers > 0
 
 
-def not_on_paper(facts: GuardInput) -> bool:
+def has_no_paper_ballots(facts: GuardInput) -> bool:
     """All ballots were cast online."""
-    return not voted_on_paper(facts)
+    return not has_paper_ballots(facts)
 
 
-def papers_marked(facts: GuardInput) -> None:
+def require_papers_marked(facts: GuardInput) -> None:
     """Paper ballots are distinguishable from online ballots, so they can be entered again.
 
     Raises: PapersNotMarked.
@@ -169,66 +170,66 @@ def papers_marked(facts: GuardInput) -> None:
         raise PapersNotMarked
 
 
-def repeatable(facts: GuardInput) -> None:
+def require_repeatable(facts: GuardInput) -> None:
     """A vote is repeated only if the earlier one decided nothing. Raises: NotRepeatable."""
     if facts.repeats is not None and facts.repeats not in _REPEATABLE:
         raise NotRepeatable("the result of that vote stands")
 
 
-def open_if_weighted(facts: GuardInput) -> None:
-    """A vote weighted by area is open, since secret ballots carry no weight. Raises: RuleUnfit."""
+def require_open_if_weighted(facts: GuardInput) -> None:
+    """A vote weighted by area is open, since secret ballots carry no weight. Raises: UnsuitableRule."""
     if facts.roll_kind is RollKind.OWNERS and facts.mode is BallotMode.SECRET:
-        raise RuleUnfit("owners vote openly, weighted by area", field="mode")
+        raise UnsuitableRule("owners vote openly, weighted by area", field="mode")
 
 
-def secret_if_election(facts: GuardInput) -> None:
-    """Elections and recalls are decided by secret ballot 无记名投票. Raises: RuleUnfit.
+def require_secret_if_election(facts: GuardInput) -> None:
+    """Elections and recalls are decided by secret ballot 无记名投票. Raises: UnsuitableRule.
 
     This is the product's own rule, so that no voter has to fear the committee that they vote on.
     """
     if facts.subject is not Subject.QUESTION and facts.mode is BallotMode.OPEN:
-        raise RuleUnfit("elections and recalls are secret", field="mode")
+        raise UnsuitableRule("elections and recalls are secret", field="mode")
 
 
-def not_in_future(facts: GuardInput) -> None:
+def require_study_not_in_future(facts: GuardInput) -> None:
     """The study was not held in the future. Raises: OccurredInFuture."""
     if facts.on is None or facts.on > facts.today:
         raise OccurredInFuture(field="studied_on")
 
 
-def studied_where_important(facts: GuardInput) -> None:
+def require_study_if_important(facts: GuardInput) -> None:
     """The Party organisation studies important matters first (2026, article 30). Raises: NotYetStudied."""
     if facts.important:
         raise NotYetStudied
 
 
-def rule_fits(facts: GuardInput) -> None:
-    """The rule is in force, and is for this subject and these electors. Raises: RuleUnfit."""
+def require_suitable_rule(facts: GuardInput) -> None:
+    """The rule is in force, and is for this subject and these electors. Raises: UnsuitableRule."""
     rule = facts.rule
     if rule is None or not facts.rule_in_force:
-        raise RuleUnfit("not in force", field="rule")
+        raise UnsuitableRule("not in force", field="rule")
     if rule.subject is not facts.subject:
-        raise RuleUnfit(f"this rule is for {rule.subject}", field="subject")
+        raise UnsuitableRule(f"this rule is for {rule.subject}", field="subject")
     if facts.roll_kind is None or facts.roll_kind.value not in {each.value for each in rule.electorates}:
-        raise RuleUnfit(describe_electorate(rule), field="roll_kind")
+        raise UnsuitableRule(describe_electorate(rule), field="roll_kind")
 
 
-def rule_strict_enough(facts: GuardInput) -> None:
+def require_strict_enough_rule(facts: GuardInput) -> None:
     """The owners decide what 民法典 278 leaves to them, and items 6 to 8 by three quarters.
 
-    Raises: RuleUnfit.
+    Raises: UnsuitableRule.
     """
     major = next((each.code for each in facts.about.subjects if each.major), None)
-    if major is not None and rule_of(facts).code != MAJOR_RULE:
-        raise RuleUnfit(
+    if major is not None and get_bound_rule(facts).code != MAJOR_RULE:
+        raise UnsuitableRule(
             "owners decide this with three quarters; choose CN-OWNERS.major", field="rule", subject=major
         )
     theirs = next((each.code for each in facts.about.subjects if each.of_owners), None)
     if theirs is not None and facts.roll_kind is not RollKind.OWNERS:
-        raise RuleUnfit("owners decide this; change the draft", field="roll_kind", subject=theirs)
+        raise UnsuitableRule("owners decide this; change the draft", field="roll_kind", subject=theirs)
 
 
-def heard_where_listed(facts: GuardInput) -> None:
+def require_hearing_held(facts: GuardInput) -> None:
     """A hearing has been held if the subject requires a hearing. Raises: HearingRequired."""
     listed = next((each.code for each in facts.about.subjects if each.hearing), None)
     if listed is not None and not facts.heard:
@@ -237,42 +238,42 @@ def heard_where_listed(facts: GuardInput) -> None:
         )
 
 
-def upheld(facts: GuardInput) -> bool:
+def is_upheld(facts: GuardInput) -> bool:
     """The objection is upheld."""
     return facts.upheld
 
 
-def dismissed(facts: GuardInput) -> bool:
+def is_dismissed(facts: GuardInput) -> bool:
     """The objection is dismissed."""
-    return not upheld(facts)
+    return not is_upheld(facts)
 
 
-def result_may_be_objected_to(facts: GuardInput) -> None:
+def require_publication_running(facts: GuardInput) -> None:
     """The publication period of the result has not ended. Raises: TooLate."""
-    until = _published_at_or_now(facts) + timedelta(days=rule_of(facts).publication_days)
+    until = _get_publication_time(facts) + timedelta(days=get_bound_rule(facts).publication_days)
     if until <= facts.now:
         raise TooLate(until=until.isoformat())
 
 
-def not_answered_before(facts: GuardInput) -> None:
+def require_unanswered(facts: GuardInput) -> None:
     """The objection has no answer yet. Raises: AlreadyResolved."""
     if facts.answered:
         raise AlreadyResolved
 
 
-def objections_answered(facts: GuardInput) -> None:
+def require_objections_answered(facts: GuardInput) -> None:
     """Every objection has been answered. Raises: ObjectionsOpen."""
     if facts.open_objections:
         raise ObjectionsOpen(number=facts.open_objections)
 
 
-def recounted(facts: GuardInput) -> None:
+def require_recounted(facts: GuardInput) -> None:
     """The ballots have been recounted since an objection was upheld. Raises: ObjectionUpheld."""
     if facts.upheld_at is not None and (facts.counted_at is None or facts.counted_at <= facts.upheld_at):
         raise ObjectionUpheld("the ballots have to be recounted first")
 
 
-def times_in_order(facts: GuardInput) -> None:
+def require_times_in_order(facts: GuardInput) -> None:
     """The opening time is in the future, the closing time is later, and any extension is later still.
 
     Raises: TimesNotInOrder.
@@ -287,8 +288,8 @@ def times_in_order(facts: GuardInput) -> None:
         )
 
 
-def polls_follow_online_voting(facts: GuardInput) -> None:
-    """With ballot boxes, online voting ends before the polls open, so that the lists leave its voters out.
+def require_polls_after_online_voting(facts: GuardInput) -> None:
+    """With ballot boxes, online voting ends before the polls open, so that signing lists omit online voters.
 
     Raises: TimesNotInOrder.
     """
@@ -312,7 +313,7 @@ def polls_follow_online_voting(facts: GuardInput) -> None:
         )
 
 
-def times_plausible(facts: GuardInput) -> None:
+def require_plausible_times(facts: GuardInput) -> None:
     """The vote lasts at least an hour and ends within half a year, unless the times are confirmed.
 
     Raises: PleaseConfirm.
@@ -327,34 +328,36 @@ def times_plausible(facts: GuardInput) -> None:
             raise PleaseConfirm(f"more than {_FAR.days} days ahead", field=name)
 
 
-def noticed_early_enough(facts: GuardInput) -> None:
+def require_timely_notice(facts: GuardInput) -> None:
     """The vote is announced as many days ahead as its rule says. Raises: TooEarly."""
     opens_at = facts.now if facts.opens_at is None else facts.opens_at
-    not_before(facts.now + timedelta(days=rule_of(facts).notice_days), opens_at)
+    check_not_before(facts.now + timedelta(days=get_bound_rule(facts).notice_days), opens_at)
 
 
-def published_long_enough(facts: GuardInput) -> None:
+def require_publication_over(facts: GuardInput) -> None:
     """The result has been published for as many days as the rule says. Raises: TooEarly."""
-    not_before(_published_at_or_now(facts) + timedelta(days=rule_of(facts).publication_days), facts.now)
+    check_not_before(
+        _get_publication_time(facts) + timedelta(days=get_bound_rule(facts).publication_days), facts.now
+    )
 
 
-def no_work_items(facts: GuardInput) -> None:
+def require_no_work_items(facts: GuardInput) -> None:
     """No work is assigned for a question that has not passed. Raises: NothingDecided."""
     if facts.items:
         raise NothingDecided
 
 
-def not_before(earliest: datetime, at: datetime) -> None:
+def check_not_before(earliest: datetime, at: datetime) -> None:
     """Check that `at` is not before `earliest`. Raises: TooEarly."""
     if at < earliest:
         raise TooEarly(not_before=earliest.isoformat())
 
 
-def rule_of(facts: GuardInput) -> DecisionRule:
+def get_bound_rule(facts: GuardInput) -> DecisionRule:
     """Return the rule that the vote is bound to."""
     assert facts.rule is not None, "every later step has the rule"
     return facts.rule
 
 
-def _published_at_or_now(facts: GuardInput) -> datetime:
+def _get_publication_time(facts: GuardInput) -> datetime:
     return facts.now if facts.published_at is None else facts.published_at

@@ -16,13 +16,13 @@ from contracts.governance.events import ElectionContested, VoteNoticeVoided
 from contracts.governance.views.votes import About, ObjectionReceipt, VoteReceipt
 from contracts.registry.events import RollAnswered
 from contracts.rpc import Command
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 from services.governance.live_notices import publish_news
 from services.governance.reference.reorganisations import has_ended, refuse_if_ended
 from services.governance.reference.repository import Grids
 from services.governance.roll.repository import Entries, RollEntryRow, Rolls
-from services.governance.roll.roll import first_mismatch, is_expected, receive, request
-from services.governance.rule.rules import rule_of, rules_in_force
+from services.governance.roll.roll import add_chunk, build_request, find_mismatch, is_expected
+from services.governance.rule.rules import get_rule, list_rules_in_force
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic, require_decidable, require_in_community
 from services.governance.vote import drafting, reads, results
@@ -31,15 +31,21 @@ from services.governance.vote.box_repository import Pollings, outdate_lists
 from services.governance.vote.errors import ObjectionExists, UnknownObjection, VoteExists
 from services.governance.vote.lifecycle import By, State, Step, transition
 from services.governance.vote.persistence import (
+    find_roll,
     load,
     load_for_command,
     notify_voters,
-    roll_if_any,
     save,
-    save_unstepped,
+    save_without_step,
 )
-from services.governance.vote.repository import Correction, Corrections, ObjectionStore, Votes, notice_of
-from services.governance.vote.vote import StepOutcome, Vote, apply_row, guard_input
+from services.governance.vote.repository import (
+    Correction,
+    Corrections,
+    ObjectionStore,
+    Votes,
+    snapshot_notice,
+)
+from services.governance.vote.vote import StepOutcome, Vote, apply_row, build_guard_input
 from services.refusals import UnknownPlace
 from services.wording import fit_text
 
@@ -53,10 +59,10 @@ def draft_vote(command: commands.DraftVote, uow: UnitOfWork) -> VoteReceipt:
     """
     if uow.store(Votes).get(command.vote_id) is not None:
         raise VoteExists
-    command = _within_grid(command, uow)
-    community = _community_of(command.place, uow)
+    command = _resolve_grid(command, uow)
+    community = _find_community(command.place, uow)
     refuse_if_ended(community, uow)
-    before = _related_votes(command, community, uow)
+    before = _load_related_votes(command, community, uow)
     return save(drafting.draft(command, uow.principal, community=community, before=before, now=uow.now), uow)
 
 
@@ -65,14 +71,14 @@ def edit_draft(command: commands.EditDraft, uow: UnitOfWork) -> VoteReceipt:
 
     Raises: UnknownVote, StaleVersion, UnknownPlace, and the refusals of `drafting.edit`.
     """
-    vote, command = load_for_command(command, uow), _within_grid(command, uow)
-    if _community_of(command.place, uow) != vote.community:
+    vote, command = load_for_command(command, uow), _resolve_grid(command, uow)
+    if _find_community(command.place, uow) != vote.community:
         raise UnknownPlace(place=command.place)
-    before = _related_votes(command, vote.community, uow, run_off_of=vote.run_off_of)
+    before = _load_related_votes(command, vote.community, uow, run_off_of=vote.run_off_of)
     return save(drafting.edit(vote, command, uow.principal, before=before, now=uow.now), uow)
 
 
-def _related_votes(
+def _load_related_votes(
     command: commands.VoteContent, community: str, uow: UnitOfWork, *, run_off_of: UUID | None = None
 ) -> drafting.RelatedVotes:
     """Load the votes that a draft refers to; `run_off_of` is the election that it already follows.
@@ -100,7 +106,7 @@ def take_back(command: commands.TakeBack, uow: UnitOfWork) -> VoteReceipt:
 
 
 def _unfreeze_roll(vote: Vote, uow: UnitOfWork) -> None:
-    roll = roll_if_any(vote, uow)
+    roll = find_roll(vote, uow)
     if roll is not None and roll.frozen_at is not None:
         uow.store(Rolls).put(roll.id, msgspec.structs.replace(roll, frozen_at=None))
 
@@ -113,36 +119,36 @@ def record_study(command: commands.RecordStudy, uow: UnitOfWork) -> VoteReceipt:
 
 def bind_rule(command: commands.BindRule, uow: UnitOfWork) -> VoteReceipt:
     """确定规则: bind a vote to its rule. Raises: UnknownRule, HearingRequired."""
-    vote, rule = load_for_command(command, uow), rule_of(command.rule)
-    topic = _topic_of(vote, uow)
+    vote, rule = load_for_command(command, uow), get_rule(command.rule)
+    topic = _find_topic(vote, uow)
     if topic is not None:
         require_decidable(topic, topic.community)
     step = vote_steps.bind_rule(
         vote,
         rule,
         uow.principal,
-        in_force=rule in rules_in_force(local_day(uow.now)),
-        about=drafting.subjects_of(vote, topic),
+        in_force=rule in list_rules_in_force(local_day(uow.now)),
+        about=drafting.match_subjects(vote, topic),
         heard=topic is not None and topic.hearing_id is not None,
         now=uow.now,
     )
     return save(step, uow)
 
 
-def _topic_of(vote: Vote, uow: UnitOfWork) -> Topic | None:
+def _find_topic(vote: Vote, uow: UnitOfWork) -> Topic | None:
     return None if vote.topic_id is None else uow.store(Topics).get(vote.topic_id)
 
 
 def request_roll(command: commands.RequestRoll, uow: UnitOfWork) -> VoteReceipt:
     """编制名册: request the roll from registry. Raises: UnknownPlace if the place was dissolved."""
     vote = load_for_command(command, uow)
-    step, roll = vote_steps.request_roll(vote, roll_if_any(vote, uow), command, uow.principal, now=uow.now)
+    step, roll = vote_steps.request_roll(vote, find_roll(vote, uow), command, uow.principal, now=uow.now)
     grid = uow.store(Grids).get(vote.place)
     if has_ended(vote.place, uow) if grid is None else not grid.exists(uow.now):
         raise UnknownPlace(place=vote.place)
     uow.store(Rolls).put(roll.id, roll)
     event = msgspec.structs.replace(
-        request(roll, vote.places),
+        build_request(roll, vote.places),
         election_id=vote.election_id or msgspec.UNSET,
         representatives=vote.representatives or msgspec.UNSET,
     )
@@ -150,7 +156,7 @@ def request_roll(command: commands.RequestRoll, uow: UnitOfWork) -> VoteReceipt:
     return save(step, uow)
 
 
-def roll_answered(fact: RollAnswered, uow: UnitOfWork) -> None:
+def store_roll_chunk(fact: RollAnswered, uow: UnitOfWork) -> None:
     """名册编成: store a chunk of the roll; after the last one, verify and publish the roll."""
     roll = uow.store(Rolls).get(fact.roll_id)
     if roll is None or not is_expected(roll, fact):
@@ -159,13 +165,13 @@ def roll_answered(fact: RollAnswered, uow: UnitOfWork) -> None:
     for entry in fact.entries:
         entries.append(RollEntryRow(roll.id, entry))
     last = fact.chunk == fact.chunks
-    roll = receive(roll, fact, entries.all_of(roll.id) if last else (), now=uow.now)
+    roll = add_chunk(roll, fact, entries.list_all(roll.id) if last else (), now=uow.now)
     uow.store(Rolls).put(roll.id, roll)
     vote = uow.store(Votes).get(roll.vote_id)
     # Another roll may have been requested meanwhile.
     if vote is None or vote.roll_id != roll.id:
         return
-    facts = guard_input(vote, by=By.REGISTRY, now=uow.now, roll=roll)
+    facts = build_guard_input(vote, by=By.REGISTRY, now=uow.now, roll=roll)
     row = transition(vote.state, Step.ROLL_ANSWERED, facts, kind=Trigger.FACT)
     if row is not None:
         save(apply_row(vote, row), uow, by=By.REGISTRY)
@@ -174,14 +180,14 @@ def roll_answered(fact: RollAnswered, uow: UnitOfWork) -> None:
 def freeze_roll(command: commands.FreezeRoll, uow: UnitOfWork) -> VoteReceipt:
     """锁定名册: verify the stored entries once more and freeze the roll."""
     vote = load_for_command(command, uow)
-    roll = roll_if_any(vote, uow)
-    whole = None if roll is None else first_mismatch(roll, uow.store(Entries).all_of(roll.id))
+    roll = find_roll(vote, uow)
+    whole = None if roll is None else find_mismatch(roll, uow.store(Entries).list_all(roll.id))
     step, frozen = vote_steps.freeze_roll(
         vote,
         roll,
         uow.principal,
         difference=whole,
-        objections=uow.store(ObjectionStore).objected(vote.id, About.ROLL),
+        objections=uow.store(ObjectionStore).read_status(vote.id, About.ROLL),
         now=uow.now,
     )
     uow.store(Rolls).put(frozen.id, frozen)
@@ -191,7 +197,7 @@ def freeze_roll(command: commands.FreezeRoll, uow: UnitOfWork) -> VoteReceipt:
 def give_notice(command: commands.GiveNotice, uow: UnitOfWork) -> VoteReceipt:
     """公告: give public notice."""
     vote = load_for_command(command, uow)
-    roll, with_boxes = roll_if_any(vote, uow), uow.store(Pollings).of(vote) is not None
+    roll, with_boxes = find_roll(vote, uow), uow.store(Pollings).find_current(vote) is not None
     return save(
         vote_steps.give_notice(vote, roll, command, uow.principal, with_boxes=with_boxes, now=uow.now), uow
     )
@@ -200,22 +206,22 @@ def give_notice(command: commands.GiveNotice, uow: UnitOfWork) -> VoteReceipt:
 def correct_notice(command: commands.CorrectNotice, uow: UnitOfWork) -> VoteReceipt:
     """更正公告: correct the notice; the earlier version stays on record, with the reason."""
     vote = load_for_command(command, uow)
-    topic = _topic_of(vote, uow)
+    topic = _find_topic(vote, uow)
     step = vote_steps.correct_notice(
         vote,
-        roll_if_any(vote, uow),
+        find_roll(vote, uow),
         command,
         uow.principal,
-        about=drafting.subjects_after_correction(vote, command, topic),
+        about=drafting.match_corrected_subjects(vote, command, topic),
         heard=topic is not None and topic.hearing_id is not None,
         now=uow.now,
     )
     correction = Correction(
         vote_id=vote.id,
-        notice=notice_of(vote),
+        notice=snapshot_notice(vote),
         decided_at=uow.now,
         decided_by=vote.led_by,
-        reason=fit_text(command.reason, "reason", vote_steps.SHORTEST, vote_steps.LONGEST_TEXT),
+        reason=fit_text(command.reason, "reason", vote_steps.MIN_TEXT_LENGTH, vote_steps.MAX_TEXT_LENGTH),
     )
     uow.store(Corrections).append(correction)
     outdate_lists(vote, uow)
@@ -225,10 +231,10 @@ def correct_notice(command: commands.CorrectNotice, uow: UnitOfWork) -> VoteRece
 def object_to(command: commands.ObjectToVote, uow: UnitOfWork) -> ObjectionReceipt:
     """提出异议: raise an objection. Raises: ObjectionExists."""
     vote, elector = _load_for_objection(command, uow)
-    roll = roll_if_any(vote, uow)
+    roll = find_roll(vote, uow)
     step, objection = results.object_to(vote, roll, command, uow.principal, elector=elector, now=uow.now)
     save(step, uow)
-    _tell_of_contest(vote, objection, uow)
+    _notify_of_objection(vote, objection, uow)
     return _save_objection(objection, uow)
 
 
@@ -236,21 +242,24 @@ def complain(command: commands.ComplainOfElection, uow: UnitOfWork) -> Objection
     """选举申诉: complain to the district. Raises: ObjectionExists, and the refusals of `results.complain`."""
     vote, elector = _load_for_objection(command, uow)
     complaint = results.complain(vote, command, uow.principal, elector=elector, now=uow.now)
-    save_unstepped(vote, uow, action=command.method)
-    _tell_of_contest(vote, complaint, uow)
+    save_without_step(vote, uow, action=command.method)
+    _notify_of_objection(vote, complaint, uow)
     return _save_objection(complaint, uow)
 
 
 def _load_for_objection(command: commands.ObjectToVote, uow: UnitOfWork) -> tuple[Vote, bool]:
-    """Return the vote, and whether the caller is one of its electors. Raises: ObjectionExists."""
+    """Load a vote for a new objection; return it, and whether the caller is one of its electors.
+
+    Raises: ObjectionExists.
+    """
     vote = load(command.vote_id, uow)
     if uow.store(ObjectionStore).get(command.objection_id) is not None:
         raise ObjectionExists
-    return vote, bool(reads.entitlements(uow.connection, vote.id, of=account_of(uow.principal)))
+    return vote, bool(reads.list_entitlements(uow.connection, vote.id, of=require_account(uow.principal)))
 
 
-def _tell_of_contest(vote: Vote, objection: results.Objection, uow: UnitOfWork) -> None:
-    """In an election, tell those who have to act on an objection; they do not look at the vote every day."""
+def _notify_of_objection(vote: Vote, objection: results.Objection, uow: UnitOfWork) -> None:
+    """In an election, notify those who must answer an objection, since they do not check the vote daily."""
     if vote.election_id is not None:
         event = ElectionContested(
             election_id=vote.election_id,
@@ -271,20 +280,20 @@ def answer_objection(command: commands.AnswerObjection, uow: UnitOfWork) -> Obje
         raise UnknownObjection
     if results.is_for_district(vote, objection.about):
         answered = results.answer_for_district(objection, command, uow.principal, now=uow.now)
-        save_unstepped(vote, uow, action=command.method)
+        save_without_step(vote, uow, action=command.method)
         if answered.upheld:
-            _tell_of_contest(vote, answered, uow)
+            _notify_of_objection(vote, answered, uow)
     else:
         step, answered = results.answer_objection(vote, objection, command, uow.principal, now=uow.now)
         _save_answer(vote, step, uow)
     if not answered.in_person:
-        event = results.answered_event(answered)
+        event = results.build_answered_event(answered)
         uow.outbox.event(event, subject=f"objection:{answered.id}", sequence=1, ordering_key=str(vote.id))
     return _save_objection(answered, uow)
 
 
 def _save_answer(vote: Vote, step: StepOutcome, uow: UnitOfWork) -> None:
-    """Save a vote after an answer, which may have led it back to its roll."""
+    """Save a vote after an objection was answered, which may have reopened its roll."""
     if step.vote.state is State.ROLL_PUBLISHED:
         _unfreeze_roll(vote, uow)
         if vote.state is State.NOTICED:
@@ -299,8 +308,11 @@ def _save_objection(objection: results.Objection, uow: UnitOfWork) -> ObjectionR
     )
 
 
-def _within_grid(content: Content, uow: UnitOfWork) -> Content:
-    """Read a `place` whose code continues that of a grid, such as a doorway's, as that part of the grid."""
+def _resolve_grid(content: Content, uow: UnitOfWork) -> Content:
+    """If `place` is part of a grid, such as a doorway, set `place` to the grid and `places` to that part.
+
+    The grid is found by removing segments from the end of the code.
+    """
     code, grids = content.place, uow.store(Grids)
     while code and not content.places and grids.get(code) is None:
         code = code.rpartition("-")[0]
@@ -309,7 +321,7 @@ def _within_grid(content: Content, uow: UnitOfWork) -> Content:
     return msgspec.structs.replace(content, place=code, places=(content.place,))
 
 
-def _community_of(place: str, uow: UnitOfWork) -> str:
+def _find_community(place: str, uow: UnitOfWork) -> str:
     """Return the community of a place, which is a community or a grid. Raises: UnknownPlace."""
     if place == uow.principal.scope.get("community"):
         return place
@@ -333,7 +345,7 @@ _STEPS: tuple[tuple[type[Command[VoteReceipt]], Callable[[Any, UnitOfWork], Any]
 )
 
 EVENTS: tuple[EventRoute, ...] = (
-    on(RollAnswered, roll_answered, loads=((Rolls, lambda fact: fact.roll_id),)),
+    on(RollAnswered, store_roll_chunk, loads=((Rolls, lambda fact: fact.roll_id),)),
 )
 
 COMMANDS: tuple[CommandRoute, ...] = (

@@ -90,21 +90,21 @@ def has_voted(connection: sa.Connection, vote_id: UUID, elector: UUID) -> bool:
     return bool(connection.scalar(_VOTED, {"vote_id": vote_id, "elector": elector}))
 
 
-def electors_among(connection: sa.Connection, roll_id: UUID, accounts: Sequence[UUID]) -> frozenset[UUID]:
+def filter_electors(connection: sa.Connection, roll_id: UUID, accounts: Sequence[UUID]) -> frozenset[UUID]:
     """Return which of these accounts are on a roll."""
     return frozenset(connection.scalars(_ELECTORS, {"roll_id": roll_id, "accounts": list(accounts)}))
 
 
-def public_list(connection: sa.Connection, vote_id: UUID) -> tuple[MandateView, ...]:
+def list_public_mandates(connection: sa.Connection, vote_id: UUID) -> tuple[MandateView, ...]:
     """Return the public list of a vote's mandates."""
     return tuple(fetch_values(connection, MandateView, _LIST, {"vote_id": vote_id}))
 
 
-def own_mandates(connection: sa.Connection, vote_id: UUID, account: UUID) -> tuple[OwnMandate, ...]:
+def list_own_mandates(connection: sa.Connection, vote_id: UUID, account: UUID) -> tuple[OwnMandate, ...]:
     """Return the unused mandates that an elector or another adult of their household has given."""
     return tuple(fetch_values(connection, OwnMandate, _OWN, {"vote_id": vote_id, "account": account}))
 
 
-def sharing_with(connection: sa.Connection, roll_id: UUID, elector: UUID) -> frozenset[UUID]:
-    """Return all who may use an elector's entitlement."""
+def list_co_electors(connection: sa.Connection, roll_id: UUID, elector: UUID) -> frozenset[UUID]:
+    """Return the accounts that may use an elector's entitlement, including the elector."""
     return frozenset(connection.scalars(_SHARING, {"roll_id": roll_id, "elector": elector}))

@@ -24,18 +24,18 @@ from contracts.governance.views.paper import SlipStage
 from contracts.governance.views.votes import BallotMode
 from contracts.registry.events import RollEntry
 from contracts.vocabulary import Role
-from services.governance.authority import account_of, authorize
+from services.governance.authority import authorize, require_account
 from services.governance.vote.casting import Channel, Participation, check_choice, refuse_unless_open
 from services.governance.vote.errors import (
     AnotherClerk,
     EnvelopesOpened,
+    InvalidSlip,
     NotDisputed,
     NotHandedIn,
     NotOnRoll,
     Participated,
     SlipsMissing,
     SlipsNotTaken,
-    SlipUnfit,
     TooManySlips,
 )
 from services.governance.vote.lifecycle import CASTING, VOTE, State
@@ -135,13 +135,15 @@ class Slip(Reading, frozen=True, kw_only=True):
         return frozenset(each.by for each in (self.first, self.second, self.third) if each is not None)
 
 
-def slip_id_of(command: SlipEntry) -> UUID:
+def derive_slip_id(command: SlipEntry) -> UUID:
     """Derive a slip's id deterministically from its vote and its number or entitlement."""
     return uuid5(command.vote_id, f"slip {command.entitlement_id or command.number}")
 
 
 def authorize_clerk(vote: Vote, principal: Principal) -> None:
-    """Admit a clerk of the vote's community to its single papers, which a vote with boxes does not have.
+    """Check that the caller is a clerk of the vote's community, and that the vote has no ballot boxes.
+
+    With boxes, totals are entered instead of single papers.
 
     Raises: Forbidden, CountedByBoxes.
     """
@@ -231,20 +233,20 @@ def enter(
     """录票: record the first entry of a slip, or a second entry by another clerk.
 
     `handed_in` is the number of envelopes. For an open slip, `used` is the participation of its entitlement.
-    Raises: Forbidden, SlipsNotTaken, SlipUnfit, UnknownOption, TooManySlips, NotHandedIn, AnotherClerk,
+    Raises: Forbidden, SlipsNotTaken, InvalidSlip, UnknownOption, TooManySlips, NotHandedIn, AnotherClerk,
     NotDisputed.
     """
-    entry = _validated_entry(vote, command, principal)
+    entry = _validate_entry(vote, command, principal)
     _check_handed_in(command, handed_in=handed_in, used=used)
     if slip is None or slip.reading < vote.readings:
         return Slip(
-            id=slip_id_of(command),
+            id=derive_slip_id(command),
             vote_id=vote.id,
             number=command.number,
             entitlement_id=command.entitlement_id,
             first=entry,
             reading=vote.readings,
-            earlier=() if slip is None else (*slip.earlier, _current_reading(slip)),
+            earlier=() if slip is None else (*slip.earlier, _get_current_reading(slip)),
         )
     if slip.second is not None:
         raise NotDisputed(_NEXT[slip.stage], stage=slip.stage.value)
@@ -256,9 +258,9 @@ def enter(
 def resolve(vote: Vote, slip: Slip | None, command: ResolveSlip, principal: Principal) -> Slip:
     """核定: a third clerk resolves a slip whose two entries differ.
 
-    Raises: Forbidden, SlipsNotTaken, SlipUnfit, UnknownOption, NotDisputed, AnotherClerk.
+    Raises: Forbidden, SlipsNotTaken, InvalidSlip, UnknownOption, NotDisputed, AnotherClerk.
     """
-    entry = _validated_entry(vote, command, principal)
+    entry = _validate_entry(vote, command, principal)
     if slip is None or slip.reading < vote.readings:
         raise NotDisputed(_NEXT[SlipStage.ENTERED_ONCE], stage="-" if slip is None else slip.stage.value)
     if slip.stage is not SlipStage.DISPUTED:
@@ -280,11 +282,11 @@ def refuse_unfinished(*, handed_in: int, settled: int) -> None:
         raise SlipsMissing(handed_in=handed_in, settled=settled)
 
 
-def _current_reading(slip: Slip) -> Reading:
+def _get_current_reading(slip: Slip) -> Reading:
     return Reading(first=slip.first, second=slip.second, third=slip.third)
 
 
-def _validated_entry(vote: Vote, command: SlipEntry, principal: Principal) -> Entry:
+def _validate_entry(vote: Vote, command: SlipEntry, principal: Principal) -> Entry:
     """Authorize the clerk, validate the command, and return the clerk's entry for a slip."""
     authorize_clerk(vote, principal)
     if vote.state not in _TAKEN_IN[vote.mode]:
@@ -292,15 +294,15 @@ def _validated_entry(vote: Vote, command: SlipEntry, principal: Principal) -> En
         raise SlipsNotTaken(state=vote.state.value, life_cycle=VOTE.name, possible=possible)
     named = command.entitlement_id is not None
     if named == (command.number is not None) or named != (vote.mode is BallotMode.OPEN):
-        raise SlipUnfit(
+        raise InvalidSlip(
             "an open ballot needs its household, a secret one only its number",
             field="entitlement_id" if vote.mode is BallotMode.OPEN else "number",
         )
     if command.scan_sha256 and not _SHA256.fullmatch(command.scan_sha256):
-        raise SlipUnfit("64 hex digits", field="scan_sha256")
+        raise InvalidSlip("64 hex digits", field="scan_sha256")
     if command.choice:
         check_choice(vote, command.choice)
-    return Entry(by=account_of(principal), choice=command.choice, scan_sha256=command.scan_sha256)
+    return Entry(by=require_account(principal), choice=command.choice, scan_sha256=command.scan_sha256)
 
 
 def _check_handed_in(command: EnterSlip, *, handed_in: int, used: Participation | None) -> None:

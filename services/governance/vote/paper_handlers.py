@@ -14,7 +14,7 @@ from contracts.governance.commands.paper import (
 )
 from contracts.governance.views.paper import HandInReceipt, HandOutReceipt, PaperChannel, SlipReceipt
 from services.governance import metrics
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 from services.governance.roll.repository import Electorate
 from services.governance.vote import paper, paper_repository
 from services.governance.vote.ballot import Ballot
@@ -24,7 +24,7 @@ from services.governance.vote.errors import UnknownVote
 from services.governance.vote.paper import Entry, Slip
 from services.governance.vote.persistence import load
 from services.governance.vote.repository import RunningVotes, Votes
-from services.governance.vote.vote import LONGEST_TEXT, SHORTEST, Vote
+from services.governance.vote.vote import MAX_TEXT_LENGTH, MIN_TEXT_LENGTH, Vote
 from services.wording import fit_text
 
 
@@ -35,11 +35,11 @@ def record_hand_out(command: RecordHandOut, uow: UnitOfWork) -> HandOutReceipt:
     """
     vote = load(command.vote_id, uow)
     paper.hand_out(
-        vote, command, uow.principal, handed_in=paper_repository.handed_in_count(uow.connection, vote.id)
+        vote, command, uow.principal, handed_in=paper_repository.count_handed_in(uow.connection, vote.id)
     )
     uow.store(paper_repository.HandOuts).append(
         paper_repository.HandOut(
-            vote_id=vote.id, handed_out=command.handed_out, at=uow.now, by=account_of(uow.principal)
+            vote_id=vote.id, handed_out=command.handed_out, at=uow.now, by=require_account(uow.principal)
         )
     )
     return HandOutReceipt(vote_id=vote.id, handed_out=command.handed_out)
@@ -75,7 +75,7 @@ def correct_hand_in(command: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
         used=used,
         instead=uow.store(Electorate).get(right),
         instead_used=participations.get(right),
-        opened=paper_repository.any_entered(uow.connection, vote.id),
+        opened=paper_repository.has_entered_slips(uow.connection, vote.id),
     )
     assert used is not None, "it was handed in"
     uow.store(paper_repository.HandInCorrections).append(
@@ -83,9 +83,9 @@ def correct_hand_in(command: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
             vote_id=vote.id,
             entitlement_id=command.entitlement_id,
             instead=command.instead,
-            reason=fit_text(command.reason, "reason", SHORTEST, LONGEST_TEXT),
+            reason=fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
             at=uow.now,
-            by=account_of(uow.principal),
+            by=require_account(uow.principal),
         )
     )
     if moved is not None:
@@ -101,21 +101,21 @@ def enter_slip(command: EnterSlip, uow: UnitOfWork) -> SlipReceipt:
         used = uow.store(Participations).get((vote.id, command.entitlement_id))
     slip = paper.enter(
         vote,
-        uow.store(paper_repository.Slips).get(paper.slip_id_of(command)),
+        uow.store(paper_repository.Slips).get(paper.derive_slip_id(command)),
         command,
         uow.principal,
-        handed_in=paper_repository.handed_in_count(uow.connection, vote.id),
+        handed_in=paper_repository.count_handed_in(uow.connection, vote.id),
         used=used,
     )
-    if paper_repository.unconfirmed_count(uow.connection, vote.id):
-        paper.refuse_to_open(vote, opened=paper_repository.any_entered(uow.connection, vote.id))
+    if paper_repository.count_unconfirmed(uow.connection, vote.id):
+        paper.refuse_to_open(vote, opened=paper_repository.has_entered_slips(uow.connection, vote.id))
     return _save_slip(slip, vote, uow)
 
 
 def resolve_slip(command: ResolveSlip, uow: UnitOfWork) -> SlipReceipt:
     """核定: resolve a disputed slip. Raises: UnknownVote, and the refusals of `paper.resolve`."""
     vote = load(command.vote_id, uow)
-    slip = uow.store(paper_repository.Slips).get(paper.slip_id_of(command))
+    slip = uow.store(paper_repository.Slips).get(paper.derive_slip_id(command))
     return _save_slip(paper.resolve(vote, slip, command, uow.principal), vote, uow)
 
 
@@ -158,7 +158,7 @@ def _to_open_ballot(
 
 
 _OF_VOTE = (Votes, lambda command: command.vote_id)
-_OF_SLIP = (paper_repository.Slips, paper.slip_id_of)
+_OF_SLIP = (paper_repository.Slips, paper.derive_slip_id)
 
 COMMANDS: tuple[CommandRoute, ...] = (
     command(RecordHandOut, record_hand_out, loads=(_OF_VOTE,)),

@@ -9,49 +9,49 @@ from chassis.refusal import Forbidden
 from contracts.governance.queries import ListSlips
 from contracts.governance.views.paper import Entered, LatePapers, Slips, SlipStage, SlipView
 from contracts.vocabulary import Role
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 from services.governance.vote import paper_repository, reads
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.late_papers.batch import Batch
-from services.governance.vote.late_papers.repository import batches_of
+from services.governance.vote.late_papers.repository import list_batches
 from services.governance.vote.paper import Slip
 
 _AT_HOME, _EVERYWHERE = (Role.CLERK, Role.COMMITTEE), (Role.DISPATCHER, Role.INSPECTOR)
 
 
-def slips_of(database: Database, principal: Principal, query: ListSlips) -> Slips:
+def list_slips(database: Database, principal: Principal, query: ListSlips) -> Slips:
     """Return the slips entered so far; entries are shown only where two clerks differ.
 
     Raises: UnknownVote, Forbidden.
     """
-    account, vote_id = account_of(principal), query.vote_id
+    account, vote_id = require_account(principal), query.vote_id
     with database.reading() as connection:
-        vote = reads.vote(connection, vote_id)
+        vote = reads.find_vote(connection, vote_id)
         if vote is None:
             raise UnknownVote
         at_home = principal.scope.get("community") == vote.community and principal.has(*_AT_HOME)
         if not at_home and not principal.has(*_EVERYWHERE):
             raise Forbidden("only those who count the paper ballots can see them")
-        handed_in = paper_repository.handed_in_count(connection, vote_id)
-        late = batches_of(connection, vote_id)
-        found = paper_repository.current_slips(connection, vote_id)
-        handed_out = paper_repository.handed_out_count(connection, vote_id)
-        corrected = paper_repository.hand_in_corrections(connection, vote_id)
-        envelopes = paper_repository.envelopes(connection, vote)
+        handed_in = paper_repository.count_handed_in(connection, vote_id)
+        late = list_batches(connection, vote_id)
+        found = paper_repository.list_current_slips(connection, vote_id)
+        handed_out = paper_repository.read_handed_out(connection, vote_id)
+        corrected = paper_repository.list_hand_in_corrections(connection, vote_id)
+        envelopes = paper_repository.list_envelopes(connection, vote)
     return Slips(
         vote_id=vote_id,
         handed_in=handed_in,
         settled=sum(each.settled for each in found),
-        items=tuple(_slip_view(each, account) for each in found),
+        items=tuple(_build_slip_view(each, account) for each in found),
         corrected=corrected,
         invalid=sum(each.counted is not None and not each.counted.choice for each in found),
         handed_out=handed_out,
         envelopes=envelopes,
-        late=tuple(_late_view(each, account) for each in late),
+        late=tuple(_build_late_view(each, account) for each in late),
     )
 
 
-def _late_view(batch: Batch, account: UUID) -> LatePapers:
+def _build_late_view(batch: Batch, account: UUID) -> LatePapers:
     return LatePapers(
         vote_id=batch.vote_id,
         batch_id=batch.id,
@@ -65,7 +65,7 @@ def _late_view(batch: Batch, account: UUID) -> LatePapers:
     )
 
 
-def _slip_view(slip: Slip, account: UUID) -> SlipView:
+def _build_slip_view(slip: Slip, account: UUID) -> SlipView:
     disputed = slip.stage is SlipStage.DISPUTED
     entries = (slip.first, slip.second) if disputed else ()
     return SlipView(
@@ -81,4 +81,4 @@ def _slip_view(slip: Slip, account: UUID) -> SlipView:
     )
 
 
-QUERIES = (answer(ListSlips, slips_of),)
+QUERIES = (answer(ListSlips, list_slips),)

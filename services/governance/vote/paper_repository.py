@@ -82,7 +82,7 @@ class Slips(TableStore[UUID, Slip], table=paper_slip, lock="UPDATE"):
     flush_order: ClassVar[int] = 1
 
 
-def current_slips(connection: Connection, vote_id: UUID) -> list[Slip]:
+def list_current_slips(connection: Connection, vote_id: UUID) -> list[Slip]:
     """Return the slips of a vote's current count, in order of number."""
     clause = (
         "WHERE vote_id = %(vote_id)s AND reading = (SELECT readings FROM vote WHERE id = %(vote_id)s) "
@@ -91,50 +91,50 @@ def current_slips(connection: Connection, vote_id: UUID) -> list[Slip]:
     return Slips.read(connection, clause, {"vote_id": vote_id})
 
 
-def progress(connection: Connection, vote_id: UUID) -> Progress:
+def read_progress(connection: Connection, vote_id: UUID) -> Progress:
     """Return the progress of a vote's paper ballots before this unit of work."""
     # A confirmation between the two statements must not hide its envelopes from both.
-    unconfirmed = unconfirmed_count(connection, vote_id)
-    return Progress(unconfirmed + handed_in_count(connection, vote_id), settled_count(connection, vote_id))
+    unconfirmed = count_unconfirmed(connection, vote_id)
+    return Progress(unconfirmed + count_handed_in(connection, vote_id), count_settled(connection, vote_id))
 
 
-def handed_in_count(connection: Connection, vote_id: UUID) -> int:
-    """Return the number of envelopes that take part."""
+def count_handed_in(connection: Connection, vote_id: UUID) -> int:
+    """Return the number of envelopes that were handed in, without unconfirmed late ones."""
     return int(connection.scalar(_HANDED_IN, {"vote_id": vote_id}) or 0)
 
 
-def unconfirmed_count(connection: Connection, vote_id: UUID) -> int:
+def count_unconfirmed(connection: Connection, vote_id: UUID) -> int:
     """Return the number of late envelopes that await a second clerk."""
     return int(connection.scalar(_UNCONFIRMED, {"vote_id": vote_id}) or 0)
 
 
-def settled_count(connection: Connection, vote_id: UUID) -> int:
+def count_settled(connection: Connection, vote_id: UUID) -> int:
     """Return the number of slips that are settled in the current count."""
     return int(connection.scalar(_SETTLED, {"vote_id": vote_id}) or 0)
 
 
-def envelopes(connection: Connection, vote: Vote) -> tuple[UUID, ...]:
+def list_envelopes(connection: Connection, vote: Vote) -> tuple[UUID, ...]:
     """Return the entitlements whose named slips were handed in; a secret vote has none."""
     return tuple(connection.scalars(_ENVELOPES, {"vote_id": vote.id})) if vote.mode is BallotMode.OPEN else ()
 
 
-def any_entered(connection: Connection, vote_id: UUID) -> bool:
+def has_entered_slips(connection: Connection, vote_id: UUID) -> bool:
     """Return whether any slip of a vote has been entered, which means the envelopes are open."""
     return bool(connection.scalar(_ANY, {"vote_id": vote_id}))
 
 
-def counted_papers(connection: Connection, vote: Vote) -> Papers:
+def count_papers(connection: Connection, vote: Vote) -> Papers:
     """Return the number of paper ballots counted, and whether they are marked as paper ballots.
 
     Version 0.1.0 did not mark the paper ballots of a secret vote, so those cannot be removed and entered
     again.
     """
-    settled = settled_count(connection, vote.id)
+    settled = count_settled(connection, vote.id)
     marked = vote.mode is BallotMode.OPEN or connection.scalar(_MARKED, {"vote_id": vote.id}) == settled
     return Papers(settled, marked=marked)
 
 
-def unentered_papers(connection: Connection, vote_id: UUID) -> Total:
+def sum_unentered_papers(connection: Connection, vote_id: UUID) -> Total:
     """Return the total of papers handed in but not yet entered; they count towards the quorum."""
     row = connection.execute(_WAITING, {"vote_id": vote_id}).one()
     return Total(heads=int(row[0]), area_hundredths_m2=int(row[1]))
@@ -162,7 +162,7 @@ class HandInCorrections(TableJournal[CorrectedHandIn], table=hand_in_correction)
                 direct.execute(self.connection, statement, params)
 
 
-def hand_in_corrections(connection: sa.Connection, vote_id: UUID) -> tuple[paper.CorrectedHandIn, ...]:
+def list_hand_in_corrections(connection: sa.Connection, vote_id: UUID) -> tuple[paper.CorrectedHandIn, ...]:
     """Return the hand-ins of a vote that were corrected, oldest first."""
     return tuple(fetch_values(connection, paper.CorrectedHandIn, _OF_VOTE, {"vote_id": vote_id}))
 
@@ -180,7 +180,7 @@ class HandOuts(TableJournal[HandOut], table=hand_out):
     """The recorded hand-out totals; the latest one counts."""
 
 
-def handed_out_count(connection: sa.Connection, vote_id: UUID) -> int | None:
+def read_handed_out(connection: sa.Connection, vote_id: UUID) -> int | None:
     """Return how many ballots of a vote were handed out, or None if nobody has recorded it."""
     found: int | None = connection.scalar(_LATEST, {"vote_id": vote_id})
     return found

@@ -11,18 +11,18 @@ from contracts.governance.commands.votes import EditDraft, VoteRequest
 from contracts.governance.events import VoterEvent
 from contracts.governance.views.votes import BallotMode, VoteReceipt
 from services.governance import metrics
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 from services.governance.live_notices import notify_pages
 from services.governance.record import Record, RecordEntry
 from services.governance.roll.repository import Rolls
 from services.governance.roll.roll import Roll
-from services.governance.vote.ballots import BallotShuffles, ballots_of
-from services.governance.vote.counting import quorum_met
+from services.governance.vote.ballots import BallotShuffles, list_ballots
+from services.governance.vote.counting import is_quorum_met
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.lifecycle import By, State
-from services.governance.vote.paper_repository import unentered_papers
+from services.governance.vote.paper_repository import sum_unentered_papers
 from services.governance.vote.repository import Timeline, TimelineEntry, Votes
-from services.governance.vote.vote import StepOutcome, Vote, extension_undecided, take_timed_step
+from services.governance.vote.vote import StepOutcome, Vote, is_extension_undecided, take_timed_step
 
 
 def load(vote_id: UUID, uow: UnitOfWork) -> Vote:
@@ -44,11 +44,11 @@ def load_for_command(command: VoteRequest[Any] | EditDraft, uow: UnitOfWork) -> 
 def advance(vote: Vote, uow: UnitOfWork) -> Vote:
     """Open, extend and close a vote according to the announced times that have passed."""
     while True:
-        enough = not extension_undecided(vote, uow.now) or quorum_met(
+        enough = not is_extension_undecided(vote, uow.now) or is_quorum_met(
             vote,
-            roll_of(vote, uow),
-            ballots_of(uow.connection, vote),
-            waiting=unentered_papers(uow.connection, vote.id),
+            load_roll(vote, uow),
+            list_ballots(uow.connection, vote),
+            waiting=sum_unentered_papers(uow.connection, vote.id),
         )
         step = take_timed_step(vote, quorum_met=enough, now=uow.now)
         if step is None:
@@ -59,14 +59,14 @@ def advance(vote: Vote, uow: UnitOfWork) -> Vote:
             uow.store(BallotShuffles).append(vote.id)
 
 
-def roll_of(vote: Vote, uow: UnitOfWork) -> Roll:
+def load_roll(vote: Vote, uow: UnitOfWork) -> Roll:
     """Return a vote's roll, locked."""
-    roll = roll_if_any(vote, uow)
+    roll = find_roll(vote, uow)
     assert roll is not None, "the roll has been requested"
     return roll
 
 
-def roll_if_any(vote: Vote, uow: UnitOfWork) -> Roll | None:
+def find_roll(vote: Vote, uow: UnitOfWork) -> Roll | None:
     """Return a vote's roll, or None if none has been requested."""
     return None if vote.roll_id is None else uow.store(Rolls).get(vote.roll_id)
 
@@ -98,13 +98,13 @@ def save(step: StepOutcome, uow: UnitOfWork, *, by: str | None = None) -> VoteRe
     return VoteReceipt(vote_id=vote.id, state=vote.state.value, version=vote.version)
 
 
-def save_unstepped(vote: Vote, uow: UnitOfWork, *, action: str) -> VoteReceipt:
-    """Save a change that is no step of the life cycle, and log the `action` in the civic record."""
+def save_without_step(vote: Vote, uow: UnitOfWork, *, action: str) -> VoteReceipt:
+    """Save a change that is not a step of the life cycle, and log `action` in the civic record."""
     vote = msgspec.structs.replace(vote, version=vote.version + 1)
     uow.store(Votes).put(vote.id, vote)
     role = min(uow.principal.roles)
     uow.store(Record).append(
-        RecordEntry(vote.id, uow.now, action, vote.state, role, account_of(uow.principal))
+        RecordEntry(vote.id, uow.now, action, vote.state, role, require_account(uow.principal))
     )
     notify_pages(vote.id, uow, community=vote.community, version=vote.version)
     return VoteReceipt(vote_id=vote.id, state=vote.state.value, version=vote.version)

@@ -38,23 +38,23 @@ from contracts.governance.views.votes import (
     VoteView,
 )
 from contracts.vocabulary import Role
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 from services.governance.decided_work import reads as work_reads
-from services.governance.paging import checked_limit, decode
+from services.governance.paging import decode, validate_limit
 from services.governance.roll.repository import Rolls
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic
 from services.governance.vote import reads, repository
-from services.governance.vote.actions import VoteContext, actions_of, next_step
-from services.governance.vote.box_repository import polling_of
-from services.governance.vote.drafting import doubted_subjects, subjects_of
+from services.governance.vote.actions import VoteContext, actions_of, find_next_step
+from services.governance.vote.box_repository import find_polling
+from services.governance.vote.drafting import list_doubted_subjects, match_subjects
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.lifecycle import State
-from services.governance.vote.mandate_repository import own_mandates
-from services.governance.vote.paper_repository import progress
+from services.governance.vote.mandate_repository import list_own_mandates
+from services.governance.vote.paper_repository import read_progress
 from services.governance.vote.results import ObjectionCounts, is_for_district
-from services.governance.vote.roll_guards import roll_objections_until
-from services.governance.vote.vote import Nominee, Vote, leads
+from services.governance.vote.roll_guards import compute_objection_deadline
+from services.governance.vote.vote import Nominee, Vote, is_leader
 
 _SAME = (
     "place",
@@ -103,29 +103,31 @@ ORDER BY v.drafted_at DESC, v.id, e.entitlement_id
 
 def list_votes(database: Database, query: ListVotes) -> VotePage:
     """Return a public page of votes, newest first. Raises: Invalid, MalformedCursor."""
-    behind, limit = decode(query.cursor), checked_limit(query.limit)
+    behind, limit = decode(query.cursor), validate_limit(query.limit)
     if query.state is not None and query.state not in list(State):
         raise Invalid(field="state", reason="not_one_of_these")
     with database.reading() as connection:
-        return reads.page(
+        return reads.read_page(
             connection, community=query.community, state=query.state, behind=behind, limit=limit
         )
 
 
-def votes_for_caller(database: Database, principal: Principal, query: ListVotesForCaller) -> VotePage:
+def list_votes_for_caller(database: Database, principal: Principal, query: ListVotesForCaller) -> VotePage:
     """Return a page of the votes that concern the caller. Raises: Forbidden, Invalid, MalformedCursor."""
-    behind, limit, home = decode(query.cursor), checked_limit(query.limit), principal.scope.get("community")
+    behind, limit, home = decode(query.cursor), validate_limit(query.limit), principal.scope.get("community")
     with database.reading() as connection:
-        return reads.page_for(connection, account_of(principal), home=home, behind=behind, limit=limit)
+        return reads.read_page_for_account(
+            connection, require_account(principal), home=home, behind=behind, limit=limit
+        )
 
 
 def get_vote(database: Database, query: GetVote) -> VoteView:
     """Return the public view of a vote. Raises: UnknownVote."""
     with database.reading() as connection:
-        return _vote_view(connection, _require_vote(connection, query.vote_id))
+        return _build_vote_view(connection, _require_vote(connection, query.vote_id))
 
 
-def vote_actions(database: Database, principal: Principal, query: ListVoteActions) -> VoteActions:
+def list_vote_actions(database: Database, principal: Principal, query: ListVoteActions) -> VoteActions:
     """Return the steps that the caller may take with a vote. Raises: UnknownVote."""
     with database.reading() as connection:
         vote, now = _require_vote(connection, query.vote_id), cell_now(connection)
@@ -133,20 +135,20 @@ def vote_actions(database: Database, principal: Principal, query: ListVoteAction
     return VoteActions(
         vote_id=vote.id,
         version=vote.version,
-        next=next_step(vote, context),
+        next=find_next_step(vote, context),
         actions=actions_of(vote, context, principal, now=now),
-        preliminary=_preliminary(vote, principal),
+        preliminary=_get_preliminary_result(vote, principal),
         study=vote.study if _is_own_committee(vote, principal) else None,
     )
 
 
 def _is_own_committee(vote: Vote, principal: Principal) -> bool:
     is_at_home = vote.election_id is not None or principal.scope.get("community") == vote.community
-    return is_at_home and leads(vote, principal)
+    return is_at_home and is_leader(vote, principal)
 
 
-def _preliminary(vote: Vote, principal: Principal) -> PreliminaryResult | None:
-    """Return a result that is not published yet to the vote's own committee and to the guidance centre."""
+def _get_preliminary_result(vote: Vote, principal: Principal) -> PreliminaryResult | None:
+    """Return the unpublished result, if the caller is on the vote's committee or at the guidance centre."""
     may_see = _is_own_committee(vote, principal) or principal.has(Role.DISPATCHER)
     if vote.state is not State.PRELIMINARY or not may_see:
         return None
@@ -155,80 +157,85 @@ def _preliminary(vote: Vote, principal: Principal) -> PreliminaryResult | None:
     return PreliminaryResult(totals=vote.totals, outcome=vote.outcome, elected=vote.elected)
 
 
-def _topic_of(connection: sa.Connection, vote: Vote) -> Topic | None:
+def _find_topic(connection: sa.Connection, vote: Vote) -> Topic | None:
     return None if vote.topic_id is None else Topics.find(connection, [vote.topic_id]).get(vote.topic_id)
 
 
 def _load_context(connection: sa.Connection, vote: Vote) -> VoteContext:
     roll = None if vote.roll_id is None else Rolls.find(connection, [vote.roll_id]).get(vote.roll_id)
-    topic = _topic_of(connection, vote)
-    objected, polling = reads.objection_counts(connection, vote.id), polling_of(connection, vote)
+    topic = _find_topic(connection, vote)
+    objected, polling = reads.count_objections(connection, vote.id), find_polling(connection, vote)
     return VoteContext(
         roll=roll,
-        about=subjects_of(vote, topic),
+        about=match_subjects(vote, topic),
         heard=topic is not None and topic.hearing_id is not None,
         to_roll=objected.get(About.ROLL, ObjectionCounts()),
         to_result=objected.get(About.RESULT, ObjectionCounts()),
         complaints=objected.get(About.CONDUCT, ObjectionCounts()),
         boxes=0 if polling is None else len(polling.counted),
         settled_boxes=0 if polling is None else len(polling.sheets),
-        **progress(connection, vote.id)._asdict(),
+        **read_progress(connection, vote.id)._asdict(),
     )
 
 
-def entitlements(database: Database, principal: Principal, query: ListEntitlements) -> Entitlements:
+def list_entitlements(database: Database, principal: Principal, query: ListEntitlements) -> Entitlements:
     """Return the caller's own entitlements in a vote. Raises: Forbidden, UnknownVote."""
-    account = account_of(principal)
+    account = require_account(principal)
     with database.reading() as connection:
         vote = _require_vote(connection, query.vote_id)
-        items, polling = reads.entitlements(connection, vote.id, of=account), polling_of(connection, vote)
+        items, polling = (
+            reads.list_entitlements(connection, vote.id, of=account),
+            find_polling(connection, vote),
+        )
         own = next((each.entitlement_id for each in items if not each.by_mandate), None)
         return Entitlements(
             vote_id=vote.id,
             items=items,
-            box=UNSET if own is None or polling is None else polling.number_of(own),
-            mandates=own_mandates(connection, vote.id, account) if vote.rule and vote.rule.proxies else (),
+            box=UNSET if own is None or polling is None else polling.find_box_number(own),
+            mandates=list_own_mandates(connection, vote.id, account)
+            if vote.rule and vote.rule.proxies
+            else (),
             phone_unconfirmed=reads.is_paper_only(connection, vote, principal) or UNSET,
         )
 
 
-def objections(database: Database, principal: Principal, query: ListObjections) -> Objections:
+def list_objections(database: Database, principal: Principal, query: ListObjections) -> Objections:
     """Return the objections to a vote that the caller may read. Raises: Forbidden, UnknownVote."""
-    account = account_of(principal)
+    account = require_account(principal)
     with database.reading() as connection:
         vote = _require_vote(connection, query.vote_id)
         answers = _is_own_committee(vote, principal)
         oversees = principal.has(*_READS_OBJECTIONS)
         readable = [each for each in About if oversees or (answers and not is_for_district(vote, each))]
-        items = reads.objections(connection, vote.id, of=account, all_about=readable, answers=answers)
+        items = reads.list_objections(connection, vote.id, of=account, all_about=readable, answers=answers)
     return Objections(items=tuple(items))
 
 
 def _require_vote(connection: sa.Connection, vote_id: UUID) -> Vote:
-    vote = reads.vote(connection, vote_id)
+    vote = reads.find_vote(connection, vote_id)
     if vote is None:
         raise UnknownVote
     return vote
 
 
-def _vote_view(connection: sa.Connection, vote: Vote) -> VoteView:
+def _build_vote_view(connection: sa.Connection, vote: Vote) -> VoteView:
     shown = vote.result_is_public
-    items = work_reads.for_decisions(connection, [vote.id])
-    roll = None if vote.roll_id is None else reads.roll(connection, vote.roll_id)
+    items = work_reads.list_for_decisions(connection, [vote.id])
+    roll = None if vote.roll_id is None else reads.find_roll(connection, vote.roll_id)
     return VoteView(
         vote_id=vote.id,
         state=vote.state.value,
         rule=None if vote.rule is None else vote.rule.code,
         rule_data=vote.rule,
         roll=roll,
-        roll_objections_until=_roll_objection_deadline(vote, roll),
-        doubted_subjects=doubted_subjects(vote, _topic_of(connection, vote)),
-        participated=_turnout(connection, vote),
+        roll_objections_until=_compute_roll_objection_deadline(vote, roll),
+        doubted_subjects=list_doubted_subjects(vote, _find_topic(connection, vote)),
+        participated=_count_turnout(connection, vote),
         options=vote.options if shown else vote.printed_options,
         post_results=vote.post_results if shown else (),
         totals=vote.totals if shown else None,
         outcome=vote.outcome if shown else None,
-        candidates=_candidate_views(vote),
+        candidates=_build_candidate_views(vote),
         elected=vote.elected if shown else None,
         run_off=vote.run_off if shown else None,
         office=vote.office,
@@ -236,36 +243,36 @@ def _vote_view(connection: sa.Connection, vote: Vote) -> VoteView:
             VoteItem(case_id=each.case_id, grid=each.grid, category=each.category, text=each.text)
             for each in items
         ),
-        objections=reads.answered_objections(connection, vote.id),
-        steps=reads.steps(connection, vote.id),
-        corrections=repository.corrections_of(connection, vote.id),
-        followed_by=repository.successor_of(connection, vote.id) if shown else None,
+        objections=reads.list_public_objections(connection, vote.id),
+        steps=reads.list_steps(connection, vote.id),
+        corrections=repository.list_corrections(connection, vote.id),
+        followed_by=repository.find_successor(connection, vote.id) if shown else None,
         **{name: getattr(vote, name) for name in _SAME},
     )
 
 
-def _roll_objection_deadline(vote: Vote, roll: RollView | None) -> datetime | None:
+def _compute_roll_objection_deadline(vote: Vote, roll: RollView | None) -> datetime | None:
     if vote.rule is None or roll is None or roll.answered_at is None:
         return None
-    return roll_objections_until(vote.rule, roll.answered_at)
+    return compute_objection_deadline(vote.rule, roll.answered_at)
 
 
-def _turnout(connection: sa.Connection, vote: Vote) -> int:
-    """Return how many have taken part; who has voted at a box is known only from its count."""
+def _count_turnout(connection: sa.Connection, vote: Vote) -> int:
+    """Return the number of voters so far. Those who voted at a box are included only after the count."""
     if vote.has_boxes and vote.result_is_public and vote.totals is not None:
         return vote.totals.ballots
     return reads.count_participations(connection, vote.id)
 
 
-def _candidate_views(vote: Vote) -> tuple[CandidateView, ...]:
+def _build_candidate_views(vote: Vote) -> tuple[CandidateView, ...]:
     if not vote.posts:
-        return tuple(_candidate_view(each, vote) for each in vote.candidates)
+        return tuple(_build_candidate_view(each, vote) for each in vote.candidates)
     return tuple(
-        _nominee_view(each, vote) for each in (vote.slate if vote.result_is_public else vote.nominees)
+        _build_nominee_view(each, vote) for each in (vote.slate if vote.result_is_public else vote.nominees)
     )
 
 
-def _nominee_view(nominee: Nominee, vote: Vote) -> CandidateView:
+def _build_nominee_view(nominee: Nominee, vote: Vote) -> CandidateView:
     return CandidateView(
         code=nominee.code,
         name=nominee.name,
@@ -277,7 +284,7 @@ def _nominee_view(nominee: Nominee, vote: Vote) -> CandidateView:
     )
 
 
-def _candidate_view(candidate: Candidate, vote: Vote) -> CandidateView:
+def _build_candidate_view(candidate: Candidate, vote: Vote) -> CandidateView:
     return CandidateView(
         code=candidate.code,
         name=candidate.name,
@@ -287,26 +294,26 @@ def _candidate_view(candidate: Candidate, vote: Vote) -> CandidateView:
     )
 
 
-def own_votes(database: Database, principal: Principal, _query: ListOwnVotes) -> OwnVotes:
+def list_own_votes(database: Database, principal: Principal, _query: ListOwnVotes) -> OwnVotes:
     """Return the votes whose roll includes the caller. Raises: Forbidden."""
-    params = {"account": account_of(principal)}
+    params = {"account": require_account(principal)}
     with database.reading() as connection:
         return OwnVotes(items=tuple(fetch_values(connection, OwnVote, _VOTES, params)))
 
 
-def vote_titles(database: Database, _principal: Principal, query: GetVoteTitles) -> VoteTitles:
-    """Return the titles of votes. No route asks this: the ids are those of the caller's own messages."""
+def get_vote_titles(database: Database, _principal: Principal, query: GetVoteTitles) -> VoteTitles:
+    """Return the titles of votes. No route exposes this; the ids come from the caller's own messages."""
     with database.reading() as connection:
         return VoteTitles(titles=dict(connection.execute(_TITLES, {"ids": list(query.vote_ids)}).all()))
 
 
 QUERIES = (
-    answer(GetVoteTitles, vote_titles),
+    answer(GetVoteTitles, get_vote_titles),
     answer_anyone(ListVotes, list_votes),
-    answer(ListVotesForCaller, votes_for_caller),
+    answer(ListVotesForCaller, list_votes_for_caller),
     answer_anyone(GetVote, get_vote),
-    answer(ListVoteActions, vote_actions),
-    answer(ListEntitlements, entitlements),
-    answer(ListObjections, objections),
-    answer(ListOwnVotes, own_votes),
+    answer(ListVoteActions, list_vote_actions),
+    answer(ListEntitlements, list_entitlements),
+    answer(ListObjections, list_objections),
+    answer(ListOwnVotes, list_own_votes),
 )

@@ -77,12 +77,12 @@ WHERE v.id = :vote_id ORDER BY e.entitlement_id
 """)
 
 
-def vote(connection: Connection, vote_id: UUID) -> Vote | None:
+def find_vote(connection: Connection, vote_id: UUID) -> Vote | None:
     """Return a vote, or None."""
     return Votes.find(connection, [vote_id]).get(vote_id)
 
 
-def page(
+def read_page(
     connection: Connection, *, community: str | None, state: str | None, behind: Cursor | None, limit: int
 ) -> VotePage:
     """Return a page of votes, newest first."""
@@ -92,7 +92,7 @@ def page(
     return _to_page(fetch_values(connection, VoteSummary, query), limit)
 
 
-def page_for(
+def read_page_for_account(
     connection: Connection, account: UUID, *, home: str | None, behind: Cursor | None, limit: int
 ) -> VotePage:
     """Return a page of the votes that are held in the community `home` or have `account` on the roll."""
@@ -111,12 +111,12 @@ def _to_page(found: Sequence[VoteSummary], limit: int) -> VotePage:
     return VotePage(items=items, next_cursor=next_cursor)
 
 
-def roll(connection: Connection, roll_id: UUID) -> RollView | None:
+def find_roll(connection: Connection, roll_id: UUID) -> RollView | None:
     """Return a roll without its entries."""
     return next(iter(fetch_values(connection, RollView, _ROLL, {"roll_id": roll_id})), None)
 
 
-def steps(connection: Connection, vote_id: UUID) -> tuple[VoteStep, ...]:
+def list_steps(connection: Connection, vote_id: UUID) -> tuple[VoteStep, ...]:
     """Return a vote's timeline, without who took each step."""
     return tuple(fetch_values(connection, VoteStep, _STEPS, {"vote_id": vote_id}))
 
@@ -126,18 +126,18 @@ def count_participations(connection: Connection, vote_id: UUID) -> int:
     return int(connection.scalar(_PARTICIPATED, {"vote_id": vote_id}) or 0)
 
 
-def answered_objections(connection: Connection, vote_id: UUID) -> tuple[AnsweredObjection, ...]:
+def list_public_objections(connection: Connection, vote_id: UUID) -> tuple[AnsweredObjection, ...]:
     """Return the objections without their text and authors."""
     return tuple(fetch_values(connection, AnsweredObjection, _OBJECTIONS, {"vote_id": vote_id}))
 
 
-def objection_counts(connection: Connection, vote_id: UUID) -> dict[About, ObjectionCounts]:
+def count_objections(connection: Connection, vote_id: UUID) -> dict[About, ObjectionCounts]:
     """Return the counts of the objections to a vote's roll and to its result."""
     rows = connection.execute(_OBJECTED, {"vote_id": vote_id})
     return {About(about): ObjectionCounts(*rest) for about, *rest in rows}
 
 
-def objections(
+def list_objections(
     connection: Connection, vote_id: UUID, *, of: UUID, all_about: Collection[About], answers: bool
 ) -> list[ObjectionView]:
     """Return the objections to a vote, oldest first.
@@ -160,14 +160,14 @@ def objections(
     ]
 
 
-def entitlements(connection: Connection, vote_id: UUID, *, of: UUID) -> tuple[EntitlementView, ...]:
+def list_entitlements(connection: Connection, vote_id: UUID, *, of: UUID) -> tuple[EntitlementView, ...]:
     """Return the entitlements that an account may use in a vote."""
     params = {"vote_id": vote_id, "account": of}
     return tuple(fetch_values(connection, EntitlementView, _ENTITLEMENTS, params))
 
 
 def is_paper_only(connection: sa.Connection, of: Vote, principal: Principal) -> bool:
-    """Return whether the caller's unconfirmed number keeps them from voting online."""
+    """Return whether the caller cannot vote online because their phone number is unconfirmed."""
     since = principal.unconfirmed_since
     if since is None or of.roll_id is None:
         return False

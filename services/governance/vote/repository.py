@@ -50,7 +50,7 @@ class Votes(TableStore[UUID, Vote], table=vote, lock="UPDATE"):
         return bool(self.connection.scalar(_RUN_OFF, {"vote_id": vote_id}))
 
     @staticmethod
-    def due(connection: sa.Connection) -> list[UUID]:
+    def list_due(connection: sa.Connection) -> list[UUID]:
         """Return the votes that are due to open or close, or that are counted automatically."""
         return list(connection.scalars(_DUE))
 
@@ -69,7 +69,7 @@ class UpheldObjection(NamedTuple):
 class ObjectionStore(TableStore[UUID, Objection], table=objection, lock="UPDATE"):
     """The objections of one unit of work, locked."""
 
-    def objected(self, vote_id: UUID, about: About) -> ObjectionStatus:
+    def read_status(self, vote_id: UUID, about: About) -> ObjectionStatus:
         """Summarise the objections to a roll or result, including unsaved new ones.
 
         Objections answered in this unit of work still count as open, so the caller has to try again.
@@ -81,7 +81,7 @@ class ObjectionStore(TableStore[UUID, Objection], table=objection, lock="UPDATE"
         )
         return ObjectionStatus(open=int(row[0]) + made, upheld_at=row[1])
 
-    def upheld(self, vote_id: UUID, *, since: datetime | None) -> UpheldObjection:
+    def find_upheld(self, vote_id: UUID, *, since: datetime | None) -> UpheldObjection:
         """Return the last objection to the result upheld since `since`; an empty value if none."""
         row = self.connection.execute(_UPHELD, {"vote_id": vote_id, "since": since}).one_or_none()
         return UpheldObjection() if row is None else UpheldObjection(*row)
@@ -112,12 +112,12 @@ class Corrections(TableJournal[Correction], table=correction):
     """The corrections of votes; none is ever removed."""
 
 
-def corrections_of(connection: sa.Connection, vote_id: UUID) -> tuple[VoteCorrection, ...]:
+def list_corrections(connection: sa.Connection, vote_id: UUID) -> tuple[VoteCorrection, ...]:
     """Return the corrections of a vote, oldest first."""
     return tuple(fetch_values(connection, VoteCorrection, _OF_VOTE, {"vote_id": vote_id}))
 
 
-def count_of(vote: Vote, *, digest: str | None) -> EarlierCount:
+def snapshot_count(vote: Vote, *, digest: str | None) -> EarlierCount:
     """Return a snapshot of a vote's count, to keep on record when it is replaced."""
     assert vote.counted_at is not None, "only what was counted is counted again"
     return EarlierCount(
@@ -129,7 +129,7 @@ def count_of(vote: Vote, *, digest: str | None) -> EarlierCount:
     )
 
 
-def notice_of(vote: Vote) -> EarlierNotice:
+def snapshot_notice(vote: Vote) -> EarlierNotice:
     """Return a snapshot of a vote's notice, to keep on record when it is replaced."""
     assert vote.opens_at is not None, "a vote that was announced has its times"
     assert vote.closes_at is not None, "a vote that was announced has its times"
@@ -142,7 +142,7 @@ def notice_of(vote: Vote) -> EarlierNotice:
     )
 
 
-def successor_of(connection: sa.Connection, vote_id: UUID) -> UUID | None:
+def find_successor(connection: sa.Connection, vote_id: UUID) -> UUID | None:
     """Return the latest vote that repeats a vote or is its run-off, leaving out those that were voided."""
     found: UUID | None = connection.scalar(_SUCCESSOR, {"vote_id": vote_id})
     return found

@@ -10,14 +10,14 @@ from chassis.refusal import Conflict, Invalid
 from contracts.governance.commands import votes as commands
 from contracts.governance.commands.assemblies import Action
 from contracts.governance.views.votes import About, BallotMode, CertifiedVote, VoteReceipt
-from services.governance.authority import account_of, actor
+from services.governance.authority import authorize_actor, require_account
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
 from services.governance.reference.repository import Categories, Grids
 from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.handlers import save as save_topic
 from services.governance.topic.lifecycle import Step, roles_of
-from services.governance.topic.news import tell_outcome
+from services.governance.topic.news import notify_of_outcome
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import decide
 from services.governance.vote import counting, paper, paper_repository, results
@@ -26,21 +26,21 @@ from services.governance.vote.ballots import (
     OpenBallots,
     PaperRecount,
     PaperRecounts,
-    ballots_of,
+    list_ballots,
 )
 from services.governance.vote.box_repository import Pollings
 from services.governance.vote.boxes import reopen
 from services.governance.vote.bundle import repository
 from services.governance.vote.errors import BoxesMissing
 from services.governance.vote.lifecycle import FINAL, By, State
-from services.governance.vote.persistence import load, load_for_command, roll_if_any, save
+from services.governance.vote.persistence import find_roll, load, load_for_command, save
 from services.governance.vote.repository import (
     Correction,
     Corrections,
     ObjectionStore,
     Votes,
-    count_of,
-    successor_of,
+    find_successor,
+    snapshot_count,
 )
 from services.governance.vote.vote import StepOutcome, Vote
 
@@ -55,24 +55,24 @@ def finish_count(command: commands.FinishCount, uow: UnitOfWork) -> VoteReceipt:
 
     Paper ballots entered after the vote closed are shuffled in with the other ballots. Raises: SlipsMissing.
     """
-    return save(count(load_for_command(command, uow), uow.principal, uow), uow)
+    return save(count_stored_ballots(load_for_command(command, uow), uow.principal, uow), uow)
 
 
-def count(vote: Vote, principal: Principal, uow: UnitOfWork) -> StepOutcome:
+def count_stored_ballots(vote: Vote, principal: Principal, uow: UnitOfWork) -> StepOutcome:
     """Count the stored ballots of a vote; the caller saves the step. Raises: SlipsMissing, BoxesMissing."""
-    polling = uow.store(Pollings).of(vote)
+    polling = uow.store(Pollings).find_current(vote)
     step = counting.finish_count(
         vote,
-        roll_if_any(vote, uow),
+        find_roll(vote, uow),
         principal,
-        ballots_of(uow.connection, vote),
-        quarantined=uow.store(OpenBallots).quarantined(vote.id),
+        list_ballots(uow.connection, vote),
+        quarantined=uow.store(OpenBallots).count_quarantined(vote.id),
         sheets=() if polling is None else polling.sheets,
         now=uow.now,
     )
     if polling is not None and len(polling.sheets) < len(polling.counted):
         raise BoxesMissing(boxes=len(polling.counted), settled=len(polling.sheets))
-    paper.refuse_unfinished(**paper_repository.progress(uow.connection, vote.id)._asdict())
+    paper.refuse_unfinished(**paper_repository.read_progress(uow.connection, vote.id)._asdict())
     if vote.mode is BallotMode.SECRET:
         uow.store(BallotShuffles).append(vote.id)
     _void_outdated_run_offs(step.vote, uow)
@@ -80,8 +80,8 @@ def count(vote: Vote, principal: Principal, uow: UnitOfWork) -> StepOutcome:
 
 
 def _void_outdated_run_offs(vote: Vote, uow: UnitOfWork) -> None:
-    """Void the later rounds of an election that a recount or a voiding has left without their reason."""
-    later = None if vote.election_id is None else successor_of(uow.connection, vote.id)
+    """Void the later rounds of an election that are no longer required after a recount or a voiding."""
+    later = None if vote.election_id is None else find_successor(uow.connection, vote.id)
     run_off = None if later is None else load(later, uow)
     if run_off is None or run_off.run_off_of != vote.id:
         return
@@ -100,12 +100,14 @@ def publish_result(command: commands.PublishResult, uow: UnitOfWork) -> VoteRece
 def recount(command: commands.RecountVote, uow: UnitOfWork) -> VoteReceipt:
     """重新计票: recount a vote. Its slips, or all its boxes, have to be entered again."""
     vote = load_for_command(command, uow)
-    receipt, polling = withdraw_count(vote, command.reason, uow), uow.store(Pollings).of(vote)
+    receipt, polling = withdraw_count(vote, command.reason, uow), uow.store(Pollings).find_current(vote)
     if polling is not None:
-        reason = command.reason or uow.store(ObjectionStore).upheld(vote.id, since=vote.counted_at).reason
+        reason = (
+            command.reason or uow.store(ObjectionStore).find_upheld(vote.id, since=vote.counted_at).reason
+        )
         for box in polling.counted:
-            polling = polling.with_box(
-                reopen(box, by=account_of(uow.principal), reason=reason or "", now=uow.now)
+            polling = polling.replace_box(
+                reopen(box, by=require_account(uow.principal), reason=reason or "", now=uow.now)
             )
         uow.store(Pollings).put(vote.id, polling)
     return receipt
@@ -113,29 +115,29 @@ def recount(command: commands.RecountVote, uow: UnitOfWork) -> VoteReceipt:
 
 def withdraw_count(vote: Vote, reason: str, uow: UnitOfWork) -> VoteReceipt:
     """Withdraw a vote's result for a recount. Paper ballots are removed until they are entered again."""
-    papers = paper_repository.counted_papers(uow.connection, vote)
+    papers = paper_repository.count_papers(uow.connection, vote)
     step = counting.recount(
         vote,
-        roll_if_any(vote, uow),
+        find_roll(vote, uow),
         uow.principal,
-        ballots_of(uow.connection, vote),
+        list_ballots(uow.connection, vote),
         papers=papers.papers + vote.has_boxes,
         marked=papers.marked,
         now=uow.now,
     )
     if step.vote.readings > vote.readings:
         uow.store(PaperRecounts).append(PaperRecount(vote.id, uow.now))
-        uow.store(Corrections).append(_recount_correction(vote, reason, uow))
+        uow.store(Corrections).append(_build_recount_correction(vote, reason, uow))
     return save(step, uow)
 
 
-def _recount_correction(vote: Vote, reason: str, uow: UnitOfWork) -> Correction:
+def _build_recount_correction(vote: Vote, reason: str, uow: UnitOfWork) -> Correction:
     """Return the correction that keeps the previous count on record."""
-    upheld = uow.store(ObjectionStore).upheld(vote.id, since=vote.counted_at)
-    signed = repository.latest_summary(uow.connection, vote.id)
+    upheld = uow.store(ObjectionStore).find_upheld(vote.id, since=vote.counted_at)
+    signed = repository.find_latest_summary(uow.connection, vote.id)
     return Correction(
         vote_id=vote.id,
-        count=count_of(vote, digest=None if signed is None else signed.digest),
+        count=snapshot_count(vote, digest=None if signed is None else signed.digest),
         decided_at=uow.now,
         decided_by=vote.led_by,
         objection_id=upheld.objection_id,
@@ -149,9 +151,9 @@ def certify_vote(command: commands.CertifyVote, uow: UnitOfWork) -> CertifiedVot
     Raises: UnknownGrid, UnknownCategory, TextTooShort, TextTooLong.
     """
     vote = load_for_command(command, uow)
-    objections = uow.store(ObjectionStore).objected(vote.id, About.RESULT)
-    to_roll = uow.store(ObjectionStore).objected(vote.id, About.ROLL)
-    complaints = uow.store(ObjectionStore).objected(vote.id, About.CONDUCT)
+    objections = uow.store(ObjectionStore).read_status(vote.id, About.RESULT)
+    to_roll = uow.store(ObjectionStore).read_status(vote.id, About.ROLL)
+    complaints = uow.store(ObjectionStore).read_status(vote.id, About.CONDUCT)
     step = results.certify(
         vote,
         command,
@@ -167,7 +169,7 @@ def certify_vote(command: commands.CertifyVote, uow: UnitOfWork) -> CertifiedVot
         raise Conflict("certify the round before this run-off first")
     if vote.topic_id is not None:
         _decide_topic(vote.topic_id, vote.community, uow)
-        tell_outcome(vote.topic_id, uow, adopted=step.vote.state is State.CERTIFIED)
+        notify_of_outcome(vote.topic_id, uow, adopted=step.vote.state is State.CERTIFIED)
     return _save_and_create_cases(step, command.items, uow)
 
 
@@ -185,7 +187,7 @@ def _save_and_create_cases(
 ) -> CertifiedVote:
     """Save a certified vote, and create a case for each work item."""
     vote = step.vote
-    source = Source(Origin.VOTE, vote.id, vote.community, account_of(uow.principal), uow.now)
+    source = Source(Origin.VOTE, vote.id, vote.community, require_account(uow.principal), uow.now)
     actions = [Action(grid=each.grid, category=each.category, text=each.text) for each in work]
     items = commission_all(actions, source, uow, added_by=added_by)
     receipt = save(step, uow)
@@ -206,7 +208,7 @@ def _decide_topic(topic_id: UUID, community: str, uow: UnitOfWork) -> None:
     topic = uow.store(Topics).get(topic_id)
     if topic is None:
         raise UnknownTopic
-    by = actor(uow.principal, *roles_of(Step.DECIDE, topic.state), community=community)
+    by = authorize_actor(uow.principal, *roles_of(Step.DECIDE, topic.state), community=community)
     save_topic(decide(topic, by=by.role), uow, step=Step.DECIDE, by=by)
 
 

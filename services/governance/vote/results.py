@@ -13,21 +13,21 @@ from contracts.governance.commands import votes as commands
 from contracts.governance.events import VoteObjectionAnswered
 from contracts.governance.views.votes import About
 from contracts.vocabulary import Role
-from services.governance.authority import account_of, authorize
+from services.governance.authority import authorize, require_account
 from services.governance.errors import AlreadyResolved
 from services.governance.roll.roll import Roll
-from services.governance.vote.counting import run_off_ballot
+from services.governance.vote.counting import plan_run_off_ballot
 from services.governance.vote.lifecycle import FINAL, By, State, Step, transition
 from services.governance.vote.vote import (
-    LONGEST_TEXT,
-    SHORTEST,
+    MAX_TEXT_LENGTH,
+    MIN_TEXT_LENGTH,
     ObjectionStatus,
     StepOutcome,
     Vote,
     apply_row,
+    authorize_in_vote,
+    build_guard_input,
     check_step,
-    guard_input,
-    role_in_vote,
 )
 from services.wording import fit_text
 
@@ -102,24 +102,24 @@ def certify(
         open_objections=objections.open + to_roll.open + complaints.open,
         complaint_upheld_at=complaints.upheld_at,
         upheld_at=objections.upheld_at,
-        roll_upheld=roll_was_upheld_late(vote, to_roll.upheld_at),
+        roll_upheld=was_roll_objection_upheld_late(vote, to_roll.upheld_at),
         items=len(command.items),
     )
     return apply_row(vote, row, ended_at=now)
 
 
 def void_if_outdated(run_off: Vote, earlier: Vote, *, now: datetime) -> StepOutcome | None:
-    """Void a run-off that the round before it no longer calls for; otherwise return None."""
-    posts, slate = run_off_ballot(msgspec.structs.replace(earlier, withdrawn=()))
+    """Void a run-off that the result of the previous round no longer requires; otherwise return None."""
+    posts, slate = plan_run_off_ballot(msgspec.structs.replace(earlier, withdrawn=()))
     standing, called = ({(each.post, each.account) for each in one} for one in (run_off.nominees, slate))
     if earlier.state is not State.VOIDED and {*run_off.posts} <= {*posts} and standing <= called:
         return None
-    facts = guard_input(run_off, by=By.SYSTEM, now=now, is_outdated=True)
+    facts = build_guard_input(run_off, by=By.SYSTEM, now=now, is_outdated=True)
     row = transition(run_off.state, Step.VOID, facts, kind=Trigger.FACT)
     return None if row is None else apply_row(run_off, row, void_reason=_OUTDATED, ended_at=now, swept=False)
 
 
-def roll_was_upheld_late(vote: Vote, upheld_at: datetime | None) -> bool:
+def was_roll_objection_upheld_late(vote: Vote, upheld_at: datetime | None) -> bool:
     """Return whether an objection to the roll was upheld only after the vote had opened."""
     return upheld_at is not None and vote.opens_at is not None and upheld_at > vote.opens_at
 
@@ -135,13 +135,13 @@ def void(vote: Vote, command: commands.VoidVote, principal: Principal, *, now: d
     Raises: Forbidden, IllegalTransition, TextTooShort, TextTooLong.
     """
     row = check_step(vote, Step.VOID, principal, now=now)
-    reason = fit_text(command.reason, "reason", SHORTEST, LONGEST_TEXT)
+    reason = fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH)
     return apply_row(vote, row, void_reason=reason, ended_at=now, swept=False)
 
 
 def void_for_lost_ballots(vote: Vote, *, now: datetime) -> StepOutcome | None:
     """Void a vote whose ballots a restore has lost; return None if it no longer needs them."""
-    row = transition(vote.state, Step.VOID, guard_input(vote, by=By.SYSTEM, now=now), kind=Trigger.FACT)
+    row = transition(vote.state, Step.VOID, build_guard_input(vote, by=By.SYSTEM, now=now), kind=Trigger.FACT)
     return None if row is None else apply_row(vote, row, void_reason=_BALLOTS_LOST, ended_at=now, swept=False)
 
 
@@ -158,15 +158,15 @@ def object_to(
 
     Raises: Forbidden, IllegalTransition, TooLate, TextTooShort, TextTooLong.
     """
-    by = By.RESIDENT if elector else role_in_vote(vote, principal, Step.OBJECT)
-    row = transition(vote.state, Step.OBJECT, guard_input(vote, by=by, now=now, roll=roll))
+    by = By.RESIDENT if elector else authorize_in_vote(vote, principal, Step.OBJECT)
+    row = transition(vote.state, Step.OBJECT, build_guard_input(vote, by=by, now=now, roll=roll))
     objection = Objection(
         id=command.objection_id,
         vote_id=vote.id,
         about=About.ROLL if vote.state in _BEFORE else About.RESULT,
-        text=fit_text(command.text, "text", SHORTEST, LONGEST_TEXT),
+        text=fit_text(command.text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         raised_at=now,
-        raised_by=account_of(principal),
+        raised_by=require_account(principal),
         in_person=by is not By.RESIDENT,
     )
     return apply_row(vote, row), objection
@@ -184,38 +184,44 @@ def complain(
         id=command.objection_id,
         vote_id=vote.id,
         about=About.CONDUCT,
-        text=fit_text(command.text, "text", SHORTEST, LONGEST_TEXT),
+        text=fit_text(command.text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         raised_at=now,
-        raised_by=account_of(principal),
+        raised_by=require_account(principal),
         in_person=by is Role.CLERK,
     )
 
 
 def is_for_district(vote: Vote, about: About) -> bool:
-    """Return whether the district answers: in an election, all but objections to the roll (article 22)."""
+    """Return whether the district must answer an objection.
+
+    In an election it answers all objections except those to the roll (article 22).
+    """
     return vote.election_id is not None and about is not About.ROLL
 
 
 def answer_for_district(
     objection: Objection, command: commands.AnswerObjection, principal: Principal, *, now: datetime
 ) -> Objection:
-    """答复申诉: the district answers, whatever the state of the vote. Raises: Forbidden, AlreadyResolved."""
+    """答复申诉: record the district's answer, which is possible in any state of the vote.
+
+    Raises: Forbidden, AlreadyResolved.
+    """
     if not principal.has(Role.DISPATCHER):
         raise Forbidden("the district answers this")
     if objection.upheld is not None:
         raise AlreadyResolved
-    return _answered(objection, command, principal, now)
+    return _record_answer(objection, command, principal, now)
 
 
-def _answered(
+def _record_answer(
     objection: Objection, command: commands.AnswerObjection, principal: Principal, now: datetime
 ) -> Objection:
     return msgspec.structs.replace(
         objection,
         upheld=command.upheld,
-        reason=fit_text(command.reason, "reason", SHORTEST, LONGEST_TEXT),
+        reason=fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         answered_at=now,
-        answered_by=account_of(principal),
+        answered_by=require_account(principal),
     )
 
 
@@ -240,12 +246,12 @@ def answer_objection(
         answered=objection.upheld is not None,
         upheld=command.upheld,
     )
-    answered = _answered(objection, command, principal, now)
+    answered = _record_answer(objection, command, principal, now)
     back = row.target is State.ROLL_PUBLISHED and row.source is not row.target
     return apply_row(vote, row, **(_UNANNOUNCED if back else {})), answered
 
 
-def answered_event(objection: Objection) -> VoteObjectionAnswered:
+def build_answered_event(objection: Objection) -> VoteObjectionAnswered:
     """Return the event that notifies the objector of the answer."""
     assert objection.upheld is not None, "it has been answered"
     assert objection.answered_at is not None, "it has been answered"

@@ -1,6 +1,6 @@
 """Guards on the roll of a vote. Pure.
 
-A guard is named after the condition that it requires, and raises a refusal if the condition does not hold.
+Each docstring states a condition. A `require_` guard raises a refusal if it does not hold.
 """
 
 from datetime import datetime, timedelta
@@ -16,9 +16,9 @@ from services.governance.vote.errors import (
     TooFewElectors,
     TooLate,
 )
-from services.governance.vote.guards import GuardInput, not_before, rule_of
+from services.governance.vote.guards import GuardInput, check_not_before, get_bound_rule
 
-FEWEST_ELECTORS = 10
+MIN_ELECTORS = 10
 # A roll is published at least twenty days before the vote, and can be made again.
 _AHEAD = timedelta(days=90)
 # A day further back is more likely mistyped than meant.
@@ -27,45 +27,45 @@ _PAST = timedelta(days=31)
 OBJECTION_DAYS = 5
 
 
-def roll_complete(facts: GuardInput) -> bool:
+def is_roll_complete(facts: GuardInput) -> bool:
     """All chunks of the roll have arrived, and they match the roll's count, area and Merkle root."""
     return facts.roll is not None and facts.roll.complete
 
 
-def roll_still_open(facts: GuardInput) -> None:
+def require_roll_still_open(facts: GuardInput) -> None:
     """The roll's objection period has not ended, even if the roll is frozen. Raises: TooLate."""
-    until = roll_objections_until(rule_of(facts), _roll_published_at(facts))
+    until = compute_objection_deadline(get_bound_rule(facts), _get_roll_publication_time(facts))
     if until <= facts.now:
         raise TooLate(until=until.isoformat())
 
 
-def roll_objections_until(rule: DecisionRule, shown_at: datetime) -> datetime:
+def compute_objection_deadline(rule: DecisionRule, shown_at: datetime) -> datetime:
     """Return the end of the objection period for a roll published at `shown_at`."""
     return shown_at + timedelta(days=rule.objection_days or OBJECTION_DAYS)
 
 
-def roll_stands(facts: GuardInput) -> None:
-    """No objection was upheld against the roll after the roll was frozen.
+def require_no_late_upheld_objection(facts: GuardInput) -> None:
+    """No objection to the roll was upheld after the roll was frozen.
 
-    This is a guard and returns nothing. Raises: ObjectionUpheld if such an objection was upheld.
+    Raises: ObjectionUpheld if such an objection was upheld.
     """
     if facts.roll_upheld:
         raise ObjectionUpheld("the roll was wrong: the guidance centre voids the vote, and it is repeated")
 
 
-def day_is_near(facts: GuardInput) -> None:
+def require_day_near(facts: GuardInput) -> None:
     """The roll's reference date is at most 90 days ahead. Raises: DayTooFar."""
     if facts.on is None or facts.on > facts.today + _AHEAD:
         raise DayTooFar(f"at most {_AHEAD.days} days ahead", field="as_of")
 
 
-def day_plausible(facts: GuardInput) -> None:
+def require_plausible_day(facts: GuardInput) -> None:
     """The roll's reference date is at most 31 days ago, unless confirmed. Raises: PleaseConfirm."""
     if facts.on is not None and facts.on < facts.today - _PAST and not facts.confirmed:
         raise PleaseConfirm(f"more than {_PAST.days} days ago", field="as_of")
 
 
-def roll_faulty(facts: GuardInput) -> None:
+def require_previous_roll_faulty(facts: GuardInput) -> None:
     """The previous roll, if any, was faulty, so a new roll may be requested.
 
     Raises: RollUnderWay if the previous roll is still being compiled.
@@ -74,45 +74,49 @@ def roll_faulty(facts: GuardInput) -> None:
         raise RollUnderWay("the roll is still being compiled")
 
 
-def roll_may_be_objected_to(facts: GuardInput) -> None:
+def require_objection_period_running(facts: GuardInput) -> None:
     """The objection period of the roll has not ended. Raises: TooLate."""
-    days = rule_of(facts).objection_days
-    if days and _roll_published_at(facts) + timedelta(days=days) <= facts.now:
-        raise TooLate(until=(_roll_published_at(facts) + timedelta(days=days)).isoformat())
+    days = get_bound_rule(facts).objection_days
+    if days and _get_roll_publication_time(facts) + timedelta(days=days) <= facts.now:
+        raise TooLate(until=(_get_roll_publication_time(facts) + timedelta(days=days)).isoformat())
 
 
-def objections_to_roll_over(facts: GuardInput) -> None:
+def require_objection_period_over(facts: GuardInput) -> None:
     """The objection period of the roll has ended. Raises: TooEarly."""
-    not_before(_roll_published_at(facts) + timedelta(days=rule_of(facts).objection_days), facts.now)
+    check_not_before(
+        _get_roll_publication_time(facts) + timedelta(days=get_bound_rule(facts).objection_days), facts.now
+    )
 
 
-def roll_corrected(facts: GuardInput) -> None:
+def require_roll_corrected(facts: GuardInput) -> None:
     """The roll has been compiled again since an objection to it was upheld. Raises: ObjectionUpheld."""
     if facts.upheld_at is not None and (facts.roll is None or facts.roll.requested_at <= facts.upheld_at):
         raise ObjectionUpheld("the roll has to be compiled again first")
 
 
-def roll_matches_entries(facts: GuardInput) -> None:
+def require_roll_matches_entries(facts: GuardInput) -> None:
     """The roll's count, area and Merkle root match its entries. Raises: RollDiffers."""
     if facts.difference is not None:
         raise RollDiffers(field=facts.difference)
 
 
-def enough_for_secrecy(facts: GuardInput) -> None:
+def require_enough_for_secrecy(facts: GuardInput) -> None:
     """The roll of a secret vote has at least ten entries. Raises: TooFewElectors."""
-    if facts.mode is BallotMode.SECRET and facts.entitlements < FEWEST_ELECTORS:
-        raise TooFewElectors(at_least=FEWEST_ELECTORS)
+    if facts.mode is BallotMode.SECRET and facts.entitlements < MIN_ELECTORS:
+        raise TooFewElectors(at_least=MIN_ELECTORS)
 
 
-def roll_shown_long_enough(facts: GuardInput) -> None:
+def require_roll_shown_long_enough(facts: GuardInput) -> None:
     """By the opening time, the roll has been public for as many days as the rule requires.
 
     Raises: TooEarly.
     """
     opens_at = facts.now if facts.opens_at is None else facts.opens_at
-    not_before(_roll_published_at(facts) + timedelta(days=rule_of(facts).roll_days), opens_at)
+    check_not_before(
+        _get_roll_publication_time(facts) + timedelta(days=get_bound_rule(facts).roll_days), opens_at
+    )
 
 
-def _roll_published_at(facts: GuardInput) -> datetime:
+def _get_roll_publication_time(facts: GuardInput) -> datetime:
     assert facts.roll is not None, "a published roll exists"
     return facts.roll.requested_at if facts.roll.answered_at is None else facts.roll.answered_at

@@ -13,13 +13,13 @@ class Total(msgspec.Struct, frozen=True, kw_only=True):
     heads: int = 0
     area_hundredths_m2: int = 0
 
-    def and_one(self, ballot: Ballot) -> "Total":
+    def add_ballot(self, ballot: Ballot) -> "Total":
         """Return the total with one more ballot."""
         return Total(
             heads=self.heads + 1, area_hundredths_m2=self.area_hundredths_m2 + ballot.area_hundredths_m2
         )
 
-    def and_all(self, other: "Total") -> "Total":
+    def add_total(self, other: "Total") -> "Total":
         """Return the sum of this total and another."""
         return Total(
             heads=self.heads + other.heads,
@@ -40,9 +40,9 @@ def tally(ballots: Iterable[Ballot], options: Sequence[str]) -> Tally:
     whole, invalid = Total(), Total()
     by_option = dict.fromkeys(options, Total())
     for ballot in ballots:
-        whole = whole.and_one(ballot)
+        whole = whole.add_ballot(ballot)
         for option in ballot.choice:
-            by_option[option] = by_option[option].and_one(ballot)
+            by_option[option] = by_option[option].add_ballot(ballot)
         if not ballot.choice:
-            invalid = invalid.and_one(ballot)
+            invalid = invalid.add_ballot(ballot)
     return Tally(all=whole, options=by_option, invalid=invalid)

@@ -44,7 +44,7 @@ def run_all(database: Database) -> None:
     Raises: the first error, after all votes have been tried.
     """
     with database.reading() as connection:
-        due = Votes.due(connection)
+        due = Votes.list_due(connection)
     failed: list[Exception] = []
     for vote_id in due:
         try:
@@ -56,9 +56,9 @@ def run_all(database: Database) -> None:
 
 
 def _apply_timed_steps(database: Database, vote_id: UUID) -> None:
-    """Load a vote, which applies the timed steps that are due, and then take its automatic steps.
+    """Apply a vote's timed steps that are due, and then its automatic steps.
 
-    Each has a transaction of its own, since a count reads what the step before has stored.
+    Each has its own transaction, because a count reads what the previous step has stored.
     """
     context = Context.for_system()
     with database.writing(context) as uow:

@@ -25,22 +25,22 @@ from contracts.governance.views.elections import (
 from contracts.governance.views.rules import Counts, DecisionRule, Outcome, Subject
 from contracts.governance.views.votes import BallotMode, Totals
 from contracts.vocabulary import Post, Role, RollKind
-from services.governance.authority import account_of, authorize
+from services.governance.authority import authorize, require_account
 from services.governance.roll.roll import Roll
-from services.governance.rule.rules import rule_hash
+from services.governance.rule.rules import hash_rule
 from services.governance.topic.wording import SubjectMatch
 from services.governance.vote.guards import GuardInput
 from services.governance.vote.lifecycle import By, Row, State, Step, roles_of, transition
 from services.wording import fit_text
 
-SHORTEST, LONGEST_TITLE, LONGEST_TEXT = 2, 200, 5_000
+MIN_TEXT_LENGTH, MAX_TITLE_LENGTH, MAX_TEXT_LENGTH = 2, 200, 5_000
 YES, NO, ABSTAIN = "yes", "no", "abstain"
 # An extension comes before the end; a vote that nobody opened in time is opened first.
 _TIMED = (Step.OPEN, Step.EXTEND, Step.CLOSE)
 
 
 class Presiding(msgspec.Struct, frozen=True):
-    """A member of an election committee, and since when."""
+    """A member of an election committee, and the time at which they joined."""
 
     person_id: UUID
     since: datetime
@@ -174,7 +174,7 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def result_is_public(self) -> bool:
-        """Whether anybody may read the count. Voiding cannot hide a result that the committee knows."""
+        """Whether anybody may read the count. A voided vote's count is public, so voiding hides nothing."""
         is_over = self.state in (State.FAILED_QUORUM, State.VOIDED)
         return self.published_at is not None or (is_over and self.counted_at is not None)
 
@@ -193,7 +193,7 @@ class StepOutcome(NamedTuple):
     row: Row
 
 
-def guard_input(vote: Vote, *, by: str, now: datetime, **more: Any) -> GuardInput:
+def build_guard_input(vote: Vote, *, by: str, now: datetime, **more: Any) -> GuardInput:
     """Build the guards' input from a vote; `more` adds or overrides fields."""
     facts = GuardInput(
         by=by,
@@ -223,46 +223,50 @@ def check_step(vote: Vote, step: Step, principal: Principal, *, now: datetime, *
 
     Raises: Forbidden, IllegalTransition, or a guard's refusal.
     """
-    by = role_in_vote(vote, principal, step)
-    return transition(vote.state, step, guard_input(vote, by=by, now=now, **more))
+    by = authorize_in_vote(vote, principal, step)
+    return transition(vote.state, step, build_guard_input(vote, by=by, now=now, **more))
 
 
-def role_in(principal: Principal, community: str, step: Step, state: State | None) -> By:
+def authorize_in_community(principal: Principal, community: str, step: Step, state: State | None) -> By:
     """Return the role in which the caller may take a step of a community's vote. Raises: Forbidden."""
-    account_of(principal)
+    require_account(principal)
     return authorize(principal, community, *roles_of(step, state))
 
 
-def role_in_vote(vote: Vote, principal: Principal, step: Step) -> By:
+def authorize_in_vote(vote: Vote, principal: Principal, step: Step) -> By:
     """Return the role in which the caller may take a step of a vote. Raises: Forbidden.
 
     In a round of an election, the election committee has the committee's role, and the committee has none.
     """
     if vote.election_id is None:
-        return role_in(principal, vote.community, step, vote.state)
+        return authorize_in_community(principal, vote.community, step, vote.state)
     roles = roles_of(step, vote.state)
-    if By.COMMITTEE in roles and leads(vote, principal):
+    if By.COMMITTEE in roles and is_leader(vote, principal):
         return By.COMMITTEE
     if By.COMMITTEE in roles and not principal.has(*(roles - {By.COMMITTEE})):
         raise Forbidden("only the election committee may do this")
     return authorize(principal, vote.community, *(roles - {By.COMMITTEE}))
 
 
-def leads(vote: Vote, principal: Principal) -> bool:
+def is_leader(vote: Vote, principal: Principal) -> bool:
     """Return whether the caller is on the committee that leads a vote.
 
-    A member of an election committee whom write-ins have elected does not rule on their own election.
+    A member of the election committee who was elected by write-ins is excluded once the result is published,
+    so that nobody rules on their own election.
     """
     if vote.election_id is None:
         return principal.has(Role.COMMITTEE) and vote.community in principal.communities
     has_won = vote.published_at is not None and any(
         each.account == principal.account for each in vote.winners
     )
-    return is_among(vote.presiding, principal) and not has_won
+    return is_presiding(vote.presiding, principal) and not has_won
 
 
-def is_among(presiding: Iterable[Presiding], principal: Principal) -> bool:
-    """Return whether the caller is one of these members, and signed in so that no clerk can be behind it."""
+def is_presiding(presiding: Iterable[Presiding], principal: Principal) -> bool:
+    """Return whether the caller is one of these members of an election committee.
+
+    The caller's identity must be proven, by a sign-in that a clerk could not have made for them.
+    """
     return (
         principal.is_proven
         and principal.window_reports is None
@@ -287,7 +291,7 @@ def record_study(
     Raises: Forbidden, IllegalTransition, OccurredInFuture, TextTooShort, TextTooLong.
     """
     row = check_step(vote, Step.RECORD_STUDY, principal, now=now, on=command.studied_on)
-    study = fit_text(command.text, "text", SHORTEST, LONGEST_TEXT)
+    study = fit_text(command.text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH)
     return apply_row(vote, row, studied_on=command.studied_on, study=study)
 
 
@@ -304,7 +308,7 @@ def bind_rule(
     """确定规则: bind a vote to a decision rule that suits its subject.
 
     `heard` is true if the vote's topic has had a hearing. Raises: Forbidden, IllegalTransition,
-    NotYetStudied, RuleUnfit, HearingRequired.
+    NotYetStudied, UnsuitableRule, HearingRequired.
     """
     row = check_step(
         vote,
@@ -316,7 +320,7 @@ def bind_rule(
         about=about,
         heard=heard,
     )
-    return apply_row(vote, row, rule=rule, rule_hash=rule_hash(rule))
+    return apply_row(vote, row, rule=rule, rule_hash=hash_rule(rule))
 
 
 def request_roll(
@@ -412,8 +416,8 @@ def correct_notice(
         heard=heard,
     )
     texts = {
-        "title": fit_text(command.title or vote.title, "title", SHORTEST, LONGEST_TITLE),
-        "text": fit_text(command.text or vote.text, "text", SHORTEST, LONGEST_TEXT),
+        "title": fit_text(command.title or vote.title, "title", MIN_TEXT_LENGTH, MAX_TITLE_LENGTH),
+        "text": fit_text(command.text or vote.text, "text", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
     }
     return StepOutcome(msgspec.structs.replace(step.vote, **texts), step.row)
 
@@ -452,7 +456,7 @@ def _apply_notice(
     return apply_row(vote, row, **announced, automatic=vote.automatic and not with_boxes)
 
 
-def extension_undecided(vote: Vote, now: datetime) -> bool:
+def is_extension_undecided(vote: Vote, now: datetime) -> bool:
     """Return whether closing time has come and the turnout now determines if the vote is extended."""
     over = vote.closes_at is not None and vote.closes_at <= now
     return vote.state is State.OPEN and over and vote.extended_until is not None
@@ -460,15 +464,15 @@ def extension_undecided(vote: Vote, now: datetime) -> bool:
 
 def take_timed_step(vote: Vote, *, quorum_met: bool, now: datetime) -> StepOutcome | None:
     """Open, extend or close a vote if an announced time has come; otherwise return None."""
-    facts = guard_input(vote, by=By.SYSTEM, now=now, quorum_met=quorum_met)
+    facts = build_guard_input(vote, by=By.SYSTEM, now=now, quorum_met=quorum_met)
     for step in _TIMED:
         row = transition(vote.state, step, facts, kind=Trigger.TIMER)
         if row is not None:
-            return apply_row(vote, row, **_timed_changes(vote, row.target))
+            return apply_row(vote, row, **_build_timed_changes(vote, row.target))
     return None
 
 
-def _timed_changes(vote: Vote, target: State) -> dict[str, object]:
+def _build_timed_changes(vote: Vote, target: State) -> dict[str, object]:
     """Return the field changes for a timed step into the state `target`."""
     if target is State.EXTENDED:
         return {"closes_at": vote.extended_until}

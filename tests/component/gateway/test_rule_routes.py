@@ -7,8 +7,8 @@ from chassis.data.engine import Database
 from chassis.refusal import Refusal
 from chassis.rpc_client import RemoteRefusal
 from contracts.governance.views.rules import DecisionRules, RuleView
-from services.governance.rule.queries import rule_outcome
-from services.governance.rule.rules import RULES, rule_hash
+from services.governance.rule.queries import get_rule_outcome
+from services.governance.rule.rules import RULES, hash_rule
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.fakes import Asked
 
@@ -17,7 +17,7 @@ PATH = "/decision-rules/CN-2026.residents/outcome"
 
 def _governance(asked: Asked) -> Any:
     try:
-        return rule_outcome(cast("Database", None), asked.query)
+        return get_rule_outcome(cast("Database", None), asked.query)
     except Refusal as refusal:
         return RemoteRefusal(refusal.code, detail=refusal.detail, fields=refusal.fields)
 
@@ -29,14 +29,14 @@ def public(cell: Cell) -> Cell:
 
 
 def test_the_rules_of_a_day_are_public(cell: Cell) -> None:
-    rules = tuple(RuleView(rule=rule, rule_hash=rule_hash(rule)) for rule in RULES)
+    rules = tuple(RuleView(rule=rule, rule_hash=hash_rule(rule)) for rule in RULES)
     cell.rpc.tell("governance", "decision_rules", DecisionRules(on=date(2026, 3, 2), items=rules))
     answer = cell.get("/decision-rules?on=2026-03-02").get_json()
     assert cell.rpc.last().said == {"on": "2026-03-02"}
     assert (answer["on"], len(answer["items"])) == ("2026-03-02", len(RULES))
     residents = answer["items"][2]
     assert residents["rule"]["valid_if"] == [{"left": [2, "p"], "op": ">", "right": [1, "n"]}]
-    assert residents["rule_hash"] == rule_hash(RULES[2])
+    assert residents["rule_hash"] == hash_rule(RULES[2])
     assert code_of(cell.get("/decision-rules?on=today")) == "invalid"
 
 

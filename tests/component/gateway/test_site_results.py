@@ -17,7 +17,7 @@ from contracts.registry.views.reference import PlacePath
 from contracts.vocabulary import RollKind
 from services.governance.rule.deciding import decide
 from services.governance.rule.rules import RULES
-from services.governance.vote.counting import elect, outcome_of
+from services.governance.vote.counting import compute_election_outcome, elect
 from services.governance.vote.tally import Total
 from tests.contract.samples import assembled
 from tests.contract.samples.votes import _VIEW
@@ -102,7 +102,7 @@ def test_an_election_names_its_candidates_and_who_was_elected(cell, ballots, sea
             quarantined=0,
         ),
         elected=elected,
-        outcome=outcome_of(rule, counts, elected),
+        outcome=compute_election_outcome(rule, counts, elected),
     )
     assert [each for each in said if escape(each, quote=False) not in text] == []
     assert not re.search(r"\bc\d\b|2p|面积", text)

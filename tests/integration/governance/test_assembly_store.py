@@ -26,8 +26,8 @@ from contracts.governance.queries import (
 from contracts.governance.views.rules import Counts
 from services.governance.assembly import queries
 from services.governance.assembly.errors import UnknownAssembly
-from services.governance.decided_work.queries import work_of_cases
-from services.governance.own_statements import own_statements
+from services.governance.decided_work.queries import get_work_of_cases
+from services.governance.own_statements import list_own_statements
 from services.governance.task import queries as tasks
 from services.governance.topic import queries as topics
 from tests.integration.community_reports import reported_decisions
@@ -119,7 +119,7 @@ def test_an_assembly_decides_a_topic_and_what_it_resolved_becomes_a_case(room: R
     room.publish()
     objected = {"objection_id": OBJECTION, "text": "到会人数有误"}
     assert room.ask(asks.ObjectToAssembly, NEIGHBOUR, **objected)["state"] == "published"
-    (written,) = own_statements(room.database, NEIGHBOUR, ListOwnStatements()).items
+    (written,) = list_own_statements(room.database, NEIGHBOUR, ListOwnStatements()).items
     assert (written.kind, written.about, written.text) == ("objection", ASSEMBLY, "到会人数有误")
     room.later(days=15)
     assert room.move("certify")["code"] == "objections_open"
@@ -129,12 +129,12 @@ def test_an_assembly_decides_a_topic_and_what_it_resolved_becomes_a_case(room: R
     assert room.ask(asks.DispatchPoint, point_id=POINT, actions=(ACTION,))["state"] == "certified"
     (event,) = sent(room.database)
     assert (event.type, data_of(event)["meeting_id"]) == ("governance.resolution.certified.v1", str(POINT))
-    view = queries.assembly(room.database, GetAssembly(assembly_id=ASSEMBLY))
+    view = queries.get_assembly(room.database, GetAssembly(assembly_id=ASSEMBLY))
     (point,), (work,) = view.agenda, view.work
     assert (point.passed, point.decided_by, point.owner) == (True, "2y > p: 322 > 187", "居委会")
     assert [str(each.inequality) for each in point.inequalities] == ["2p > n", "2y > p"]
     assert (work.origin, work.text, work.due_on) == ("assembly", ACTION.text, ACTION.due_on)
-    behind = work_of_cases(room.database, GetWorkOfCases(case_ids=(work.case_id, an_id("other"))))
+    behind = get_work_of_cases(room.database, GetWorkOfCases(case_ids=(work.case_id, an_id("other"))))
     assert (behind.items, behind.assemblies) == ((work,), {POINT: ASSEMBLY})
     assert NEIGHBOUR.subject not in repr(view)
     again = room.ask(asks.DispatchPoint, point_id=POINT, actions=(ACTION,))
@@ -142,7 +142,8 @@ def test_an_assembly_decides_a_topic_and_what_it_resolved_becomes_a_case(room: R
     assert reported_decisions(room.database) == {"assembly certified": 1, "work_decided": 1}
     assert reported_decisions(room.database, "c02") == {}
     assert [
-        each.assembly_id for each in queries.assemblies(room.database, ListAssemblies(community="c01")).items
+        each.assembly_id
+        for each in queries.list_assemblies(room.database, ListAssemblies(community="c01")).items
     ] == [ASSEMBLY]
 
 
@@ -159,7 +160,7 @@ def test_a_point_that_may_need_a_hearing_is_accepted_and_marked(room: Room) -> N
     questions = ("库房平时空着, 给谁用?", "是否成立合唱团?")
     agenda = tuple(Point(point_id=an_id(each), question=each) for each in questions)
     assert room.convene(agenda=agenda)["state"] == "convened"
-    view = queries.assembly(room.database, GetAssembly(assembly_id=ASSEMBLY))
+    view = queries.get_assembly(room.database, GetAssembly(assembly_id=ASSEMBLY))
     assert [each.doubted_subjects for each in view.agenda] == [("public_space",), ()]
 
 
@@ -172,7 +173,7 @@ def test_too_few_come_and_it_is_called_again(room: Room) -> None:
     assert room.move("adjourn", reason="到会人数未过半数")["state"] == "adjourned"
     again = {"held_at": room.now() + timedelta(days=10, minutes=1), "venue": "社区活动室"}
     assert room.ask(asks.ReconveneAssembly, **again)["state"] == "convened"
-    assert queries.assembly(room.database, GetAssembly(assembly_id=ASSEMBLY)).sitting == 2
+    assert queries.get_assembly(room.database, GetAssembly(assembly_id=ASSEMBLY)).sitting == 2
 
 
 @pytest.mark.parametrize("who", [OTHER_COMMITTEE, STRANGER, RESIDENT, DISPATCHER, None])
@@ -210,7 +211,7 @@ def test_an_action_elsewhere_makes_no_case(room: Room) -> None:
     assert room.ask(asks.DispatchPoint, point_id=POINT, actions=(ACTION, elsewhere))["code"] == "unknown_grid"
     assert sent(room.database) == []
     with pytest.raises(UnknownAssembly):
-        queries.assembly(room.database, GetAssembly(assembly_id=an_id("another")))
+        queries.get_assembly(room.database, GetAssembly(assembly_id=an_id("another")))
 
 
 def proposing(item: str = "fire_safety_notice", **changes: Any) -> ProposeTask:
@@ -234,16 +235,16 @@ def test_a_department_asks_a_committee_for_what_is_on_the_list_and_nothing_else(
     assert ask(database, proposing(community="\0"), OFFICER)["code"] == "not_found"
     for who in (COMMITTEE, DISPATCHER, somebody("nowhere", "department"), None):
         assert ask(database, proposing(), who)["code"] == "forbidden"
-    assert tasks.tasks(database, ListTasks()).items == ()
+    assert tasks.list_tasks(database, ListTasks()).items == ()
     assert UUID(ask(database, proposing(), OFFICER)["task_id"]) == an_id("task")
     assert ask(database, proposing(command_id=an_id("again")), OFFICER)["code"] == "conflict"
-    (task,) = tasks.tasks(database, ListTasks(community="c01")).items
+    (task,) = tasks.list_tasks(database, ListTasks(community="c01")).items
     assert (task.department, task.item, task.funding_fen) == ("XFD", "fire_safety_notice", 50_000)
-    assert tasks.tasks(database, ListTasks(community="c02")).items == ()
+    assert tasks.list_tasks(database, ListTasks(community="c02")).items == ()
     assert (
         "XFD"
         in next(
-            each for each in tasks.entry_list(database, GetEntryList()).items if each.code == task.item
+            each for each in tasks.get_entry_list(database, GetEntryList()).items if each.code == task.item
         ).departments
     )
 
@@ -270,7 +271,7 @@ def test_a_mistyped_count_is_corrected_once_the_objection_to_it_is_upheld(room: 
     assert room.move("certify")["code"] == "too_early"
     room.later(days=16)
     assert room.move("certify")["state"] == "certified"
-    (point,) = queries.assembly(room.database, GetAssembly(assembly_id=ASSEMBLY)).agenda
+    (point,) = queries.get_assembly(room.database, GetAssembly(assembly_id=ASSEMBLY)).agenda
     (earlier,) = point.earlier
     assert (point.yes, point.passed, earlier.yes, earlier.passed) == (280, True, 28, False)
     assert (earlier.reason, earlier.objection_id) == ("赞成票数少写一位", OBJECTION)
@@ -280,7 +281,7 @@ def test_a_mistyped_count_is_corrected_once_the_objection_to_it_is_upheld(room: 
     for _ in range(2):
         added = room.ask(asks.DispatchPoint, point_id=POINT, actions=(ACTION,), further=True)
         assert added["state"] == "certified"
-    assert len(queries.assembly(room.database, GetAssembly(assembly_id=ASSEMBLY)).work) == 3
+    assert len(queries.get_assembly(room.database, GetAssembly(assembly_id=ASSEMBLY)).work) == 3
 
 
 def test_a_wrong_attendance_is_corrected_for_every_point(room: Room) -> None:
@@ -294,7 +295,7 @@ def test_a_wrong_attendance_is_corrected_for_every_point(room: Room) -> None:
     room.hands(yes=100, no=20, abstain=0)
     # Before the result is published the committee puts its own mistake right.
     assert room.ask(asks.CorrectHands, **wrong, present=161)["state"] == "open"
-    (point,) = queries.assembly(room.database, GetAssembly(assembly_id=ASSEMBLY)).agenda
+    (point,) = queries.get_assembly(room.database, GetAssembly(assembly_id=ASSEMBLY)).agenda
     assert (point.passed, point.earlier[0].passed, point.earlier[0].present) == (True, False, 261)
 
 

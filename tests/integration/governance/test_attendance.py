@@ -71,11 +71,11 @@ def sign_in(room: Room, *people: UUID, present: bool = True) -> list[str | None]
 
 
 def seen(room: Room) -> AssemblyView:
-    return queries.assembly(room.database, GetAssembly(assembly_id=ASSEMBLY))
+    return queries.get_assembly(room.database, GetAssembly(assembly_id=ASSEMBLY))
 
 
 def record(room: Room, who: Principal = CLERK) -> AssemblyRecord:
-    return queries.record(room.database, who, GetAssemblyRecord(assembly_id=ASSEMBLY))
+    return queries.get_assembly_record(room.database, who, GetAssemblyRecord(assembly_id=ASSEMBLY))
 
 
 def test_three_households_stand_for_three_thousand_only_with_a_published_reason(room: Room) -> None:
@@ -189,7 +189,7 @@ def test_the_committee_alone_keeps_its_own_register_of_adult_residents(database:
     assert keep(database, keeps.AddRepresentative, person_id=PEOPLE[0])["code"] == "invalid"
     keep(database, keeps.AddRepresentative, **adult(PEOPLE[0]))
     registers = [
-        queries.representatives(database, who, GetRepresentatives()) for who in (CLERK, OTHER_COMMITTEE)
+        queries.list_representatives(database, who, GetRepresentatives()) for who in (CLERK, OTHER_COMMITTEE)
     ]
     assert [len(each.members) for each in registers] == [1, 0]
 

@@ -67,7 +67,7 @@ class Room(Hall):
         return queries.get_hearing(self.database, GetHearing(hearing_id=HEARING))
 
     def seen_by(self, who: Principal) -> Registrations:
-        return queries.registrations(self.database, who, ListRegistrations(hearing_id=HEARING))
+        return queries.list_registrations(self.database, who, ListRegistrations(hearing_id=HEARING))
 
     def write(self) -> None:
         """Go from the topic to the minutes."""
@@ -101,7 +101,7 @@ def test_with_seats_enough_all_are_seated_without_a_draw_and_check_in_begins_on_
     assert room.after(4).state == "registration"
     seated = room.after(2)
     assert (seated.state, seated.without_draw) == ("seats_locked", True)
-    draw = msgspec.to_builtins(queries.draw(room.database, GetDraw(hearing_id=HEARING)))
+    draw = msgspec.to_builtins(queries.get_draw(room.database, GetDraw(hearing_id=HEARING)))
     assert (list(draw["panel"]), draw["seed"]) == ([str(each) for each in PANEL], None)
     assert redraw(draw).holds
     assert not redraw({**draw, "panel": draw["panel"][1:]}).holds

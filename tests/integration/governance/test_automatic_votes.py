@@ -56,7 +56,9 @@ def test_the_count_waits_for_a_named_slip_whose_voter_sees_it_misread_and_correc
     database: Database,
 ) -> None:
     def read_as() -> tuple[str, ...] | None:
-        return queries.entitlements(database, elector(11), ListEntitlements(vote_id=VOTE)).items[0].read_as
+        return (
+            queries.list_entitlements(database, elector(11), ListEntitlements(vote_id=VOTE)).items[0].read_as
+        )
 
     open_vote(database, automatic=True, **OWNERS)
     for number in range(10):
@@ -64,7 +66,7 @@ def test_the_count_waits_for_a_named_slip_whose_voter_sees_it_misread_and_correc
     hand_in(database, 11)
     pass_time(database, 3 * DAY)
     assert (state_after_timer(database), read_as()) == ("closed", None)
-    assert paper_queries.slips_of(database, WANG, ListSlips(vote_id=VOTE)).envelopes == (entitlement(11),)
+    assert paper_queries.list_slips(database, WANG, ListSlips(vote_id=VOTE)).envelopes == (entitlement(11),)
 
     read_twice(database, "no")
     assert (state_after_timer(database), read_as()) == ("published", ("no",))

@@ -20,7 +20,7 @@ TEN = (6, 4, 7, 3, 8, 5, 5, 1)
 
 
 def signing_list(database, box):
-    return box_queries.listed_entitlements(database, CLERK, GetListedEntitlements(vote_id=FIRST, box=box))
+    return box_queries.get_listed_entitlements(database, CLERK, GetListedEntitlements(vote_id=FIRST, box=box))
 
 
 @pytest.fixture
@@ -49,7 +49,7 @@ def test_each_elector_is_on_one_list_and_whoever_voted_online_is_on_none(databas
         == [49, 37, 11]
     )
     own = [
-        vote_queries.entitlements(database, elector(n), ListEntitlements(vote_id=FIRST)).box
+        vote_queries.list_entitlements(database, elector(n), ListEntitlements(vote_id=FIRST)).box
         for n in (6, 87, 88)
     ]
     assert own == [1, 2, 3]
@@ -120,7 +120,7 @@ def test_a_small_box_is_mixed_into_another_before_it_is_counted(closed):
     settle(closed, 2, 45, (30, 15, 30, 15, 40, 35, 30, 5))
     assert lead(closed, boxes.MixBoxes, box=3)["code"] == "conflict"
     assert lead(closed, boxes.AnnounceResult)["code"] == "boxes_missing"
-    (action,) = vote_queries.vote_actions(closed, CHAIR, ListVoteActions(vote_id=FIRST)).actions[:1]
+    (action,) = vote_queries.list_vote_actions(closed, CHAIR, ListVoteActions(vote_id=FIRST)).actions[:1]
     assert (action.step, action.lacks[0].there, action.lacks[0].needed) == ("announce_result", 1, 2)
     settle(closed, 1, 10, TEN)
     assert election.boxes_of(closed).subtotals == ()

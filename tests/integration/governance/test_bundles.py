@@ -22,7 +22,7 @@ from contracts.governance.views.votes import Audience, BallotMode, BundleView
 from contracts.registry.events import PlaceDefined, Tier
 from contracts.vocabulary import RollKind
 from services.governance.service import EVENTS
-from services.governance.vote.ballot import Ballot, receipt_of
+from services.governance.vote.ballot import Ballot, compute_receipt
 from services.governance.vote.bundle import content as bundling
 from services.governance.vote.bundle import queries, repository, timers
 from services.governance.vote.errors import UnknownVote
@@ -62,9 +62,9 @@ def asking(by: Principal | None = None) -> Context:
 def the_bundle(
     database: Database, audience: Audience = Audience.PUBLIC, by: Principal | None = None
 ) -> tuple[BundleView, bytes]:
-    view = queries.bundle(database, asking(by), GetBundle(vote_id=VOTE, audience=audience))
+    view = queries.get_bundle(database, asking(by), GetBundle(vote_id=VOTE, audience=audience))
     parts = [
-        queries.part(
+        queries.get_bundle_part(
             database, asking(by), GetBundlePart(vote_id=VOTE, audience=audience, number=number)
         ).content
         for number in range(view.parts)
@@ -104,7 +104,7 @@ def test_a_secret_votes_bundle_is_recounted_with_everybodys_receipt(
     view, content = the_bundle(database)
     kept = [Ballot(id=each.ballot_id, choice=each.choice, nonce=each.nonce) for each in cast]
     printed = (("digest", view.digest), ("root", view.ballots_root))
-    asked = Asked(key=view.key, printed=printed, receipts=tuple(Kept(receipt_of(each)) for each in kept))
+    asked = Asked(key=view.key, printed=printed, receipts=tuple(Kept(compute_receipt(each)) for each in kept))
     report = verified(content, tmp_path, asked)
     assert {line.state for line in report.lines} == {State.HOLDS}, report.lines
     assert [line.check for line in report.lines].count("receipt") == 9
@@ -134,7 +134,7 @@ def test_an_open_votes_ballots_are_for_its_electors_and_who_answers_for_it(
     assert (said["ballots_count"], said["quarantined"], said["participated"]) == (7, 1, 8)
     for allowed in (COMMITTEE, DISPATCHER, somebody("inspector", "inspector")):
         assert (
-            queries.bundle(database, asking(allowed), GetBundle(vote_id=VOTE, audience=Audience.ELECTORS))
+            queries.get_bundle(database, asking(allowed), GetBundle(vote_id=VOTE, audience=Audience.ELECTORS))
             == view
         )
     for other in (
@@ -159,9 +159,11 @@ def test_nobody_has_a_bundle_before_the_result_is_published(database: Database) 
     with pytest.raises(NotFound):
         the_bundle(database, Audience.ELECTORS, COMMITTEE)
     with pytest.raises(NotFound):
-        queries.part(database, asking(), GetBundlePart(vote_id=VOTE, audience=Audience.PUBLIC, number=1))
+        queries.get_bundle_part(
+            database, asking(), GetBundlePart(vote_id=VOTE, audience=Audience.PUBLIC, number=1)
+        )
     with pytest.raises(UnknownVote):
-        queries.bundle(database, asking(), GetBundle(vote_id=an_id("no vote"), audience=Audience.PUBLIC))
+        queries.get_bundle(database, asking(), GetBundle(vote_id=an_id("no vote"), audience=Audience.PUBLIC))
 
 
 def test_a_vote_that_missed_its_quorum_has_its_bundle_too(database: Database, tmp_path: Path) -> None:
@@ -220,8 +222,8 @@ def test_a_vote_whose_ballots_are_none_any_more_keeps_no_other_from_its_bundle(
         connection.exec_driver_sql("UPDATE ballot SET choice = '{maybe}'")
     assert timers.sign_all(database, KEY) == 0
     # Another one that cannot be made comes first.
-    waiting = repository.unsigned
-    monkeypatch.setattr(repository, "unsigned", lambda connection: [an_id("none"), *waiting(connection)])
+    waiting = repository.list_unsigned
+    monkeypatch.setattr(repository, "list_unsigned", lambda connection: [an_id("none"), *waiting(connection)])
     with database.engine.begin() as connection:
         connection.exec_driver_sql("UPDATE ballot SET choice = '{yes}'")
     assert timers.sign_all(database, KEY) == 1

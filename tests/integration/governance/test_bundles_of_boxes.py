@@ -21,7 +21,7 @@ from tests.support.committee_election import FIRST, lead, settle
 def verified(database):
     timers.sign_all(database, SigningKey("ab" * 32, district="140303"))
     asked = GetBundlePart(vote_id=FIRST, audience=Audience.PUBLIC, number=0)
-    content = json.loads(queries.part(database, Context(correlation_id="bundle"), asked).content)
+    content = json.loads(queries.get_bundle_part(database, Context(correlation_id="bundle"), asked).content)
     report = verify_vote(Bundle(content))
     assert report.holds, report.lines
     return content

@@ -17,9 +17,9 @@ from contracts.governance.queries import CountReferences, FindDecidedWork, GetAg
 from contracts.registry.events import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
 from contracts.vocabulary import Kind, Urgency
 from services.governance.decided_work import queries as works
-from services.governance.decided_work.work import case_id_of
+from services.governance.decided_work.work import derive_case_id
 from services.governance.meeting import queries
-from services.governance.reference.queries import reference_counts
+from services.governance.reference.queries import count_reference_data
 from services.governance.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, answer_of, data_of, rows, sent
 from tests.unit.governance.builders import (
@@ -35,7 +35,7 @@ from tests.unit.governance.builders import (
     taking_attendance,
 )
 
-CASE = case_id_of(an_id("certified resolution"))
+CASE = derive_case_id(an_id("certified resolution"))
 
 
 def a_place(code: str, tier: Tier, **fields: Any) -> PlaceDefined:
@@ -94,7 +94,7 @@ def test_a_certified_resolution_is_told_once_and_its_text_shown_with_its_meeting
     )
     assert data_of(event)["owner_id"] == DISPATCHER.subject
     assert ACTION not in bytes(event.data).decode()
-    (meeting,) = queries.agenda(database, DISPATCHER, GetAgenda()).meetings
+    (meeting,) = queries.get_agenda(database, DISPATCHER, GetAgenda()).meetings
     assert [(each.case_id, each.grid, each.category, each.text) for each in meeting.certified] == [
         (CASE, "c01-g01", "0202", ACTION)
     ]
@@ -140,7 +140,7 @@ def test_a_grid_and_a_category_are_known_from_their_first_day(database: Database
 def test_everybody_follows_what_a_conference_has_certified(database: Database) -> None:
     hear(database, a_place("c01-g01", Tier.GRID, parent="c01"), a_category())
     ask(database, convening(), certifying(due_on=date(2026, 4, 1)))
-    (work,) = works.decided_work(database, ListDecidedWork(community="c01")).items
+    (work,) = works.list_decided_work(database, ListDecidedWork(community="c01")).items
     assert (work.case_id, work.origin, work.text) == (CASE, "conference", ACTION)
     assert (work.due_on, work.done, work.number) == (date(2026, 4, 1), False, None)
 
@@ -175,7 +175,7 @@ def test_where_too_few_were_there_a_conference_decides_nothing(database: Databas
     enough = taking_attendance(command_id=an_id("enough"))
     answers = ask(database, again, unknown, enough, certifying(command_id=an_id("later")))
     assert [each.get("code") for each in answers] == ["conflict", "unknown_department", None, None]
-    seen = {each.meeting_id: each for each in queries.agenda(database, DISPATCHER, GetAgenda()).meetings}
+    seen = {each.meeting_id: each for each in queries.get_agenda(database, DISPATCHER, GetAgenda()).meetings}
     assert (seen[an_id("second")].present, seen[an_id("second")].quorum) == (7, False)
     assert seen[an_id("second")].departments == ("CGJ",)
     assert seen[an_id("meeting")].quorum
@@ -215,7 +215,7 @@ def test_a_dispatchers_account_alone_certifies(database: Database, principal: Pr
 
 def test_the_mirror_keeps_grids_and_no_other_place(database: Database) -> None:
     prepare(database)
-    counts = reference_counts(database, CountReferences())
+    counts = count_reference_data(database, CountReferences())
     assert (counts.grids, counts.categories) == (1, 1)
     hear(database, a_place("c01-g02", Tier.GRID), a_category("0301"))
     assert rows(database, "SELECT code FROM grid ORDER BY code") == [("c01-g01",), ("c01-g02",)]

@@ -79,7 +79,9 @@ def hold_run_off(database):
 
 
 def read_objections(database, by):
-    return [each.text for each in vote_queries.objections(database, by, ListObjections(vote_id=FIRST)).items]
+    return [
+        each.text for each in vote_queries.list_objections(database, by, ListObjections(vote_id=FIRST)).items
+    ]
 
 
 def test_an_election_goes_from_its_committee_through_a_run_off_to_the_winners_in_office(database):
@@ -97,7 +99,7 @@ def test_an_election_goes_from_its_committee_through_a_run_off_to_the_winners_in
     posts = {10: "director", 12: "deputy", 14: "member", 30: "member", 16: "member"}
     assert elected["members"] == [{"person_id": str(person(n)), "post": post} for n, post in posts.items()]
     assert events(database, "committee_changed")[-1]["members"] == []
-    members = assembly_queries.representatives(database, COMMITTEE, GetRepresentatives()).members
+    members = assembly_queries.list_representatives(database, COMMITTEE, GetRepresentatives()).members
     assert {each.person_id for each in members} == set(map(person, posts))
     assert seen(database).stage == "in_office"
     assert take(database, commands.TakeOffice)["code"] == "conflict"
@@ -119,7 +121,7 @@ def test_the_outgoing_committee_can_take_no_step_of_its_own_re_election(database
     assert lead(database, votes.VoidVote, by=COMMITTEE, reason="不想选了")["code"] == FORBIDDEN
     assert lead(database, votes.TakeBack, by=COMMITTEE)["code"] == FORBIDDEN
     assert election.plan(database, by=COMMITTEE)["code"] == FORBIDDEN
-    assert vote_queries.vote_actions(database, COMMITTEE, ListVoteActions(vote_id=FIRST)).actions == ()
+    assert vote_queries.list_vote_actions(database, COMMITTEE, ListVoteActions(vote_id=FIRST)).actions == ()
     assert ask(database, drafting(subject=Subject.RUN_OFF, run_off_of=FIRST))[0]["code"] == FORBIDDEN
     again = {"members": tuple(map(person, (5, 6, 7))), "found_persons": found(5, 6, 7)}
     assert take(database, commands.ReplaceElectionCommittee, by=COMMITTEE, **again)["code"] == FORBIDDEN
@@ -151,7 +153,9 @@ def test_a_member_who_stands_has_to_leave_and_then_has_no_rights(database):
     assert "code" not in election.nominate(database, with_member)
     assert election.plan(database, by=MEMBER)["code"] == FORBIDDEN
     assert seen(database).warnings == ("few_presiding",)
-    assert [len(queries.own_elections(database, by, ListOwnElections()).items) for by in (CHAIR, MEMBER)] == [
+    assert [
+        len(queries.list_own_elections(database, by, ListOwnElections()).items) for by in (CHAIR, MEMBER)
+    ] == [
         1,
         0,
     ]
@@ -164,7 +168,7 @@ def test_a_declared_relative_blocks_the_nomination_and_a_later_declaration_ends_
     take(database, commands.DeclareRelatives, by=MEMBER, person_id=person(1), **declare)
     assert election.nominate(database)["fields"]["member"] == str(person(1))
     seats = [
-        queries.election_desk(database, by, GetElectionDesk(election_id=ELECTION)).seats
+        queries.get_election_desk(database, by, GetElectionDesk(election_id=ELECTION)).seats
         for by in (CHAIR, COMMITTEE)
     ]
     assert [len(each[1].relatives) for each in seats] == [1, 0]

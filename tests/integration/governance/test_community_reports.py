@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from contracts.governance.queries import ListCommunityReports
-from services.governance.community_report.queries import community_reports
+from services.governance.community_report.queries import list_community_reports
 from services.governance.community_report.repository import Reports
 from tests.contract.samples.community_reports import REPORT
 from tests.unit.governance.builders import an_id
@@ -23,5 +23,5 @@ def test_a_community_lists_all_its_reports_and_the_district_those_on_display(dat
                 an_id(name), replace(REPORT, report_id=an_id(name), community=community, **times)
             )
     for community, names in (("c01", ["new", "old"]), (None, ["other", "new"])):
-        found = community_reports(database, ListCommunityReports(community=community)).items
+        found = list_community_reports(database, ListCommunityReports(community=community)).items
         assert [each.report_id for each in found] == [an_id(name) for name in names]

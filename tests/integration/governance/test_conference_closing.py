@@ -41,11 +41,11 @@ def step(database: Database, command: Any, who: Principal = DISPATCHER, **fields
 
 
 def agenda(database: Database, who: Principal = DISPATCHER) -> Agenda:
-    return queries.agenda(database, who, GetAgenda())
+    return queries.get_agenda(database, who, GetAgenda())
 
 
 def results(database: Database) -> tuple[MeetingResult, ...]:
-    return queries.meeting_results(database, ListMeetingResults()).items
+    return queries.list_meeting_results(database, ListMeetingResults()).items
 
 
 def test_a_committee_sees_and_answers_only_what_concerns_it(database: Database) -> None:

@@ -28,10 +28,10 @@ from services.governance.hearing import models as hearing_tables
 from services.governance.ledger import repository as fund_tables
 from services.governance.meeting import models as meeting_tables
 from services.governance.meeting import queries
-from services.governance.meeting.meeting import item_id_of
+from services.governance.meeting.meeting import derive_item_id
 from services.governance.reference import reorganisations as reorganisation_tables
 from services.governance.reference import repository as reference_tables
-from services.governance.reference.queries import reference_counts
+from services.governance.reference.queries import count_reference_data
 from services.governance.roll import repository as roll_tables
 from services.governance.service import COMMANDS, EVENTS
 from services.governance.small_hearing import repository as small_hearing_tables
@@ -116,7 +116,7 @@ def test_the_migration_makes_the_tables_that_the_code_speaks_of(database: Databa
 
 def test_an_escalated_case_waits_for_a_conference(database: Database) -> None:
     hear(database, escalated())
-    (item,) = queries.agenda(database, DISPATCHER, GetAgenda()).waiting
+    (item,) = queries.get_agenda(database, DISPATCHER, GetAgenda()).waiting
     assert (item.item_id, item.case_id, item.escalated_at) == (ITEM.id, an_id("case"), NOW)
     assert (item.meeting_id, item.outcome, item.text) == (None, None, None)
 
@@ -127,7 +127,7 @@ def test_a_case_that_is_told_again_is_late_and_one_that_comes_again_in_its_cycle
     hear(database, escalated())
     hear(database, escalated(), sequence=2)
     hear(database, escalated(conference=2), sequence=3)
-    assert set(states(database)) == {ITEM.id, item_id_of(an_id("case"), 2)}
+    assert set(states(database)) == {ITEM.id, derive_item_id(an_id("case"), 2)}
     late = rows(database, "SELECT item_id, step FROM agenda_timeline WHERE late")
     assert late == [(ITEM.id, "case.escalated")]
 
@@ -136,9 +136,9 @@ def test_a_meeting_takes_everything_that_waits_on_its_agenda_oldest_first(databa
     hear(database, escalated(case_id=an_id("newer")))
     hear(database, escalated(at=NOW - timedelta(days=1)))
     (receipt,) = ask(database, convening())
-    assert receipt["items"] == [str(ITEM.id), str(item_id_of(an_id("newer"), 1))]
+    assert receipt["items"] == [str(ITEM.id), str(derive_item_id(an_id("newer"), 1))]
     assert set(states(database).values()) == {"on_agenda"}
-    agenda = queries.agenda(database, DISPATCHER, GetAgenda())
+    agenda = queries.get_agenda(database, DISPATCHER, GetAgenda())
     assert agenda.waiting == ()
     assert [len(meeting.items) for meeting in agenda.meetings] == [2]
 
@@ -187,7 +187,7 @@ def test_a_declined_item_is_told_and_its_reason_shown(database: Database) -> Non
     prepare(database)
     ask(database, declining(ITEM))
     assert [event.type for event in sent(database)] == ["governance.resolution.declined.v1"]
-    ((item,),) = [meeting.items for meeting in queries.agenda(database, DISPATCHER, GetAgenda()).meetings]
+    ((item,),) = [meeting.items for meeting in queries.get_agenda(database, DISPATCHER, GetAgenda()).meetings]
     assert (item.outcome, item.text, item.lead) == ("declined", REASON, None)
     steps = rows(database, "SELECT step, state, late FROM agenda_timeline ORDER BY position")
     assert steps == [
@@ -257,12 +257,12 @@ def test_the_guidance_centre_alone_convenes_and_records(
 def test_the_agenda_is_not_for_residents_or_departments(database: Database) -> None:
     for principal in (somebody("resident", "resident"), somebody("officer", "department", department="CGJ")):
         with pytest.raises(Forbidden):
-            queries.agenda(database, principal, GetAgenda())
+            queries.get_agenda(database, principal, GetAgenda())
 
 
 def test_what_is_open_is_counted_by_state_and_the_mirror_by_what_has_arrived(database: Database) -> None:
     prepare(database)
     hear(database, escalated(case_id=an_id("another")))
     assert queries.count_open(database) == {"waiting": 1, "on_agenda": 1}
-    counts = reference_counts(database, CountReferences())
+    counts = count_reference_data(database, CountReferences())
     assert (counts.departments, counts.grids, counts.categories) == (1, 0, 0)

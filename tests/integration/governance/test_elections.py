@@ -84,7 +84,9 @@ def verified(database: Database, vote: UUID, folder: Path) -> dict[str, Any]:
     """Return a published vote's bundle, recounted by the verifier."""
     timers.sign_all(database, KEY)
     context = Context(principal=None, correlation_id="bundle")
-    part = queries.part(database, context, GetBundlePart(vote_id=vote, audience=Audience.PUBLIC, number=0))
+    part = queries.get_bundle_part(
+        database, context, GetBundlePart(vote_id=vote, audience=Audience.PUBLIC, number=0)
+    )
     path = folder / f"{vote}.json"
     path.write_bytes(part.content)
     report = verify_vote(read(path), Asked(key=KEY.public))

@@ -32,7 +32,7 @@ from contracts.vocabulary import Kind, Urgency
 from services.governance.decided_work import queries as works
 from services.governance.hearing import queries
 from services.governance.hearing.errors import UnknownHearing
-from services.governance.own_statements import own_statements
+from services.governance.own_statements import list_own_statements
 from services.governance.service import COMMANDS
 from services.governance.topic import queries as topics
 from tests.integration.community_reports import reported_decisions
@@ -106,7 +106,7 @@ class Hall:
         self.later(days=6)
         assert self.ask(asks.LockSeats, public_value=VALUE)["state"] == "seats_locked"
         self.move(PlainStep.BEGIN_CHECK_IN, CLERK)
-        panel = {str(each) for each in queries.draw(self.database, GetDraw(hearing_id=HEARING)).panel}
+        panel = {str(each) for each in queries.get_draw(self.database, GetDraw(hearing_id=HEARING)).panel}
         return {registration: code for registration, code in codes.items() if registration in panel}
 
     def open(self) -> list[str]:
@@ -116,7 +116,7 @@ class Hall:
         for code in codes.values():
             assert self.ask(asks.CheckIn, CLERK, code=code)["state"] == "check_in"
         assert self.move(PlainStep.OPEN)["state"] == "open"
-        return [str(each) for each in queries.draw(self.database, GetDraw(hearing_id=HEARING)).panel]
+        return [str(each) for each in queries.get_draw(self.database, GetDraw(hearing_id=HEARING)).panel]
 
     def sign(self, one: str, reason: str = "") -> dict[str, Any]:
         """Have somebody sign the minutes, or refuse for a reason; a clerk signs for who has no account."""
@@ -183,7 +183,10 @@ def test_a_hearing_goes_from_its_draft_to_cases_and_is_followed_until_they_are_d
         assert hall.move(PlainStep.ARCHIVE)["code"] == "work_not_done"
         closed = {"closure": told.Closure.SATISFIED, "resolved": True, "score": 5}
         tell(hall.database, of_case(told.CaseClosed, case_id, **closed), sequence=2)
-        assert sum(each.done for each in works.decided_work(hall.database, ListDecidedWork()).items) == number
+        assert (
+            sum(each.done for each in works.list_decided_work(hall.database, ListDecidedWork()).items)
+            == number
+        )
     assert hall.move(PlainStep.ARCHIVE)["state"] == "archived"
     view = queries.get_hearing(hall.database, GetHearing(hearing_id=HEARING))
     assert [(each.case_state, each.number) for each in view.work] == [
@@ -200,7 +203,7 @@ def test_nobodys_name_account_or_code_is_in_what_everybody_reads_or_hears(hall: 
     public = repr(
         (
             queries.get_hearing(hall.database, GetHearing(hearing_id=HEARING)),
-            queries.draw(hall.database, GetDraw(hearing_id=HEARING)),
+            queries.get_draw(hall.database, GetDraw(hearing_id=HEARING)),
         )
     )
     for secret in (*NAMES, *codes, RESIDENT.subject, COMMITTEE.subject):
@@ -209,15 +212,18 @@ def test_nobodys_name_account_or_code_is_in_what_everybody_reads_or_hears(hall: 
 
 def test_a_resident_sees_the_own_registration_and_who_runs_the_hearing_all(hall: Hall) -> None:
     hall.seat()
-    (own,) = queries.registrations(hall.database, RESIDENT, ListRegistrations(hearing_id=HEARING)).items
+    (own,) = queries.list_registrations(hall.database, RESIDENT, ListRegistrations(hearing_id=HEARING)).items
     assert (own.name, len(own.code or "")) == (None, 8)
-    assert queries.registrations(hall.database, NEIGHBOUR, ListRegistrations(hearing_id=HEARING)).items == ()
-    everybody = queries.registrations(hall.database, CLERK, ListRegistrations(hearing_id=HEARING)).items
+    assert (
+        queries.list_registrations(hall.database, NEIGHBOUR, ListRegistrations(hearing_id=HEARING)).items
+        == ()
+    )
+    everybody = queries.list_registrations(hall.database, CLERK, ListRegistrations(hearing_id=HEARING)).items
     assert {each.name for each in everybody} == {None, *NAMES}
     assert {each.code for each in everybody} == {None}
     for who in (STRANGER, OTHER_COMMITTEE, DISPATCHER):
         with pytest.raises(Forbidden):
-            queries.registrations(hall.database, who, ListRegistrations(hearing_id=HEARING))
+            queries.list_registrations(hall.database, who, ListRegistrations(hearing_id=HEARING))
 
 
 def test_a_person_is_registered_once_by_the_database_itself(hall: Hall) -> None:
@@ -260,11 +266,11 @@ def test_a_draft_is_its_committees_alone(hall: Hall) -> None:
     with pytest.raises(UnknownHearing):
         queries.get_hearing(hall.database, GetHearing(hearing_id=HEARING))
     with pytest.raises(UnknownHearing):
-        queries.draw(hall.database, GetDraw(hearing_id=HEARING))
+        queries.get_draw(hall.database, GetDraw(hearing_id=HEARING))
     assert [
-        each.hearing_id for each in queries.drafts(hall.database, COMMITTEE, ListHearingDrafts()).items
+        each.hearing_id for each in queries.list_drafts(hall.database, COMMITTEE, ListHearingDrafts()).items
     ] == [HEARING]
-    assert queries.drafts(hall.database, OTHER_COMMITTEE, ListHearingDrafts()).items == ()
+    assert queries.list_drafts(hall.database, OTHER_COMMITTEE, ListHearingDrafts()).items == ()
     hall.notice()
     assert [
         each.hearing_id for each in queries.list_hearings(hall.database, ListHearings(community="c01")).items
@@ -323,7 +329,7 @@ def test_who_cannot_come_withdraws_and_may_register_again(hall: Hall) -> None:
     late = hall.ask(asks.WithdrawRegistration, RESIDENT, registration_id=str(an_id("again")))
     assert late["code"] == "registration_over"
     hall.ask(asks.LockSeats, public_value=VALUE)
-    drawn = {str(each) for each in queries.draw(hall.database, GetDraw(hearing_id=HEARING)).panel}
+    drawn = {str(each) for each in queries.get_draw(hall.database, GetDraw(hearing_id=HEARING)).panel}
     assert drawn == {ids[2], ids[3], str(an_id("again"))}
 
 
@@ -334,7 +340,7 @@ def test_minutes_that_somebody_refuses_to_sign_are_corrected_and_signed_again(ha
     hall.sign(panel[0])
     assert hall.ask(asks.WriteMinutes, CLERK, text="另一份笔录")["code"] == "signed_before"
     hall.sign(panel[1], "我没有同意")
-    people = queries.registrations(hall.database, CLERK, ListRegistrations(hearing_id=HEARING)).items
+    people = queries.list_registrations(hall.database, CLERK, ListRegistrations(hearing_id=HEARING)).items
     assert [each.refusal for each in people if each.refusal] == ["我没有同意"]
     assert hall.ask(asks.WriteMinutes, CLERK, text="两人同意, 一人反对")["state"] == "closed"
     assert hall.move(PlainStep.COMPLETE_MINUTES)["fields"] == {"missing": 3}
@@ -398,12 +404,12 @@ def test_who_takes_part_is_told_of_all_that_they_have_written(hall: Hall) -> Non
         "text": "须留出消防通道",
     }
     hall.ask(asks.RecordOpinion, CLERK, **opinion)
-    found = own_statements(hall.database, RESIDENT, ListOwnStatements()).items
+    found = list_own_statements(hall.database, RESIDENT, ListOwnStatements()).items
     assert [(each.kind, each.about, each.text) for each in found] == [
         ("opinion", HEARING, "须留出消防通道"),
         ("topic", an_id("topic"), raising().text),
     ]
-    assert own_statements(hall.database, NEIGHBOUR, ListOwnStatements()).items == ()
+    assert list_own_statements(hall.database, NEIGHBOUR, ListOwnStatements()).items == ()
 
 
 def test_an_admitted_topic_is_declined_once_its_hearing_is_cancelled(database: Database) -> None:

@@ -63,7 +63,7 @@ def decide(
 
 
 def slips(database: Database, by: Principal = COMMITTEE) -> Slips:
-    return paper_queries.slips_of(database, by, ListSlips(vote_id=VOTE))
+    return paper_queries.list_slips(database, by, ListSlips(vote_id=VOTE))
 
 
 def test_a_late_mobile_box_makes_the_quorum_once_a_second_clerk_confirms_it(database: Database) -> None:

@@ -14,7 +14,7 @@ from contracts.governance.commands.elections import RevokeMandate, WithdrawCandi
 from contracts.governance.queries import ListEntitlements, ListMandates
 from contracts.governance.views.elections import MandateView
 from contracts.governance.views.rules import Subject
-from services.governance.election.mandate_queries import mandates
+from services.governance.election.mandate_queries import list_mandates
 from services.governance.vote import queries
 from services.governance.vote.errors import UnknownVote
 from tests.support.electing import cast, count, freeze, lead, mandate, name, notice, open_vote, seen
@@ -42,7 +42,7 @@ def test_the_holder_casts_one_ballot_for_every_entitlement(database: Database) -
     for giver in (4, 5, 6):
         assert mandate(database, giver, 3)["state"] == "roll_frozen"
     open_vote(database)
-    mine = queries.entitlements(database, elector(3), ListEntitlements(vote_id=VOTE)).items
+    mine = queries.list_entitlements(database, elector(3), ListEntitlements(vote_id=VOTE)).items
     expected = {entitlement(3): False, **{entitlement(giver): True for giver in (4, 5, 6)}}
     assert {each.entitlement_id: each.by_mandate for each in mine} == expected
     assert cast(database, 3, "c0")["standing"] == "counted"
@@ -76,13 +76,13 @@ def test_the_list_of_mandates_is_public_and_names_no_account(database: Database)
     an_election(database)
     mandate(database, 5, 3)
     mandate(database, 4, 3)
-    told = mandates(database, ListMandates(vote_id=VOTE))
+    told = list_mandates(database, ListMandates(vote_id=VOTE))
     assert told.items == (
         MandateView(giver="选民4", holder="选民3"),
         MandateView(giver="选民5", holder="选民3"),
     )
     with pytest.raises(UnknownVote):
-        mandates(database, ListMandates(vote_id=an_id("no vote")))
+        list_mandates(database, ListMandates(vote_id=an_id("no vote")))
     log = repr(rows(database, "SELECT * FROM outbox")) + repr(rows(database, "SELECT * FROM vote_timeline"))
     assert "选民4" not in log
     assert elector(4).subject not in log
@@ -106,7 +106,7 @@ def test_a_mandate_that_the_law_does_not_know_is_refused(database: Database) -> 
     assert mandate(database, 7, 8, giver_name="")["code"] == "text_too_short"
     for by in (elector(7), somebody("neighbour", "committee", community="c02")):
         assert mandate(database, 7, 8, by=by)["code"] == "forbidden"
-    assert len(mandates(database, ListMandates(vote_id=VOTE)).items) == 3
+    assert len(list_mandates(database, ListMandates(vote_id=VOTE)).items) == 3
 
 
 def test_mandates_are_given_until_the_vote_opens_and_no_holder_becomes_a_candidate(
@@ -158,9 +158,9 @@ def test_the_window_records_and_revokes_a_mandate_without_a_scan(database: Datab
     an_election(database)
     clerk = somebody("clerk", "clerk", community="c01")
     assert mandate(database, 7, 8, by=clerk, sha256=msgspec.UNSET).get("state")
-    assert len(mandates(database, ListMandates(vote_id=VOTE)).items) == 1
+    assert len(list_mandates(database, ListMandates(vote_id=VOTE)).items) == 1
     lead(database, RevokeMandate, by=clerk, giver=UUID(elector(7).subject))
-    assert not mandates(database, ListMandates(vote_id=VOTE)).items
+    assert not list_mandates(database, ListMandates(vote_id=VOTE)).items
 
 
 def test_every_adult_of_a_household_sees_and_revokes_its_mandate(database: Database) -> None:
@@ -174,7 +174,7 @@ def test_every_adult_of_a_household_sees_and_revokes_its_mandate(database: Datab
     mandate(database, 7, 8)
 
     def seen_by(number: int) -> list[UUID]:
-        found = queries.entitlements(database, elector(number), ListEntitlements(vote_id=VOTE))
+        found = queries.list_entitlements(database, elector(number), ListEntitlements(vote_id=VOTE))
         return [each.giver for each in found.mandates]
 
     assert [seen_by(number) for number in (7, 40, 8, 9)] == [[giver], [giver], [], []]

@@ -18,12 +18,12 @@ from contracts.intake import events as intake
 from contracts.registry.events import GridChange, ReorganisationInForce, Succession
 from contracts.registry.views.reference import PlacePath
 from services.governance.consultation.queries import get_consultation
-from services.governance.own_statements import own_statements
+from services.governance.own_statements import list_own_statements
 from services.governance.service import COMMANDS, EVENTS
 from services.governance.small_hearing.queries import get_small_hearing
 from services.governance.task import queries as tasks
-from services.governance.titles import matter_titles
-from services.governance.topic.queries import topic_course
+from services.governance.titles import get_matter_titles
+from services.governance.topic.queries import get_topic_course
 from tests.integration.governance.asking import ask, know_places, tell
 from tests.integration.governance.test_assembly_store import Room, proposing, room
 from tests.integration.governance.test_courtyards import BUILDING, DAY, IT, WORKER, consult, say, send
@@ -80,7 +80,7 @@ def test_a_refusal_is_told_under_the_title_of_the_topic(database: Database) -> N
     ask(database, raising(), RESIDENT)
     ask(database, DeclineTopic(command_id=uuid4(), topic_id=TOPIC, reason="不属于自治范围"), COMMITTEE)
     assert news(database) == ["declined"]
-    found = matter_titles(database, RESIDENT, reads.GetMatterTitles(ids=(TOPIC, IT)))
+    found = get_matter_titles(database, RESIDENT, reads.GetMatterTitles(ids=(TOPIC, IT)))
     assert found.titles == {TOPIC: raising().title}
 
 
@@ -92,7 +92,7 @@ def test_a_committee_is_not_told_of_its_own_step(database: Database) -> None:
 
 def test_completion_is_told_once_when_the_last_case_ends(hall: Hall) -> None:
     database = hall.database
-    assert topic_course(database, reads.GetTopicCourse(topic_id=TOPIC)).proceedings == ()
+    assert get_topic_course(database, reads.GetTopicCourse(topic_id=TOPIC)).proceedings == ()
     hall.report()
     hall.ask(hearings.DispatchHearing, actions=(WORK,) * 3)
     first, *rest = cases(database)
@@ -105,7 +105,7 @@ def test_completion_is_told_once_when_the_last_case_ends(hall: Hall) -> None:
     tell(database, of_case(intake.CaseReported, first, **reported), sequence=2)
     tell(database, closed(first), sequence=3)
     assert news(database)[4:] == ["completed"]
-    course = topic_course(database, reads.GetTopicCourse(topic_id=TOPIC))
+    course = get_topic_course(database, reads.GetTopicCourse(topic_id=TOPIC))
     assert [each.kind for each in course.proceedings] == ["hearing"]
     assert [each.case_state for each in course.work] == ["closed"] * 3
 
@@ -116,7 +116,7 @@ def test_the_outcome_of_an_assembly_is_told_when_it_is_certified(room: Room) -> 
     assert "adopted" not in news(room.database)
     room.move("certify")
     assert news(room.database)[-1] == "adopted"
-    (assembly,) = topic_course(room.database, reads.GetTopicCourse(topic_id=TOPIC)).proceedings
+    (assembly,) = get_topic_course(room.database, reads.GetTopicCourse(topic_id=TOPIC)).proceedings
     assert (assembly.kind, assembly.adopted) == ("assembly", True)
 
 
@@ -146,7 +146,7 @@ def test_a_resident_finds_her_answer_and_one_given_at_her_door_in_her_data(datab
 
     def own(who: Principal, household: str, until: date | None = None) -> list[tuple[str, str]]:
         home = OwnHome(household=household, since=date(2020, 1, 1), until=until)
-        found = own_statements(database, who, reads.ListOwnStatements(homes=(home,)))
+        found = list_own_statements(database, who, reads.ListOwnStatements(homes=(home,)))
         return [(each.kind, each.text) for each in found.items]
 
     assert own(RESIDENT, "101") == [("answer", "晾衣")]
@@ -228,17 +228,17 @@ def test_a_task_is_reported_done_by_its_committee_and_can_be_reopened(database: 
 
     assert step(ReopenTask, giver, reason="还没办") == "conflict"
     assert step(ReportTaskDone, OTHER_COMMITTEE) == step(ReportTaskDone, giver) == "forbidden"
-    assert [each.waiting for each in tasks.desk_counts(database, COMMITTEE, reads.CountDesks()).items] == [1]
+    assert [each.waiting for each in tasks.count_desks(database, COMMITTEE, reads.CountDesks()).items] == [1]
     step(ReportTaskDone, COMMITTEE, text="老王已张贴")
-    assert tasks.desk_counts(database, COMMITTEE, reads.CountDesks()).items == ()
+    assert tasks.count_desks(database, COMMITTEE, reads.CountDesks()).items == ()
     assert step(ReportTaskDone, COMMITTEE) == "conflict"
-    (public,) = tasks.tasks(database, reads.ListTasks()).items
+    (public,) = tasks.list_tasks(database, reads.ListTasks()).items
     assert public.done_at is not None
     assert "老王" not in repr(public)
     assert step(ReopenTask, other, reason="漏了3号楼") == "forbidden"
     step(ReopenTask, giver, reason="漏了3号楼")
     seen = [
-        tasks.own_tasks(database, who, reads.ListOwnTasks()).items
+        tasks.list_own_tasks(database, who, reads.ListOwnTasks()).items
         for who in (giver, COMMITTEE, other, OTHER_COMMITTEE)
     ]
     (task,) = seen[0]

@@ -93,7 +93,7 @@ def test_the_first_channel_wins_whichever_it_is(database: Database) -> None:
 
 def test_what_was_handed_out_stands_beside_what_came_back(database: Database) -> None:
     open_vote(database)
-    assert paper_queries.slips_of(database, WANG, ListSlips(vote_id=VOTE)).handed_out is None
+    assert paper_queries.list_slips(database, WANG, ListSlips(vote_id=VOTE)).handed_out is None
     for number in range(2):
         hand_in(database, number)
     assert step(database, RecordHandOut, by=WANG, handed_out=1)["code"] == "invalid"
@@ -102,7 +102,7 @@ def test_what_was_handed_out_stands_beside_what_came_back(database: Database) ->
         assert step(database, RecordHandOut, by=WANG, handed_out=number)["handed_out"] == number
     end(database)
     both(database, 1)
-    seen = paper_queries.slips_of(database, WANG, ListSlips(vote_id=VOTE))
+    seen = paper_queries.list_slips(database, WANG, ListSlips(vote_id=VOTE))
     assert (seen.handed_out, seen.handed_in, seen.settled, seen.invalid) == (3, 2, 1, 1)
     both(database, 2, "yes")
     step(database, asks.BeginCount)
@@ -149,7 +149,7 @@ def test_a_secret_votes_slips_are_counted_among_the_others_and_the_verifier_agre
 def signed(database: Database) -> bytes:
     signing.sign_all(database, SigningKey("ab" * 32, district="140303"))
     asking = Context(correlation_id="bundle")
-    return queries.part(
+    return queries.get_bundle_part(
         database, asking, GetBundlePart(vote_id=VOTE, audience=Audience.PUBLIC, number=0)
     ).content
 
@@ -161,20 +161,20 @@ def test_the_second_clerk_does_not_see_what_the_first_has_entered(database: Data
     end(database)
     enter(database, 1, "yes", by=WANG)
     both(database, 2, "no")
-    seen = paper_queries.slips_of(database, LI, ListSlips(vote_id=VOTE))
+    seen = paper_queries.list_slips(database, LI, ListSlips(vote_id=VOTE))
     assert (seen.handed_in, seen.settled) == (3, 1)
     assert [(each.number, each.stage, each.mine, each.entries) for each in seen.items] == [
         (1, SlipStage.ENTERED_ONCE, False, ()),
         (2, SlipStage.SETTLED, True, ()),
     ]
     enter(database, 1, "no", by=LI)
-    disputed = paper_queries.slips_of(database, ZHAO, ListSlips(vote_id=VOTE)).items[0]
+    disputed = paper_queries.list_slips(database, ZHAO, ListSlips(vote_id=VOTE)).items[0]
     assert [entry.choice for entry in disputed.entries] == [("yes",), ("no",)]
     for watching in (COMMITTEE, DISPATCHER, somebody("inspector", "inspector")):
-        assert paper_queries.slips_of(database, watching, ListSlips(vote_id=VOTE)).settled == 1
+        assert paper_queries.list_slips(database, watching, ListSlips(vote_id=VOTE)).settled == 1
     for other in (elector(0), somebody("neighbour", "clerk", community="c02")):
         with pytest.raises(Forbidden):
-            paper_queries.slips_of(database, other, ListSlips(vote_id=VOTE))
+            paper_queries.list_slips(database, other, ListSlips(vote_id=VOTE))
 
 
 def test_the_same_clerk_under_another_key_is_still_the_same_clerk(database: Database) -> None:
@@ -266,7 +266,7 @@ def test_an_envelope_that_was_registered_for_the_wrong_household_is_put_right(da
     # Nobody can tell any more which slip was in the envelope, but whose envelope it was.
     assert correct(database, 1)["code"] == "envelopes_opened"
     assert correct(database, 1, 9)["entitlement_id"] == str(entitlement(9))
-    shown = paper_queries.slips_of(database, LI, ListSlips(vote_id=VOTE))
+    shown = paper_queries.list_slips(database, LI, ListSlips(vote_id=VOTE))
     assert (shown.handed_in, [each.instead for each in shown.corrected]) == (
         1,
         [entitlement(1), None, entitlement(9)],

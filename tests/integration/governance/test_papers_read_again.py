@@ -55,14 +55,14 @@ def publish(database: Database) -> str:
     timers.sign_all(database, KEY)
     assert step(database, asks.PublishResult)["state"] == "published"
     asking = Context(correlation_id="bundle")
-    return queries.bundle(database, asking, GetBundle(vote_id=VOTE, audience=Audience.PUBLIC)).digest
+    return queries.get_bundle(database, asking, GetBundle(vote_id=VOTE, audience=Audience.PUBLIC)).digest
 
 
 def verified(database: Database, folder: Path, *earlier: str) -> VoteReport:
     asking = Context(correlation_id="bundle")
     query = GetBundlePart(vote_id=VOTE, audience=Audience.PUBLIC, number=0)
     path = folder / "bundle.json"
-    path.write_bytes(queries.part(database, asking, query).content)
+    path.write_bytes(queries.get_bundle_part(database, asking, query).content)
     return verify_vote(read(path), Asked(key=KEY.public, earlier=earlier))
 
 
@@ -105,14 +105,14 @@ def test_a_paper_that_both_clerks_misread_is_put_right_before_the_result_is_cert
 
     assert step(database, asks.RecountVote)["state"] == "counting"
     assert step(database, asks.FinishCount)["code"] == "slips_missing"
-    assert paper_queries.slips_of(database, ZHAO, ListSlips(vote_id=VOTE)).items == ()
+    assert paper_queries.list_slips(database, ZHAO, ListSlips(vote_id=VOTE)).items == ()
     assert step(database, asks.CertifyVote)["code"] == "illegal_transition"
     assert enter(database, slips[0], "yes")["stage"] == "settled"
     given = {**slips[1], "scan_sha256": SCAN}
     step(database, EnterSlip, by=WANG, choice=("no",), **given)
     assert step(database, EnterSlip, by=LI, choice=("yes",), **given)["stage"] == "disputed"
     assert step(database, ResolveSlip, by=ZHAO, choice=("yes",), **given)["stage"] == "settled"
-    shown = paper_queries.slips_of(database, ZHAO, ListSlips(vote_id=VOTE)).items
+    shown = paper_queries.list_slips(database, ZHAO, ListSlips(vote_id=VOTE)).items
     assert [each.misread for each in shown] == [False, True]
     assert step(database, asks.FinishCount)["state"] == "preliminary"
     right = publish(database)
@@ -162,9 +162,9 @@ def test_the_bundle_of_a_replaced_count_is_not_shown_with_the_new_result(databas
     step(database, asks.PublishResult)
     asking, asked = Context(correlation_id="bundle"), GetBundle(vote_id=VOTE, audience=Audience.PUBLIC)
     with pytest.raises(NotFound):
-        queries.bundle(database, asking, asked)
+        queries.get_bundle(database, asking, asked)
     timers.sign_all(database, KEY)
-    assert queries.bundle(database, asking, asked).vote_id == VOTE
+    assert queries.get_bundle(database, asking, asked).vote_id == VOTE
 
 
 def test_papers_counted_by_the_first_release_are_not_recounted_but_the_vote_is_held_again(

@@ -6,7 +6,7 @@ import pytest
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from contracts.governance.queries import ListDecisionRules
-from services.governance.rule.queries import decision_rules
+from services.governance.rule.queries import list_decision_rules
 
 
 @pytest.fixture
@@ -21,11 +21,11 @@ def test_the_rules_in_force_follow_the_cells_clock(clocked: Database) -> None:
     def sets_at(moment: datetime) -> tuple[date, set[str]]:
         with clocked.engine.begin() as connection:
             set_offset(connection, moment - datetime.now(UTC), mode="test")
-        found = decision_rules(clocked, ListDecisionRules())
+        found = list_decision_rules(clocked, ListDecisionRules())
         return found.on, {each.rule.set for each in found.items}
 
     assert sets_at(datetime(2012, 6, 1, 12, tzinfo=UTC)) == (date(2012, 6, 1), {"CN-1990"})
     # Shanghai's new year is there before Greenwich's.
     assert sets_at(datetime(2025, 12, 31, 15, 50, tzinfo=UTC))[1] == {"CN-1990", "CN-OWNERS"}
     assert sets_at(datetime(2025, 12, 31, 16, 10, tzinfo=UTC))[1] == {"CN-2026", "CN-OWNERS"}
-    assert decision_rules(clocked, ListDecisionRules(on=date(2012, 6, 1))).on == date(2012, 6, 1)
+    assert list_decision_rules(clocked, ListDecisionRules(on=date(2012, 6, 1))).on == date(2012, 6, 1)

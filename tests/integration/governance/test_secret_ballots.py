@@ -19,7 +19,7 @@ from ops.servers.databases import Databases
 from ops.servers.postgres import PostgresServer
 from ops.waiting import wait_until
 from services.governance.vote import timers
-from services.governance.vote.ballot import Ballot, receipt_of
+from services.governance.vote.ballot import Ballot, compute_receipt
 from services.governance.vote.ballots import BallotShuffles
 from tests.support.messages import rows, sent, told_to_pages
 from tests.support.voting import ask, count, open_vote, view
@@ -116,7 +116,7 @@ def test_ids_and_nonces_are_the_clients_and_say_nothing_of_time(voted: Database)
         assert row[0].version == 4
         mine = next(each for each in CAST if each.ballot_id == row[0])
         assert (tuple(row[1]), row[2]) == (mine.choice, mine.nonce)
-        assert len(receipt_of(Ballot(id=row[0], choice=tuple(row[1]), nonce=row[2]))) == 64
+        assert len(compute_receipt(Ballot(id=row[0], choice=tuple(row[1]), nonce=row[2]))) == 64
 
 
 def test_once_it_is_swept_the_box_has_no_dead_rows_left_in_its_file(

@@ -10,7 +10,7 @@ from chassis.local_time import local_day
 from chassis.refusal import NotFound
 from contracts.governance import queries as reads
 from contracts.governance.commands import funds, tasks
-from services.governance.funds.queries import accounts
+from services.governance.funds.queries import get_accounts
 from services.governance.task import queries
 from tests.contract.samples.common import EVIDENCE
 from tests.contract.samples.task_steps import RELEASED
@@ -36,12 +36,13 @@ def step(database):
 
 
 def read(database, who):
-    return queries.own_task(database, who, reads.GetOwnTask(task_id=an_id("task")))
+    return queries.get_own_task(database, who, reads.GetOwnTask(task_id=an_id("task")))
 
 
 def burden(database, **period):
     return [
-        astuple(each) for each in queries.burden(database, INSPECTOR, reads.GetTaskBurden(**period)).items
+        astuple(each)
+        for each in queries.get_task_burden(database, INSPECTOR, reads.GetTaskBurden(**period)).items
     ]
 
 
@@ -52,17 +53,17 @@ def test_an_inspector_rules_on_a_task_of_the_centre(database, step) -> None:
     assert step(tasks.DisputeTask, COMMITTEE, **DISPUTE) is None
     disputed = read(database, COMMITTEE)
     assert disputed.rule_by == local_day(disputed.disputed_at) + timedelta(days=7)
-    assert queries.desk_counts(database, COMMITTEE, reads.CountDesks()).items == ()
+    assert queries.count_desks(database, COMMITTEE, reads.CountDesks()).items == ()
     assert step(tasks.ReportTaskDone, COMMITTEE) == "conflict"
-    assert "不是普查" not in repr(queries.tasks(database, reads.ListTasks()))
+    assert "不是普查" not in repr(queries.list_tasks(database, reads.ListTasks()))
     for who, count in ((DISPATCHER, 0), (INSPECTOR, 1)):
-        assert len(queries.disputed_tasks(database, who, reads.ListDisputedTasks()).items) == count
+        assert len(queries.list_disputed_tasks(database, who, reads.ListDisputedTasks()).items) == count
     for who in (GIVER, COMMITTEE, DISPATCHER, replace(INSPECTOR, subject=GIVER.subject)):
         assert step(tasks.RuleOnTask, who, **WITHDRAWAL) == "forbidden"
-    assert accounts(database, reads.GetAccounts(code="c01")).tasks
+    assert get_accounts(database, reads.GetAccounts(code="c01")).tasks
     assert step(tasks.RuleOnTask, INSPECTOR, **WITHDRAWAL) is None
-    assert accounts(database, reads.GetAccounts(code="c01")).tasks == ()
-    assert queries.desk_counts(database, COMMITTEE, reads.CountDesks()).items == ()
+    assert get_accounts(database, reads.GetAccounts(code="c01")).tasks == ()
+    assert queries.count_desks(database, COMMITTEE, reads.CountDesks()).items == ()
     assert burden(database) == [("DDC", 1, 1, 0, 0, 1, 1)]
 
 

@@ -10,7 +10,7 @@ from chassis.principal import Principal
 from contracts.governance.commands import votes as asks
 from contracts.governance.queries import ListObjections, ListOwnStatements
 from contracts.governance.views.votes import About, BallotMode
-from services.governance.own_statements import own_statements
+from services.governance.own_statements import list_own_statements
 from services.governance.service import COMMANDS
 from services.governance.vote import queries
 from tests.support.messages import a_command, answer_of, data_of, sent
@@ -119,7 +119,7 @@ def test_the_words_of_an_objection_are_for_its_maker_and_for_who_answers_it(data
     bind(database)
     hear_roll(database, entries(12))
     step(database, asks.ObjectToVote, by=elector(1), objection_id=an_id("objection"), text=WORDS)
-    (written,) = own_statements(database, elector(1), ListOwnStatements()).items
+    (written,) = list_own_statements(database, elector(1), ListOwnStatements()).items
     assert (written.kind, written.text) == ("objection", WORDS)
     for reader, seen in (
         (elector(1), [(WORDS, True)]),
@@ -128,7 +128,7 @@ def test_the_words_of_an_objection_are_for_its_maker_and_for_who_answers_it(data
         (elector(2), []),
         (somebody("neighbour", "committee", community="c02"), []),
     ):
-        items = queries.objections(database, reader, ListObjections(vote_id=VOTE)).items
+        items = queries.list_objections(database, reader, ListObjections(vote_id=VOTE)).items
         expected = [(WORDS, False)] if reader is DISPATCHER else seen
         assert [(each.text, each.mine) for each in items] == expected
         objectors = [UUID(elector(1).subject)] if reader is COMMITTEE else [None] * len(items)

@@ -124,7 +124,7 @@ def test_only_its_own_committee_reads_the_study_of_a_vote(database: Database) ->
     step(database, asks.RecordStudy, studied_on=TODAY, text=REASON)
     others = ({"scope": {"community": "c38"}}, {"roles": frozenset({"resident"})})
     readers = (COMMITTEE, *(msgspec.structs.replace(COMMITTEE, **each) for each in others))
-    found = [queries.vote_actions(database, who, ListVoteActions(vote_id=VOTE)).study for who in readers]
+    found = [queries.list_vote_actions(database, who, ListVoteActions(vote_id=VOTE)).study for who in readers]
     assert found == [REASON, None, None]
 
 
@@ -328,7 +328,7 @@ def test_the_committee_takes_back_its_vote_until_it_opens_and_then_the_centre_al
 
 def test_a_count_is_seen_by_its_committee_at_once_and_by_all_if_it_is_voided(database: Database) -> None:
     def seen_by(who):
-        return queries.vote_actions(database, who, ListVoteActions(vote_id=VOTE)).preliminary
+        return queries.list_vote_actions(database, who, ListVoteActions(vote_id=VOTE)).preliminary
 
     open_vote(database)
     for number in range(9):
@@ -395,10 +395,10 @@ def test_an_elector_sees_what_is_his_to_use_and_whether_it_was_used(database: Da
     open_vote(database)
     cast(database, 0)
     for number, used in ((0, True), (1, False)):
-        (mine,) = queries.entitlements(database, elector(number), ListEntitlements(vote_id=VOTE)).items
+        (mine,) = queries.list_entitlements(database, elector(number), ListEntitlements(vote_id=VOTE)).items
         assert (mine.entitlement_id, mine.participated) == (entitlement(number), used)
     stranger = somebody("stranger", "resident", community="c01")
-    assert queries.entitlements(database, stranger, ListEntitlements(vote_id=VOTE)).items == ()
+    assert queries.list_entitlements(database, stranger, ListEntitlements(vote_id=VOTE)).items == ()
 
 
 def test_a_listed_topic_is_heard_before_its_rule_is_bound_and_decided_with_the_vote(
@@ -446,7 +446,7 @@ def test_a_resident_who_has_moved_away_still_finds_the_vote_on_whose_roll_they_a
 
     def listed(subject: str, **scope: str) -> int:
         caller = Principal(subject=subject, roles=frozenset({"resident"}), scope=scope)
-        return len(queries.votes_for_caller(database, caller, ListVotesForCaller()).items)
+        return len(queries.list_votes_for_caller(database, caller, ListVotesForCaller()).items)
 
     on_roll, stranger = elector(0).subject, str(an_id("stranger"))
     assert [listed(on_roll, community="c01"), listed(on_roll, community="c02"), listed(on_roll)] == [1, 1, 1]
@@ -483,7 +483,7 @@ def test_a_ballots_id_is_used_once(database: Database) -> None:
 
 
 def co_owner(database: Database, by: Principal) -> str | None:
-    (own,) = queries.entitlements(database, by, ListEntitlements(vote_id=VOTE)).items
+    (own,) = queries.list_entitlements(database, by, ListEntitlements(vote_id=VOTE)).items
     return own.co_owner
 
 
@@ -510,11 +510,11 @@ def test_an_elector_is_told_of_their_votes_and_of_an_open_choice_once_it_is_coun
 ) -> None:
     open_vote(database, mode=BallotMode.OPEN)
     cast(database, 0)
-    counted = lambda: queries.own_votes(database, elector(0), ListOwnVotes()).items  # noqa: E731
+    counted = lambda: queries.list_own_votes(database, elector(0), ListOwnVotes()).items  # noqa: E731
     (before,) = counted()
     assert (before.vote_id, before.entitlement_id, before.used) == (VOTE, entitlement(0), True)
     assert before.choice is None
     count(database)
     assert [each.choice for each in counted()] == [("yes",)]
-    (other,) = queries.own_votes(database, elector(1), ListOwnVotes()).items
+    (other,) = queries.list_own_votes(database, elector(1), ListOwnVotes()).items
     assert (other.used, other.choice) == (False, None)

@@ -37,7 +37,7 @@ def objected_and_answered(database: Database, name: str, *, upheld: bool) -> Non
 
 def test_a_message_gets_the_title_of_a_vote_that_exists(database: Database) -> None:
     bind(database)
-    found = queries.vote_titles(database, elector(1), GetVoteTitles(vote_ids=(VOTE, an_id("other"))))
+    found = queries.get_vote_titles(database, elector(1), GetVoteTitles(vote_ids=(VOTE, an_id("other"))))
     assert found.titles == {VOTE: queries.get_vote(database, GetVote(vote_id=VOTE)).title}
 
 
@@ -60,7 +60,7 @@ def test_whoever_records_an_objection_is_not_taken_for_the_objector(database: Da
     recorder = somebody("recorder", role, community="c01")
     step(database, asks.ObjectToVote, by=recorder, objection_id=an_id("said"), text="王桂兰不在名册上。")
     step(database, asks.AnswerObjection, objection_id=an_id("said"), upheld=False, reason="已核对。")
-    (found,) = queries.objections(database, recorder, ListObjections(vote_id=VOTE)).items
+    (found,) = queries.list_objections(database, recorder, ListObjections(vote_id=VOTE)).items
     assert (found.in_person, found.objector_id, found.reason) == (True, None, "已核对。")
     assert told(database, "objection_answered") == []
 

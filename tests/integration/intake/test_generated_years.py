@@ -11,7 +11,7 @@ from contracts.governance.queries import GetAgenda
 from contracts.intake.queries import GetCase, GetTimeline
 from contracts.notify.queries import ListMessages
 from services.dispatch.work_order.queries import list_orders
-from services.governance.meeting.queries import agenda
+from services.governance.meeting.queries import get_agenda
 from services.intake.case.queries import case_timeline, get_case
 from services.intake.case.states import STILL_OPEN, State
 from services.notify.message.queries import list_messages
@@ -46,7 +46,7 @@ def test_generated_cases_have_lives_and_orders_like_real_ones(
         messages = list_messages(notify, Principal(subject=str(person)), ListMessages(limit=100)).items
     assert {each.template for each in messages} >= {"case.reported", "case.classified", "case.answered"}
     with closing(patient_database(urls["governance"], source="governance")) as governance:
-        items = agenda(governance, DISPATCHER, GetAgenda()).waiting
+        items = get_agenda(governance, DISPATCHER, GetAgenda()).waiting
     assert {each.case_id for each in items} == {
         row[0] for row in intake.rows("SELECT case_id FROM cases WHERE state = 'awaiting_conference'")
     }

@@ -15,7 +15,7 @@ from contracts.registry.events import Tier
 from contracts.registry.queries.district import GetDistrict
 from ops.cell import Cell
 from ops.cli import main
-from services.governance.reference.repository import district_code
+from services.governance.reference.repository import read_district_code
 from services.intake.archive.keeping import append_all_seals
 from services.intake.archive.queries import log_head
 from services.intake.figures.projection import project_all
@@ -118,4 +118,4 @@ def test_new_numbers_and_signatures_carry_the_new_code_and_earlier_ones_verify(t
     for each in ("before", "after"):
         assert list(verify(tmp_path / each, key=KEY.public).findings) == []
     with town.databases["governance"].reading() as connection:
-        assert district_code(connection) == "330106"
+        assert read_district_code(connection) == "330106"

@@ -10,8 +10,8 @@ from click.testing import CliRunner
 from qiaotou_verifier.cli import main
 
 from contracts.governance.views.rules import Counts, DecisionRule, Inequality
-from services.governance.rule.deciding import what_if
-from services.governance.rule.rules import RULES, rule_of
+from services.governance.rule.deciding import evaluate_counts
+from services.governance.rule.rules import RULES, get_rule
 
 PAGE = (Path(__file__).parents[3] / "docs" / "reference" / "decision-rules.md").read_text(encoding="utf-8")
 EXAMPLES = [example.splitlines() for example in re.findall(r"```jsonl\n(.*?)```", PAGE, re.DOTALL)]
@@ -36,7 +36,7 @@ def test_every_example_is_answered_so_by_the_command_and_by_the_cell(asked: str,
     shown = CliRunner().invoke(main, ["rule"], input=asked)
     assert (shown.exit_code, shown.stdout.strip()) == (0, answer)
     question = json.loads(asked)
-    verdict = what_if(rule_of(question["rule"]), msgspec.convert(question["counts"], Counts))
+    verdict = evaluate_counts(get_rule(question["rule"]), msgspec.convert(question["counts"], Counts))
     assert json.loads(msgspec.json.encode(verdict)) == json.loads(answer)
 
 

@@ -136,7 +136,7 @@ class ACount(RuleBasedStateMachine):
 
     def slip_id(self, envelope: Envelope) -> UUID:
         named = self.named(envelope)
-        return paper.slip_id_of(
+        return paper.derive_slip_id(
             EnterSlip(command_id=VOTE, vote_id=VOTE, choice=(), scan_sha256=SCAN, **named)
         )
 

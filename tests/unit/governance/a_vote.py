@@ -12,8 +12,8 @@ from contracts.governance.views.votes import BallotMode
 from contracts.registry.events import RollAnswered, RollEntry
 from contracts.roll import area_of, in_order
 from contracts.vocabulary import RollKind
-from services.governance.roll.roll import Roll, root_of
-from services.governance.rule.rules import rule_of
+from services.governance.roll.roll import Roll, compute_root
+from services.governance.rule.rules import get_rule
 from services.governance.vote.lifecycle import State
 from services.governance.vote.vote import Vote
 from tests.unit.governance.builders import NOW, an_id, somebody
@@ -56,7 +56,7 @@ def answers(roll: tuple[RollEntry, ...], *, chunk: int = 5, **changes: Any) -> l
         "chunks": len(parts),
         "count": len(roll),
         "area_hundredths_m2": area_of(roll),
-        "root": root_of(roll),
+        "root": compute_root(roll),
         "as_of": AS_OF,
         "at": datetime(2026, 3, 2, tzinfo=UTC),
     }
@@ -105,7 +105,7 @@ def a_roll(count: int = 12, **changes: Any) -> Roll:
         "received": 1,
         "count": count,
         "area_hundredths_m2": area_of(found),
-        "root": root_of(found),
+        "root": compute_root(found),
         "answered_at": NOW - DAY,
     }
     return Roll(**{**given, **changes})
@@ -128,7 +128,7 @@ def a_vote(state: State = State.OPEN, **changes: Any) -> Vote:
         "drafted_at": NOW - 20 * DAY,
         "drafted_by": COMMITTEE.subject,
         "state": state,
-        "rule": rule_of("CN-2026.residents"),
+        "rule": get_rule("CN-2026.residents"),
         "roll_id": ROLL,
         "opens_at": NOW - timedelta(hours=1),
         "closes_at": NOW + timedelta(hours=1),

@@ -40,13 +40,13 @@ def governance(tables: dict[type[Any], list[Any]]) -> MemoryService:
             *assembly.COMMANDS,
         ),
         methods={
-            Items: {"waiting": all_items, "of": all_items},
-            SignIns: {"present_at": lambda *_: []},
-            Hearings: {"under_way": under_way},
-            Registrations: {"of": of_hearing},
-            WorkItems: {"of": lambda *_: [], "of_all": lambda *_: []},
+            Items: {"lock_waiting": all_items, "lock_for_meeting": all_items},
+            SignIns: {"list_present": lambda *_: []},
+            Hearings: {"has_open_hearing": under_way},
+            Registrations: {"list_active": of_hearing},
+            WorkItems: {"list_for_decision": lambda *_: [], "list_for_decisions": lambda *_: []},
             Topics: {"is_under_way": under_way},
-            Supports: {"supporters": lambda *_: set()},
+            Supports: {"list_supporters": lambda *_: set()},
         },
     )
     for store, rows in tables.items():

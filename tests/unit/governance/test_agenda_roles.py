@@ -6,7 +6,7 @@ import pytest
 
 from chassis.principal import Principal
 from contracts.governance.commands.conference import CloseMeeting
-from services.governance.meeting.handlers import case_escalated
+from services.governance.meeting.handlers import queue_escalated_case
 from services.governance.meeting.lifecycle import AGENDA, TABLE, Step
 from services.governance.meeting.repository import Items, Meetings
 from services.governance.reference.repository import Department, Departments
@@ -40,7 +40,7 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
         service.tables[Departments]["CGJ"] = Department("CGJ", "城管局", "Urban management")
         if row.source is None:
             with service.writing(now=NOW, principal=principal) as uow:
-                case_escalated(escalated(), uow)
+                queue_escalated_case(escalated(), uow)
         else:
             service.carry_out(commands[row.step], principal, now=NOW)
 

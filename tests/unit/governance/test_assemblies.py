@@ -14,7 +14,7 @@ from contracts.governance.views.rules import Counts
 from contracts.vocabulary import Role
 from services.governance.assembly import deciding, errors
 from services.governance.assembly.assembly import Assembly
-from services.governance.assembly.entitlement import entitle
+from services.governance.assembly.entitlement import set_number_entitled
 from services.governance.assembly.guards import GuardInput
 from services.governance.assembly.lifecycle import TABLE, Step, transition
 from services.governance.assembly.repository import Assemblies
@@ -23,11 +23,11 @@ from services.governance.errors import (
     NoticeTooShort,
     ObjectionsOpen,
     QuorumMissed,
-    RuleUnfit,
     TooEarly,
+    UnsuitableRule,
 )
 from services.governance.rule.errors import ImpossibleCounts, MissingCount
-from services.governance.rule.rules import rule_hash, rule_of
+from services.governance.rule.rules import get_rule, hash_rule
 from services.refusals import TextTooLong, TextTooShort
 from tests.unit.governance.builders import an_id
 from tests.unit.governance.in_memory import governance
@@ -56,7 +56,7 @@ def convening(**changes: Any) -> asks.ConveneAssembly:
 
 def called(**changes: Any) -> Assembly:
     command = convening(**changes)
-    return entitle(deciding.convene(command, by=THE_COMMITTEE, now=NOW), command, ())
+    return set_number_entitled(deciding.convene(command, by=THE_COMMITTEE, now=NOW), command, ())
 
 
 def taken(assembly: Assembly, step: str, reason: str = "", *, now: datetime = HELD_AT) -> Assembly:
@@ -64,7 +64,9 @@ def taken(assembly: Assembly, step: str, reason: str = "", *, now: datetime = HE
 
 
 def an_open_one(present: int = 187, **changes: Any) -> Assembly:
-    return taken(deciding.attend(called(**changes), present, by=THE_COMMITTEE, now=HELD_AT), "open")
+    return taken(
+        deciding.record_attendance(called(**changes), present, by=THE_COMMITTEE, now=HELD_AT), "open"
+    )
 
 
 def hands(point: Any = ONE, **changes: Any) -> asks.CountHands:
@@ -112,7 +114,7 @@ def test_no_chair_can_skip_a_stage() -> None:
 def test_an_assembly_is_bound_to_a_rule_from_the_notice_on() -> None:
     assembly = called()
     assert (assembly.state, assembly.sitting) == (State.CONVENED, 1)
-    assert assembly.rule_hash == rule_hash(rule_of("CN-2026.residents"))
+    assert assembly.rule_hash == hash_rule(get_rule("CN-2026.residents"))
     assert (assembly.notice_days, assembly.publication_days) == (10, 15)
 
 
@@ -129,7 +131,7 @@ def test_an_assembly_is_bound_to_a_rule_from_the_notice_on() -> None:
 def test_the_rule_is_one_in_force_by_which_residents_who_meet_decide_a_question(
     change: dict[str, str],
 ) -> None:
-    with pytest.raises(RuleUnfit):
+    with pytest.raises(UnsuitableRule):
         called(**change)
 
 
@@ -138,7 +140,7 @@ def test_the_articles_own_rule_was_in_force_at_its_time() -> None:
     asked = convening(rule="CN-1990.residents", held_at=then + timedelta(hours=1))
     assembly = deciding.convene(asked, by=THE_COMMITTEE, now=then)
     assert (assembly.rule, assembly.notice_days) == ("CN-1990.residents", 0)
-    with pytest.raises(RuleUnfit):
+    with pytest.raises(UnsuitableRule):
         deciding.convene(convening(held_at=then + timedelta(days=11)), by=THE_COMMITTEE, now=then)
 
 
@@ -188,7 +190,9 @@ def test_a_notice_says_whom_the_rule_counts_and_what_is_asked(
 def test_it_opens_with_the_rules_quorum_and_not_before_its_time(
     rule: str, counts: Counts, present: int, *, enough: bool
 ) -> None:
-    attended = deciding.attend(called(rule=rule, counts=counts), present, by=THE_COMMITTEE, now=HELD_AT)
+    attended = deciding.record_attendance(
+        called(rule=rule, counts=counts), present, by=THE_COMMITTEE, now=HELD_AT
+    )
     with pytest.raises(TooEarly):
         taken(attended, "open", now=HELD_AT - timedelta(seconds=1))
     if enough:
@@ -202,12 +206,14 @@ def test_it_opens_with_the_rules_quorum_and_not_before_its_time(
 
 def test_more_cannot_be_there_than_there_are() -> None:
     with pytest.raises(ImpossibleCounts):
-        deciding.attend(called(), 281, by=THE_COMMITTEE, now=HELD_AT)
+        deciding.record_attendance(called(), 281, by=THE_COMMITTEE, now=HELD_AT)
 
 
 def test_after_a_missed_quorum_it_is_called_again_with_its_notice() -> None:
     adjourned = taken(
-        deciding.attend(called(), 100, by=THE_COMMITTEE, now=HELD_AT), "adjourn", "到会人数未过半数"
+        deciding.record_attendance(called(), 100, by=THE_COMMITTEE, now=HELD_AT),
+        "adjourn",
+        "到会人数未过半数",
     )
     early = asks.ReconveneAssembly(**IT, held_at=HELD_AT + timedelta(days=9), venue="社区活动室")
     with pytest.raises(NoticeTooShort):
@@ -273,10 +279,10 @@ def test_nothing_is_certified_before_it_was_published_long_enough_and_every_obje
         with pytest.raises(ObjectionsOpen):
             taken(objected, "certify", now=now)
     reply = asks.AnswerAssemblyObjection(**IT, objection_id=an_id("objection"), answer="已与签到册核对")
-    answered = deciding.answer(objected, reply, by=THE_COMMITTEE, now=end)
+    answered = deciding.answer_objection(objected, reply, by=THE_COMMITTEE, now=end)
     assert taken(answered, "certify", now=end).state is State.CERTIFIED
     with pytest.raises(errors.UnknownPoint):
-        deciding.answer(result, reply, by=THE_COMMITTEE, now=end)
+        deciding.answer_objection(result, reply, by=THE_COMMITTEE, now=end)
     with pytest.raises(errors.TooLate):
         deciding.object_to(result, objection(), by=A_RESIDENT, now=end)
     with pytest.raises(Invalid):
@@ -333,14 +339,14 @@ def test_a_mistyped_count_is_corrected_through_its_steps_once_the_objection_is_u
 
 def test_an_assembly_keeps_when_it_was_opened_until_it_is_adjourned() -> None:
     late = HELD_AT + timedelta(days=2)
-    opened = taken(deciding.attend(called(), 187, by=THE_COMMITTEE, now=late), "open", now=late)
+    opened = taken(deciding.record_attendance(called(), 187, by=THE_COMMITTEE, now=late), "open", now=late)
     assert (opened.held_at, opened.opened_at) == (HELD_AT, late)
     assert taken(opened, "adjourn", "有人离开, 人数不够", now=late).opened_at is None
 
 
 def test_an_assembly_that_is_entered_afterwards_keeps_the_time_of_its_notice() -> None:
     late = HELD_AT + timedelta(days=6)
-    met = deciding.attend(called(), 187, by=THE_COMMITTEE, now=late)
+    met = deciding.record_attendance(called(), 187, by=THE_COMMITTEE, now=late)
     opened = deciding.take_plain_step(
         met, PlainAssemblyStep.OPEN, "", by=THE_COMMITTEE, now=late, as_announced=True
     )

@@ -10,8 +10,15 @@ import rfc8785
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.governance.vote.ballot import Ballot, leaf_of, receipt_of
-from services.governance.vote.bundle.format import MARK, bundle, digest_of, encode, root_of, without_ballots
+from services.governance.vote.ballot import Ballot, compute_receipt, encode_leaf
+from services.governance.vote.bundle.format import (
+    MARK,
+    build_bundle,
+    compute_digest,
+    compute_root,
+    encode,
+    remove_ballots,
+)
 from services.governance.vote.tally import Total, tally
 from tests.support.ballots import (
     DISTRICT,
@@ -29,19 +36,19 @@ BALLOT = Ballot(id=UUID("8d3f0c9e-5b1a-4f62-9c77-0a1b2c3d4e5f"), choice=("yes",)
 
 
 def test_a_secret_leaf_names_nobody_and_an_open_one_its_entitlement_and_area() -> None:
-    assert leaf_of(BALLOT) == (
+    assert encode_leaf(BALLOT) == (
         b'{"ballot_id":"8d3f0c9e-5b1a-4f62-9c77-0a1b2c3d4e5f","choice":["yes"],"nonce":"' + b"ab" * 32 + b'"}'
     )
     named = msgspec.structs.replace(BALLOT, entitlement_id=UUID(int=1), area_hundredths_m2=8_950)
-    assert json.loads(leaf_of(named)) == {
-        **json.loads(leaf_of(BALLOT)),
+    assert json.loads(encode_leaf(named)) == {
+        **json.loads(encode_leaf(BALLOT)),
         "area_hundredths_m2": 8_950,
         "entitlement_id": str(UUID(int=1)),
     }
 
 
 def test_a_receipt_is_the_hash_of_a_zero_and_the_leaf() -> None:
-    assert receipt_of(BALLOT) == sha256(b"\x00" + leaf_of(BALLOT)).hexdigest()
+    assert compute_receipt(BALLOT) == sha256(b"\x00" + encode_leaf(BALLOT)).hexdigest()
 
 
 def test_a_count_keeps_abstentions_and_invalid_ones_in_the_whole() -> None:
@@ -122,24 +129,24 @@ def test_a_secret_bundle_names_no_entitlement_beside_a_ballot() -> None:
 
 
 def test_what_the_public_has_of_an_open_vote_has_the_same_signature_and_no_ballot() -> None:
-    whole = bundle(an_open_vote(), district=DISTRICT, key=public_of(KEY), sign=sign)
-    public = json.loads(encode(without_ballots(whole)))
+    whole = build_bundle(an_open_vote(), district=DISTRICT, key=public_of(KEY), sign=sign)
+    public = json.loads(encode(remove_ballots(whole)))
     assert "ballots" not in public
     assert public["signature"] == whole["signature"]
-    assert digest_of(public) == digest_of(whole)
+    assert compute_digest(public) == compute_digest(whole)
 
 
 def test_the_digest_changes_with_any_part_of_the_head() -> None:
     closed = a_secret_vote()
     other = msgspec.structs.replace(closed, place="c02")
-    assert digest_of(a_bundle(closed)) != digest_of(a_bundle(other))
+    assert compute_digest(a_bundle(closed)) != compute_digest(a_bundle(other))
 
 
 def test_the_root_of_no_ballots_is_the_hash_of_nothing() -> None:
-    assert root_of([]) == sha256(b"").hexdigest()
+    assert compute_root([]) == sha256(b"").hexdigest()
 
 
 def test_a_total_is_of_heads_and_area() -> None:
-    assert Total().and_one(msgspec.structs.replace(BALLOT, area_hundredths_m2=5)) == Total(
+    assert Total().add_ballot(msgspec.structs.replace(BALLOT, area_hundredths_m2=5)) == Total(
         heads=1, area_hundredths_m2=5
     )

@@ -12,12 +12,12 @@ from contracts.governance.views.boxes import BoxKind, SheetFigures, WriteInVotes
 from contracts.governance.views.elections import NominatedBy, PostSeats
 from contracts.governance.views.rules import Subject
 from contracts.vocabulary import Post
-from services.governance.rule.rules import rule_of
+from services.governance.rule.rules import get_rule
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.box_sheets import check_arithmetic
-from services.governance.vote.box_subtotals import subtotals
+from services.governance.vote.box_subtotals import compute_subtotals
 from services.governance.vote.boxes import Box, BoxReading, Polling
-from services.governance.vote.counting import count_ballots, run_off_ballot
+from services.governance.vote.counting import count_ballots, plan_run_off_ballot
 from services.governance.vote.errors import TotalsDoNotAddUp
 from services.governance.vote.vote import Nominee
 from tests.unit.governance.a_vote import ROLL, VOTE, a_roll, a_vote
@@ -43,7 +43,7 @@ def an_election(*written):
     )
     return a_vote(
         subject=Subject.ELECTION,
-        rule=rule_of("CN-2026.election"),
+        rule=get_rule("CN-2026.election"),
         posts=tuple(PostSeats(post=post, seats=seats) for post, seats in SEATS.items()),
         seats=sum(SEATS.values()),
         slate=slate,
@@ -139,7 +139,7 @@ def test_no_subtotal_under_ten_is_published_or_can_be_found_by_subtraction(boxes
     )
     polling = Polling(vote_id=VOTE, roll_id=ROLL, edition=1, boxes=counted)
     totals = count_ballots(vote, ROLL_OF_SIXTY, ballots([("yes",)] * online), sheets=polling.sheets).totals
-    parts = subtotals(replace(vote, totals=totals), polling, {each.number: 12 for each in counted})
+    parts = compute_subtotals(replace(vote, totals=totals), polling, {each.number: 12 for each in counted})
 
     assert {code: sum(each.votes[code] for each in parts) for code in vote.options} == totals.options
     assert sorted(number for each in parts for number in each.boxes) == [each.number for each in counted]
@@ -162,7 +162,7 @@ def test_a_run_off_is_for_the_empty_seats_only_and_a_write_in_can_stand_in_it():
     papers = [("x", "c", "e", "f")] * 6 + [("a", "c", "e", "f")] * 5 + [("b", "c", "e", "f")] * 4
     vote = an_election()
     result = count_ballots(vote, a_roll(20), [], sheets=[sheet(vote, papers)])
-    posts, slate = run_off_ballot(replace(vote, **result._asdict()))
+    posts, slate = plan_run_off_ballot(replace(vote, **result._asdict()))
     assert (posts, [each.name for each in slate]) == ((PostSeats(post=Post.DIRECTOR, seats=1),), ["x", "a"])
 
 

@@ -11,7 +11,7 @@ from contracts.governance.commands.votes import CastBallot
 from contracts.governance.views.votes import BallotMode, Standing
 from services.governance.vote.casting import CastOutcome, Channel, OpenBallot, Participation, cast
 from services.governance.vote.errors import (
-    BallotUnfit,
+    InvalidBallot,
     NotOnRoll,
     NotOpen,
     Participated,
@@ -107,7 +107,7 @@ def test_only_an_account_votes() -> None:
     ],
 )
 def test_a_ballot_whose_receipt_could_not_be_made_is_refused(change: dict[str, Any], field: str) -> None:
-    with pytest.raises(BallotUnfit) as refused:
+    with pytest.raises(InvalidBallot) as refused:
         take(command=a_ballot(0, **change))
     assert refused.value.fields == {"field": field}
 

@@ -5,7 +5,7 @@ import msgspec
 import pytest
 
 from chassis.refusal import Invalid
-from services.governance.decided_work.work import case_id_of
+from services.governance.decided_work.work import derive_case_id
 from services.governance.meeting.certifying import certify
 from services.governance.meeting.errors import DueBeforeMeeting, UnknownMeeting
 from services.governance.reference.repository import Category, Grid
@@ -20,7 +20,7 @@ def test_a_certified_resolution_tells_where_and_what_and_no_word_of_its_text() -
     assert msgspec.to_builtins(certified.event) == {
         "resolution_id": str(an_id("certified resolution")),
         "meeting_id": str(an_id("meeting")),
-        "case_id": str(case_id_of(an_id("certified resolution"))),
+        "case_id": str(derive_case_id(an_id("certified resolution"))),
         "grid": "c01-g01",
         "category": "0202",
         "owner_id": DISPATCHER.subject,
@@ -32,8 +32,8 @@ def test_a_certified_resolution_tells_where_and_what_and_no_word_of_its_text() -
 
 
 def test_a_resolution_becomes_the_same_case_however_often_it_is_asked() -> None:
-    assert case_id_of(an_id("one")) == case_id_of(an_id("one")) != case_id_of(an_id("another"))
-    assert case_id_of(an_id("one")) != an_id("one")
+    assert derive_case_id(an_id("one")) == derive_case_id(an_id("one")) != derive_case_id(an_id("another"))
+    assert derive_case_id(an_id("one")) != an_id("one")
 
 
 def test_an_agreed_date_is_no_earlier_than_the_meeting() -> None:
@@ -65,5 +65,5 @@ def test_a_grid_exists_from_its_first_day_in_shanghai_and_no_more_on_its_last() 
 
 
 def test_a_category_is_in_force_from_its_first_day() -> None:
-    assert Category("0202", date(2026, 3, 2)).in_force(NOW)
-    assert not Category("0202", date(2026, 3, 3)).in_force(NOW)
+    assert Category("0202", date(2026, 3, 2)).is_in_force(NOW)
+    assert not Category("0202", date(2026, 3, 3)).is_in_force(NOW)

@@ -3,13 +3,13 @@ from typing import Any
 import pytest
 
 from services.governance.errors import QuorumMissed
-from services.governance.meeting.attendance import Attendance, check_quorum, has_quorum, take_attendance_of
-from services.governance.meeting.errors import AttendanceUnfit, UnknownMeeting
+from services.governance.meeting.attendance import Attendance, check_quorum, has_quorum, record_attendance
+from services.governance.meeting.errors import InvalidAttendance, UnknownMeeting
 from tests.unit.governance.builders import NOW, a_meeting, taking_attendance
 
 
 def taken(**changes: Any) -> Attendance:
-    return take_attendance_of(a_meeting(), taking_attendance(**changes), by="dispatcher", now=NOW)
+    return record_attendance(a_meeting(), taking_attendance(**changes), by="dispatcher", now=NOW)
 
 
 @pytest.mark.parametrize(
@@ -41,10 +41,10 @@ def test_a_meeting_whose_attendance_nobody_recorded_decides_as_it_did() -> None:
     ],
 )
 def test_an_attendance_that_cannot_be_is_not_taken(change: dict[str, Any]) -> None:
-    with pytest.raises(AttendanceUnfit):
+    with pytest.raises(InvalidAttendance):
         taken(**change)
 
 
 def test_only_a_meeting_that_was_called_has_an_attendance() -> None:
     with pytest.raises(UnknownMeeting):
-        take_attendance_of(None, taking_attendance(), by="dispatcher", now=NOW)
+        record_attendance(None, taking_attendance(), by="dispatcher", now=NOW)

@@ -12,7 +12,7 @@ from services.governance.meeting.meeting import (
     adopt,
     convene,
     decline,
-    item_id_of,
+    derive_item_id,
     put_on_agenda,
     require_on_agenda,
 )
@@ -34,8 +34,8 @@ from tests.unit.governance.builders import (
 
 
 def test_an_item_has_the_same_id_however_often_it_is_heard_of_and_another_for_each_conference() -> None:
-    assert an_item().id == an_item().id == item_id_of(an_id("case"), 1)
-    assert an_item(conference=2).id == item_id_of(an_id("case"), 2) != an_item().id
+    assert an_item().id == an_item().id == derive_item_id(an_id("case"), 1)
+    assert an_item(conference=2).id == derive_item_id(an_id("case"), 2) != an_item().id
 
 
 def test_a_meeting_takes_a_waiting_item_on_its_agenda() -> None:

@@ -5,9 +5,9 @@ import msgspec
 import pytest
 
 from contracts.governance.views.rules import Counts, Electorate, Subject
-from services.governance.rule.deciding import check_demand, decide, is_valid
+from services.governance.rule.deciding import check_demand, decide, decide_quorum
 from services.governance.rule.errors import ImpossibleCounts, MissingCount, UnknownRule
-from services.governance.rule.rules import RULES, rule_hash, rule_of, rules_in_force
+from services.governance.rule.rules import RULES, get_rule, hash_rule, list_rules_in_force
 
 # What the laws ask, written out once more: notice, roll, objection, ruling, publication, mandates.
 DAYS = {
@@ -131,22 +131,22 @@ def _around(edge: Edge) -> tuple[list[Counts], list[Counts]]:
 
 @pytest.mark.parametrize("edge", VALID, ids=_ids(VALID))
 def test_enough_take_part_from_exactly_this_number_on(edge: Edge) -> None:
-    rule = rule_of(edge.code)
+    rule = get_rule(edge.code)
     few, enough = _around(edge)
     for counts in few:
         outcome = decide(rule, counts)
         assert (outcome.valid, outcome.passed) == (False, None)
         assert len(outcome.inequalities) == len(rule.valid_if)
-        assert is_valid(rule, counts) == outcome
+        assert decide_quorum(rule, counts) == outcome
     for counts in enough:
-        assert (decide(rule, counts).valid, is_valid(rule, counts).valid) == (True, True)
+        assert (decide(rule, counts).valid, decide_quorum(rule, counts).valid) == (True, True)
 
 
 @pytest.mark.parametrize("edge", PASSES, ids=_ids(PASSES))
 def test_it_passes_from_exactly_this_number_on(edge: Edge) -> None:
     few, enough = _around(edge)
-    assert [decide(rule_of(edge.code), counts).passed for counts in few] == [False, False]
-    assert [decide(rule_of(edge.code), counts).passed for counts in enough] == [True, True]
+    assert [decide(get_rule(edge.code), counts).passed for counts in few] == [False, False]
+    assert [decide(get_rule(edge.code), counts).passed for counts in enough] == [True, True]
 
 
 @pytest.mark.parametrize("edge", DEMANDS, ids=_ids(DEMANDS))
@@ -155,7 +155,7 @@ def test_enough_ask_from_exactly_this_number_on(edge: Edge) -> None:
         demand.met
         for half in _around(edge)
         for counts in half
-        if (demand := check_demand(rule_of(edge.code), counts)) is not None
+        if (demand := check_demand(get_rule(edge.code), counts)) is not None
     ]
     assert met == [False, False, True, True]
 
@@ -184,7 +184,7 @@ def test_the_days_of_every_rule() -> None:
 
 def test_the_sets_change_with_the_law() -> None:
     def sets(on: date) -> set[str]:
-        return {rule.set for rule in rules_in_force(on)}
+        return {rule.set for rule in list_rules_in_force(on)}
 
     assert sets(date(1989, 12, 31)) == set()
     assert sets(date(1990, 1, 1)) == sets(date(2012, 6, 1)) == {"CN-1990"}
@@ -194,9 +194,9 @@ def test_the_sets_change_with_the_law() -> None:
 
 def test_who_takes_part_and_what_in() -> None:
     residents = (Electorate.ADULTS, Electorate.HOUSEHOLDS)
-    assert rule_of("CN-1990.residents").electorates == rule_of("CN-2026.election").electorates == residents
-    assert rule_of("CN-1990.delegates").electorates == (Electorate.DELEGATES,)
-    assert rule_of("CN-OWNERS.major").electorates == (Electorate.OWNERS,)
+    assert get_rule("CN-1990.residents").electorates == get_rule("CN-2026.election").electorates == residents
+    assert get_rule("CN-1990.delegates").electorates == (Electorate.DELEGATES,)
+    assert get_rule("CN-OWNERS.major").electorates == (Electorate.OWNERS,)
     subjects = {rule.code.split(".")[1]: rule.subject for rule in RULES}
     assert {name: subject for name, subject in subjects.items() if subject is not Subject.QUESTION} == {
         "election": Subject.ELECTION,
@@ -206,7 +206,7 @@ def test_who_takes_part_and_what_in() -> None:
 
 
 def test_the_outcome_names_the_inequality_that_decided_with_both_sides() -> None:
-    rule = rule_of("CN-2026.residents")
+    rule = get_rule("CN-2026.residents")
 
     def said(**counts: int) -> str:
         return decide(rule, Counts(**counts)).decided_by
@@ -215,11 +215,11 @@ def test_the_outcome_names_the_inequality_that_decided_with_both_sides() -> None
     assert said(n=280, p=188, y=94) == "2y > p: 188 = 188"
     assert said(n=280, p=188, y=0) == "2y > p: 0 < 188"
     assert said(n=280, p=140, y=140) == "2p > n: 280 = 280"
-    assert is_valid(rule, Counts(n=280, p=187)).decided_by == "2p > n: 374 > 280"
+    assert decide_quorum(rule, Counts(n=280, p=187)).decided_by == "2p > n: 374 > 280"
 
 
 def test_owners_must_agree_in_area_and_in_heads() -> None:
-    rule = rule_of("CN-OWNERS.ordinary")
+    rule = get_rule("CN-OWNERS.ordinary")
     counts = Counts(T_area=900, P_area=900, Y_area=451, T_heads=9, P_heads=6, Y_heads=3)
     outcome = decide(rule, counts)
     assert (outcome.valid, outcome.passed) == (True, False)
@@ -244,29 +244,29 @@ def test_of_nobody_nothing_is_decided_or_demanded(rule: object) -> None:
 
 def test_owners_without_area_decide_nothing_though_their_heads_agree() -> None:
     counts = Counts(T_area=0, P_area=0, Y_area=0, T_heads=4, P_heads=4, Y_heads=4)
-    outcome = decide(rule_of("CN-OWNERS.major"), counts)
+    outcome = decide(get_rule("CN-OWNERS.major"), counts)
     assert (outcome.valid, outcome.decided_by) == (False, "3P_area >= 2T_area: 0 of 0")
 
 
 def test_one_way_of_demanding_is_enough_and_may_stand_alone() -> None:
-    rule = rule_of("CN-2026.residents")
+    rule = get_rule("CN-2026.residents")
     both = check_demand(rule, Counts(a=10, N=6000, r=34, reps=100))
     assert both is not None
     assert (both.met, both.decided_by) == (True, "3r >= reps: 102 > 100")
     neither = check_demand(rule, Counts(a=10, N=6000, r=33, reps=100))
     assert neither is not None
     assert neither.decided_by == "10a >= N: 100 < 6000 and 3r >= reps: 99 < 100"
-    assert check_demand(rule_of("CN-2026.election"), Counts()) is None
+    assert check_demand(get_rule("CN-2026.election"), Counts()) is None
 
 
 @pytest.mark.parametrize("missing", ["n", "p", "y"])
 def test_a_count_that_is_missing_is_named(missing: str) -> None:
     counts = msgspec.structs.replace(Counts(n=560, p=374, y=188), **{missing: None})
     with pytest.raises(MissingCount) as refused:
-        decide(rule_of("CN-2026.residents"), counts)
+        decide(get_rule("CN-2026.residents"), counts)
     assert refused.value.fields == {"field": missing}
     with pytest.raises(MissingCount):
-        check_demand(rule_of("CN-2026.residents"), Counts())
+        check_demand(get_rule("CN-2026.residents"), Counts())
 
 
 @pytest.mark.parametrize(
@@ -288,20 +288,20 @@ def test_a_count_that_is_missing_is_named(missing: str) -> None:
 )
 def test_a_part_is_never_more_than_its_whole(part: str, whole: str) -> None:
     with pytest.raises(ImpossibleCounts) as refused:
-        decide(rule_of("CN-2026.residents"), Counts(**{part: 8, whole: 7}))
+        decide(get_rule("CN-2026.residents"), Counts(**{part: 8, whole: 7}))
     assert refused.value.fields == {"field": part, "whole": whole}
 
 
 def test_a_rule_that_is_unknown_is_refused() -> None:
     with pytest.raises(UnknownRule):
-        rule_of("CN-2026.resident")
+        get_rule("CN-2026.resident")
 
 
 def test_a_rules_hash_changes_with_every_part_of_it() -> None:
-    rule = rule_of("CN-2026.residents")
-    assert len({rule_hash(each) for each in RULES}) == len(RULES)
+    rule = get_rule("CN-2026.residents")
+    assert len({hash_rule(each) for each in RULES}) == len(RULES)
     fewer = msgspec.structs.replace(rule.valid_if[0], left=(1, "p"))
     for changed in ({"publication_days": 7}, {"valid_if": (fewer,)}, {"passes_if": ()}, {"notice_days": 9}):
-        assert rule_hash(msgspec.structs.replace(rule, **changed)) != rule_hash(rule)
+        assert hash_rule(msgspec.structs.replace(rule, **changed)) != hash_rule(rule)
     written = msgspec.json.decode(msgspec.json.encode(rule), type=type(rule))
-    assert rule_hash(written) == rule_hash(rule)
+    assert hash_rule(written) == hash_rule(rule)

@@ -7,13 +7,13 @@ from chassis.refusal import Invalid
 from contracts.governance.commands.elections import Candidate
 from contracts.governance.views.elections import NominatedBy, RunOff
 from contracts.governance.views.rules import Counts, Subject
-from services.governance.election.candidates import slate
-from services.governance.election.mandates import scan_hash, validate_mandate
-from services.governance.rule.rules import RULES, rule_of
+from services.governance.election.candidates import build_slate
+from services.governance.election.mandates import get_scan_hash, validate_mandate
+from services.governance.rule.rules import RULES, get_rule
 from services.governance.vote import errors
 from services.governance.vote.casting import Mandate
-from services.governance.vote.counting import elect, run_off, run_off_rule
-from services.governance.vote.election_guards import seats_valid
+from services.governance.vote.counting import derive_run_off_rule, elect, plan_run_off
+from services.governance.vote.election_guards import require_valid_seats
 from services.governance.vote.guards import GuardInput
 from services.governance.vote.tally import Total
 from tests.unit.governance.builders import NOW
@@ -26,8 +26,8 @@ N, P = 120, 100
 
 def run(votes: dict[str, int], *, seats: int, rule: str = "CN-2026.election", p: int = P) -> RunOff | None:
     totals = {code: Total(heads=heads) for code, heads in votes.items()}
-    result = elect(rule_of(rule), Counts(n=N, p=p), totals, seats=seats)
-    return run_off(rule_of(rule), result, totals)
+    result = elect(get_rule(rule), Counts(n=N, p=p), totals, seats=seats)
+    return plan_run_off(get_rule(rule), result, totals)
 
 
 def again(*candidates: str, seats: int) -> RunOff:
@@ -64,7 +64,7 @@ def test_where_too_few_took_part_the_election_is_held_again_instead() -> None:
 
 
 def test_in_a_run_off_a_third_is_enough_and_most_ballots_win() -> None:
-    rule = rule_of("CN-2026.run_off")
+    rule = get_rule("CN-2026.run_off")
     votes = {"a": Total(heads=34), "b": Total(heads=35), "c": Total(heads=33)}
     result = elect(rule, Counts(n=N, p=101), votes, seats=1)
     assert (result.elected, result.vacant) == (("b",), 0)
@@ -74,11 +74,11 @@ def test_in_a_run_off_a_third_is_enough_and_most_ballots_win() -> None:
 
 
 def test_a_run_off_is_voted_on_as_the_election_was() -> None:
-    assert run_off_rule("CN-2026.election.representatives") == "CN-2026.run_off.representatives"
+    assert derive_run_off_rule("CN-2026.election.representatives") == "CN-2026.run_off.representatives"
     codes = {rule.code for rule in RULES}
     for rule in RULES:
-        assert run_off_rule(rule.code) in codes
-        assert rule_of(run_off_rule(rule.code)).electorates == rule.electorates
+        assert derive_run_off_rule(rule.code) in codes
+        assert get_rule(derive_run_off_rule(rule.code)).electorates == rule.electorates
 
 
 def a_candidate(number: int, **changes: object) -> Candidate:
@@ -90,7 +90,7 @@ def a_candidate(number: int, **changes: object) -> Candidate:
 
 def standing(*changed: Candidate, seats: int = 5, running: tuple[UUID, ...] = ()) -> tuple[Candidate, ...]:
     others = [a_candidate(number) for number in range(len(changed), 6)]
-    return slate([*others, *changed], seats=seats, electors=ELECTORS, running=running)
+    return build_slate([*others, *changed], seats=seats, electors=ELECTORS, running=running)
 
 
 def test_more_stand_than_there_are_seats() -> None:
@@ -104,8 +104,8 @@ def test_more_stand_than_there_are_seats() -> None:
 def test_a_committee_has_at_most_nine_seats(seats: int | None) -> None:
     facts = GuardInput(by="committee", now=NOW, today=NOW.date(), subject=Subject.ELECTION, seats=seats)
     with pytest.raises(errors.TooManySeats):
-        seats_valid(facts)
-    seats_valid(msgspec.structs.replace(facts, seats=9))
+        require_valid_seats(facts)
+    require_valid_seats(msgspec.structs.replace(facts, seats=9))
 
 
 def test_nobody_stands_twice() -> None:
@@ -146,8 +146,8 @@ def a_mandate(*, giver: UUID, holder: UUID, sha256: str) -> Mandate:
 def mandated(giver: int, holder: int, *given: tuple[int, int], rule: str = "CN-2026.election") -> Mandate:
     return validate_mandate(
         a_mandate(giver=ELECTORS[giver], holder=ELECTORS[holder], sha256=SCAN),
-        rule_of(rule),
-        given=[a_mandate(giver=ELECTORS[a], holder=ELECTORS[b], sha256=SCAN) for a, b in given],
+        get_rule(rule),
+        existing=[a_mandate(giver=ELECTORS[a], holder=ELECTORS[b], sha256=SCAN) for a, b in given],
         electors=ELECTORS,
         candidates=ELECTORS[:6],
     )
@@ -162,9 +162,9 @@ def test_an_elector_holds_three_mandates_at_most() -> None:
 def test_a_mandate_is_given_once_to_another_elector_who_does_not_stand() -> None:
     with pytest.raises(errors.MandateGiven):
         mandated(9, 20, (9, 21))
-    with pytest.raises(errors.HolderUnfit):
+    with pytest.raises(errors.InvalidHolder):
         mandated(9, 9)
-    with pytest.raises(errors.HolderUnfit):
+    with pytest.raises(errors.InvalidHolder):
         mandated(9, 5)
     assert mandated(5, 20).giver == ELECTORS[5]
 
@@ -173,11 +173,11 @@ def test_a_mandate_is_given_once_to_another_elector_who_does_not_stand() -> None
     ("giver", "holder"), [(uuid5(NAMES, "x"), ELECTORS[9]), (ELECTORS[9], uuid5(NAMES, "x"))]
 )
 def test_both_are_on_the_roll(giver: UUID, holder: UUID) -> None:
-    with pytest.raises(errors.HolderUnfit):
+    with pytest.raises(errors.InvalidHolder):
         validate_mandate(
             a_mandate(giver=giver, holder=holder, sha256=SCAN),
-            rule_of("CN-2026.election"),
-            given=(),
+            get_rule("CN-2026.election"),
+            existing=(),
             electors=ELECTORS,
             candidates=(),
         )
@@ -186,7 +186,7 @@ def test_both_are_on_the_roll(giver: UUID, holder: UUID) -> None:
 @pytest.mark.parametrize("sha256", ["", "A" * 64, "a" * 63])
 def test_the_scan_of_a_mandate_is_named_by_its_hash(sha256: str) -> None:
     with pytest.raises(errors.NotWritten):
-        scan_hash(sha256)
+        get_scan_hash(sha256)
 
 
 @pytest.mark.parametrize("rule", [rule.code for rule in RULES if rule.proxies == 0])

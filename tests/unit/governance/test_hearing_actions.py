@@ -7,7 +7,7 @@ import pytest
 
 from contracts.governance.views.actions import DecisionAction, DecisionLack
 from contracts.governance.views.hearings import HearingState as State
-from services.governance.hearing.actions import HearingContext, actions_of, next_step
+from services.governance.hearing.actions import HearingContext, actions_of, find_next_step
 from services.governance.hearing.hearing import Hearing
 from services.governance.hearing.lifecycle import HEARING, Step
 from tests.unit.governance.builders import somebody
@@ -64,7 +64,7 @@ def test_a_hearing_is_archived_once_its_work_is_done() -> None:
 
 @pytest.mark.parametrize("state", State)
 def test_the_next_step_is_one_that_the_table_allows(state: State) -> None:
-    following = next_step(a_hearing(state))
+    following = find_next_step(a_hearing(state))
     assert (
         following in HEARING.commands_in(state) if following else state in (State.ARCHIVED, State.CANCELLED)
     )

@@ -189,7 +189,7 @@ def test_minutes_are_signed_once_and_do_not_change_while_nobody_refuses() -> Non
 
 def test_a_clerk_signs_for_nobody_who_has_an_account_but_may_record_that_they_do_not_sign() -> None:
     hearing, one = a_hearing(State.CLOSED, minutes="笔录"), changed(PRO, account_id=an_id("resident"))
-    with pytest.raises(errors.SignsThemselves):
+    with pytest.raises(errors.MustSignPersonally):
         taking_part.sign(hearing, signing(), at_the_desk(hearing, one, person=one))
     absent = signing(signs=False, reason="未到窗口签署")
     assert taking_part.sign(hearing, absent, at_the_desk(hearing, one, person=one)).registration.refusal

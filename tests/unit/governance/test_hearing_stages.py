@@ -14,7 +14,7 @@ from contracts.governance.views.topics import TopicState
 from contracts.vocabulary import Role
 from services.governance.errors import NoticeTooShort, QuorumMissed, TooEarly
 from services.governance.hearing import errors, stages
-from services.governance.hearing.drawing import draw, seed_of
+from services.governance.hearing.drawing import compute_seed, draw
 from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import Hearing, Opinion, Registration
 from services.governance.hearing.lifecycle import OVER, TABLE, Step, transition
@@ -127,26 +127,26 @@ def test_ten_days_lie_between_notice_and_hearing() -> None:
     for days, seconds, enough in ((10, 0, True), (10, -1, False), (12, 0, True)):
         notice = noticing(held_at=NOW + timedelta(days=days, seconds=seconds))
         if enough:
-            assert stages.notice(hearing, notice, facts(hearing, notice=notice)).hearing.sitting == 1
+            assert stages.give_notice(hearing, notice, facts(hearing, notice=notice)).hearing.sitting == 1
         else:
             with pytest.raises(NoticeTooShort):
-                stages.notice(hearing, notice, facts(hearing, notice=notice))
+                stages.give_notice(hearing, notice, facts(hearing, notice=notice))
     longer = a_hearing(notice_days=20)
     with pytest.raises(NoticeTooShort):
-        stages.notice(longer, noticing(), facts(longer, notice=noticing()))
+        stages.give_notice(longer, noticing(), facts(longer, notice=noticing()))
 
 
 @pytest.mark.parametrize("until", [NOW, HELD_AT, HELD_AT + timedelta(days=1)])
 def test_registration_ends_before_the_hearing(until: Any) -> None:
     notice = noticing(registration_until=until)
     with pytest.raises(Invalid):
-        stages.notice(a_hearing(), notice, facts(a_hearing(), notice=notice))
+        stages.give_notice(a_hearing(), notice, facts(a_hearing(), notice=notice))
 
 
 def test_a_hearing_that_is_called_again_draws_its_panel_anew() -> None:
     hearing = a_hearing(State.ADJOURNED, seed="a" * 64, public_value=VALUE, reason="人数不足")
     notice = noticing()
-    again = stages.notice(hearing, notice, facts(hearing, somebody_registered(), notice=notice))
+    again = stages.give_notice(hearing, notice, facts(hearing, somebody_registered(), notice=notice))
     assert (again.hearing.state, again.hearing.sitting, again.hearing.seed) == (State.NOTICED, 2, None)
     assert [(each.seat, each.present) for each in again.registrations] == [(None, False)]
 
@@ -176,7 +176,7 @@ def test_anybody_repeats_the_draw_with_the_standard_library() -> None:
     order = sorted(ids, key=lambda i: sha256(f"{seed}:{i}".encode()).hexdigest())
     of_the_public = {str(each.id) for each in people if each.capacity is Capacity.PUBLIC}
     third = [i for i in order if i in of_the_public][:3]
-    assert drawn.seed == seed == seed_of(HEARING, VALUE, [each.id for each in people])
+    assert drawn.seed == seed == compute_seed(HEARING, VALUE, [each.id for each in people])
     assert [str(each) for each in drawn.panel] == (third + [i for i in order if i not in third])[:7]
     assert draw(HEARING, people[::-1], seats=7, value=VALUE) == drawn
     assert draw(HEARING, people, seats=7, value="another").panel != drawn.panel
@@ -250,13 +250,13 @@ def test_no_report_without_an_answer_to_every_opinion() -> None:
     )
     hearing = a_hearing(State.MINUTES_SIGNED, opinions=(opinion,))
     with pytest.raises(errors.OpinionsUnanswered):
-        stages.publish(hearing, "听证报告", facts(hearing))
+        stages.publish_report(hearing, "听证报告", facts(hearing))
     with pytest.raises(errors.UnknownOpinion):
-        stages.answer(hearing, an_id("other"), Answered.NO, "理由如下", facts(hearing))
+        stages.answer_opinion(hearing, an_id("other"), Answered.NO, "理由如下", facts(hearing))
     with pytest.raises(TextTooShort):
-        stages.answer(hearing, opinion.id, Answered.NO, "", facts(hearing))
-    answered = stages.answer(hearing, opinion.id, Answered.PARTLY, "理由如下", facts(hearing))
-    published = stages.publish(answered, "听证报告", facts(answered))
+        stages.answer_opinion(hearing, opinion.id, Answered.NO, "", facts(hearing))
+    answered = stages.answer_opinion(hearing, opinion.id, Answered.PARTLY, "理由如下", facts(hearing))
+    published = stages.publish_report(answered, "听证报告", facts(answered))
     assert (published.state, published.opinions[0].answer) == (State.REPORT_PUBLISHED, Answered.PARTLY)
 
 
@@ -278,8 +278,8 @@ def test_a_hearing_hands_on_from_one_to_twenty_actions(number: int) -> None:
     "write",
     [
         lambda text: stages.write_minutes(a_hearing(State.CLOSED), text, facts(a_hearing())),
-        lambda text: stages.publish(a_hearing(State.MINUTES_SIGNED), text, facts(a_hearing())),
-        lambda text: stages.note(a_hearing(State.FOLLOW_UP), text, facts(a_hearing())),
+        lambda text: stages.publish_report(a_hearing(State.MINUTES_SIGNED), text, facts(a_hearing())),
+        lambda text: stages.add_follow_up_note(a_hearing(State.FOLLOW_UP), text, facts(a_hearing())),
     ],
 )
 def test_what_is_written_is_neither_empty_nor_endless(write: Callable[[str], object]) -> None:

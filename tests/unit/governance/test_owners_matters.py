@@ -9,9 +9,9 @@ from contracts.governance.commands import votes as asks
 from contracts.governance.queries import FindDoubtedSubjects
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
-from services.governance.errors import RuleUnfit
+from services.governance.errors import UnsuitableRule
 from services.governance.topic.queries import find_doubted_subjects
-from services.governance.vote.drafting import doubted_subjects, subjects_of
+from services.governance.vote.drafting import list_doubted_subjects, match_subjects
 from tests.unit.governance.test_votes_put_right import Committee
 
 OWNERS = {"roll_kind": RollKind.OWNERS, "mode": BallotMode.OPEN}
@@ -25,7 +25,7 @@ def accepted_rules(**draft):
         committee.edit(**draft, **RULES[rule])
         try:
             committee.take(asks.BindRule, rule=rule)
-        except RuleUnfit:
+        except UnsuitableRule:
             return False
         return True
 
@@ -66,7 +66,7 @@ def test_a_named_subject_takes_no_weaker_rule_than_the_article_demands(subject, 
     ],
 )
 def test_a_new_lift_alters_the_building_also_as_part_of_a_renewal(topic, text, is_major):
-    assert any(each.major for each in subjects_of(question(text), topic).subjects) is is_major
+    assert any(each.major for each in match_subjects(question(text), topic).subjects) is is_major
 
 
 @pytest.mark.parametrize(
@@ -80,15 +80,15 @@ def test_a_new_lift_alters_the_building_also_as_part_of_a_renewal(topic, text, i
 )
 def test_a_guessed_subject_is_accepted_and_marked_unless_the_owners_vote(text, subject):
     assert accepted_rules(title="议题", text=text) == list(RULES)
-    assert doubted_subjects(question(text)) == (subject,)
-    assert doubted_subjects(question(text), SimpleNamespace(subject="property_service")) == (subject,)
-    assert doubted_subjects(question(text, **OWNERS)) == ()
+    assert list_doubted_subjects(question(text)) == (subject,)
+    assert list_doubted_subjects(question(text), SimpleNamespace(subject="property_service")) == (subject,)
+    assert list_doubted_subjects(question(text, **OWNERS)) == ()
 
 
 def test_a_lift_under_another_listed_subject_is_marked_until_three_quarters_are_needed():
     vote = question("是否同意加装电梯?", topic_subject="fee", **OWNERS)
-    assert doubted_subjects(vote) == ("rebuilding",)
-    assert doubted_subjects(replace(vote, rule=SimpleNamespace(code="CN-OWNERS.major"))) == ()
+    assert list_doubted_subjects(vote) == ("rebuilding",)
+    assert list_doubted_subjects(replace(vote, rule=SimpleNamespace(code="CN-OWNERS.major"))) == ()
 
 
 @pytest.mark.parametrize(

@@ -14,6 +14,7 @@ from services.governance.vote import paper
 from services.governance.vote.casting import Channel, Participation
 from services.governance.vote.errors import (
     AnotherClerk,
+    InvalidSlip,
     NotDisputed,
     NotHandedIn,
     NotOnRoll,
@@ -21,7 +22,6 @@ from services.governance.vote.errors import (
     Participated,
     SlipsMissing,
     SlipsNotTaken,
-    SlipUnfit,
     TooManySlips,
     UnknownOption,
 )
@@ -130,15 +130,15 @@ def test_a_slip_that_says_nothing_valid_is_entered_as_such() -> None:
     [
         (saying("maybe"), CLOSED, UnknownOption),
         (saying("yes", "no"), CLOSED, UnknownOption),
-        (saying("yes", scan_sha256="AB" * 32), CLOSED, SlipUnfit),
-        (saying("yes", scan_sha256="ab"), CLOSED, SlipUnfit),
+        (saying("yes", scan_sha256="AB" * 32), CLOSED, InvalidSlip),
+        (saying("yes", scan_sha256="ab"), CLOSED, InvalidSlip),
         (saying("yes", number=4), CLOSED, TooManySlips),
         (saying("yes", number=0), CLOSED, TooManySlips),
         # Of a secret vote's slip nobody knows the entitlement, of an open one everybody.
-        (named("yes"), CLOSED, SlipUnfit),
-        (saying("yes", entitlement_id=entitlement(0)), CLOSED, SlipUnfit),
-        (saying("yes", number=None), CLOSED, SlipUnfit),
-        (saying("yes"), OPEN, SlipUnfit),
+        (named("yes"), CLOSED, InvalidSlip),
+        (saying("yes", entitlement_id=entitlement(0)), CLOSED, InvalidSlip),
+        (saying("yes", number=None), CLOSED, InvalidSlip),
+        (saying("yes"), OPEN, InvalidSlip),
     ],
 )
 def test_what_is_no_slip_of_this_vote_is_refused(
@@ -256,6 +256,6 @@ def test_a_count_ends_when_every_envelope_has_its_slip() -> None:
 
 
 def test_a_slips_id_is_always_the_same_and_says_whose_vote_it_is_of() -> None:
-    assert paper.slip_id_of(saying("yes")) == paper.slip_id_of(saying("no"))
-    assert paper.slip_id_of(saying(number=2)) != paper.slip_id_of(saying())
-    assert paper.slip_id_of(saying(vote_id=uuid4())) != paper.slip_id_of(saying())
+    assert paper.derive_slip_id(saying("yes")) == paper.derive_slip_id(saying("no"))
+    assert paper.derive_slip_id(saying(number=2)) != paper.derive_slip_id(saying())
+    assert paper.derive_slip_id(saying(vote_id=uuid4())) != paper.derive_slip_id(saying())

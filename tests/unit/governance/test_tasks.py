@@ -66,7 +66,9 @@ def disputed(task: Task, ground: TaskGround = TaskGround.OFF_LIST) -> Task:
 
 def ruled(task: Task, ruling: TaskOutcome, day: int = 3, **more: Any) -> Task:
     command = RuleOnTask(command_id=task.id, task_id=task.id, ruling=ruling, reason="已核实", **more)
-    return disputes.rule(task, command, arrived_fen=0, by=an_id("centre"), now=NOW + timedelta(days=day))
+    return disputes.rule_on_dispute(
+        task, command, arrived_fen=0, by=an_id("centre"), now=NOW + timedelta(days=day)
+    )
 
 
 def test_a_ruling_adds_the_stopped_days_and_a_retraction_none() -> None:

@@ -7,7 +7,7 @@ import pytest
 
 from contracts.governance.views.actions import DecisionAction, DecisionLack
 from services.governance.topic import wording
-from services.governance.vote.actions import VoteContext, actions_of, next_step
+from services.governance.vote.actions import VoteContext, actions_of, find_next_step
 from services.governance.vote.lifecycle import State, Step
 from services.governance.vote.results import ObjectionCounts
 from services.governance.vote.vote import Vote
@@ -28,12 +28,12 @@ def test_a_draft_is_offered_the_rules_that_fit_it() -> None:
 
 def test_an_important_draft_is_studied_before_it_has_a_rule() -> None:
     vote = a_vote(State.DRAFT, rule=None, important=True)
-    assert next_step(vote, VoteContext()) is Step.RECORD_STUDY
+    assert find_next_step(vote, VoteContext()) is Step.RECORD_STUDY
     assert offered(vote, Step.BIND_RULE).lacks == (DecisionLack(code="not_studied"),)
 
 
 def test_a_listed_subject_lacks_its_hearing() -> None:
-    vote, about = a_vote(State.DRAFT, rule=None), wording.from_code("public_facility")
+    vote, about = a_vote(State.DRAFT, rule=None), wording.match_code("public_facility")
     assert offered(vote, Step.BIND_RULE, about=about).lacks == (DecisionLack(code="hearing_required"),)
     assert not offered(vote, Step.BIND_RULE, about=about, heard=True).lacks
 
@@ -78,4 +78,4 @@ def test_another_committee_is_offered_nothing() -> None:
 
 @pytest.mark.parametrize("state", [State.NOTICED, State.OPEN, State.CERTIFIED, State.VOIDED])
 def test_a_vote_that_waits_or_has_ended_has_no_next_step(state: State) -> None:
-    assert next_step(a_vote(state, opens_at=NOW + timedelta(days=1)), VoteContext()) is None
+    assert find_next_step(a_vote(state, opens_at=NOW + timedelta(days=1)), VoteContext()) is None

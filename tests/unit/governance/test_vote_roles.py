@@ -24,7 +24,7 @@ from services.governance.election.election import Election
 from services.governance.election.mandates import give_mandate, revoke_mandate
 from services.governance.election.naming import name_candidates, withdraw_candidate
 from services.governance.roll.repository import Entries, Rolls
-from services.governance.rule.rules import rule_of
+from services.governance.rule.rules import get_rule
 from services.governance.topic.wording import SubjectMatch
 from services.governance.vote import counting, election_guards, results
 from services.governance.vote import drafting as drafts
@@ -32,7 +32,7 @@ from services.governance.vote import vote as decisions
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.casting import Mandate
 from services.governance.vote.drafting import RelatedVotes
-from services.governance.vote.handlers import roll_answered
+from services.governance.vote.handlers import store_roll_chunk
 from services.governance.vote.lifecycle import TABLE, VOTE, State, Step
 from services.governance.vote.repository import Votes
 from services.governance.vote.results import Objection
@@ -76,12 +76,12 @@ BALLOTS = [Ballot(id=an_id(f"ballot {number}"), choice=("yes",), nonce="") for n
 
 
 def answered(vote: Vote, who: Principal) -> None:
-    service = MemoryService("governance", events=(), commands=(), methods={Entries: {"all_of": all_of}})
+    service = MemoryService("governance", events=(), commands=(), methods={Entries: {"list_all": all_of}})
     service.tables[Votes][vote.id] = vote
     service.tables[Rolls][vote.roll_id] = a_roll(chunks=None, received=0)
     (answer,) = answers(entries(4))
     with service.writing(now=NOW, principal=who) as uow:
-        roll_answered(answer, uow)
+        store_roll_chunk(answer, uow)
         assert uow.store(Votes).get(vote.id) != vote
 
 
@@ -101,9 +101,9 @@ def begin_round(target: State, who: Principal) -> None:
             form="adults",
             day=AS_OF,
         )
-        step = rounds.first_round(election, call, who, now=NOW)
+        step = rounds.begin_first_round(election, call, who, now=NOW)
     else:
-        step = rounds.next_round(
+        step = rounds.begin_next_round(
             election, [a_vote(State.FAILED_QUORUM, subject=Subject.ELECTION)], who, now=NOW
         )
     assert step.vote.state is target
@@ -128,7 +128,7 @@ MOVES: dict[Step, Move] = {
         vote, asks.RecordStudy(**IT, studied_on=AS_OF, text=TEXT), who, now=NOW
     ),
     Step.BIND_RULE: lambda vote, who: decisions.bind_rule(
-        vote, rule_of("CN-2026.residents"), who, in_force=True, about=SubjectMatch(), heard=False, now=NOW
+        vote, get_rule("CN-2026.residents"), who, in_force=True, about=SubjectMatch(), heard=False, now=NOW
     ),
     Step.REQUEST_ROLL: lambda vote, who: decisions.request_roll(
         vote, a_roll(fault="root"), asks.RequestRoll(**IT, as_of=AS_OF), who, now=NOW
@@ -144,9 +144,9 @@ MOVES: dict[Step, Move] = {
     Step.NAME_CANDIDATES: lambda vote, who: name_candidates(
         vote, NameCandidates(**IT), who, electors=(), holders=(), election=None, now=NOW
     ),
-    Step.GIVE_MANDATE: lambda vote, who: give_mandate(vote, MANDATE, who, given=(), electors=(), now=NOW),
+    Step.GIVE_MANDATE: lambda vote, who: give_mandate(vote, MANDATE, who, existing=(), electors=(), now=NOW),
     Step.REVOKE_MANDATE: lambda vote, who: revoke_mandate(
-        vote, RevokeMandate(**IT, giver=GIVEN.giver), who, given=[GIVEN], used=False, now=NOW
+        vote, RevokeMandate(**IT, giver=GIVEN.giver), who, existing=[GIVEN], used=False, now=NOW
     ),
     Step.WITHDRAW_CANDIDATE: lambda vote, who: withdraw_candidate(
         vote, WithdrawCandidate(**IT, candidate="c0"), who, now=NOW

@@ -13,13 +13,13 @@ from chassis.refusal import IllegalTransition, Refusal, StaleVersion
 from contracts.governance.commands import votes as asks
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
-from services.governance.errors import ObjectionsOpen, RuleUnfit, TooEarly
+from services.governance.errors import ObjectionsOpen, TooEarly, UnsuitableRule
 from services.governance.roll.repository import Entries
-from services.governance.rule.rules import rule_of
+from services.governance.rule.rules import get_rule
 from services.governance.topic.errors import HearingRequired
-from services.governance.vote.drafting import doubted_subjects
+from services.governance.vote.drafting import list_doubted_subjects
 from services.governance.vote.errors import ObjectionUpheld, PleaseConfirm
-from services.governance.vote.handlers import COMMANDS, roll_answered
+from services.governance.vote.handlers import COMMANDS, store_roll_chunk
 from services.governance.vote.lifecycle import State
 from services.governance.vote.repository import Corrections, ObjectionStore, Votes
 from services.governance.vote.vote import ObjectionStatus, Vote, freeze_roll
@@ -47,8 +47,8 @@ class Committee:
             events=(),
             commands=COMMANDS,
             methods={
-                Entries: {"all_of": all_of},
-                ObjectionStore: {"objected": lambda *_: self.objected},
+                Entries: {"list_all": all_of},
+                ObjectionStore: {"read_status": lambda *_: self.objected},
             },
         )
         self.service.carry_out(drafting(), COMMITTEE, now=NOW)
@@ -71,7 +71,7 @@ class Committee:
         roll_id = uuid5(VOTE, f"roll {self.vote.rolls}")
         for answer in answers(entries(12), roll_id=roll_id, as_of=TODAY):
             with self.service.writing(now=self.now, principal=COMMITTEE) as uow:
-                roll_answered(answer, uow)
+                store_roll_chunk(answer, uow)
 
     def freeze(self) -> Vote:
         self.take(asks.BindRule, rule="CN-2026.residents")
@@ -131,7 +131,7 @@ def test_the_law_is_not_stepped_round_by_naming_no_topic(committee: Committee) -
         committee.take(asks.BindRule, rule="CN-2026.residents")
     fund = "是否同意筹集建筑物及其附属设施的维修资金?"
     committee.edit(text=fund, roll_kind=RollKind.OWNERS, mode=BallotMode.OPEN)
-    with pytest.raises(RuleUnfit):
+    with pytest.raises(UnsuitableRule):
         committee.take(asks.BindRule, rule="CN-OWNERS.ordinary")
     assert committee.take(asks.BindRule, rule="CN-OWNERS.major").state is State.RULE_BOUND
 
@@ -142,19 +142,19 @@ def test_what_may_be_a_listed_subject_is_accepted_and_marked(
 ) -> None:
     committee.edit(title="库房", text="平时空着, 给谁用?", topic_subject=subject)
     assert committee.take(asks.BindRule, rule="CN-2026.residents").state is State.RULE_BOUND
-    assert doubted_subjects(committee.vote) == ("public_space",)
+    assert list_doubted_subjects(committee.vote) == ("public_space",)
 
 
 def test_a_vote_on_free_haircuts_needs_no_subject(committee: Committee) -> None:
     committee.edit(title="义务理发", text="是否免费为老人理发")
     assert committee.take(asks.BindRule, rule="CN-2026.residents").state is State.RULE_BOUND
-    assert doubted_subjects(committee.vote)
+    assert list_doubted_subjects(committee.vote)
 
 
 @pytest.mark.parametrize("text", ["是否成立合唱团?", "是否同意兴办一所幼儿园?"])
 def test_a_question_whose_words_are_clear_is_not_marked(committee: Committee, text: str) -> None:
     committee.edit(title="议题", text=text)
-    assert doubted_subjects(committee.vote) == ()
+    assert list_doubted_subjects(committee.vote) == ()
 
 
 def test_a_corrected_notice_leads_round_no_hearing(committee: Committee) -> None:
@@ -222,7 +222,7 @@ def test_a_roll_to_which_an_objection_was_upheld_is_not_frozen(committee: Commit
 
 def test_a_roll_that_has_to_be_made_anew_is_not_waited_for() -> None:
     """An election's roll is open to objections for five days, and a new one begins them anew."""
-    vote, roll = a_vote(State.ROLL_PUBLISHED, rule=rule_of("CN-2026.election")), a_roll()
+    vote, roll = a_vote(State.ROLL_PUBLISHED, rule=get_rule("CN-2026.election")), a_roll()
     for objections, refusal in (
         (ObjectionStatus(open=1), ObjectionsOpen),
         (ObjectionStatus(upheld_at=NOW), ObjectionUpheld),

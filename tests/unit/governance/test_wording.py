@@ -23,13 +23,15 @@ def questions() -> list[tuple[str, str]]:
 
 
 def codes(text: str) -> set[str]:
-    return {each.code for each in wording.from_text(text).subjects}
+    return {each.code for each in wording.match_text(text).subjects}
 
 
 def test_no_question_on_a_listed_subject_passes_for_an_ordinary_one(questions: list[tuple[str, str]]) -> None:
     listed = [text for subject, text in questions if subject in LISTED]
     assert {subject for subject, _ in questions} == LISTED | {"ordinary"}
-    assert [text for text in listed if not codes(text) & LISTED and not wording.from_text(text).perhaps] == []
+    assert [
+        text for text in listed if not codes(text) & LISTED and not wording.match_text(text).perhaps
+    ] == []
 
 
 def test_hardly_an_ordinary_question_is_asked_about_and_none_is_taken_for_a_listed_one(
@@ -37,7 +39,7 @@ def test_hardly_an_ordinary_question_is_asked_about_and_none_is_taken_for_a_list
 ) -> None:
     ordinary = [text for subject, text in questions if subject == "ordinary"]
     assert [text for text in ordinary if codes(text) & LISTED] == []
-    assert sum(bool(wording.from_text(text).perhaps) for text in ordinary) <= len(ordinary) // 50
+    assert sum(bool(wording.match_text(text).perhaps) for text in ordinary) <= len(ordinary) // 50
 
 
 def test_every_listed_subject_counts_that_a_question_names() -> None:

@@ -287,7 +287,7 @@ def _governance() -> MemoryService:
         "governance",
         events=governance_handlers.EVENTS,
         commands=governance_handlers.COMMANDS,
-        methods={conference.Items: {"waiting": waiting}},
+        methods={conference.Items: {"lock_waiting": waiting}},
     )
     service.tables[known.Departments].update({code: known.Department(code, code, code) for code in OFFICERS})
     return service

@@ -15,9 +15,9 @@ from qiaotou_verifier import rules as second
 from qiaotou_verifier.cli import main
 
 from contracts.governance.views.rules import MAX_COUNT, Counts
-from services.governance.rule.deciding import WHOLES, decide, what_if
+from services.governance.rule.deciding import WHOLES, decide, evaluate_counts
 from services.governance.rule.errors import RuleRefusal
-from services.governance.rule.rules import RULES, rule_hash, rule_of
+from services.governance.rule.rules import RULES, get_rule, hash_rule
 from tests.support.examples import examples
 
 CODES = [rule.code for rule in RULES]
@@ -48,7 +48,7 @@ def _read(value: msgspec.Struct) -> Any:
 
 def _first(code: str, counts: dict[str, int]) -> Any:
     try:
-        return _read(what_if(rule_of(code), msgspec.convert(counts, Counts)))
+        return _read(evaluate_counts(get_rule(code), msgspec.convert(counts, Counts)))
     except RuleRefusal:
         return "refused"
 
@@ -68,7 +68,7 @@ def test_both_writings_say_the_same(question: tuple[str, dict[str, int]]) -> Non
 
 @pytest.mark.parametrize("code", [code for code in CODES if not code.startswith("CN-OWNERS")])
 def test_both_writings_agree_on_every_small_vote(code: str) -> None:
-    rule, outcomes = rule_of(code), set()
+    rule, outcomes = get_rule(code), set()
     names = sorted(
         {each.left.name for each in (*rule.valid_if, *rule.passes_if)} | {rule.valid_if[0].right.name}
     )
@@ -86,7 +86,7 @@ def test_both_tables_are_one() -> None:
     for rule in RULES:
         said = _read(rule)
         assert list(second.differences(said)) == []
-        assert second.hash_of(said) == rule_hash(rule)
+        assert second.hash_of(said) == hash_rule(rule)
 
 
 @pytest.mark.parametrize(
@@ -103,7 +103,7 @@ def test_both_tables_are_one() -> None:
     ],
 )
 def test_a_rule_that_was_changed_is_named(field: str, value: object) -> None:
-    said = _read(rule_of("CN-2026.residents")) | {field: value}
+    said = _read(get_rule("CN-2026.residents")) | {field: value}
     assert list(second.differences(said)) == [f"{field} is not as in CN-2026.residents"]
 
 
@@ -131,7 +131,7 @@ def test_exactly_two_thirds_are_enough_of_any_size(thirds: int) -> None:
             "P_heads": 2,
             "Y_heads": 2,
         }
-        ours = decide(rule_of("CN-OWNERS.major"), msgspec.convert(given_counts, Counts))
+        ours = decide(get_rule("CN-OWNERS.major"), msgspec.convert(given_counts, Counts))
         theirs = second.decide("CN-OWNERS.major", given_counts)
         assert ours.valid is theirs["valid"] is (lacking == 0)
 

@@ -9,7 +9,7 @@ from qiaotou_verifier.run_offs import run_off as second
 
 from contracts.governance.views.rules import Counts, Subject
 from services.governance.rule.rules import RULES
-from services.governance.vote.counting import elect, run_off
+from services.governance.vote.counting import elect, plan_run_off
 from services.governance.vote.tally import Total
 from tests.support.examples import examples
 
@@ -27,7 +27,7 @@ def test_both_writings_say_the_same(rule: object, votes: dict[str, int], n: int,
     assert isinstance(rule, type(RULES[0]))
     totals = {code: Total(heads=heads) for code, heads in votes.items()}
     result = elect(rule, Counts(n=n, p=9), totals, seats=seats)
-    ours = run_off(rule, result, totals)
+    ours = plan_run_off(rule, result, totals)
     theirs = second(rule.code, json.loads(msgspec.json.encode(result)), votes)
     assert json.loads(msgspec.json.encode(ours)) == theirs
     if ours is not None:

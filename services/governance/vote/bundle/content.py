@@ -24,9 +24,9 @@ from services.governance.vote.bundle.format import (
     Object,
     PostCandidate,
     Question,
-    digest_of,
+    compute_digest,
     encode,
-    without_ballots,
+    remove_ballots,
 )
 from services.governance.vote.bundle.format import Roll as FrozenRoll
 from services.governance.vote.tally import tally
@@ -58,7 +58,7 @@ class File(NamedTuple):
             yield self.content[at : at + PART_BYTES]
 
 
-def bundle_content(
+def build_content(
     vote: Vote,
     roll: Roll,
     entries: Sequence[RollEntry],
@@ -81,11 +81,11 @@ def bundle_content(
         question=Question(title=vote.title, text=vote.text),
         options=vote.options,
         seats=vote.seats,
-        candidates=_candidates(vote),
+        candidates=_list_candidates(vote),
         opened_at=vote.opens_at,
         closed_at=vote.closes_at,
         rule=vote.rule,
-        roll=_frozen_roll(roll, entries),
+        roll=_build_frozen_roll(roll, entries),
         ballots=tuple(ballots),
         participated=participated,
         quarantined=vote.totals.quarantined,
@@ -97,10 +97,10 @@ def bundle_content(
     )
 
 
-def with_boxes(
+def add_boxes(
     content: BundleContent, vote: Vote, polling: Polling, parts: Sequence[Subtotal]
 ) -> BundleContent:
-    """Add a vote's boxes to its bundle. Online ballots that are hidden in a subtotal are left out."""
+    """Add a vote's boxes to its bundle. Online ballots that were merged into a box's subtotal are omitted."""
     counted, of_boxes = (
         add_sheets(content.tally, vote, polling.sheets),
         [each for each in parts if each.boxes],
@@ -110,16 +110,16 @@ def with_boxes(
         ballots=() if any(each.online for each in of_boxes) else content.ballots,
         tally=counted,
         participated=counted.all.heads,
-        boxes=tuple(_box_totals(each, polling) for each in of_boxes),
+        boxes=tuple(_build_box_totals(each, polling) for each in of_boxes),
     )
 
 
-def _box_totals(subtotal: Subtotal, polling: Polling) -> BoxTotals:
+def _build_box_totals(subtotal: Subtotal, polling: Polling) -> BoxTotals:
     figures = asdict(subtotal)
-    return BoxTotals(names=tuple(polling.box(each).name for each in figures.pop("boxes")), **figures)
+    return BoxTotals(names=tuple(polling.get_box(each).name for each in figures.pop("boxes")), **figures)
 
 
-def _candidates(vote: Vote) -> tuple[CandidateName, ...]:
+def _list_candidates(vote: Vote) -> tuple[CandidateName, ...]:
     if not vote.posts and not vote.has_boxes:
         return tuple(CandidateName(code=each.code, name=each.name) for each in vote.candidates)
     everybody: Sequence[Nominee | Candidate] = vote.slate or vote.candidates
@@ -137,7 +137,7 @@ def _candidates(vote: Vote) -> tuple[CandidateName, ...]:
     )
 
 
-def files(vote: Vote, whole: Object) -> list[File]:
+def build_files(vote: Vote, whole: Object) -> list[File]:
     """Return the downloadable files of a bundle.
 
     An open vote has two: a file with the ballots, and a public file without them.
@@ -145,13 +145,13 @@ def files(vote: Vote, whole: Object) -> list[File]:
     assert vote.counted_at is not None, "a bundle is of a vote that was counted"
     contents = {Audience.PUBLIC: whole}
     if vote.mode is BallotMode.OPEN:
-        contents = {Audience.PUBLIC: without_ballots(whole), Audience.ELECTORS: whole}
+        contents = {Audience.PUBLIC: remove_ballots(whole), Audience.ELECTORS: whole}
     return [
         File(
             vote_id=vote.id,
             audience=audience,
             counted_at=vote.counted_at,
-            digest=digest_of(whole),
+            digest=compute_digest(whole),
             ballots_root=str(whole["ballots_root"]),
             key=str(whole["key"]),
             content=encode(content),
@@ -160,7 +160,7 @@ def files(vote: Vote, whole: Object) -> list[File]:
     ]
 
 
-def _frozen_roll(roll: Roll, entries: Sequence[RollEntry]) -> FrozenRoll:
+def _build_frozen_roll(roll: Roll, entries: Sequence[RollEntry]) -> FrozenRoll:
     return FrozenRoll(
         kind=roll.kind,
         as_of=roll.as_of,

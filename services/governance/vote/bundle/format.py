@@ -19,8 +19,8 @@ from contracts.governance.views.elections import Elected, PostResult
 from contracts.governance.views.rules import Counts, DecisionRule, Outcome
 from contracts.governance.views.votes import BallotMode, VoteCorrection
 from contracts.vocabulary import Post, RollKind
-from services.governance.rule.rules import rule_hash
-from services.governance.vote.ballot import Ballot, leaf_of
+from services.governance.rule.rules import hash_rule
+from services.governance.vote.ballot import Ballot, encode_leaf
 from services.governance.vote.tally import Tally
 
 FORMAT = "qiaotou-vote/1"
@@ -48,7 +48,7 @@ class CandidateName(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PostCandidate(CandidateName, frozen=True, kw_only=True):
-    """A candidate or a write-in in the second format; `person` is the first code of the same human being."""
+    """A candidate or a write-in, in the second format. `person` is the same person's first code."""
 
     post: Post | None
     write_in: bool
@@ -111,19 +111,19 @@ class BundleContent(msgspec.Struct, frozen=True, kw_only=True):
     boxes: tuple[BoxTotals, ...] = ()
 
 
-def bundle(content: BundleContent, *, district: str, key: str, sign: Sign) -> Object:
+def build_bundle(content: BundleContent, *, district: str, key: str, sign: Sign) -> Object:
     """Build and sign the complete bundle; its leaves are raw JSON, ready for `encode`.
 
     Ballots are sorted by receipt, which reveals nothing about when or by whom they were cast.
     """
-    leaves = sorted_leaves(content.ballots)
-    head = _with_sums(_build_head(content, leaves, district=district), content) | {"key": key}
+    leaves = encode_sorted_leaves(content.ballots)
+    head = _add_boxes_and_posts(_build_head(content, leaves, district=district), content) | {"key": key}
     signed = head | {"signature": sign(MARK, head)}
     roll = head["roll"] | {"leaves": [msgspec.Raw(each) for each in content.roll.leaves]}
     return signed | {"roll": roll, "ballots": [msgspec.Raw(each) for each in leaves]}
 
 
-def without_ballots(whole: Object) -> Object:
+def remove_ballots(whole: Object) -> Object:
     """Return the public version of an open vote's bundle: the same signature, but no ballots."""
     return {name: value for name, value in whole.items() if name != "ballots"}
 
@@ -133,7 +133,7 @@ def encode(whole: Object) -> bytes:
     return _LINE.encode(whole)
 
 
-def digest_of(whole: Object) -> str:
+def compute_digest(whole: Object) -> str:
     """Return the hash of the head 公示码, which is posted on the notice board to verify the bundle."""
     roll = {name: value for name, value in whole["roll"].items() if name != "leaves"}
     apart = ("ballots", "signature")
@@ -141,12 +141,12 @@ def digest_of(whole: Object) -> str:
     return merkle.hash_leaf(rfc8785.dumps(head)).hex()
 
 
-def sorted_leaves(ballots: Iterable[Ballot]) -> list[bytes]:
+def encode_sorted_leaves(ballots: Iterable[Ballot]) -> list[bytes]:
     """Return the leaves of ballots, sorted by receipt."""
-    return sorted((leaf_of(each) for each in ballots), key=merkle.hash_leaf)
+    return sorted((encode_leaf(each) for each in ballots), key=merkle.hash_leaf)
 
 
-def root_of(leaves: Iterable[bytes]) -> str:
+def compute_root(leaves: Iterable[bytes]) -> str:
     """Return the Merkle root of leaves, in hex."""
     tree = merkle.Frontier()
     for leaf in leaves:
@@ -163,7 +163,7 @@ def _build_head(content: BundleContent, leaves: Sequence[bytes], *, district: st
             "id": str(content.id),
             "place": content.place,
             "mode": content.mode.value,
-            "question": _question_json(content.question),
+            "question": _format_question(content.question),
             "options": list(content.options),
             "seats": content.seats,
             "candidates": msgspec.to_builtins(content.candidates),
@@ -171,7 +171,7 @@ def _build_head(content: BundleContent, leaves: Sequence[bytes], *, district: st
             "closed_at": _format_time(content.closed_at),
         },
         "rule": msgspec.to_builtins(content.rule),
-        "rule_hash": rule_hash(content.rule),
+        "rule_hash": hash_rule(content.rule),
         "roll": {
             "kind": content.roll.kind.value,
             "as_of": content.roll.as_of.isoformat(),
@@ -182,16 +182,16 @@ def _build_head(content: BundleContent, leaves: Sequence[bytes], *, district: st
         "participated": content.participated,
         "quarantined": content.quarantined,
         "ballots_count": len(leaves),
-        "ballots_root": root_of(leaves),
+        "ballots_root": compute_root(leaves),
         "totals": msgspec.to_builtins(content.tally),
         "counts": msgspec.to_builtins(content.counts),
         "outcome": msgspec.to_builtins(content.outcome),
-        "corrections": [_correction_json(each) for each in content.corrections],
+        "corrections": [_format_correction(each) for each in content.corrections],
     }
 
 
-def _with_sums(head: Object, content: BundleContent) -> Object:
-    """Return the head in the second format if the vote has boxes or posts, and otherwise as it is."""
+def _add_boxes_and_posts(head: Object, content: BundleContent) -> Object:
+    """Add boxes and posts to the head, which then has the second format. Without either, it is unchanged."""
     if not content.boxes and not content.posts:
         return head
     return head | {
@@ -203,7 +203,7 @@ def _with_sums(head: Object, content: BundleContent) -> Object:
     }
 
 
-def _correction_json(correction: VoteCorrection) -> Object:
+def _format_correction(correction: VoteCorrection) -> Object:
     fields, count, notice = msgspec.to_builtins(correction), correction.count, correction.notice
     if correction.decided_at is not None:
         fields["decided_at"] = _format_time(correction.decided_at)
@@ -215,7 +215,7 @@ def _correction_json(correction: VoteCorrection) -> Object:
     return dict(fields)
 
 
-def _question_json(question: Question) -> Object:
+def _format_question(question: Question) -> Object:
     fields = msgspec.to_builtins(question)
     return {**fields, "sha256": sha256(rfc8785.dumps(fields)).hexdigest()}
 

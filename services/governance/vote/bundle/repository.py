@@ -47,13 +47,13 @@ class BundleSummary(NamedTuple):
     ballots_root: str
 
 
-def latest_summary(connection: Connection, vote_id: UUID) -> BundleSummary | None:
+def find_latest_summary(connection: Connection, vote_id: UUID) -> BundleSummary | None:
     """Return the summary of a vote's newest bundle, or None."""
     row = connection.execute(_SIGNED, {"vote_id": vote_id}).one_or_none()
     return None if row is None else BundleSummary(*row)
 
 
-def unsigned(connection: Connection) -> list[UUID]:
+def list_unsigned(connection: Connection) -> list[UUID]:
     """Return the votes whose newest count has no bundle yet, oldest first."""
     return list(connection.scalars(_UNSIGNED))
 
@@ -62,28 +62,28 @@ def save(connection: Connection, files: list[File]) -> None:
     """Save the files of one vote, replacing those of an earlier count."""
     for statement in _DROP:
         connection.execute(statement, {"vote_id": files[0].vote_id})
-    bulk.insert(connection, bundle, [_file_row(each) for each in files])
+    bulk.insert(connection, bundle, [_to_file_row(each) for each in files])
     for each in files:
         named = {"vote_id": each.vote_id, "audience": each.audience}
         for number, content in enumerate(each.parts):
             bulk.insert(connection, bundle_part, [{**named, "number": number, "content": content}])
 
 
-def view(connection: Connection, vote_id: UUID, audience: Audience) -> BundleView | None:
+def find_view(connection: Connection, vote_id: UUID, audience: Audience) -> BundleView | None:
     """Return a bundle's metadata; None until the vote's newest count has been signed."""
-    given = {"vote_id": vote_id, "audience": audience.value}
-    row = connection.execute(_VIEW, given).mappings().one_or_none()
+    params = {"vote_id": vote_id, "audience": audience.value}
+    row = connection.execute(_VIEW, params).mappings().one_or_none()
     return None if row is None else msgspec.convert(row, BundleView)
 
 
-def part(connection: Connection, vote_id: UUID, audience: Audience, number: int) -> bytes | None:
+def read_part(connection: Connection, vote_id: UUID, audience: Audience, number: int) -> bytes | None:
     """Return one part of a bundle's file."""
-    given = {"vote_id": vote_id, "audience": audience.value, "number": number}
-    found = connection.scalar(_PART, given)
+    params = {"vote_id": vote_id, "audience": audience.value, "number": number}
+    found = connection.scalar(_PART, params)
     return None if found is None else bytes(found)
 
 
-def _file_row(file: File) -> dict[str, object]:
+def _to_file_row(file: File) -> dict[str, object]:
     return {
         "vote_id": file.vote_id,
         "audience": file.audience.value,

@@ -12,18 +12,18 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.faults import is_infrastructure_error
 from contracts.governance.views.votes import EarlierCount, VoteCorrection
-from services.governance.reference.repository import district_code
+from services.governance.reference.repository import read_district_code
 from services.governance.roll.repository import Entries
 from services.governance.vote import reads
 from services.governance.vote import repository as vote_repository
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.ballots import ballots_of
-from services.governance.vote.box_repository import Pollings, list_sizes
-from services.governance.vote.box_subtotals import subtotals
+from services.governance.vote.ballots import list_ballots
+from services.governance.vote.box_repository import Pollings, count_listed
+from services.governance.vote.box_subtotals import compute_subtotals
 from services.governance.vote.bundle import repository
-from services.governance.vote.bundle.content import File, bundle_content, files, with_boxes
-from services.governance.vote.bundle.format import bundle, root_of, sorted_leaves
-from services.governance.vote.persistence import roll_of
+from services.governance.vote.bundle.content import File, add_boxes, build_content, build_files
+from services.governance.vote.bundle.format import build_bundle, compute_root, encode_sorted_leaves
+from services.governance.vote.persistence import load_roll
 from services.governance.vote.repository import Votes
 from services.governance.vote.vote import Vote
 
@@ -36,7 +36,7 @@ def sign_all(database: Database, key: SigningKey) -> int:
     A bundle that fails, for example because ballots were tampered with, does not block the others.
     """
     with database.reading() as connection:
-        waiting = repository.unsigned(connection)
+        waiting = repository.list_unsigned(connection)
     return sum(_try_sign(database, key, vote_id) for vote_id in waiting)
 
 
@@ -56,24 +56,24 @@ def _try_sign(database: Database, key: SigningKey, vote_id: UUID) -> bool:
 
 
 def _build_signed_files(vote: Vote, uow: UnitOfWork, key: SigningKey) -> list[File]:
-    roll, ballots = roll_of(vote, uow), ballots_of(uow.connection, vote)
-    content = bundle_content(
+    roll, ballots = load_roll(vote, uow), list_ballots(uow.connection, vote)
+    content = build_content(
         vote,
         roll,
-        uow.store(Entries).all_of(roll.id),
+        uow.store(Entries).list_all(roll.id),
         ballots,
         participated=reads.count_participations(uow.connection, vote.id),
     )
-    polling = uow.store(Pollings).of(vote)
+    polling = uow.store(Pollings).find_current(vote)
     if polling is not None:
-        parts = subtotals(vote, polling, list_sizes(uow.connection, polling))
-        content = with_boxes(content, vote, polling, parts)
-    content = replace(content, corrections=_corrections_for_bundle(vote, content.ballots, uow))
-    district = key.choose_district_code(district_code(uow.connection))
-    return files(vote, bundle(content, district=district, key=key.public, sign=key.sign))
+        parts = compute_subtotals(vote, polling, count_listed(uow.connection, polling))
+        content = add_boxes(content, vote, polling, parts)
+    content = replace(content, corrections=_collect_corrections(vote, content.ballots, uow))
+    district = key.choose_district_code(read_district_code(uow.connection))
+    return build_files(vote, build_bundle(content, district=district, key=key.public, sign=key.sign))
 
 
-def _corrections_for_bundle(
+def _collect_corrections(
     vote: Vote, ballots: Sequence[Ballot], uow: UnitOfWork
 ) -> tuple[VoteCorrection, ...]:
     """Return the corrections to publish in a vote's bundle.
@@ -82,11 +82,15 @@ def _corrections_for_bundle(
     saved and included.
     """
     found, before = (
-        vote_repository.corrections_of(uow.connection, vote.id),
-        repository.latest_summary(uow.connection, vote.id),
+        vote_repository.list_corrections(uow.connection, vote.id),
+        repository.find_latest_summary(uow.connection, vote.id),
     )
     known = {each.count.counted_at for each in found if each.count is not None}
-    if before is None or before.counted_at in known or root_of(sorted_leaves(ballots)) == before.ballots_root:
+    if (
+        before is None
+        or before.counted_at in known
+        or compute_root(encode_sorted_leaves(ballots)) == before.ballots_root
+    ):
         return found
     replaced = EarlierCount(counted_at=before.counted_at, digest=before.digest)
     uow.store(vote_repository.Corrections).append(vote_repository.Correction(vote_id=vote.id, count=replaced))

@@ -1,6 +1,6 @@
 """Late envelopes: one clerk registers them with a reason, and another confirms them. Pure.
 
-They take part only once they are confirmed, so that no clerk can add ballots to a closed vote alone.
+They count only once they are confirmed, so that no clerk can add ballots to a closed vote alone.
 """
 
 from collections.abc import Collection
@@ -14,16 +14,16 @@ from chassis.refusal import Invalid, NotFound, Refusal
 from contracts.governance.commands.paper import DecideLatePapers, RegisterLatePapers
 from contracts.governance.views.paper import LateStage
 from contracts.governance.views.votes import BallotMode
-from services.governance.authority import account_of
+from services.governance.authority import require_account
 from services.governance.errors import AlreadyResolved
 from services.governance.vote.errors import AnotherClerk, NotOnRoll, Participated
 from services.governance.vote.lifecycle import State
 from services.governance.vote.paper import authorize_clerk
-from services.governance.vote.vote import LONGEST_TEXT, SHORTEST, Vote
+from services.governance.vote.vote import MAX_TEXT_LENGTH, MIN_TEXT_LENGTH, Vote
 from services.wording import fit_text
 
 # Fewer envelopes than this, opened after the others, would show the clerks how their voters chose.
-FEWEST_TO_OPEN_APART = 10
+MIN_OPENED_SEPARATELY = 10
 
 
 class LatePapersNotTaken(Refusal):
@@ -37,9 +37,9 @@ class UnknownBatch(NotFound):
 
 
 class Batch(msgspec.Struct, frozen=True, kw_only=True):
-    """Late envelopes with one reason, such as those of a mobile box 流动票箱.
+    """Late envelopes that share one reason, such as those of a mobile box 流动票箱.
 
-    `after_opening` says that slips had been entered before they were registered.
+    `after_opening` is true if slips had already been entered when the envelopes were registered.
     """
 
     id: UUID
@@ -78,7 +78,7 @@ def register(
         if each not in on_roll:
             raise NotOnRoll(entitlement_id=str(each))
     _refuse_taken(envelopes, taken)
-    if opened and vote.mode is BallotMode.SECRET and len(envelopes) < FEWEST_TO_OPEN_APART:
+    if opened and vote.mode is BallotMode.SECRET and len(envelopes) < MIN_OPENED_SEPARATELY:
         raise LatePapersNotTaken(
             "the other envelopes are open, so fewer than ten would not stay secret; keep them sealed"
         )
@@ -86,9 +86,9 @@ def register(
         id=command.command_id,
         vote_id=vote.id,
         entitlement_ids=envelopes,
-        reason=fit_text(command.reason, "reason", SHORTEST, LONGEST_TEXT),
+        reason=fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         after_opening=opened,
-        registered_by=account_of(principal),
+        registered_by=require_account(principal),
         registered_at=now,
     )
 
@@ -108,7 +108,7 @@ def decide(
     LatePapersNotTaken, AnotherClerk, Participated.
     """
     authorize_clerk(vote, principal)
-    account = account_of(principal)
+    account = require_account(principal)
     if batch is None or batch.vote_id != vote.id:
         raise UnknownBatch
     if batch.stage is not LateStage.WAITING:
@@ -123,7 +123,10 @@ def decide(
 
 
 def _refuse_unless_uncounted(vote: Vote) -> None:
-    """Refuse outside the time from the close to the first result; during a recount, that result is known."""
+    """Refuse unless the vote is closed and has never been counted.
+
+    Late envelopes are not taken during a recount, because the result is already known.
+    """
     if vote.counted_at is not None or vote.state is State.VOIDED:
         raise LatePapersNotTaken("the vote has been counted or declared void; keep the envelopes sealed")
     if vote.state not in (State.CLOSED, State.COUNTING):

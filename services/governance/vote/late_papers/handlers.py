@@ -14,7 +14,7 @@ from services.governance.vote import paper_repository
 from services.governance.vote.ballots import Participations
 from services.governance.vote.casting import Channel, Participation
 from services.governance.vote.late_papers.batch import Batch, decide, register
-from services.governance.vote.late_papers.repository import Batches, batches_of
+from services.governance.vote.late_papers.repository import Batches, list_batches
 from services.governance.vote.persistence import load
 from services.governance.vote.repository import Votes
 
@@ -22,15 +22,15 @@ from services.governance.vote.repository import Votes
 def register_late_papers(command: RegisterLatePapers, uow: UnitOfWork) -> LatePapersReceipt:
     """补登信封: register late envelopes. Raises: UnknownVote, and the refusals of `batch.register`."""
     vote, envelopes = load(command.vote_id, uow), command.entitlement_ids
-    waiting = (each for each in batches_of(uow.connection, vote.id) if each.stage is LateStage.WAITING)
-    voted = _found_in(uow.store(Participations), vote.id, envelopes)
+    waiting = (each for each in list_batches(uow.connection, vote.id) if each.stage is LateStage.WAITING)
+    voted = _filter_stored(uow.store(Participations), vote.id, envelopes)
     batch = register(
         vote,
         command,
         uow.principal,
-        on_roll=_found_in(uow.store(Electorate), vote.id, envelopes),
+        on_roll=_filter_stored(uow.store(Electorate), vote.id, envelopes),
         taken=voted.union(*(each.entitlement_ids for each in waiting)),
-        opened=paper_repository.any_entered(uow.connection, vote.id),
+        opened=paper_repository.has_entered_slips(uow.connection, vote.id),
         now=uow.now,
     )
     return _save(batch, uow)
@@ -40,7 +40,7 @@ def decide_late_papers(command: DecideLatePapers, uow: UnitOfWork) -> LatePapers
     """确认补登: confirm or decline late envelopes. Raises: UnknownVote, and as `batch.decide`."""
     vote, participations = load(command.vote_id, uow), uow.store(Participations)
     waiting = uow.store(Batches).get(command.batch_id)
-    taken = _found_in(participations, vote.id, () if waiting is None else waiting.entitlement_ids)
+    taken = _filter_stored(participations, vote.id, () if waiting is None else waiting.entitlement_ids)
     batch = decide(vote, waiting, command, uow.principal, taken=taken, now=uow.now)
     if batch.stage is LateStage.CONFIRMED:
         for each in batch.entitlement_ids:
@@ -48,8 +48,10 @@ def decide_late_papers(command: DecideLatePapers, uow: UnitOfWork) -> LatePapers
     return _save(batch, uow)
 
 
-def _found_in(store: Store[tuple[UUID, UUID], Any], vote_id: UUID, entitlements: Iterable[UUID]) -> set[UUID]:
-    """Return those of a vote's entitlements for which a store has a value."""
+def _filter_stored(
+    store: Store[tuple[UUID, UUID], Any], vote_id: UUID, entitlements: Iterable[UUID]
+) -> set[UUID]:
+    """Return those of a vote's entitlements that have a value in this store."""
     keys = [(vote_id, each) for each in entitlements]
     store.prefetch(keys)
     return {key[1] for key in keys if store.get(key) is not None}

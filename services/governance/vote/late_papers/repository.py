@@ -32,6 +32,6 @@ class Batches(TableStore[UUID, Batch], table=late_papers, lock="UPDATE"):
     """The late envelopes of one unit of work, locked."""
 
 
-def batches_of(connection: sa.Connection, vote_id: UUID) -> list[Batch]:
+def list_batches(connection: sa.Connection, vote_id: UUID) -> list[Batch]:
     """Return the late envelopes of a vote, oldest first."""
     return Batches.read(connection, _OF_VOTE, {"vote_id": vote_id})
