@@ -57,6 +57,7 @@ class Leases:
                 connection.close()
 
     def _connect(self) -> Connection:
+        """Return the connection whose session holds the locks, opening it if necessary."""
         if self._connection is None:
             self._connection = self._database.engine.connect()
             self._connection.execution_options(isolation_level="AUTOCOMMIT").execute(_OUTLAST_BROKER)

@@ -162,6 +162,7 @@ def _list_column_names(heading: Heading) -> set[str]:
 
 
 def _iter_candidates(rows: Sequence[Row], layout: Layout) -> Iterator[Heading]:
+    """Yield each of the first rows as a possible heading, alone and merged with the next row."""
     for index, row in enumerate(rows[:_FIRST_ROWS]):
         single = [cell.text for cell in row.cells]
         candidates = [_build_heading(single, layout, below=index + 1)]

@@ -97,6 +97,7 @@ def parse_ods_sheets(text: str) -> list[Sheet]:
 
 
 def _add_ods_row(sheet: Sheet, row: Element) -> None:
+    """Add an OpenDocument row to a sheet, expanding its repeated cells and rows."""
     values: list[object] = []
     column = 0
     for cell in row:
@@ -121,6 +122,7 @@ def _read_ods_value(cell: Element) -> object:
 
 
 def _add_xml_row(sheet: Sheet, row: Element) -> None:
+    """Add a row of an XML 2003 workbook to a sheet; `Index` attributes skip empty rows and cells."""
     sheet.start_row(max(_parse_count(row.get("Index")), sheet.number + 1), hidden=row.get("Hidden") == "1")
     for cell in row.findall("Cell"):
         sheet.column = max(_parse_count(cell.get("Index")) - 1, sheet.column)
@@ -142,6 +144,7 @@ def _read_xml_value(data: Element | None) -> object:
 
 
 def _parse_count(text: str | None) -> int:
+    """Parse a numeric attribute, capped at the last row number; 0 if it is missing or invalid."""
     return min(int(text), _LAST_ROW) if text and text.strip().isdecimal() else 0
 
 
@@ -165,6 +168,7 @@ class _Table(Sheet):
         self.is_in_row = False
 
     def end_cell(self) -> None:
+        """Add the open cell's text to the table, without blank lines."""
         if self.cell is not None:
             lines = filter(None, map(str.strip, "".join(self.pieces).split("\n")))
             width, height = _parse_count(self.cell.get("colspan")), _parse_count(self.cell.get("rowspan"))
@@ -182,6 +186,7 @@ class _PageParser(HTMLParser):
         self._last_row, self._is_in_code = 0, False
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        """Open a table, row or cell, and close the cell before it."""
         self._is_in_code = tag in {"script", "style"}
         if tag in {"br", "p", "div", "li", "td", "th"}:
             self._write("\n")
@@ -198,6 +203,7 @@ class _PageParser(HTMLParser):
             table.cell, table.is_in_row = None if tag == "tr" else attributes, True
 
     def handle_endtag(self, tag: str) -> None:
+        """Close the open cell, and its row or table if the tag ends that too."""
         self._is_in_code = False
         if tag in {"table", "tr", "td", "th"} and self.open_tables:
             table = self.open_tables.pop() if tag == "table" else self.open_tables[-1]

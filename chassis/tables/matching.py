@@ -111,6 +111,7 @@ def compute_form_key(heading: Heading) -> str:
 
 
 def _is_importable(match: Match) -> bool:
+    """Return whether a sheet has all needed columns and at least one row below its heading."""
     return not match.missing and len(match.rows) > match.heading.below
 
 
@@ -133,6 +134,7 @@ def _read_sheets(content: bytes, layout: Layout, *, max_rows: int) -> list[Works
 
 
 def _read_text_sheets(content: bytes, knows: Callable[[str], bool], max_rows: int) -> list[Worksheet]:
+    """Read the sheets of an HTML or XML file, or the single sheet of a CSV file."""
     if workbook.is_markup(content):
         return workbook.read_markup_sheets(content, knows, max_rows=max_rows)
     return [Worksheet("", list(islice(iter_yielding(text_file.iter_rows(content, knows)), max_rows)))]
@@ -171,6 +173,7 @@ def _find_spelling(wanted: str, texts: Sequence[str]) -> str:
 
 
 def _name_columns(heading: Heading, layout: Layout, overrides: Mapping[str, str]) -> Heading:
+    """Assign a field to each column: as `overrides` says, otherwise by its heading in the layout."""
     names = {text: name for name, text in overrides.items()}
     usual = headings.name_columns(heading.columns, layout)
     for _, text, name in sorted(usual, key=lambda each: layout.rank_heading(each.heading)):

@@ -105,6 +105,7 @@ def _format_row_numbers(lines: Sequence[Line]) -> str:
 
 
 def _to_column_letters(position: int) -> str:
+    """Return a column's letters as a spreadsheet shows them: `A` for position 0."""
     before, last = divmod(position, 26)
     return (_to_column_letters(before - 1) if before else "") + chr(ord("A") + last)
 

@@ -131,6 +131,7 @@ def _find_sparse_sheets(content: bytes) -> list[bytes | None]:
 
 
 def _is_sparse(xml: bytes) -> bool:
+    """Return whether a sheet's used range has too many empty cells to be read as a grid."""
     columns = _COLUMN.findall(xml)
     width = max(map(_to_column_number, set(columns)), default=0)
     return width * max(map(int, _ROW.findall(xml)), default=0) - len(columns) > _MAX_EMPTY_CELLS

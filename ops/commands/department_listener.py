@@ -107,6 +107,7 @@ def _check(cell: Cell, listener: Listener) -> None:
 
 
 def _apply(cell: Cell, display: Display, changes: dict[str, str]) -> None:
+    """Save the listener's settings, and restart the broker if the cell is running."""
     with cell.locked("cell"), cell.locked("departments"):
         settings.save(cell, changes)
         os.environ.update(changes)

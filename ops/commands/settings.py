@@ -69,6 +69,7 @@ def unset(folder: Path, names: tuple[str, ...]) -> None:
 
 
 def _change(cell: Cell, changes: dict[str, str]) -> None:
+    """Check and save changed settings, and print when they take effect."""
     cell.check_owner()
     _check_values(
         cell, {name: value for name, value in (settings.load_saved(cell) | changes).items() if value}

@@ -104,6 +104,7 @@ def _delete(folder: Path) -> None:
 
 
 def _inspect(copy: Cell, live: Cell, snapshot: Snapshot, *, ballots: int) -> Checked:
+    """Count a restored copy's cases, names and files. Raises: OperatorError if it lacks live files."""
     postgres, servers = PostgresServer(copy), Servers(copy)
     running = RunningProgram(postgres.prepare(), copy.logs / "postgres.log")
     try:
@@ -121,6 +122,7 @@ def _inspect(copy: Cell, live: Cell, snapshot: Snapshot, *, ballots: int) -> Che
 
 
 def _decrypt_names(cell: Cell, servers: Servers) -> int:
+    """Decrypt every person's name, and return how many there are. Raises: OperatorError."""
     held = build_person_key_variables(cell)
     vault = Vault.parse(held["QIAOTOU_SEALING_KEYS"], held["QIAOTOU_INDEX_KEY"], held["QIAOTOU_PERIOD_KEYS"])
     with psycopg.connect(servers.databases.url("registry")) as connection:

@@ -68,6 +68,7 @@ def set_up(cell: Cell, wanted: Target, *, take_over: bool = False) -> list[str]:
 
 
 def _create_places(cell: Cell, connection: Connection) -> None:
+    """Create the repository's folder and the key place, which must be apart and outside the cell."""
     repository, key_place = connection.open_repository(), connection.key_place
     if places.is_overlapping(repository.place, key_place):
         raise OperatorError(_SAME_PLACE_ERROR)
@@ -102,6 +103,7 @@ def _check_owner(cell: Cell, connection: Connection, work: Path, *, take_over: b
 
 
 def _list_warnings(cell: Cell, now: Target, before: Target) -> list[str]:
+    """Return warnings about places on the same disk or host, and about those that are no longer used."""
     both = one, other = places.parse(now.repository), places.parse(now.keys)
     found = [
         f"{each} is on the cell's own disk, and would be lost with it. Mount another machine's folder."

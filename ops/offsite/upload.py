@@ -99,6 +99,7 @@ def _send(cell: Cell, repository: Repository, folder: Path, *, at: datetime) -> 
 
 
 def _thin_after_backup(cell: Cell, repository: Repository) -> None:
+    """Delete expired backups, using the reserve if the repository is full."""
     try:
         _thin(cell, repository)
     except OperatorError as error:

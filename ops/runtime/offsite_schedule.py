@@ -60,6 +60,7 @@ def run(cell: Cell) -> None:
 
 
 def _back_up(cell: Cell) -> None:
+    """Run one backup in a subprocess, and stop it if it takes too long."""
     # A full disk must not end the schedule.
     with suppress(OSError):
         sys.stdout.write(f"{datetime.now(UTC):%Y-%m-%d %H:%M:%S} UTC\n")

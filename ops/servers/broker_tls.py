@@ -157,6 +157,7 @@ def _read_pem(values: Mapping[str, str], name: str) -> str:
 
 
 def _read_bind(text: str) -> tuple[str, int]:
+    """Parse `PORT` or `ADDRESS:PORT` into an interface and a port. Raises: OperatorError."""
     advice = f"The broker cannot listen on {text}. Give a port from 1024, such as 5671 or 10.0.0.5:5671."
     try:
         parts = urlsplit(f"//{text}" if ":" in text else f"//0.0.0.0:{text}")
@@ -169,6 +170,7 @@ def _read_bind(text: str) -> tuple[str, int]:
 
 
 def _read_public_address(values: Mapping[str, str]) -> tuple[str, int | None]:
+    """Return the host that departments connect to, and the port if one is set. Raises: OperatorError."""
     advice = (
         f"Departments need this machine's address: ./qiaotou settings set {PUBLIC_URL}=https://HOST. If the "
         f"broker has another one, {DEPARTMENTS_BROKER} must be amqps://HOST or amqps://HOST:PORT."

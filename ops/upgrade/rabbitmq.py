@@ -37,13 +37,14 @@ def upgrade_rabbitmq(cell: Cell, display: Display) -> None:
             running = RunningProgram(servers.postgres.prepare(), cell.logs / "postgres.log")
             cleanup.callback(running.stop)
             servers.postgres.wait(running.check)
-        _schedule_again(cell, servers)
+        _resend_messages(cell, servers)
     # Last, so that the cell cannot start after an interrupted run.
     kept = servers.rabbitmq.set_data_aside()
     display.print(f"./qiaotou up starts the cell. Delete {kept} once everything works.")
 
 
-def _schedule_again(cell: Cell, servers: Servers) -> None:
+def _resend_messages(cell: Cell, servers: Servers) -> None:
+    """Mark the unprocessed events to be sent again, and resend the departments' open orders."""
     servers.databases.create()
     migrate(servers)
     with ExitStack() as stack:
