@@ -10,6 +10,7 @@ from types import ModuleType
 from typing import Any, NamedTuple
 
 from chassis.lifecycle import Trigger, always
+from contracts.intake.steps import Step
 from ops.cell import REPOSITORY
 from services.dispatch.work_order import lifecycle as work_order
 from services.governance.assembly import lifecycle as assembly
@@ -161,7 +162,9 @@ def _label_with_chinese(word: StrEnum) -> str:
 
 @cache
 def chinese_words(words: type[StrEnum]) -> dict[str, str]:
-    """Return the Chinese term of each enum value that has one in a trailing comment."""
+    """Return the Chinese term of each enum value that has one in a trailing comment or an attribute."""
+    if issubclass(words, Step):
+        return {step.value: step.zh for step in words}
     found = re.findall(r'^    \w+ = "([^"]+)"  # ([^#:;(\n]+)', inspect.getsource(words), re.MULTILINE)
     return {value: comment.strip() for value, comment in found}
 

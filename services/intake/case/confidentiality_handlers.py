@@ -9,7 +9,7 @@ import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
-from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, NameAccused, RedactCase
+from contracts.intake.commands.cases import NameAccused
 from contracts.intake.secrecy import asks_for_secrecy
 from contracts.intake.views.cases import CaseReceipt
 from contracts.vocabulary import Role
@@ -24,12 +24,6 @@ from services.refusals import UnknownDepartment
 _Handler = Callable[[Any, UnitOfWork], CaseReceipt]
 # The web client writes these before the hotline's own words when it ends a ticket.
 _ENDINGS = ("退回市平台：", "热线答复：", "撤回：")
-
-
-def mark(command: MarkConfidential, uow: UnitOfWork) -> CaseReceipt:
-    """设为保密: mark a case as confidential, together with the cases split from it."""
-    case = load_for_command(uow, command.case_id)
-    return save(confidentiality.mark(case, command, uow.principal, now=uow.now), uow)
 
 
 def mark_for_caller(case_id: UUID, uow: UnitOfWork) -> CaseReceipt:
@@ -52,18 +46,6 @@ def honouring_secrecy(handler: _Handler) -> _Handler:
     return handle
 
 
-def lift(command: LiftConfidentiality, uow: UnitOfWork) -> CaseReceipt:
-    """取消保密: lift the confidentiality of a case."""
-    case = load_for_command(uow, command.case_id)
-    return save(confidentiality.lift(case, command, uow.principal, now=uow.now), uow)
-
-
-def redact(command: RedactCase, uow: UnitOfWork) -> CaseReceipt:
-    """写转办稿: save the dispatcher's redaction of a confidential report."""
-    case = load_for_command(uow, command.case_id)
-    return save(confidentiality.redact(case, command, uow.principal, now=uow.now), uow)
-
-
 def name_accused(command: NameAccused, uow: UnitOfWork) -> CaseReceipt:
     """设定回避: say whom a complaint is about. Raises: UnknownDepartment."""
     if command.accused_department and unknown_departments(uow, [command.accused_department]):
@@ -75,9 +57,4 @@ def name_accused(command: NameAccused, uow: UnitOfWork) -> CaseReceipt:
 
 
 _OF_CASE = (CaseStore, attrgetter("case_id"))
-COMMANDS = (
-    command(NameAccused, name_accused, loads=(_OF_CASE,)),
-    command(MarkConfidential, mark, loads=(_OF_CASE,)),
-    command(LiftConfidentiality, lift, loads=(_OF_CASE,)),
-    command(RedactCase, redact, loads=(_OF_CASE,)),
-)
+COMMANDS = (command(NameAccused, name_accused, loads=(_OF_CASE,)),)

@@ -2,7 +2,9 @@
 
 from collections.abc import Callable
 from functools import partial
+from importlib import import_module
 from operator import attrgetter
+from pkgutil import iter_modules
 from secrets import token_bytes
 from typing import Any
 from uuid import UUID
@@ -16,14 +18,6 @@ from chassis.processing.events import on
 from chassis.refusal import Conflict
 from contracts.governance.events import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
 from contracts.intake.commands import cases as commands
-from contracts.intake.commands.corrections import (
-    CorrectRating,
-    CorrectResult,
-    RemoveEvidence,
-    RestoreCase,
-    ResumeTriage,
-    RuleOnResultTime,
-)
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.registry.events import WatchEscalated
@@ -34,6 +28,7 @@ from services.intake.case import (
     later_word_handlers,
     remits,
     rescues,
+    steps,
 )
 from services.intake.case.advancing import Outcome, followed_by
 from services.intake.case.errors import UnknownPlaceError
@@ -61,15 +56,11 @@ from services.intake.case.seal import SALT_BYTES
 from services.intake.case.states import State
 from services.intake.case.steps import (
     archiving,
-    checking,
     corrections,
     danger,
     external_events,
     merging,
-    reaching,
     reporting,
-    restoring,
-    result_time,
     return_visit,
     splitting,
     triage,
@@ -249,6 +240,12 @@ def _command_handler(decision: Callable[..., Outcome]) -> Callable[[Any, UnitOfW
     return handle
 
 
+def _collect_decisions() -> dict[type[commands.CaseCommand], Callable[..., Outcome]]:
+    """Return the `DECISIONS` of all modules in `steps/`: the commands that need no handler of their own."""
+    modules = (import_module(each.name) for each in iter_modules(steps.__path__, f"{steps.__name__}."))
+    return {kind: step for module in modules for kind, step in getattr(module, "DECISIONS", {}).items()}
+
+
 def _event_handler(effect: Callable[..., Outcome]) -> Callable[[Any, UnitOfWork], None]:
     """Return a handler that applies an event to its case."""
 
@@ -282,21 +279,6 @@ _CATEGORY = (CategoryStore, lambda command: well_formed_codes(command.category))
 _NEW = (_OF_CASE, (PlaceStore, lambda fact: well_formed_codes(fact.grid)), _CATEGORY)
 _PHOTOS = (photos.UsedPhotos, lambda fact: photos.fingerprints(getattr(fact, "evidence", ())))
 _REPORT = (_OF_CASE, _PLACE, _CATEGORY)
-_DECISIONS: dict[type[commands.CaseCommand], Callable[..., Outcome]] = {
-    ResumeTriage: triage.resume_triage,
-    RestoreCase: restoring.restore,
-    RemoveEvidence: corrections.remove_evidence,
-    CorrectRating: return_visit.correct_rating,
-    RuleOnResultTime: result_time.rule,
-    CorrectResult: corrections.correct_result,
-    commands.AddEvidence: corrections.add_evidence,
-    commands.AskByDepartment: reaching.ask,
-    commands.RefuseCase: triage.refuse,
-    commands.PassCheck: checking.pass_check,
-    commands.FailCheck: checking.fail_check,
-    commands.RecordAttempt: return_visit.record_attempt,
-    commands.RecordUnreachable: return_visit.record_unreachable,
-}
 COMMANDS = (
     command(
         commands.ReportCase,
@@ -349,7 +331,7 @@ COMMANDS = (
     command(commands.ArchiveCase, archive, loads=(_OF_CASE, (StoredTimelines, attrgetter("case_id")))),
     *(
         command(command_type, _command_handler(decision), loads=(_OF_CASE,))
-        for command_type, decision in _DECISIONS.items()
+        for command_type, decision in _collect_decisions().items()
     ),
 )
 EVENTS = (

@@ -51,12 +51,6 @@ def release_picture(command: commands.ReleasePicture, uow: UnitOfWork) -> CaseRe
     return save(publicity.release_picture(case, command, uow.principal, categories, now=uow.now), uow)
 
 
-def withdraw_picture(command: commands.WithdrawPicture, uow: UnitOfWork) -> CaseReceipt:
-    """撤下照片: stop showing the released photo."""
-    case = load_for_command(uow, command.case_id)
-    return save(publicity.withdraw_picture(case, command, uow.principal, now=uow.now), uow)
-
-
 def save_categories(command: commands.SavePublicCategories, uow: UnitOfWork) -> PublicCategoriesReceipt:
     """Save a new version of the list. Raises: Forbidden, NeverPublic, StaleVersion."""
     if not uow.principal.has(Role.OPERATOR):
@@ -96,6 +90,5 @@ COMMANDS = (
     command(commands.UnfollowCase, unfollow, loads=_FOLLOWED),
     command(commands.UrgeCase, urge, loads=_FOLLOWED),
     command(commands.ReleasePicture, release_picture, loads=(_OF_CASE,)),
-    command(commands.WithdrawPicture, withdraw_picture, loads=(_OF_CASE,)),
     command(commands.SavePublicCategories, save_categories),
 )

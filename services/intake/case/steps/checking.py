@@ -78,3 +78,6 @@ def _validate_check(
     if is_from_afar(facts):
         detail |= {"afar": "true", "afar_reason": afar_reason}
     return ValidatedCheck(row, actor, evidence, detail)
+
+
+DECISIONS = {PassCheck: pass_check, FailCheck: fail_check}

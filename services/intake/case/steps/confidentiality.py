@@ -97,3 +97,6 @@ def redact(case: Case, command: RedactCase, principal: Principal, *, now: dateti
 def _name_departments(case: Case) -> dict[str, object]:
     """Return the event fields that name the departments whose access changes."""
     return {"lead": case.lead, "co_handlers": case.co_handlers}
+
+
+DECISIONS = {MarkConfidential: mark, LiftConfidentiality: lift, RedactCase: redact}

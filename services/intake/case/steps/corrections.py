@@ -178,3 +178,6 @@ def _evidence_stage(case: Case, actor: Actor) -> Stage:
     if actor.account is not None and actor.account == case.reporter_id:
         return Stage.REPORT
     return Stage.RESULT if actor.by is By.DEPARTMENT else Stage.CHECK
+
+
+DECISIONS = {RemoveEvidence: remove_evidence, CorrectResult: correct_result, AddEvidence: add_evidence}

@@ -115,3 +115,6 @@ def _unrecorded(case: Case, fields: dict[str, object], now: datetime) -> Outcome
     """Return the event of a change of followers, without a timeline entry."""
     updated = msgspec.structs.replace(case, emitted=case.emitted + 1)
     return Outcome(updated, (event_of(CaseFollowingChanged, updated, now, fields),), ())
+
+
+DECISIONS = {WithdrawPicture: withdraw_picture}

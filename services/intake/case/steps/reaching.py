@@ -118,3 +118,6 @@ def complains_about(words: str, department_name: str) -> bool:
 
 def _words_of(case: Case) -> str:
     return "\n".join((case.text, *case.later_words))
+
+
+DECISIONS = {AskByDepartment: ask}

@@ -104,3 +104,6 @@ def _back_to_triage(
     changes = _UNASSIGNED | {"danger": replace(case.danger, due_at=due_at, former_routing=None)}
     fields = {"from_state": case.state, "ended": ended}
     return advance(case, row, actor, changes=changes, detail=detail, event_fields=fields)
+
+
+DECISIONS = {RestoreCase: restore}

@@ -32,3 +32,6 @@ def rule(case: Case, command: RuleOnResultTime, principal: Principal, *, now: da
         },
         event_fields={"order_id": case.order_id, "answered_at": answered_at},
     )
+
+
+DECISIONS = {RuleOnResultTime: rule}

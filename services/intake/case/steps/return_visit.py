@@ -134,3 +134,10 @@ def _reopen_or_escalate(
         changes = {"conferences": conferences}
         event_fields = {"escalation": case.escalation, "conference": conferences}
     return advance(case, row, actor, changes=changes, detail=detail, event_fields=event_fields)
+
+
+DECISIONS = {
+    CorrectRating: correct_rating,
+    RecordAttempt: record_attempt,
+    RecordUnreachable: record_unreachable,
+}

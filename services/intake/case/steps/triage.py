@@ -176,3 +176,6 @@ def classify(
         else None
     )
     return classify_it(case) if confirmed is None else followed_by(confirmed, classify_it)
+
+
+DECISIONS = {ResumeTriage: resume_triage, RefuseCase: refuse}
