@@ -1,9 +1,11 @@
 """The immutable case value. `advancing.py` applies a step to it. Pure."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from datetime import date, datetime
 from enum import StrEnum
-from typing import NewType
+from functools import cache
+from operator import attrgetter
+from typing import Any, NewType
 from uuid import UUID
 
 import msgspec
@@ -46,7 +48,7 @@ from contracts.vocabulary import (
 )
 from services.intake.case import four_eyes
 from services.intake.case.authority import AccessScope
-from services.intake.case.danger_state import Alarm, Danger
+from services.intake.case.danger_state import DANGER_FIELDS, Alarm, Danger
 from services.intake.case.four_eyes import Interests
 from services.intake.case.privacy.values import Privacy
 from services.intake.case.states import By, State
@@ -480,3 +482,17 @@ def new_evidence(case: Case, evidence: Iterable[Evidence]) -> tuple[Evidence, ..
     """Return the files that the case does not have yet."""
     existing = {each.media_id for each in case.documents}
     return tuple(each for each in evidence if each.media_id not in existing)
+
+
+def copy_fields(case: Case, view: type[msgspec.Struct]) -> dict[str, Any]:
+    """Return the values of the fields that a view shares with a case or its danger."""
+    return {name: get(case) for name, get in _find_shared_fields(view)}
+
+
+@cache
+def _find_shared_fields(view: type[msgspec.Struct]) -> list[tuple[str, Callable[[Case], Any]]]:
+    return [
+        (name, attrgetter(f"danger.{DANGER_FIELDS[name]}" if name in DANGER_FIELDS else name))
+        for name in view.__struct_fields__
+        if name in DANGER_FIELDS or hasattr(Case, name)
+    ]

@@ -7,6 +7,19 @@ import msgspec
 
 from contracts.intake.views.danger import DangerStatus
 
+# The fields of `Danger`, by the names that they have in the table of cases and in views.
+DANGER_FIELDS = {
+    "danger": "is_active",
+    "danger_status": "status",
+    "danger_due_at": "due_at",
+    "before_danger": "former_routing",
+    "beyond_limit": "beyond_limit",
+    "rescue_id": "rescue_id",
+    "rescue_of": "rescue_of",
+    "listen_by": "listen_by",
+    "alarm": "alarm",
+}
+
 
 class Routing(msgspec.Struct, frozen=True, kw_only=True):
     """A category and the department that leads; without a `lead`, the category's own."""

@@ -13,24 +13,13 @@ from chassis.data.store import Change, Store
 from chassis.data.table_store import TableJournal, TableStore
 from services.intake.case.advancing import Entry
 from services.intake.case.case import Case
+from services.intake.case.danger_state import DANGER_FIELDS
 from services.intake.case.models import cases, numbers, salts, seals, supporters, timeline, waits, words
 from services.intake.case.seal import Seal
 from services.intake.case.search import terms
 from services.intake.case.steps.merging import Supporter, Supporters
 from services.intake.case.time_limits import Wait
 
-# The fields of `Case.danger`, by their columns.
-_DANGER_FIELDS = {
-    "danger": "is_active",
-    "danger_status": "status",
-    "danger_due_at": "due_at",
-    "before_danger": "former_routing",
-    "beyond_limit": "beyond_limit",
-    "rescue_id": "rescue_id",
-    "rescue_of": "rescue_of",
-    "listen_by": "listen_by",
-    "alarm": "alarm",
-}
 _ARCHIVABLE = (
     "WHERE closed_at <= %(before)s AND archived_at IS NULL "
     "ORDER BY closed_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
@@ -90,13 +79,13 @@ _REINDEX = (
 class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
     """Loads, locks and saves the cases of one unit of work."""
 
-    paths: ClassVar = {column: f"danger.{field}" for column, field in _DANGER_FIELDS.items()}
+    paths: ClassVar = {column: f"danger.{field}" for column, field in DANGER_FIELDS.items()}
 
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> Case:
         """Convert a row to a case, whose point and danger are stored in several columns."""
         point = row if row["longitude_deg"] or row["latitude_deg"] else None
-        danger = {field: row[column] for column, field in _DANGER_FIELDS.items()}
+        danger = {field: row[column] for column, field in DANGER_FIELDS.items()}
         return msgspec.convert({**row, "point": point, "danger": danger}, Case)
 
     def save_many(self, changes: list[Change[UUID, Case]]) -> None:

@@ -11,7 +11,7 @@ from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, Me
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.advancing import Entry
-from services.intake.case.case import Case, Document
+from services.intake.case.case import Case, Document, copy_fields
 from services.intake.case.disclosure import HELD_BACK, Access, Disclosure, visible_copy
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.states import SIX_STEPS, UNRESOLVED, By, State, Step
@@ -28,10 +28,6 @@ _OF_REPORTER = _FREE_TEXT | {"guest", "from_dispute", "reference", "other", "oth
 _PUBLIC = frozenset({"department"})
 
 
-# Fields that a view takes from the case; some of them are shown to certain callers only.
-_SHARED_FIELDS = tuple(name for name in CaseView.__struct_fields__ if hasattr(Case, name))
-
-
 class CaseExtras(NamedTuple):
     """Data shown with a case: its time limit, its supporter count, and whether the caller supports it."""
 
@@ -44,7 +40,7 @@ def view_of(case: Case, principal: Principal, disclosure: Disclosure, extras: Ca
     """Return the view of a case, limited to what the caller may see. It never names the reporter."""
     case = visible_copy(case, disclosure)
     due = current_deadline(case.state, extras.wait, due_at=case.due_at, provisional=case.due_provisional)
-    shown = {name: getattr(case, name) for name in _SHARED_FIELDS}
+    shown = copy_fields(case, CaseView)
     shown |= {
         "step": SIX_STEPS[case.state],
         "address": case.address if disclosure.exactly else None,

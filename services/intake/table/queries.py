@@ -26,7 +26,7 @@ from contracts.intake.views.table import (
 )
 from contracts.limits import EXCERPT_CHARACTERS
 from services.intake.case import models, reads
-from services.intake.case.case import Case
+from services.intake.case.case import Case, copy_fields
 from services.intake.case.disclosure import (
     OF_OTHER_RESIDENTS,
     department_disclosure,
@@ -218,7 +218,7 @@ def _table_row(shown: _Shown, principal: Principal, *, counts: bool | None) -> T
 def _fields(view: type[TableRow | ExportedCase], shown: _Shown) -> dict[str, Any]:
     """Return the fields that a view shares with a case and its deadline."""
     due, names = shown.due._asdict(), view.__struct_fields__
-    of_case = {name: getattr(shown.case, name) for name in names if hasattr(Case, name)}
+    of_case = copy_fields(shown.case, view)
     return of_case | {name: value for name, value in due.items() if name in names}
 
 

@@ -23,7 +23,7 @@ from contracts.vocabulary import WRONGDOING
 from services.danger_order import DangerRank, rank_of
 from services.intake.case import models, reads
 from services.intake.case.authority import location_visibility, visibility_of
-from services.intake.case.case import Case, CaseId
+from services.intake.case.case import Case, CaseId, copy_fields
 from services.intake.case.disclosure import Disclosure
 from services.intake.case.lifecycle import roles_of
 from services.intake.case.lists import conditions
@@ -42,7 +42,6 @@ from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import nearby_cases
 
 _BY_AGE = (DANGER_RANK, models.cases.c.reported_at, models.cases.c.case_id)
-_ALIKE = tuple(name for name in CaseSummary.__struct_fields__ if hasattr(Case, name))
 
 
 class TriageCursor(NamedTuple):
@@ -163,7 +162,7 @@ def _item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[st
     due = current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
     excerpt = excerpt_of(case, Disclosure(exactly=True))
     return {
-        **{name: getattr(case, name) for name in _ALIKE},
+        **copy_fields(case, CaseSummary),
         **due._asdict(),
         "case_id": case.case_id,
         **{name: getattr(excerpt, name) for name in ("excerpt", "address", "picture")},

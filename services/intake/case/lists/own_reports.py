@@ -16,7 +16,7 @@ from chassis.principal import Principal, own_account
 from chassis.processing.queries import answer
 from contracts.intake.queries import ListOwnReports
 from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
-from services.intake.case.case import Case, Stage
+from services.intake.case.case import Case, Stage, copy_fields
 from services.intake.case.disclosure import is_kept_from_session
 from services.intake.case.lists.conditions import select_joined_in_secret
 from services.intake.case.lists.expressions import IS_CONFIDENTIAL
@@ -67,7 +67,6 @@ class _Cursor(NamedTuple):
 
 
 _CURSORS = Cursors(_Cursor)
-_ALIKE = tuple(name for name in OwnReport.__struct_fields__ if name != "files")
 
 
 def own_reports(database: Database, principal: Principal, query: ListOwnReports) -> OwnReports:
@@ -99,7 +98,7 @@ def find_joined_in_secret(connection: Connection, principal: Principal) -> set[U
 
 
 def _own_report_view(case: Case) -> OwnReport:
-    shown = {name: getattr(case, name) for name in _ALIKE}
+    shown = copy_fields(case, OwnReport)
     files = (each.media_id for each in case.documents if each.stage is Stage.REPORT)
     return OwnReport(**shown, files=tuple(files))
 
