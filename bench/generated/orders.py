@@ -7,10 +7,11 @@ from uuid import UUID
 
 from contracts.department import Part
 from contracts.dispatch.commands import ContactRecord
+from contracts.states import PartState
 from contracts.vocabulary import Card, DeadlineReason
 from services.dispatch.deadline.deadline import Deadline, Term
 from services.dispatch.work_order.lifecycle import State
-from services.dispatch.work_order.party import Ending, PartState, Party, Request, RequestKind
+from services.dispatch.work_order.party import Ending, Party, Request, RequestKind
 from services.dispatch.work_order.result import Result
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, order_id_of
 from services.intake.case.case import Case

@@ -21,12 +21,12 @@ from contracts.procedures import PROCEDURES
 from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
 from contracts.registry.views.privacy import PersonRecord
 from contracts.rpc import Query
+from contracts.states import SETTLED_CASE_STATES
 from contracts.vocabulary import Role
 from gateway.app_services import TIMEOUT_S, app_services, context, principal, send_query, system_time
 
 T = TypeVar("T")
 _LARGEST_PAGE = 100
-_SETTLED = frozenset({"closed", "archived", "merged", "refused", "cancelled"})
 Ask = Callable[[Query[Any]], Any]
 
 
@@ -86,7 +86,7 @@ def open_cases_of(person_id: UUID, *, confidential: bool = False) -> int:
     ask_for = _query_on_behalf_of(person_id)
     pages = _fetch_all_pages(lambda cursor: ask_for(ListOwnReports(cursor=cursor)))
     counted = (each for page in pages for each in page.items if confidential or not each.confidential)
-    return sum(each.state not in _SETTLED for each in counted)
+    return sum(each.state not in SETTLED_CASE_STATES for each in counted)
 
 
 def _query_on_behalf_of(person_id: UUID) -> Ask:

@@ -15,6 +15,7 @@ from contracts.intake import queries as intake
 from contracts.intake.queries import ListCases, ListTriage
 from contracts.intake.views.cases import CasePage, PageOrder
 from contracts.rpc import Query
+from contracts.states import CaseState
 from contracts.vocabulary import Role
 from gateway.answers import Approvals
 from gateway.app_services import principal, send_query
@@ -106,7 +107,9 @@ def checks(query: dict[str, Any]) -> Response:
     own = _own_place("grid")
     # Without a grid, the list has those of every grid that the caller looks after.
     return answer(
-        _list_cases("answered", grid=own if len(principal().grids) == 1 else None, follow_up=True, **query)
+        _list_cases(
+            CaseState.ANSWERED, grid=own if len(principal().grids) == 1 else None, follow_up=True, **query
+        )
     )
 
 
@@ -117,7 +120,7 @@ def visits(query: dict[str, Any]) -> Response:
     They are listed oldest first by default. Your own work and reports, and what the centre follows up, are
     left out.
     """
-    return answer(_list_cases("checked", community=_own_place("community"), follow_up=True, **query))
+    return answer(_list_cases(CaseState.CHECKED, community=_own_place("community"), follow_up=True, **query))
 
 
 @routes.view(
@@ -130,7 +133,7 @@ def visits(query: dict[str, Any]) -> Response:
 )
 def archive(query: dict[str, Any]) -> Response:
     """Return the closed cases that can be archived now, oldest first."""
-    return answer(_list_cases("closed", archivable=True, **query))
+    return answer(_list_cases(CaseState.CLOSED, archivable=True, **query))
 
 
 @routes.view("GET", "/desks/approvals", DISPATCHER, answer=Approvals)

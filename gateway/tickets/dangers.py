@@ -7,6 +7,7 @@ from typing import NamedTuple
 from chassis.tables.reader import Line
 from contracts.intake.views.hotline import REMARKS, TicketCase, text_digest, ticket_key
 from contracts.limits import MAX_TEXT_LENGTH
+from contracts.states import CaseState
 from gateway.emergencies import dangers_among, passages_of
 from gateway.tickets import results, rows
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
@@ -15,7 +16,7 @@ from gateway.tickets.sheet import Sheet
 
 _TITLE = re.compile("标题|主题|摘要|title|subject", re.IGNORECASE)
 _LONGEST_NAME = 4
-_ENDED = results.WITH_RESULT | {"cancelled", "refused"}
+_ENDED = results.WITH_RESULT | {CaseState.CANCELLED, CaseState.REFUSED}
 
 
 class DangerRow(NamedTuple):

@@ -13,6 +13,7 @@ from chassis.spreadsheet import clean_xml_text
 from chassis.tables.cells import Cell
 from contracts.intake.views.cases import TimelineEntry
 from contracts.intake.views.hotline import TicketCase
+from contracts.states import CaseState
 from contracts.terms import TERMS
 from gateway.tickets.rows import SheetCause
 from gateway.tickets.sheet import Sheet
@@ -20,7 +21,7 @@ from gateway.tickets.sheet import Sheet
 # The file goes to the city, so it is in Chinese whatever the reader's language.
 RESULT = "办理结果"
 HEADINGS = ("区案件编号", "区办理状态", "区承办部门", RESULT, "区结案时间", "区回访评分")
-WITH_RESULT = frozenset({"answered", "checked", "closed", "archived"})
+WITH_RESULT = frozenset({CaseState.ANSWERED, CaseState.CHECKED, CaseState.CLOSED, CaseState.ARCHIVED})
 _CAUSES = {
     SheetCause.NO_NUMBER: "没有编号",
     SheetCause.NUMBER: "编号太长或不完整",

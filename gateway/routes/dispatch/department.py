@@ -16,6 +16,7 @@ from contracts.dispatch.views import AnswerView, OrderPage
 from contracts.intake.queries import FindHandledCases, GetCaseForDepartment
 from contracts.intake.views.cases import CaseView
 from contracts.limits import Search
+from contracts.states import OPEN_ORDER_STATES
 from gateway.answers import DepartmentOrder
 from gateway.app_services import principal, send_query
 from gateway.auth.access import DEPARTMENT, HANDLERS
@@ -32,8 +33,6 @@ from gateway.schemas.orders import WORKED_OUT, OrdersOfStreet
 routes = Routes("department", "A department's work orders.")
 
 ORDER = "/department/orders/<uuid:order_id>"
-# The cases of these orders are neither closed nor set aside.
-_OPEN = ("offered", "signed", "suspended")
 # A case's number or a part of it, also as messages write it: 尾号0007.
 _NUMBER = re.compile("(?:尾号)?([0-9][0-9-]{2,21})")
 
@@ -90,7 +89,7 @@ def search_orders(body: dict[str, Any]) -> Response:
 
 def _orders_found(query: dict[str, Any]) -> Response:
     if (words := query.pop("q", None)) is not None:
-        found = send_query(FindHandledCases(q=words, unfinished=query.get("state") in _OPEN))
+        found = send_query(FindHandledCases(q=words, unfinished=query.get("state") in OPEN_ORDER_STATES))
         query["case_ids"] = found.case_ids
         if number := _NUMBER.fullmatch(normalize("NFKC", words).strip()):
             query["or_number"] = number[1]

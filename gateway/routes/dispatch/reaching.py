@@ -9,6 +9,7 @@ from contracts.intake.commands.cases import AskByDepartment
 from contracts.intake.queries import GetReporterForDepartment
 from contracts.registry.queries.people import RevealPhone
 from contracts.registry.views.people import PhoneRevealed
+from contracts.states import OrderState, PartState
 from gateway.app_services import app_services, principal, send_query
 from gateway.auth.access import HANDLERS
 from gateway.http.refusals import NotInHand
@@ -19,7 +20,7 @@ from gateway.routing.routes import Routes
 
 routes = Routes("reaching", "How a department reaches the reporter.")
 
-_SIGNED = ("signed", "suspended")
+_SIGNED = (OrderState.SIGNED, OrderState.SUSPENDED)
 
 routes.command(
     f"{CASE}/department-question",
@@ -58,7 +59,9 @@ def phone_of_reporter(order_id: UUID) -> Response:
 def _department_at_work(order: OrderView) -> str:
     """Return the caller's department, if the order is signed and its part is open. Raises: NotInHand."""
     own = principal().department_at(order.community)
-    at_work = [each.department for each in order.parts if each.department == own and each.state == "open"]
+    at_work = [
+        each.department for each in order.parts if each.department == own and each.state == PartState.OPEN
+    ]
     if order.state not in _SIGNED or not at_work:
         raise NotInHand
     return at_work[0]

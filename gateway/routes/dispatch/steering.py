@@ -11,6 +11,7 @@ from contracts.dispatch import steering
 from contracts.dispatch.views import OrderReceipt
 from contracts.intake.queries import GetCase, ListExcerpts
 from contracts.registry.queries.accounts import ListHandlers
+from contracts.states import SETTLED_CASE_STATES
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import HANDLERS, only
@@ -27,7 +28,6 @@ routes = Routes("steering", "Supervision, progress reports, and the work inside 
 
 _SUPERVISION = "/orders/<uuid:order_id>/supervision"
 _OF_CASE = "/cases/<uuid:case_id>/supervision"
-_OVER = ("closed", "archived", "merged", "refused", "cancelled")
 _MOST_EXCERPTS = 100
 _SUPERVISORS = only(Role.INSPECTOR, Role.DISPATCHER)
 _HANDLING = (Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE)
@@ -77,7 +77,7 @@ def supervise_case(body: dict[str, Any], case_id: UUID) -> Response:
     The guidance centre answers for it until a department gets the order.
     """
     command, case = command_id(principal().subject), send_query(GetCase(case_id=case_id))
-    if case.state in _OVER:
+    if case.state in SETTLED_CASE_STATES:
         raise IllegalTransition(case.state, "supervise")
     fields: dict[str, Any] = body | {
         "number": case.number,

@@ -18,6 +18,7 @@ from contracts.registry.queries.rounds import (
     RevealWatchContacts,
 )
 from contracts.registry.views.watches import WatchContacts, Watches
+from contracts.states import OPEN_ORDER_STATES, PartState
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_query
 from gateway.auth.access import CLERK, PUBLIC, RESIDENT, SIGNED_IN, only
@@ -72,9 +73,9 @@ def _has_order(case_id: UUID | None) -> bool:
     if case_id is None or not principal().has(Role.DEPARTMENT):
         return False
     return any(
-        part.department == principal().department and part.state == "open"
+        part.department == principal().department and part.state == PartState.OPEN
         for order in send_query(ListOrdersOfCase(case_id=case_id)).items
-        if order.state in ("offered", "signed", "suspended")
+        if order.state in OPEN_ORDER_STATES
         for part in order.parts
     )
 

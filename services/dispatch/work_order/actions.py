@@ -7,13 +7,13 @@ from msgspec.structs import replace
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.dispatch.views import OrderAction
+from contracts.states import PartState
 from services.dispatch.work_order.callers import Caller, caller_of
 from services.dispatch.work_order.decision import guard_input
 from services.dispatch.work_order.errors import UnknownResult, UnknownStatement
 from services.dispatch.work_order.guards import GuardInput
 from services.dispatch.work_order.handling import part_of
 from services.dispatch.work_order.lifecycle import ORDER, By, Step
-from services.dispatch.work_order.party import PartState
 from services.dispatch.work_order.reads import OrderDetails
 from services.dispatch.work_order.work_order import WorkOrder, acting_on_order, department_in
 from services.refusals import EvidenceMissing, TextTooShort

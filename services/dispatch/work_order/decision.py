@@ -11,11 +11,12 @@ from chassis.working_time import Due
 from contracts.department import Change, OrderChanged, OrderOffered, OrderSupervised, OrderUrged, Part
 from contracts.dispatch.events import WorkOrderEvent
 from contracts.procedures import UNRESTRICTED
+from contracts.states import OPEN_ORDER_STATES
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.deadline import Clock, Deadline, new_term
 from services.dispatch.work_order.callers import Caller
 from services.dispatch.work_order.guards import GuardInput
-from services.dispatch.work_order.lifecycle import OPEN, Row, Step, transition
+from services.dispatch.work_order.lifecycle import Row, Step, transition
 from services.dispatch.work_order.party import Party
 from services.dispatch.work_order.work_order import WorkOrder
 
@@ -185,4 +186,4 @@ def due_of(order: WorkOrder, department: str) -> datetime | None:
 def is_open_to(order: WorkOrder, department: str) -> bool:
     """Return whether a department still has work to do on an order, even if the order is suspended."""
     party = order.party(department)
-    return party is not None and party.is_open and order.state in OPEN
+    return party is not None and party.is_open and order.state in OPEN_ORDER_STATES

@@ -6,9 +6,10 @@ from uuid import UUID
 import msgspec
 
 from contracts.dispatch.commands import StatementKind
+from contracts.states import PartState
 from contracts.vocabulary import Kind, MediaKind, Urgency
 from services.dispatch.work_order import errors
-from services.dispatch.work_order.party import PartState, RequestKind
+from services.dispatch.work_order.party import RequestKind
 from services.dispatch.work_order.result import Result, Statement, check_length, check_storable
 from services.refusals import EvidenceMissing, UnknownDepartment
 

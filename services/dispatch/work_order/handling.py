@@ -15,11 +15,12 @@ from contracts.dispatch.events import (
     WorkOrderReturned,
     WorkOrderSigned,
 )
+from contracts.states import OPEN_ORDER_STATES, PartState
 from services.dispatch.work_order.callers import Caller
 from services.dispatch.work_order.decision import StepOutcome, apply_row, change_messages, check_step, event
 from services.dispatch.work_order.errors import NotTheLead, PartNotOpen
-from services.dispatch.work_order.lifecycle import OPEN, State, Step
-from services.dispatch.work_order.party import Ending, PartState, Party
+from services.dispatch.work_order.lifecycle import State, Step
+from services.dispatch.work_order.party import Ending, Party
 from services.dispatch.work_order.result import CLOCK_TOLERANCE, NamedStatement, Result
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
 from services.offline import counted_at
@@ -184,7 +185,7 @@ def complete(
 
 def check_takes_result(order: WorkOrder, *, by: str) -> None:
     """Check that the caller may hand in a result for this order. Raises: IllegalTransition, PartNotOpen."""
-    if order.state not in OPEN:
+    if order.state not in OPEN_ORDER_STATES:
         raise IllegalTransition(order.state, "hand_in_result")
     party = order.party(by)
     if party is None or not party.is_open:

@@ -6,19 +6,12 @@ from functools import partial
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
 from contracts.dispatch import events
+from contracts.states import OrderState
 from services.dispatch.work_order import guards
 from services.dispatch.work_order.guards import GuardInput
 
-
-class State(StrEnum):
-    """The state of a work order."""
-
-    OFFERED = "offered"  # 待签收
-    SIGNED = "signed"  # 已签收
-    SUSPENDED = "suspended"  # 已挂起
-    COMPLETED = "completed"  # 已办结
-    RETURNED = "returned"  # 已退回
-    RECALLED = "recalled"  # 已收回
+# Defined in the contracts, since the gateway compares states too.
+State = OrderState
 
 
 class Step(StrEnum):
@@ -132,8 +125,6 @@ TABLE: tuple[Row, ...] = (
                 limit="due in the deadline ledger", emits=events.WorkOrderCompleted),
 )
 # fmt: on
-
-OPEN = (State.OFFERED, State.SIGNED, State.SUSPENDED)
 
 ORDER = LifeCycle(TABLE)
 transition, roles_of = ORDER.transition, ORDER.roles_of

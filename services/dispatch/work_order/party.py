@@ -7,16 +7,9 @@ from uuid import UUID
 import msgspec
 
 from contracts.department import Part
+from contracts.states import PartState
 from contracts.vocabulary import SuspensionReason
 from services.dispatch.deadline.deadline import Term
-
-
-class PartState(StrEnum):
-    """The state of a department's part of an order."""
-
-    OPEN = "open"  # 待办
-    DONE = "done"  # 已办
-    EXCUSED = "excused"  # 免办
 
 
 class Party(msgspec.Struct, frozen=True, kw_only=True):

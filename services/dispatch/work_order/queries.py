@@ -24,6 +24,7 @@ from contracts.dispatch.queries import (
 )
 from contracts.dispatch.views import OrderPage, OrderView
 from contracts.intake.views.cases import PageOrder
+from contracts.states import OPEN_ORDER_STATES
 from contracts.vocabulary import Role
 from services.danger_order import DangerRank, rank_at_cursor, rank_of
 from services.dispatch import history
@@ -33,7 +34,7 @@ from services.dispatch.work_order import proceedings, reads
 from services.dispatch.work_order.actions import actions_of
 from services.dispatch.work_order.decision import due_of
 from services.dispatch.work_order.errors import UnknownOrder
-from services.dispatch.work_order.lifecycle import OPEN, State, Step
+from services.dispatch.work_order.lifecycle import State, Step
 from services.dispatch.work_order.offering import designates
 from services.dispatch.work_order.party import Waiting
 from services.dispatch.work_order.visibility import SEES_DISTRICT, history_for, may_read, may_see, view_for
@@ -133,7 +134,7 @@ def count_open(database: Database) -> dict[str, int]:
     """Return how many orders are in each open state."""
     with database.reading() as connection:
         counts = reads.count_open(connection)
-    return {state.value: counts.get(state.value, 0) for state in OPEN}
+    return {state.value: counts.get(state.value, 0) for state in OPEN_ORDER_STATES}
 
 
 def count_backlog(database: Database) -> dict[str, int]:

@@ -3,24 +3,10 @@
 from enum import StrEnum
 
 from contracts.intake.steps import Step as Step  # noqa: PLC0414 - exported together with the states
+from contracts.states import CaseState
 
-
-class State(StrEnum):
-    """The state of a case."""
-
-    REPORTED = "reported"  # 已上报
-    AWAITING_REPORTER = "awaiting_reporter"  # 待上报人补充
-    CLASSIFIED = "classified"  # 已受理
-    IN_PROGRESS = "in_progress"  # 处置中
-    SUSPENDED = "suspended"  # 已挂起
-    ANSWERED = "answered"  # 待核查
-    CHECKED = "checked"  # 待回访
-    AWAITING_CONFERENCE = "awaiting_conference"  # 待联席会议
-    CLOSED = "closed"  # 已结案
-    ARCHIVED = "archived"  # 已归档
-    MERGED = "merged"  # 已并案
-    REFUSED = "refused"  # 不予受理
-    CANCELLED = "cancelled"  # 已撤销
+# Defined in the contracts, since the gateway compares states too.
+State = CaseState
 
 
 class By(StrEnum):

@@ -12,8 +12,8 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.migrate import migrate
 from contracts.department import Part
+from contracts.states import PartState
 from ops.servers.databases import Databases
-from services.dispatch.work_order.party import PartState
 from services.dispatch.work_order.repository import Cases, Orders
 from tests.support.messages import rows
 from tests.support.patience import patient_database

@@ -10,11 +10,12 @@ from chassis.principal import Principal
 from chassis.refusal import Invalid, Refusal
 from contracts.dispatch.views import EndingView, RequestView
 from contracts.intake.views.cases import PageOrder
+from contracts.states import PartState
 from contracts.vocabulary import Card
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.lifecycle import State
-from services.dispatch.work_order.party import Ending, PartState, Party, Waiting
+from services.dispatch.work_order.party import Ending, Party, Waiting
 from services.dispatch.work_order.reads import OrderDetails, OrderDocuments, PartResult
 from services.dispatch.work_order.visibility import may_see, view_for
 from services.dispatch.work_order.work_order import WorkOrder

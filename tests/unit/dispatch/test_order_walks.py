@@ -11,13 +11,14 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, pr
 
 from chassis.refusal import Refusal
 from contracts.dispatch.commands import StatementKind
+from contracts.states import OPEN_ORDER_STATES
 from contracts.vocabulary import Card, SuspensionReason
 from services.dispatch.deadline.deadline import Clock, Deadline
 from services.dispatch.deadline.timers import TimerKind
 from services.dispatch.work_order import handling, offering, requests
 from services.dispatch.work_order.callers import CENTRE, Caller
 from services.dispatch.work_order.decision import StepOutcome
-from services.dispatch.work_order.lifecycle import OPEN, By, State
+from services.dispatch.work_order.lifecycle import By, State
 from services.dispatch.work_order.party import RequestKind, Waiting
 from services.dispatch.work_order.result import NamedStatement
 from services.dispatch.work_order.timers import show_card, timers_of
@@ -226,7 +227,7 @@ class OrderWalk(RuleBasedStateMachine):
 
     @invariant()
     def a_clock_stands_while_the_order_is_suspended_and_only_then(self) -> None:
-        if self.order.state in OPEN:
+        if self.order.state in OPEN_ORDER_STATES:
             standing = {party.term.left_s is not None for party in self.order.parties if party.is_open}
             assert standing == {self.order.state is State.SUSPENDED}
         assert (self.order.review_on is not None) is (self.order.state is State.SUSPENDED)
@@ -241,7 +242,7 @@ class OrderWalk(RuleBasedStateMachine):
     @invariant()
     def nothing_falls_due_of_an_order_that_has_ended_and_nothing_is_overlooked(self) -> None:
         timers = timers_of(self.order)
-        if self.order.state not in OPEN:
+        if self.order.state not in OPEN_ORDER_STATES:
             assert timers == ()
             return
         if self.order.is_running:
@@ -260,7 +261,7 @@ class OrderWalk(RuleBasedStateMachine):
         assert (waits is Waiting.APPROVAL) is (self.order.request is not None)
         assert self.order.request is None or self.order.state is State.SIGNED
         assert (waits is Waiting.REDIRECT) is (self.order.state in {State.RETURNED, State.RECALLED})
-        assert (self.order.ended_at is None) is (self.order.state in OPEN)
+        assert (self.order.ended_at is None) is (self.order.state in OPEN_ORDER_STATES)
 
 
 TestOrderWalk = OrderWalk.TestCase

@@ -5,6 +5,7 @@ import pytest
 from chassis.refusal import IllegalTransition
 from contracts.department import Change
 from contracts.dispatch.events import WorkOrderPartCompleted, WorkOrderPartExcused
+from contracts.states import PartState
 from contracts.vocabulary import Kind, MediaKind
 from services.dispatch.work_order import errors
 from services.dispatch.work_order.callers import CENTRE, Caller
@@ -17,7 +18,6 @@ from services.dispatch.work_order.handling import (
     excuse_part,
 )
 from services.dispatch.work_order.lifecycle import State
-from services.dispatch.work_order.party import PartState
 from services.dispatch.work_order.work_order import WorkOrder
 from services.refusals import EvidenceMissing, TextTooShort
 from tests.unit.dispatch.builders import (

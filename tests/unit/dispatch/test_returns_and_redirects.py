@@ -8,6 +8,7 @@ from chassis.refusal import IllegalTransition, Invalid, Refusal
 from contracts.department import Change, OrderChanged, OrderOffered
 from contracts.dispatch.commands import StatementKind
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled, WorkOrderReturned
+from contracts.states import PartState
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.work_order import errors
 from services.dispatch.work_order.callers import CENTRE
@@ -15,7 +16,7 @@ from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.handling import return_order
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.offering import RedirectOutcome, case_merged, recall, redirect
-from services.dispatch.work_order.party import Ending, PartState, Waiting
+from services.dispatch.work_order.party import Ending, Waiting
 from services.dispatch.work_order.result import NamedStatement
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, order_id_of
 from services.refusals import TextTooLong, TextTooShort, UnknownDepartment

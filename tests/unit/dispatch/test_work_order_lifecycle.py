@@ -11,11 +11,12 @@ from hypothesis import strategies as st
 from chassis.lifecycle import Trigger
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.dispatch.commands import StatementKind
+from contracts.states import OPEN_ORDER_STATES, PartState
 from services.dispatch.work_order.callers import SYSTEM, Caller
 from services.dispatch.work_order.decision import guard_input
 from services.dispatch.work_order.guards import GuardInput
-from services.dispatch.work_order.lifecycle import OPEN, TABLE, By, Row, State, Step, transition
-from services.dispatch.work_order.party import PartState, RequestKind
+from services.dispatch.work_order.lifecycle import TABLE, By, Row, State, Step, transition
+from services.dispatch.work_order.party import RequestKind
 from tests.unit.dispatch.builders import LEAD, NOW, REVIEW_ON, THE_LEAD, a_result, a_statement, an_order
 
 DOMAIN_TABLE = Path(__file__).parent / "data" / "work_order.csv"
@@ -156,12 +157,12 @@ def test_whatever_is_asked_an_order_that_has_ended_is_moved_no_more(steps: list[
             with pytest.raises(Refusal):
                 transition(state, step, fulfilled(TABLE[0]))
         else:
-            assert state in OPEN
+            assert state in OPEN_ORDER_STATES
             state = row.target
 
 
 def test_only_a_redirect_and_a_merged_case_look_at_an_order_that_has_ended() -> None:
-    leaving = {(row.source, row.step) for row in TABLE if row.source not in (None, *OPEN)}
+    leaving = {(row.source, row.step) for row in TABLE if row.source not in (None, *OPEN_ORDER_STATES)}
     assert leaving == {
         (State.RETURNED, Step.REDIRECT),
         (State.RECALLED, Step.REDIRECT),

@@ -1,11 +1,12 @@
 """Takes orders back in the centre's name, and passes those of local bodies to their supervising bureau."""
 
 from chassis.data.unit_of_work import UnitOfWork
+from contracts.states import OPEN_ORDER_STATES
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import offering, requests
 from services.dispatch.work_order.callers import CENTRE
-from services.dispatch.work_order.lifecycle import OPEN, State, Step
+from services.dispatch.work_order.lifecycle import State, Step
 from services.dispatch.work_order.persistence import StepInfo, save_outcome, save_redirect
 from services.dispatch.work_order.repository import Cases
 from services.dispatch.work_order.work_order import WorkOrder
@@ -27,7 +28,7 @@ def resume_if_suspended(order: WorkOrder, uow: UnitOfWork) -> WorkOrder:
 
 def recall_if_open(order: WorkOrder, reason: str, uow: UnitOfWork) -> WorkOrder:
     """Recall an order unless it has ended, and return it."""
-    if order.state not in OPEN:
+    if order.state not in OPEN_ORDER_STATES:
         return order
     outcome = offering.recall(resume_if_suspended(order, uow), reason=reason, by=CENTRE, now=uow.now)
     save_outcome(outcome, uow, StepInfo(Step.RECALL, CENTRE))
@@ -52,5 +53,5 @@ def pass_to_supervisor(order: WorkOrder, reason: str, uow: UnitOfWork) -> WorkOr
 
 def pass_on_if_delicate(order: WorkOrder, uow: UnitOfWork) -> None:
     """Take an open order from a local body if its case has become confidential or a danger."""
-    if order.state in OPEN and (order.danger or order.access.confidential):
+    if order.state in OPEN_ORDER_STATES and (order.danger or order.access.confidential):
         pass_to_supervisor(order, _FOR_THE_BUREAU, uow)
