@@ -10,6 +10,7 @@ from flask_smorest import Api
 from contracts.errors import CODES
 from gateway.routing.description import answer_schemas, complete_operation, shared_components
 from gateway.routing.routes import Operation, Routes
+from gateway.routing.successors import mark_deprecated
 
 Document = dict[str, Any]
 
@@ -72,6 +73,7 @@ def build(app: Flask) -> Document:
     for (method, route), operation in source.operations.items():
         path = source.api.flask_plugin.flaskpath2openapi(route)
         complete_operation(spec["paths"][path][method.lower()], operation, schemas=schemas)
+    mark_deprecated(spec["paths"])
     return {
         **spec,
         "info": _info_object(),
