@@ -12,17 +12,17 @@ from contracts.appointments import Appointment
 from contracts.registry.views.sessions import SessionEnd
 from gateway.auth.sessions import STAFF, EndedSession, Session
 from gateway.filters import MOST, SavedFilter
+from gateway.models import sessions
 
 _COLUMNS = Session.__struct_fields__
 _JSON_COLUMNS = ("roles", "scope", "appointments")
-_ADD = sa.text(
-    f"INSERT INTO sessions ({', '.join(_COLUMNS)}) VALUES (:{', :'.join(_COLUMNS)})"  # noqa: S608 - field names
+# Without types, since `_session_parameters` encodes the JSON itself.
+_ADD = sa.insert(sa.table("sessions", *map(sa.column, _COLUMNS)))
+_OPEN = sa.select(*sessions.c[_COLUMNS]).where(
+    sessions.c.revoked_at.is_(None), sessions.c.expires_at > sa.func.clock_timestamp()
 )
-_OPEN = (
-    f"SELECT {', '.join(_COLUMNS)} FROM sessions WHERE revoked_at IS NULL AND expires_at > clock_timestamp()"  # noqa: S608
-)
-_FIND_SESSION = sa.text(f"{_OPEN} AND token_hash = :token_hash")
-_SESSIONS_OF = sa.text(f"{_OPEN} AND account_id = :account_id AND kind = 'staff'")
+_FIND_SESSION = _OPEN.where(sessions.c.token_hash == sa.bindparam("token_hash"))
+_SESSIONS_OF = _OPEN.where(sessions.c.account_id == sa.bindparam("account_id"), sessions.c.kind == STAFF)
 _RECORD_PLACE = sa.text(
     "UPDATE sessions SET scope = :scope, display_name = :display_name, appointments = :appointments,"
     " reorganisations = :reorganisations, revision = :revision WHERE token_hash = :token_hash"

@@ -1,42 +1,57 @@
 """Deletes the photos, videos and recordings of old cases, if the district has set a period for them."""
 
 from collections.abc import Sequence
+from datetime import timedelta
 from uuid import UUID
 
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
+from chassis.data.sql import array_of, equals_any
 from contracts.dispatch.queries import FindFilesInOrders
 from contracts.intake.erasure_queries import FindExpiredFiles
+from contracts.vocabulary import MediaKind
 from gateway.app_services import Rpc
 from gateway.background.eraser import ask_as_system
 from gateway.media.storage import Storage
+from gateway.models import uploads
 
 # Files fall due at midnight, so the services scan their tables at night.
-_MIDNIGHT = "date_trunc('day', now(), 'Asia/Shanghai')"
-_IS_OLD = f"""
-    is_used AND on_record IS FALSE AND kind <> 'document'
-    AND coalesce(used_at, created_at) < {_MIDNIGHT} - make_interval(days => :days)
-"""
+_MIDNIGHT = sa.func.date_trunc("day", sa.func.now(), "Asia/Shanghai", type_=uploads.c.review_at.type)
+_IS_OLD = sa.and_(
+    uploads.c.is_used,
+    uploads.c.on_record.is_(sa.false()),
+    uploads.c.kind != MediaKind.DOCUMENT,
+    sa.func.coalesce(uploads.c.used_at, uploads.c.created_at)
+    < _MIDNIGHT - sa.bindparam("kept", type_=sa.Interval),
+)
+_BATCH_SIZE = 1000
 _ALLOW_SCAN = sa.text("SET LOCAL statement_timeout = '60s'")
-_CLAIM = sa.text(f"""
-    UPDATE uploads SET review_at = now() + interval '1 hour' WHERE media_id = ANY(ARRAY(
-        SELECT media_id FROM uploads WHERE {_IS_OLD} AND (review_at IS NULL OR review_at < now())
-        LIMIT 1000 FOR UPDATE SKIP LOCKED
-    )) RETURNING media_id
-""")  # noqa: S608 - made of constants
-_EXPIRE = sa.text(f"""
-    WITH deleted AS (
-        DELETE FROM uploads WHERE media_id = :media_id AND {_IS_OLD}
-        RETURNING media_id, original_path, shown_path, poster_path
-    ), noted AS (
-        INSERT INTO expired_uploads (media_id, deleted_at) SELECT media_id, now() FROM deleted
-        ON CONFLICT DO NOTHING
-    )
-    SELECT original_path, shown_path, poster_path FROM deleted
-""")  # noqa: S608 - made of constants
-_POSTPONE = sa.text(
-    f"UPDATE uploads SET review_at = {_MIDNIGHT} + interval '7 days' WHERE media_id = ANY(:media_ids)"  # noqa: S608
+_DUE = (
+    sa.select(uploads.c.media_id)
+    .where(_IS_OLD, uploads.c.review_at.is_(None) | (uploads.c.review_at < sa.func.now()))
+    .limit(_BATCH_SIZE)
+    .with_for_update(skip_locked=True)
+    .correlate(None)
+)
+_CLAIM = (
+    sa.update(uploads)
+    .where(uploads.c.media_id == sa.any_(array_of(_DUE)))
+    .values(review_at=sa.func.now() + timedelta(hours=1))
+    .returning(uploads.c.media_id)
+)
+_DELETE = (
+    sa.delete(uploads)
+    .where(uploads.c.media_id == sa.bindparam("media_id"), _IS_OLD)
+    .returning(uploads.c.original_path, uploads.c.shown_path, uploads.c.poster_path)
+)
+_NOTE_DELETED = sa.text(
+    "INSERT INTO expired_uploads (media_id, deleted_at) VALUES (:media_id, now()) ON CONFLICT DO NOTHING"
+)
+_POSTPONE = (
+    sa.update(uploads)
+    .where(equals_any(uploads.c.media_id, "media_ids"))
+    .values(review_at=_MIDNIGHT + timedelta(days=7))
 )
 
 
@@ -63,15 +78,19 @@ class MediaExpiry:
     def _claim(self) -> tuple[UUID, ...]:
         with self._database.engine.begin() as connection:
             connection.execute(_ALLOW_SCAN)
-            return tuple(connection.scalars(_CLAIM, {"days": self._days}))
+            return tuple(connection.scalars(_CLAIM, {"kept": timedelta(days=self._days)}))
 
     def _expire(self, media_id: UUID) -> bool:
         """Delete an upload unless it was used meanwhile. Its files go first, so that a crash leaves none."""
         with self._database.engine.begin() as connection:
-            paths = connection.execute(_EXPIRE, {"media_id": media_id, "days": self._days}).one_or_none()
-            for path in filter(None, paths or ()):
+            params = {"media_id": media_id, "kept": timedelta(days=self._days)}
+            paths = connection.execute(_DELETE, params).one_or_none()
+            if paths is None:
+                return False
+            connection.execute(_NOTE_DELETED, {"media_id": media_id})
+            for path in filter(None, paths):
                 self._storage.remove(path)
-        return paths is not None
+        return True
 
     def _postpone(self, media_ids: Sequence[UUID]) -> None:
         with self._database.engine.begin() as connection:

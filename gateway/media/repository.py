@@ -6,27 +6,22 @@ from uuid import UUID
 
 import msgspec
 import sqlalchemy as sa
+from sqlalchemy.dialects.postgresql import insert
 
 from chassis.data.engine import Database
+from chassis.data.sql import equals_any
 from chassis.refusal import NotFound
 from gateway.media.capture import Capture
 from gateway.media.transfer import Transfer
 from gateway.media.upload import Upload
+from gateway.models import transfers, uploads
 
-
-def _insert_if_absent(table: str, *columns: str) -> sa.TextClause:
-    names, values = ", ".join(columns), ", ".join(f":{name}" for name in columns)
-    return sa.text(f"INSERT INTO {table} ({names}) VALUES ({values}) ON CONFLICT DO NOTHING")  # noqa: S608
-
-
-def _select_struct_fields(value: type[msgspec.Struct], rest: str) -> sa.TextClause:
-    return sa.text(f"SELECT {', '.join(value.__struct_fields__)} {rest}")
-
-
-_ADD_UPLOAD = _insert_if_absent("uploads", *Upload.__struct_fields__, *Capture.__struct_fields__, "preview")
-_UPLOADS = _select_struct_fields(Upload, "FROM uploads WHERE media_id = ANY(:media_ids)")
+_ADD_UPLOAD = insert(uploads).on_conflict_do_nothing()
+_UPLOADS = sa.select(*uploads.c[Upload.__struct_fields__]).where(equals_any(uploads.c.media_id, "media_ids"))
 # The capture data is restricted and has a query of its own.
-_CAPTURE = _select_struct_fields(Capture, "FROM uploads WHERE media_id = :media_id")
+_CAPTURE = sa.select(*uploads.c[Capture.__struct_fields__]).where(
+    uploads.c.media_id == sa.bindparam("media_id")
+)
 _PREVIEWS = sa.text("SELECT media_id, preview FROM uploads WHERE media_id = ANY(:media_ids)")
 _KEEP_PREVIEW = sa.text("UPDATE uploads SET preview = :made WHERE media_id = :id AND preview IS NULL")
 _USE = sa.text(
@@ -39,9 +34,9 @@ _DROP_UNUSED = sa.text(
     "DELETE FROM uploads WHERE NOT is_used AND created_at < clock_timestamp() - CAST(:older_than AS interval)"
     " RETURNING original_path, shown_path, poster_path"
 )
-_ADD_TRANSFER = _insert_if_absent("transfers", *Transfer.__struct_fields__)
-_TRANSFER = _select_struct_fields(
-    Transfer, "FROM transfers WHERE transfer_id = :transfer_id AND expires_at > clock_timestamp()"
+_ADD_TRANSFER = insert(transfers).on_conflict_do_nothing()
+_TRANSFER = sa.select(*transfers.c[Transfer.__struct_fields__]).where(
+    transfers.c.transfer_id == sa.bindparam("transfer_id"), transfers.c.expires_at > sa.func.clock_timestamp()
 )
 _REFUSE = sa.text("UPDATE transfers SET refused = :code WHERE transfer_id = :transfer_id")
 _DROP_TRANSFER = sa.text("DELETE FROM transfers WHERE transfer_id = :transfer_id")

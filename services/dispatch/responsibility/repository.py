@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Store
-from chassis.data.table_store import TableStore, columns
+from chassis.data.table_store import TableStore
 from contracts.naming import department_queue
 from services.dispatch.responsibility.matrix import Assignment, Matrix
 
@@ -36,12 +36,12 @@ department = sa.Table(
     sa.Column("supervisor", sa.Text),
 )
 
-_MATRIX = (
-    f"SELECT {columns(responsibility)} FROM responsibility "  # noqa: S608 - the model's names
-    "WHERE category = ANY(%(keys)s) ORDER BY category, valid_from"
-)
+_MATRIX = """
+SELECT category, valid_from, department, kind, urgency, "limit" FROM responsibility
+WHERE category = ANY(%(keys)s) ORDER BY category, valid_from
+"""
 _WITHOUT_QUEUE = "SELECT code FROM department WHERE browser_only"
-_DROP_UNSENT = "DELETE FROM outbox WHERE sent_at IS NULL AND destination = %(destination)s"
+_DROP_UNSENT = sa.text("DELETE FROM outbox WHERE sent_at IS NULL AND destination = :destination")
 _ASSIGN = (
     "ON CONFLICT (category, valid_from) DO UPDATE SET department = EXCLUDED.department, "
     'kind = EXCLUDED.kind, urgency = EXCLUDED.urgency, "limit" = EXCLUDED."limit"'
@@ -106,7 +106,7 @@ class Departments(TableStore[str, Department], table=department, upsert=True):
 
 def drop_unsent(connection: Connection, code: str) -> None:
     """Delete the messages that wait for a department's queue, which it does not have."""
-    direct.execute(connection, _DROP_UNSENT, {"destination": department_queue(code)})
+    connection.execute(_DROP_UNSENT, {"destination": department_queue(code)})
 
 
 def department_exists(connection: Connection, code: str) -> bool:

@@ -1,9 +1,12 @@
 """Queries for a department's notes, duty numbers, and supervisions at the guidance centre."""
 
-import msgspec
+from typing import Any
 
-from chassis.data import direct
+import msgspec
+import sqlalchemy as sa
+
 from chassis.data.engine import Database
+from chassis.data.sql import fetch_values, is_one_of, json_at, text_at
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
@@ -19,34 +22,40 @@ from contracts.dispatch.steering import (
 )
 from contracts.vocabulary import Role
 from services.dispatch.work_order import reads
+from services.dispatch.work_order.lifecycle import State
+from services.dispatch.work_order.models import supervision, work_order, work_order_case
 from services.dispatch.work_order.visibility import SEES_DISTRICT
 from services.dispatch.work_order.work_order import require_party, unit_of
 
-_NOTES = """
-SELECT note_id, at, author, text FROM work_order_note WHERE case_id = %(case_id)s AND unit = %(unit)s
+_NOTES = sa.text("""
+SELECT note_id, at, author, text FROM work_order_note WHERE case_id = :case_id AND unit = :unit
 ORDER BY at DESC, note_id
-"""
-_CREWS = """
+""")
+_CREWS = sa.text("""
 SELECT DISTINCT party.crew FROM (
     SELECT o.parties FROM work_order_part p JOIN work_order o ON o.id = p.order_id
-    WHERE p.department = %(department)s AND (%(community)s::text IS NULL OR o.community = %(community)s)
+    WHERE p.department = :department AND (CAST(:community AS text) IS NULL OR o.community = :community)
     ORDER BY p.offered_at DESC LIMIT 200
 ) latest, jsonb_to_recordset(latest.parties) AS party(department text, crew text)
-WHERE party.department = %(department)s AND party.crew IS NOT NULL ORDER BY 1
-"""
-_SUPERVISIONS = """
-SELECT to_jsonb(found) FROM (
-    SELECT s.case_id, coalesce(o.number, s.label ->> 'number') AS number, s.text, s.due_on, s.entries,
-           s.ended_at, coalesce(o.restriction, s.label -> 'restriction') ->> 'accused_role' AS accused,
-           s.ended_at IS NULL AND (o.id IS NULL OR o.state IN ('returned', 'recalled')) AS at_centre
-    FROM supervision s
-    LEFT JOIN work_order_case c ON c.case_id = s.case_id
-    LEFT JOIN work_order o ON o.id = c.order_id
-) found
-"""
-_AT_CENTRE = f"{_SUPERVISIONS} WHERE at_centre ORDER BY due_on, case_id"
-_OF_CASE = f"{_SUPERVISIONS} WHERE case_id = %(case_id)s"
-_PHONES = "SELECT unit, phone FROM duty_phone WHERE phone <> ''"
+WHERE party.department = :department AND party.crew IS NOT NULL ORDER BY 1
+""")
+_IS_AT_CENTRE = supervision.c.ended_at.is_(None) & (
+    work_order.c.id.is_(None) | is_one_of(work_order.c.state, (State.RETURNED, State.RECALLED))
+)
+_RESTRICTION = sa.func.coalesce(work_order.c.restriction, json_at(supervision.c.label, "restriction"))
+_SUPERVISIONS = (
+    sa.select(
+        *supervision.c["case_id", "text", "due_on", "entries", "ended_at"],
+        sa.func.coalesce(work_order.c.number, text_at(supervision.c.label, "number")).label("number"),
+        text_at(_RESTRICTION, "accused_role").label("accused"),
+        _IS_AT_CENTRE.label("at_centre"),
+    )
+    .select_from(supervision)
+    .outerjoin(work_order_case, work_order_case.c.case_id == supervision.c.case_id)
+    .outerjoin(work_order, work_order.c.id == work_order_case.c.order_id)
+    .order_by(supervision.c.due_on, supervision.c.case_id)
+)
+_PHONES = sa.text("SELECT unit, phone FROM duty_phone WHERE phone <> ''")
 
 
 def order_notes(database: Database, principal: Principal, query: ListOrderNotes) -> OrderNotes:
@@ -54,14 +63,13 @@ def order_notes(database: Database, principal: Principal, query: ListOrderNotes)
     with database.reading() as connection:
         found = reads.order(connection, query.order_id)
         order, department = require_party(found.order if found else None, principal)
-        notes = direct.rows(
-            connection, _NOTES, {"case_id": order.case_id, "unit": unit_of(order, department)}
-        )
+        unit = {"case_id": order.case_id, "unit": unit_of(order, department)}
+        notes = connection.execute(_NOTES, unit).all()
         own = {"department": department, "community": principal.working_community}
-        crews = direct.rows(connection, _CREWS, own)
+        crews = tuple(connection.scalars(_CREWS, own))
     return OrderNotes(
         items=tuple(OrderNote(note_id=note_id, at=at, by=by, text=text) for note_id, at, by, text in notes),
-        crews=tuple(crew for (crew,) in crews),
+        crews=crews,
     )
 
 
@@ -71,7 +79,7 @@ def duty_phones(database: Database, principal: Principal, _query: ListDutyPhones
     if not sees_all and own is None:
         raise Forbidden
     with database.reading() as connection:
-        found = direct.rows(connection, _PHONES, {})
+        found = connection.execute(_PHONES).all()
     return DutyPhones(phones={unit: phone for unit, phone in found if sees_all or unit == own})
 
 
@@ -82,11 +90,13 @@ def supervisions(
     is_of_case = isinstance(query, GetCaseSupervision)
     if not (principal.has(Role.INSPECTOR, Role.DISPATCHER) or (is_of_case and principal.has(Role.ARCHIVIST))):
         raise Forbidden
-    statement = _OF_CASE if is_of_case else _AT_CENTRE
+    wanted = (
+        supervision.c.case_id == query.case_id if isinstance(query, GetCaseSupervision) else _IS_AT_CENTRE
+    )
     with database.reading() as connection:
-        found = direct.rows(connection, statement, msgspec.structs.asdict(query))
+        found = fetch_values(connection, dict[str, Any], _SUPERVISIONS.where(wanted))
     return msgspec.convert(
-        {"items": [each for (each,) in found if not principal.has(each["accused"])]}, CentreSupervisions
+        {"items": [each for each in found if not principal.has(each["accused"])]}, CentreSupervisions
     )
 
 

@@ -2,7 +2,8 @@
 
 from typing import Any
 
-from chassis.data import direct
+import sqlalchemy as sa
+
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
@@ -19,43 +20,45 @@ from contracts.vocabulary import Role
 from services.dispatch.work_order.party import Waiting
 
 # Since something was asked, since the order ended without another, or since an unsigned one was offered.
-_APPROVALS = """
+_APPROVALS = sa.text("""
 SELECT count(*), min(coalesce((request ->> 'asked_at')::timestamptz, ended_at, offered_at)), count(*) FILTER (
     WHERE id IN (SELECT order_id FROM work_order_part WHERE runs_to < (SELECT cell_now()))
-) FROM work_order WHERE waits = ANY(%(waits)s)
+) FROM work_order WHERE waits = ANY(:waits)
 AND restriction ->> 'accused_role' IS DISTINCT FROM 'dispatcher'
-"""
-_ORDERS = """
+""")
+_ORDERS = sa.text("""
 SELECT count(*), min(offered_at), count(*) FILTER (WHERE runs_to < (SELECT cell_now()))
-FROM work_order_part WHERE department = %(department)s AND open
-"""
-_OF_COMMUNITY = f"""{_ORDERS}
-AND EXISTS (SELECT FROM work_order WHERE id = order_id AND community = %(community)s)
-"""
-_OF_GRIDS = (
+FROM work_order_part WHERE department = :department AND open
+""")
+_OF_COMMUNITY = sa.text("""
+SELECT count(*), min(offered_at), count(*) FILTER (WHERE runs_to < (SELECT cell_now()))
+FROM work_order_part WHERE department = :department AND open
+AND EXISTS (SELECT FROM work_order WHERE id = order_id AND community = :community)
+""")
+_OF_GRIDS = sa.text(
     "SELECT grid, count(*) FROM work_order WHERE state IN ('offered', 'signed', 'suspended') GROUP BY grid"
 )
-_OF_DEPARTMENTS = """
+_OF_DEPARTMENTS = sa.text("""
 SELECT p.department, count(*) FROM work_order_part p JOIN work_order o ON o.id = p.order_id
 WHERE p.open AND NOT o.sandbox GROUP BY p.department
-"""
+""")
 _DECIDED_BY_THE_CENTRE = [Waiting.APPROVAL, Waiting.REDIRECT, Waiting.SIGNATURE]
 
 
 def desk_counts(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
     """Return the number of orders waiting at each of the caller's desks."""
-    statements: dict[Desk, tuple[str, dict[str, Any]]] = {}
+    statements: dict[Desk, tuple[sa.TextClause, dict[str, Any]]] = {}
     if principal.has(Role.DISPATCHER):
         statements[Desk.APPROVALS] = (_APPROVALS, {"waits": _DECIDED_BY_THE_CENTRE})
     if principal.department is not None:
         own = {"department": principal.department, "community": principal.working_community}
         statements[Desk.ORDERS] = (_ORDERS if own["community"] is None else _OF_COMMUNITY, own)
     with database.reading() as connection:
-        counted = direct.rows_of_each(connection, list(statements.values()))
+        counted = [connection.execute(*each).one() for each in statements.values()]
     return DeskCounts(
         items=tuple(
             DeskCount(desk=desk, waiting=waiting, oldest=oldest, late=late)
-            for desk, ((waiting, oldest, late),) in zip(statements, counted, strict=True)
+            for desk, (waiting, oldest, late) in zip(statements, counted, strict=True)
         )
     )
 
@@ -65,7 +68,7 @@ def open_orders(database: Database, principal: Principal, _query: CountOpenOrder
     if not principal.has(Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
     with database.reading() as connection:
-        return OpenOrders(grids=dict(direct.rows(connection, _OF_GRIDS, {})))
+        return OpenOrders(grids=dict(connection.execute(_OF_GRIDS).all()))
 
 
 def department_orders(
@@ -75,7 +78,7 @@ def department_orders(
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
-        return DepartmentOrders(departments=dict(direct.rows(connection, _OF_DEPARTMENTS, {})))
+        return DepartmentOrders(departments=dict(connection.execute(_OF_DEPARTMENTS).all()))
 
 
 QUERIES = (

@@ -1,5 +1,6 @@
 """Read-only queries about work orders."""
 
+from collections.abc import Iterator
 from datetime import datetime
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -8,56 +9,98 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data import direct
-from chassis.data.table_store import columns
+from chassis.data.sql import Condition, Expression, Query, equals_any, fetch_values, inline, text_at
 from chassis.principal import Principal
 from contracts.dispatch.views import SupervisionView
 from contracts.intake.views.cases import PageOrder
 from contracts.procedures import PROCEDURES, CaseAudience, Procedure
 from contracts.vocabulary import WRONGDOING, Evidence, Role
-from services.danger_order import rank_sql
+from services.danger_order import build_rank
 from services.dispatch.work_order.lifecycle import State
-from services.dispatch.work_order.models import work_order
+from services.dispatch.work_order.models import (
+    supervision,
+    work_order,
+    work_order_case,
+    work_order_part,
+    work_order_result,
+    work_order_statement,
+)
 from services.dispatch.work_order.party import Waiting
 from services.dispatch.work_order.work_order import WorkOrder
 
+_order, _case, _part = work_order.alias("o"), work_order_case.alias("c"), work_order_part.alias("p")
+_latest = work_order.alias("latest")
 # A case's restriction is that of its latest order.
-_RESTRICTION = """CASE WHEN c.order_id <> o.id
-    THEN (SELECT restriction FROM work_order WHERE id = c.order_id) ELSE o.restriction END"""
-# As `visibility.may_see` says it.
-_IS_COMPLAINT = f"coalesce(c.category, o.category) = '{WRONGDOING}'"
-_IS_HIDDEN = f"({_IS_COMPLAINT} OR {_RESTRICTION} ->> 'audience' = '{CaseAudience.HIDDEN}')"
-_NOT_KEPT = f"""({_IS_HIDDEN} IS NOT TRUE
-OR (%(is_party)s AND ({_RESTRICTION} -> 'rescue' = 'true') IS TRUE) OR (
-    (%(sees_complaints)s OR (%(is_party)s AND (o.category = '{WRONGDOING}' OR NOT {_IS_COMPLAINT})))
-    AND ({_RESTRICTION} ->> 'accused_role' = ANY(%(held)s::text[])) IS NOT TRUE
-    AND ({_RESTRICTION} ->> 'accused_department' = %(own)s::text) IS NOT TRUE
-))"""
-_VIEW = f"""
-SELECT {columns(work_order, "o")}, c.reporter_id, {_RESTRICTION} AS latest_restriction,
-       coalesce(c.returned_by, '[]') AS returned_by, coalesce(c.merged, false) AS is_merged,
-       coalesce(c.order_id = o.id, false) AS is_current,
-       r.text AS result_text, coalesce(r.evidence, '[]') AS evidence,
-       asked.text AS asked_text, ended.text AS ending_text, ended.legal_basis, coalesce((
-           SELECT jsonb_object_agg(own.id, jsonb_build_object('text', own.text, 'evidence', own.evidence))
-           FROM jsonb_to_recordset(o.parties) AS party(result_id uuid)
-           JOIN work_order_result own ON own.id = party.result_id
-       ), '{{}}') AS parts,
-       CASE WHEN s.case_id IS NOT NULL
-           THEN jsonb_build_object('text', s.text, 'due_on', s.due_on, 'at', s.at) END AS supervision
-FROM work_order o
-LEFT JOIN work_order_result r ON r.id = o.result_id
-LEFT JOIN work_order_case c ON c.case_id = o.case_id
-LEFT JOIN supervision s ON s.case_id = o.case_id AND s.ended_at IS NULL AND c.order_id = o.id
-LEFT JOIN work_order_statement asked ON asked.id = (o.request ->> 'statement_id')::uuid
-LEFT JOIN work_order_statement ended ON ended.id = (o.ending ->> 'statement_id')::uuid
-"""  # noqa: S608 - the model's names
-_ORDER = f"{_VIEW} WHERE o.id = %(order_id)s"
-_WITH_RESULTS = f"{_VIEW} WHERE o.id = ANY(%(order_ids)s::uuid[]) AND o.result_id IS NOT NULL"
-_OF_CASE = f"{_VIEW} WHERE o.case_id = %(case_id)s ORDER BY o.cycle DESC, o.redirect DESC"
-_ASSIGNED = "o.parties @> jsonb_build_array(jsonb_build_object('assignee', %(assignee)s::uuid))"
-_ASSIGNED_INSIDE = """o.parties @> jsonb_build_array(
-    jsonb_build_object('assignee', %(assignee)s::uuid, 'department', %(department)s::text))"""
+_RESTRICTION = sa.case(
+    (
+        _case.c.order_id != _order.c.id,
+        sa.select(_latest.c.restriction).where(_latest.c.id == _case.c.order_id).scalar_subquery(),
+    ),
+    else_=_order.c.restriction,
+)
+
+
+def _select_part_results() -> Expression:
+    """Build the subquery for the co-handlers' results, as a JSON object by result id."""
+    own = work_order_result.alias("own")
+    parties = sa.func.jsonb_to_recordset(_order.c.parties).table_valued(sa.column("result_id", sa.UUID))
+    party = parties.render_derived(name="party", with_types=True)
+    by_id = sa.func.jsonb_object_agg(own.c.id, _build_object(own.c.text, own.c.evidence))
+    return sa.select(by_id).select_from(party.join(own, own.c.id == party.c.result_id)).scalar_subquery()
+
+
+def _build_object(*columns: sa.ColumnElement[Any]) -> Expression:
+    """Build a JSON object of these columns, by their names."""
+    return sa.func.jsonb_build_object(*(each for column in columns for each in (inline(column.name), column)))
+
+
+def _select_details() -> Query:
+    """Build the query for orders with the columns of `OrderDetails`."""
+    result, asked, ended = (
+        work_order_result.alias("r"),
+        work_order_statement.alias("asked"),
+        work_order_statement.alias("ended"),
+    )
+    is_current = _case.c.order_id == _order.c.id
+    is_supervised = sa.and_(
+        supervision.c.case_id == _order.c.case_id, supervision.c.ended_at.is_(None), is_current
+    )
+    supervision_view = _build_object(supervision.c.text, supervision.c.due_on, supervision.c.at)
+    return (
+        sa.select(
+            _order,
+            _case.c.reporter_id,
+            _RESTRICTION.label("latest_restriction"),
+            sa.func.coalesce(_case.c.returned_by, inline("[]")).label("returned_by"),
+            sa.func.coalesce(_case.c.merged, sa.false()).label("is_merged"),
+            sa.func.coalesce(is_current, sa.false()).label("is_current"),
+            result.c.text.label("result_text"),
+            sa.func.coalesce(result.c.evidence, inline("[]")).label("evidence"),
+            asked.c.text.label("asked_text"),
+            ended.c.text.label("ending_text"),
+            ended.c.legal_basis,
+            sa.func.coalesce(_select_part_results(), inline("{}")).label("parts"),
+            sa.case((supervision.c.case_id.is_not(None), supervision_view)).label("supervision"),
+        )
+        .select_from(_order)
+        .outerjoin(result, result.c.id == _order.c.result_id)
+        .outerjoin(_case, _case.c.case_id == _order.c.case_id)
+        .outerjoin(supervision, is_supervised)
+        .outerjoin(asked, asked.c.id == sa.cast(text_at(_order.c.request, "statement_id"), sa.UUID))
+        .outerjoin(ended, ended.c.id == sa.cast(text_at(_order.c.ending, "statement_id"), sa.UUID))
+    )
+
+
+_DETAILS = _select_details()
+_ORDER = _DETAILS.where(_order.c.id == sa.bindparam("order_id"))
+_OF_CASE = _DETAILS.where(_order.c.case_id == sa.bindparam("case_id")).order_by(
+    _order.c.cycle.desc(), _order.c.redirect.desc()
+)
+_COMPLETED = _DETAILS.where(_order.c.result_id.is_not(None))
+_COMPLETED_BY_ID = _COMPLETED.where(equals_any(_order.c.id, "order_ids"))
+_COMPLETED_OF_CASES = _COMPLETED.where(equals_any(_order.c.case_id, "case_ids")).order_by(
+    _order.c.cycle, _order.c.redirect
+)
 _OPEN = sa.text(
     "SELECT state, count(*) AS number FROM work_order WHERE ended_at IS NULL AND NOT sandbox GROUP BY state"
 )
@@ -106,27 +149,27 @@ class OrderFilters(NamedTuple):
 
 
 class _Sorting(NamedTuple):
-    """The SQL for one sort order: its joins, sort keys, cursor parameters and extra conditions."""
+    """A sort order of the list: the query with its joins and conditions, and the sort keys."""
 
-    joins: str
-    keys: tuple[str, ...]
-    place: tuple[str, ...] = ("%(offered_at)s", "%(order_id)s")
-    conditions: tuple[str, ...] = ()
+    query: Query
+    keys: tuple[Expression, ...]
 
 
-_DANGER_RANK = rank_sql(danger="o.danger", possible="o.possible")
-_BY_ORDER = _Sorting("", ("o.offered_at", "o.id"))
+_OF_ORDER = _part.c.order_id == _order.c.id
+_BY_ORDER = _Sorting(_DETAILS, (_order.c.offered_at, _order.c.id))
 # `work_order_part` repeats the order's time and id, and has an index on them.
-_BY_PART = _Sorting("JOIN work_order_part p ON p.order_id = o.id", ("p.offered_at", "p.order_id"))
-_DUE_TO_DEPARTMENT = _Sorting(
-    joins=_BY_PART.joins,
-    keys=(_DANGER_RANK, "coalesce(p.runs_to, 'infinity')", *_BY_PART.keys),
-    place=("%(rank)s", "coalesce(%(due_at)s::timestamptz, 'infinity')", *_BY_PART.place),
-    conditions=("p.open",),
+_BY_PART = _Sorting(_DETAILS.join(_part, _OF_ORDER), (_part.c.offered_at, _part.c.order_id))
+_DUE_KEYS = (
+    build_rank(danger=_order.c.danger, possible=_order.c.possible),
+    sa.func.coalesce(_part.c.runs_to, inline("infinity")),
+    *_BY_PART.keys,
 )
-_DUE_TO_CENTRE = _DUE_TO_DEPARTMENT._replace(
-    joins=f"{_BY_PART.joins} AND p.department = o.lead",
-    conditions=("(o.ended_at IS NULL OR o.waits IS NOT NULL)",),
+_DUE_TO_DEPARTMENT = _Sorting(_BY_PART.query.where(_part.c.open), _DUE_KEYS)
+_DUE_TO_CENTRE = _Sorting(
+    _DETAILS.join(_part, _OF_ORDER & (_part.c.department == _order.c.lead)).where(
+        _order.c.ended_at.is_(None) | _order.c.waits.is_not(None)
+    ),
+    _DUE_KEYS,
 )
 
 
@@ -165,31 +208,34 @@ class OrderDetails(NamedTuple):
 
 def order(connection: Connection, order_id: UUID) -> OrderDetails | None:
     """Return an order, or None."""
-    return next(map(_to_details, direct.records(connection, _ORDER, {"order_id": order_id})), None)
+    return next(iter(_fetch_details(connection, _ORDER, order_id=order_id)), None)
 
 
 def of_case(connection: Connection, case_id: UUID) -> list[OrderDetails]:
     """Return a case's orders, newest first."""
-    return list(map(_to_details, direct.records(connection, _OF_CASE, {"case_id": case_id})))
+    return _fetch_details(connection, _OF_CASE, case_id=case_id)
 
 
 def with_results(connection: Connection, order_ids: tuple[UUID, ...]) -> list[OrderDetails]:
     """Return those of the given orders that have a result."""
-    return list(map(_to_details, direct.records(connection, _WITH_RESULTS, {"order_ids": list(order_ids)})))
+    return _fetch_details(connection, _COMPLETED_BY_ID, order_ids=list(order_ids))
+
+
+def list_completed_of_cases(connection: Connection, case_ids: tuple[UUID, ...]) -> list[OrderDetails]:
+    """Return the orders of these cases that have a result, each case's oldest first."""
+    return _fetch_details(connection, _COMPLETED_OF_CASES, case_ids=list(case_ids))
 
 
 def page(connection: Connection, filters: OrderFilters) -> list[OrderDetails]:
     """Return the matching orders, sorted, plus one more if another page follows."""
-    sorting = _choose_sorting(filters)
-    conditions = [*_filter_conditions(filters), *sorting.conditions]
+    query, keys = _choose_sorting(filters)
+    is_descending = filters.order is PageOrder.NEWEST
+    query = query.where(*_build_filters(filters))
     if filters.after is not None:
-        further = "<" if filters.order is PageOrder.NEWEST else ">"
-        conditions.append(f"({', '.join(sorting.keys)}) {further} ({', '.join(sorting.place)})")
-    where = f"WHERE {' AND '.join(conditions)}" if conditions else ""
-    direction = "DESC" if filters.order is PageOrder.NEWEST else "ASC"
-    keys = ", ".join(f"{key} {direction}" for key in sorting.keys)
-    statement = f"{_VIEW} {sorting.joins} {where} ORDER BY {keys} LIMIT %(limit)s"
-    return list(map(_to_details, direct.records(connection, statement, _sql_parameters(filters))))
+        key, last = sa.tuple_(*keys), _build_sort_key(filters.after, filters.order)
+        query = query.where(key < last if is_descending else key > last)
+    query = query.order_by(*(each.desc() if is_descending else each for each in keys))
+    return _fetch_details(connection, query.limit(filters.limit + 1))
 
 
 def count_open(connection: Connection) -> dict[str, int]:
@@ -213,57 +259,78 @@ def _choose_sorting(filters: OrderFilters) -> _Sorting:
     return _BY_ORDER if filters.department is None else _BY_PART
 
 
-def _filter_conditions(filters: OrderFilters) -> list[str]:
-    chosen = {
-        "p.department = %(department)s": filters.department is not None,
-        "o.state = %(state)s": filters.state is not None,
-        "o.waits = %(waiting)s": filters.waiting is not None,
-        _found_condition(filters): filters.case_ids is not None,
-        "o.community = ANY(%(communities)s)": filters.communities is not None,
-        _ASSIGNED_INSIDE if filters.department else _ASSIGNED: filters.assignee is not None,
-        "s.case_id IS NOT NULL": filters.supervised,
-        _NOT_KEPT: filters.reader is not None,
-        "NOT o.sandbox": not filters.drills,
-        _due_before_condition("(SELECT cell_now())", filters): filters.overdue,
-        _due_before_condition("%(due_before)s", filters): filters.due_before is not None,
+def _build_sort_key(position: PagePosition, order: PageOrder) -> sa.Tuple:
+    """Build the values of the sort keys at a cursor's position."""
+    time = _order.c.offered_at.type
+    values = [sa.literal(position.offered_at, time), sa.literal(position.order_id)]
+    if order is not PageOrder.DUE:
+        return sa.tuple_(*values)
+    due_at = sa.func.coalesce(sa.literal(position.due_at, time), inline("infinity"))
+    return sa.tuple_(sa.literal(position.rank), due_at, *values)
+
+
+def _build_filters(filters: OrderFilters) -> Iterator[Condition]:
+    """Yield a condition for each filter that is set."""
+    equal = {_order.c[name]: value for name, value in filters.case.items()}
+    equal |= {
+        _part.c.department: filters.department,
+        _order.c.state: filters.state,
+        _order.c.waits: filters.waiting,
     }
-    of_case = [f"o.{name} = %({name})s" for name in filters.case]
-    return [*of_case, *(condition for condition, is_wanted in chosen.items() if is_wanted)]
+    yield from (column == value for column, value in equal.items() if value is not None)
+    if filters.case_ids is not None:
+        found = equals_any(_order.c.case_id, filters.case_ids)
+        number = filters.or_number
+        yield found if number is None else found | (sa.func.strpos(_order.c.number, number) > 0)
+    if filters.communities is not None:
+        yield equals_any(_order.c.community, filters.communities)
+    if filters.assignee is not None:
+        inside = {"department": filters.department} if filters.department else {}
+        yield _order.c.parties.contains([{"assignee": str(filters.assignee), **inside}])
+    if filters.supervised:
+        yield supervision.c.case_id.is_not(None)
+    if filters.reader is not None:
+        yield _is_visible_to(filters.reader, filters.department)
+    if not filters.drills:
+        yield ~_order.c.sandbox
+    if filters.overdue:
+        yield _is_due_before(sa.select(sa.func.cell_now()).scalar_subquery(), filters.department)
+    if filters.due_before is not None:
+        yield _is_due_before(filters.due_before, filters.department)
 
 
-def _found_condition(filters: OrderFilters) -> str:
-    found = "o.case_id = ANY(%(case_ids)s)"
-    return found if filters.or_number is None else f"({found} OR strpos(o.number, %(or_number)s) > 0)"
+def _is_due_before(moment: Expression | datetime, department: str | None) -> Condition:
+    """Build the condition that the department's running deadline, or any party's, is before a moment."""
+    if department is not None:
+        return _part.c.runs_to < moment
+    return _order.c.id.in_(sa.select(work_order_part.c.order_id).where(work_order_part.c.runs_to < moment))
 
 
-def _due_before_condition(to: str, filters: OrderFilters) -> str:
-    if filters.department is not None:
-        return f"p.runs_to < {to}"
-    return f"o.id IN (SELECT order_id FROM work_order_part WHERE runs_to < {to})"  # noqa: S608 - our own words
+_IS_COMPLAINT = sa.func.coalesce(_case.c.category, _order.c.category) == inline(WRONGDOING)
+_IS_HIDDEN = _IS_COMPLAINT | (text_at(_RESTRICTION, "audience") == inline(CaseAudience.HIDDEN))
+_IS_RESCUE = (text_at(_RESTRICTION, "rescue") == inline("true")).is_(sa.true())
+# A department that had the case before it turned out to be a complaint may be the accused.
+_WAS_GIVEN_AS_IT_IS = (_order.c.category == inline(WRONGDOING)) | ~_IS_COMPLAINT
 
 
-def _sql_parameters(filters: OrderFilters) -> dict[str, Any]:
-    given = {
-        "department": filters.department,
-        "state": filters.state and filters.state.value,
-        "waiting": filters.waiting and filters.waiting.value,
-        "due_before": filters.due_before,
-        "case_ids": None if filters.case_ids is None else list(filters.case_ids),
-        "communities": None if filters.communities is None else list(filters.communities),
-        "assignee": filters.assignee,
-        "or_number": filters.or_number,
-        **filters.case,
-    }
-    place = {} if filters.after is None else filters.after._asdict()
-    given = {name: value for name, value in given.items() if value is not None}
-    if (reader := filters.reader) is not None:
-        given |= {
-            "sees_complaints": reader.has(*PROCEDURES[Procedure.COMPLAINT].sees - {Role.HOTLINE}),
-            "is_party": filters.department is not None and filters.department == reader.department,
-            "held": sorted(reader.roles),
-            "own": reader.department,
-        }
-    return {**given, **place, "limit": filters.limit + 1}
+def _is_visible_to(reader: Principal, department: str | None) -> Condition:
+    """Build the condition that leaves out hidden orders, as `visibility.may_see` does."""
+    is_party = sa.true() if department is not None and department == reader.department else sa.false()
+    sees_complaints = reader.has(*PROCEDURES[Procedure.COMPLAINT].sees - {Role.HOTLINE})
+    own_department = sa.literal(reader.department, sa.Text)
+    return sa.or_(
+        _IS_HIDDEN.is_not(sa.true()),
+        sa.and_(is_party, _IS_RESCUE),
+        sa.and_(
+            sa.true() if sees_complaints else sa.and_(is_party, _WAS_GIVEN_AS_IT_IS),
+            equals_any(text_at(_RESTRICTION, "accused_role"), sorted(reader.roles)).is_not(sa.true()),
+            (text_at(_RESTRICTION, "accused_department") == own_department).is_not(sa.true()),
+        ),
+    )
+
+
+def _fetch_details(connection: Connection, query: Query, **params: object) -> list[OrderDetails]:
+    return [_to_details(row) for row in fetch_values(connection, dict[str, Any], query, params)]
 
 
 def _to_details(row: dict[str, Any]) -> OrderDetails:

@@ -74,7 +74,7 @@ UPDATE planned_delivery AS planned SET send_at = later.send_at
 FROM json_to_recordset(%(rows)s::json) AS later (event_id uuid, person uuid, send_at timestamptz)
 WHERE planned.event_id = later.event_id AND planned.person = later.person
 """
-_REACH = "SELECT channels FROM reach WHERE person = %(person)s"
+_REACH = sa.text("SELECT channels FROM reach WHERE person = :person")
 
 
 class Reaches(Journal[Reach]):
@@ -131,8 +131,7 @@ def postpone(connection: Connection, later: Sequence[tuple[DueDelivery, datetime
 
 def reached_by(connection: Connection, person: UUID) -> tuple[DeliveryChannel, ...]:
     """Return the channels by which a person can be reached."""
-    rows = direct.rows(connection, _REACH, {"person": person})
-    return msgspec.convert(rows[0][0], tuple[DeliveryChannel, ...]) if rows else ()
+    return msgspec.convert(connection.scalar(_REACH, {"person": person}) or (), tuple[DeliveryChannel, ...])
 
 
 def _to_delivery(row: Sequence[Any]) -> DueDelivery:

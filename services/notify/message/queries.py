@@ -12,10 +12,10 @@ from chassis.refusal import Forbidden
 from contracts.notify.queries import ListMessages, PreviewTexts
 from contracts.notify.views import MessagePage, MessageView, TextPreview, TextPreviews
 from contracts.vocabulary import Role
-from services.notify.message import repository
+from services.notify.message import listing, repository
 from services.notify.message.kinds import DANGERS, KINDS, Kind
+from services.notify.message.listing import CURSORS, About, Cursor, Inbox, MessageRow
 from services.notify.message.message import UnfitNumber, reader_of
-from services.notify.message.repository import CURSORS, About, Cursor, MessageRow
 from services.notify.reference.repository import Category, names
 from services.notify.texts.keys import TEMPLATES
 from services.notify.texts.matters import MatterTemplate, path_of
@@ -36,22 +36,15 @@ def list_messages(database: Database, principal: Principal, query: ListMessages)
     if not 1 <= limit <= LARGEST_PAGE:
         raise UnfitNumber(f"from 1 to {LARGEST_PAGE}", field="limit")
     below = CURSORS.decode(query.cursor)
+    inbox = Inbox(person, _requested_kinds(query), principal.unconfirmed_since)
     with database.reading() as connection:
-        found = repository.page(
-            connection,
-            person,
-            unread_only=query.unread_only,
-            about=_requested_kinds(query),
-            below=below,
-            limit=limit + 1,
-            unconfirmed_since=principal.unconfirmed_since,
+        found = listing.list_page(
+            connection, inbox, unread_only=query.unread_only, below=below, limit=limit + 1
         )
         lines, further = CURSORS.page(found, limit, lambda last: Cursor(last.at, last.position))
         categories = names(connection, sorted({line.category for line in lines if line.category}))
         subjects = repository.subjects_of(connection, {line.case_id for line in lines if line.number})
-        unread = repository.count_unread(
-            connection, person, about=_requested_kinds(query), unconfirmed_since=principal.unconfirmed_since
-        )
+        unread = listing.count_unread(connection, inbox)
     return MessagePage(
         items=tuple(
             view(line, subjects.get(line.case_id), categories.get(line.category or "")) for line in lines

@@ -2,8 +2,7 @@
 
 from collections.abc import Collection
 from datetime import UTC, datetime
-from enum import StrEnum
-from typing import Annotated, ClassVar, NamedTuple
+from typing import ClassVar, NamedTuple
 from uuid import UUID
 
 import msgspec
@@ -11,7 +10,6 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 
-from chassis.cursors import Cursors
 from chassis.data import direct
 from chassis.data.store import Journal
 from chassis.data.table_store import TableStore
@@ -20,9 +18,7 @@ from services.notify.hooks import DELETE_ROWS
 from services.notify.message.followers import CaseFollowers
 from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.message import Note, Received
-from services.notify.message.secrecy import CONFIDENTIAL_SINCE
 from services.notify.message.timing import PAUSE
-from services.notify.texts.keys import AnyTemplate, template_of
 from services.notify.texts.subject import CaseSubject, SubjectChange
 
 metadata = sa.MetaData()
@@ -85,13 +81,6 @@ _SUBJECTS = """
 SELECT case_id, building, confidential, grid.name AS grid_name, reported_at, danger_kind
 FROM case_subject LEFT JOIN grid ON grid.code = case_subject.grid WHERE case_id = ANY(%(ids)s)
 """
-_PAGE = (
-    "SELECT message_id, template, case_id, number, category, at, read_at, position, vote_id, figures "
-    "FROM message WHERE person = :person{unread}{about}{below} ORDER BY at DESC, position DESC LIMIT :limit"
-)
-_UNREAD, _BELOW = " AND read_at IS NULL", " AND (at, position) < (:at, :position)"
-_NO_EARLIER_SECRET = f" AND ({CONFIDENTIAL_SINCE} <= :unconfirmed_since) IS NOT true"
-_COUNT_UNREAD = "SELECT count(*) FROM message WHERE person = :person AND read_at IS NULL{about}"
 # The inbox applies each event once; `ON CONFLICT` also covers events replayed by hand. Only people whom a
 # channel reaches have planned deliveries: for the others a batch costs no statement more.
 _TELL = """
@@ -121,24 +110,6 @@ _LATEST = sa.text(
     "SELECT case_id, number, category FROM message WHERE category IS NOT NULL "
     "ORDER BY message_id DESC LIMIT 1"
 )
-
-
-class About(StrEnum):
-    """The kinds of message to list for a client; each value is the SQL condition that selects them."""
-
-    CASES = " AND number <> ''"
-    CASES_AND_VOTES = " AND (number <> '' OR vote_id IS NOT NULL)"
-    EVERYTHING = ""
-
-
-class Cursor(NamedTuple):
-    """The last message of a page; the next page begins after it."""
-
-    at: datetime
-    position: Annotated[int, msgspec.Meta(ge=0, le=2**63 - 1)]
-
-
-CURSORS = Cursors(Cursor)
 
 
 class NewMessage(NamedTuple):
@@ -196,54 +167,6 @@ def subjects_of(connection: Connection, case_ids: Collection[UUID]) -> dict[UUID
     """Return the subjects of those cases that have one."""
     found = direct.values(connection, CaseSubject, _SUBJECTS, {"ids": list(case_ids)}) if case_ids else []
     return {each.case_id: each for each in found}
-
-
-class MessageRow(NamedTuple):
-    """A stored message, as read for a page."""
-
-    message_id: UUID
-    template: AnyTemplate
-    case_id: UUID
-    number: str
-    category: str | None
-    at: datetime
-    read_at: datetime | None
-    position: int
-    vote_id: UUID | None = None
-    figures: dict[str, int] | None = None
-
-
-def page(
-    connection: Connection,
-    person: UUID,
-    *,
-    unread_only: bool,
-    about: About,
-    below: Cursor | None,
-    limit: int,
-    unconfirmed_since: datetime | None = None,
-) -> list[MessageRow]:
-    """Return at most `limit` messages of a user, newest first."""
-    given: dict[str, object] = {"person": person, "limit": limit, "unconfirmed_since": unconfirmed_since}
-    if below is not None:
-        given |= below._asdict()
-    sql = _PAGE.format(
-        unread=_UNREAD if unread_only else "",
-        about=about + (_NO_EARLIER_SECRET if unconfirmed_since else ""),
-        below="" if below is None else _BELOW,
-    )
-    rows = connection.execute(sa.text(sql), given)
-    return [MessageRow(row[0], template_of(row[1]), *row[2:]) for row in rows]
-
-
-def count_unread(
-    connection: Connection, person: UUID, *, about: About, unconfirmed_since: datetime | None = None
-) -> int:
-    """Return the number of unread messages of a user."""
-    sql = _COUNT_UNREAD.format(about=about + (_NO_EARLIER_SECRET if unconfirmed_since else ""))
-    return int(
-        connection.scalar(sa.text(sql), {"person": person, "unconfirmed_since": unconfirmed_since}) or 0
-    )
 
 
 def latest_case(connection: Connection) -> tuple[UUID, str, str] | None:

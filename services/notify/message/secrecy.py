@@ -4,34 +4,60 @@ from collections.abc import Collection
 from datetime import datetime
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import ARRAY
 
-from chassis.data import direct
-
-# When the confidential report behind a row of `message` was made, or NULL. A case of which too little is
-# known counts as old and confidential. Somebody whose confidential report was merged is a supporter of its
-# main case; which one is not recorded here, so all that they support count.
-CONFIDENTIAL_SINCE = """(
-    SELECT min(coalesce(s.reported_at, 'epoch')) FROM (
-        SELECT message.case_id WHERE message.number <> ''
-        UNION ALL SELECT merged.case_id FROM message AS merged
-        WHERE merged.person = message.person AND merged.template = 'case.merged' AND EXISTS (
-            SELECT FROM case_circle c
-            WHERE c.case_id = message.case_id AND c.supporters @> to_jsonb(message.person))
-    ) AS reports LEFT JOIN case_subject s USING (case_id) WHERE s.confidential IS NOT false
-)"""
-_OF_EACH = f"""
-SELECT person, case_id, {CONFIDENTIAL_SINCE}
-FROM unnest(%(persons)s::uuid[], %(cases)s::uuid[], %(numbers)s::text[]) AS message (person, case_id, number)
-"""  # noqa: S608 - our own words
+from chassis.data.sql import Expression, inline
+from services.notify.message.repository import circles, messages, subjects
+from services.notify.texts.templates import Template
 
 SecretsSince = dict[tuple[UUID, UUID], datetime | None]
 
 
-def secrets_since(connection: Connection, messages: Collection[tuple[UUID, UUID, str]]) -> SecretsSince:
-    """Return `CONFIDENTIAL_SINCE` by person and case, for messages given as person, case and number."""
-    if not messages:
+def build_confidential_since(message: sa.FromClause) -> Expression:
+    """Build the subquery for when the confidential report behind a message was made; NULL if there is none.
+
+    A case of which too little is known counts as old and confidential. Somebody whose confidential report was
+    merged is a supporter of its main case. Which case that is is not recorded here, so all that they support
+    count.
+    """
+    merged = messages.alias("merged")
+    is_supporter = sa.exists().where(
+        circles.c.case_id == message.c.case_id,
+        circles.c.supporters.contains(sa.func.to_jsonb(message.c.person)),
+    )
+    own = sa.select(message.c.case_id).where(message.c.number != inline("")).correlate(message)
+    of_merged = sa.select(merged.c.case_id).where(
+        merged.c.person == message.c.person,
+        merged.c.template == inline(Template.MERGED),
+        is_supporter.correlate(message),
+    )
+    reports = sa.union_all(own, of_merged.correlate(message)).subquery("reports")
+    return (
+        sa.select(sa.func.min(sa.func.coalesce(subjects.c.reported_at, inline("epoch"))))
+        .select_from(reports.outerjoin(subjects, subjects.c.case_id == reports.c.case_id))
+        .where(subjects.c.confidential.is_not(sa.false()))
+        .scalar_subquery()
+    )
+
+
+_ASKED = (
+    sa.func.unnest(
+        sa.bindparam("persons", type_=ARRAY(sa.UUID)),
+        sa.bindparam("cases", type_=ARRAY(sa.UUID)),
+        sa.bindparam("numbers", type_=ARRAY(sa.Text)),
+    )
+    .table_valued("person", "case_id", "number")
+    .render_derived(name="asked")
+)
+_OF_EACH = sa.select(_ASKED.c.person, _ASKED.c.case_id, build_confidential_since(_ASKED))
+
+
+def secrets_since(connection: Connection, asked: Collection[tuple[UUID, UUID, str]]) -> SecretsSince:
+    """Return `build_confidential_since` by person and case, for messages given as person, case and number."""
+    if not asked:
         return {}
-    persons, cases, numbers = map(list, zip(*messages, strict=True))
-    rows = direct.rows(connection, _OF_EACH, {"persons": persons, "cases": cases, "numbers": numbers})
+    persons, cases, numbers = map(list, zip(*asked, strict=True))
+    rows = connection.execute(_OF_EACH, {"persons": persons, "cases": cases, "numbers": numbers})
     return {(person, case_id): since for person, case_id, since in rows}

@@ -7,9 +7,9 @@ from uuid import UUID, uuid4
 
 import msgspec
 import pytest
+import sqlalchemy as sa
 
 from chassis.context import Context
-from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import Principal
@@ -192,7 +192,7 @@ def test_recent_crews_are_found_without_reading_all_orders(database: Database) -
     with database.engine.begin() as connection:
         connection.exec_driver_sql(_COPIES)
         connection.exec_driver_sql("ANALYZE work_order, work_order_part")
-        plan = direct.rows(connection, f"EXPLAIN {_CREWS}", {"department": LEAD, "community": None})
+        plan = connection.execute(sa.text(f"EXPLAIN {_CREWS}"), {"department": LEAD, "community": None}).all()
     assert "work_order_part_newest" in str(plan)
     assert "Seq Scan" not in str(plan)
 

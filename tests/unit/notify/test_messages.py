@@ -10,9 +10,9 @@ from contracts.intake import events as intake
 from contracts.notify.commands import MarkRead
 from contracts.registry.events import AccountOpened
 from contracts.vocabulary import Building, DeadlineReason, Name, Role
+from services.notify.message.listing import MessageRow
 from services.notify.message.message import NoSuchMessage, NotAPerson, Received, UnfitNumber, read, reader_of
 from services.notify.message.queries import view
-from services.notify.message.repository import MessageRow
 from services.notify.message.rules import RULES, To
 from services.notify.reference.relations import Account, Relation
 from services.notify.reference.repository import Category

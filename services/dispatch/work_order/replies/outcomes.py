@@ -3,8 +3,8 @@
 from uuid import UUID
 
 import msgspec
+import sqlalchemy as sa
 
-from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
@@ -14,10 +14,10 @@ from services.dispatch.work_order.callers import department_of
 from services.dispatch.work_order.replies.senders import Sender, command_id_of
 
 RECONCILED = "reconciled"
-_ANSWER = """
-SELECT (SELECT reply FROM command_log WHERE command_id = %(id)s),
-       (SELECT code FROM refused_reply WHERE command_id = %(id)s)
-"""
+_ANSWER = sa.text("""
+SELECT (SELECT reply FROM command_log WHERE command_id = :id),
+       (SELECT code FROM refused_reply WHERE command_id = :id)
+""")
 
 
 class _Receipt(msgspec.Struct):
@@ -31,7 +31,7 @@ def answer_to(database: Database, principal: Principal, query: GetAnswer) -> Ans
     """Return the answer to a message of the caller's department. Raises: Forbidden."""
     command_id = command_id_of(Sender(department_of(principal), query.message_id))
     with database.reading() as connection:
-        ((reply, code),) = direct.rows(connection, _ANSWER, {"id": command_id})
+        reply, code = connection.execute(_ANSWER, {"id": command_id}).one()
     view = AnswerView(in_reply_to=query.message_id, code=code)
     if reply is None:
         return view
