@@ -84,7 +84,7 @@ class FindOrderToConclude(DispatchQuery[UUID | None]):
 
 
 class ResultTexts(msgspec.Struct, frozen=True, kw_only=True):
-    """The lead departments' results, by order."""
+    """The lead departments' results, by the id of the order or case that was asked for."""
 
     texts: dict[UUID, str]
 
@@ -94,6 +94,13 @@ class ListResultTexts(DispatchQuery[ResultTexts]):
 
     method: ClassVar[str] = "result_texts"
     order_ids: tuple[UUID, ...]
+
+
+class ListLatestResults(DispatchQuery[ResultTexts]):
+    """The latest result of each of these cases that the caller may read, as `ListOrdersOfCase` shows it."""
+
+    method: ClassVar[str] = "latest_results"
+    case_ids: tuple[UUID, ...]
 
 
 class GetAnswer(DispatchQuery[AnswerView]):

@@ -1,5 +1,6 @@
 """Queries on answered questions, the city's tickets and a previous system's cases."""
 
+from datetime import date
 from typing import Annotated, ClassVar
 from uuid import UUID
 
@@ -14,6 +15,7 @@ from contracts.intake.views.hotline import (
     KnownAnswers,
     SheetKind,
     TicketCases,
+    TicketResults,
 )
 from contracts.limits import Search, limited
 
@@ -64,6 +66,14 @@ class FindTickets(IntakeQuery[TicketCases]):
 
     method: ClassVar[str] = "find_city_tickets"
     tickets: tuple[str, ...]
+
+
+class FindTicketResults(IntakeQuery[TicketResults]):
+    """The city's tickets that were imported on the day `imported_on`, or else those with these numbers."""
+
+    method: ClassVar[str] = "find_ticket_results"
+    tickets: tuple[str, ...] = ()
+    imported_on: date | None = None
 
 
 class RecogniseDangers(IntakeQuery[tuple[int, ...]]):

@@ -1,8 +1,8 @@
-"""Imports a sheet's rows through the services, and fetches the results of tickets."""
+"""Imports a sheet's rows through the services."""
 
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from datetime import date, datetime, timedelta
+from collections.abc import Callable, Mapping, Sequence
+from datetime import datetime
 from functools import cache, partial
 from itertools import islice
 from uuid import UUID
@@ -13,7 +13,6 @@ from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from chassis.tables.errors import Unreadable
 from chassis.tables.values import is_phone, normalise_phone
 from chassis.working_calendar import Calendar, Hours, Year
-from contracts.dispatch.queries import ListOrdersOfCase
 from contracts.intake.commands.hotline import (
     AddHistory,
     ChangeTicketDeadline,
@@ -23,8 +22,6 @@ from contracts.intake.commands.hotline import (
     UpdateTicket,
 )
 from contracts.intake.hotline_queries import FindRaisedDangers, FindTickets
-from contracts.intake.queries import GetCase, GetTimeline, ListCases
-from contracts.intake.views.cases import TimelineEntry
 from contracts.intake.views.hotline import (
     REMARKS,
     HistoricalCase,
@@ -39,14 +36,12 @@ from contracts.registry.commands.people import NoteCaller
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import GetCalendarYear, ListCategories, ListDepartments, ListPlaces
 from contracts.tables import TableMatch
-from contracts.vocabulary import Name, Role
 from gateway.app_services import app_services, send_command, send_query
 from gateway.emergencies import current_places
 from gateway.gazetteer import Gazetteer
 from gateway.http.headers import derived_id
-from gateway.tickets import dangers, results, rows
-from gateway.tickets.numbers import clashes
-from gateway.tickets.plan import Entry, Placing, Plan, plan_of, unplaced
+from gateway.tickets import dangers, rows
+from gateway.tickets.plan import Entry, Placing, Plan, plan_of
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 from gateway.tickets.sheet import Sheet, columns_to_remember
 
@@ -55,7 +50,6 @@ _WITHIN_S = 20.0
 # With the longest texts, these still fit into one message; and reports wait for one such part at most.
 _PART, _PART_TIMEOUT_S = 200, 30.0
 _MOST_FAULTS, _SAMPLES = 2_000, 3
-_PAGE = 100
 
 
 class RowSample(msgspec.Struct, frozen=True, kw_only=True):
@@ -395,83 +389,6 @@ def _coder() -> Callable[[HistoricalCase], HistoricalCase]:
     return lambda case: msgspec.structs.replace(
         case, category_code=categories.find([case.category]), lead=departments.find([case.department])
     )
-
-
-def results_of(sheet: Sheet) -> bytes:
-    """Return a sheet of tickets as a workbook with the result of each."""
-    numbers = {line.number: rows.number_in(line) or "" for line in sheet.lines}
-    known, names = _cases_of(list(numbers.values())), app_services().names.get() or {}
-    tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
-    placing = Placing(current_places(), {})
-    faults += (
-        unplaced(each)
-        for each in tickets
-        if ticket_key(each.number) not in known and not placing.grid_of(each)
-    )
-    clashing = clashes(tickets, known)
-    causes = {each.row: each.cause for each in (*faults, *clashing.values())}
-    # Of rows with one number, the case belongs to the one that an import takes, or else to the first.
-    owners = {ticket_key(each.number): each.row for each in tickets}
-    written = {row: results.not_imported(causes.get(row)) for row in numbers}
-    for row, number in numbers.items():
-        key = ticket_key(number)
-        if (
-            (ticket := known.get(key)) is not None
-            and owners.setdefault(key, row) == row
-            and row not in clashing
-        ):
-            written[row] = _cells_of(ticket, names)
-    return results.workbook_of(sheet, written)
-
-
-def results_of_day(day: date) -> bytes:
-    """Return a workbook with the result of each ticket that was imported on a day, by the city's number."""
-    # Only a case's own view says whether it was made of a ticket.
-    views = (send_query(GetCase(case_id=each)) for each in _reported_on(day))
-    known = _cases_of([each.city_ticket.number for each in views if each.city_ticket is not msgspec.UNSET])
-    names = app_services().names.get() or {}
-    return results.list_of({known[key].ticket: _cells_of(known[key], names) for key in sorted(known)})
-
-
-def _reported_on(day: date) -> Iterator[UUID]:
-    query = ListCases(since=day, until=day + timedelta(days=1), limit=_PAGE)
-    while True:
-        page = send_query(query)
-        yield from (each.case_id for each in page.items)
-        if page.next_cursor is None:
-            return
-        query = msgspec.structs.replace(query, cursor=page.next_cursor)
-
-
-def _cells_of(ticket: TicketCase, names: Mapping[str, Name]) -> tuple[str, ...]:
-    if ticket.state == "cancelled" and (last_words := _last_words(ticket)):
-        return results.ended_by_hotline(ticket, last_words)
-    lead = ticket.lead or ""
-    department = names[lead].zh if lead in names else lead
-    return results.cells_of(ticket, department=department, result=_result_of(ticket))
-
-
-def _last_words(ticket: TicketCase) -> TimelineEntry | None:
-    """Return what the hotline last added before it withdrew a case. A withdrawal has no words of its own."""
-    if ticket.handled_as != ticket.case_id:
-        return None
-    steps = [
-        each
-        for each in send_query(GetTimeline(case_id=ticket.case_id)).entries
-        if each.step == "restore" or (each.role == Role.HOTLINE and each.step in {"add_text", "withdraw"})
-    ]
-    is_ended = [each.step for each in steps[-2:]] == ["add_text", "withdraw"]
-    # The timeline of a confidential case comes without its words.
-    return steps[-2] if is_ended and "text" in steps[-2].detail else None
-
-
-def _result_of(ticket: TicketCase) -> str:
-    """Return the department's latest result with its corrections, unless it was sent back for rework."""
-    if ticket.state not in results.WITH_RESULT:
-        return ""
-    orders = send_query(ListOrdersOfCase(case_id=ticket.handled_as)).items
-    result = next((each.result_text for each in orders if each.result_text), "")
-    return result and "\n更正：".join((result, *ticket.corrections))
 
 
 def _cases_of(numbers: Sequence[str]) -> dict[str, TicketCase]:

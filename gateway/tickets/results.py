@@ -11,8 +11,7 @@ from openpyxl.utils import get_column_letter
 from chassis.local_time import SHANGHAI
 from chassis.spreadsheet import clean_xml_text
 from chassis.tables.cells import Cell
-from contracts.intake.views.cases import TimelineEntry
-from contracts.intake.views.hotline import TicketCase
+from contracts.intake.views.hotline import TicketCase, TicketWithdrawal
 from contracts.states import CaseState
 from contracts.terms import TERMS
 from gateway.tickets.rows import SheetCause
@@ -58,9 +57,9 @@ def cells_of(ticket: TicketCase, *, department: str, result: str) -> tuple[str, 
     )
 
 
-def ended_by_hotline(ticket: TicketCase, words: TimelineEntry) -> tuple[str, ...]:
+def ended_by_hotline(ticket: TicketCase, withdrawal: TicketWithdrawal) -> tuple[str, ...]:
     """Return what a ticket that the hotline has returned, answered or withdrawn says under `HEADINGS`."""
-    return (ticket.number, "热线已处理", "", words.detail["text"], _minute(words.at), "")
+    return (ticket.number, "热线已处理", "", withdrawal.text, _minute(withdrawal.at), "")
 
 
 def _minute(at: datetime | None) -> str:

@@ -116,6 +116,20 @@ class TicketCases(msgspec.Struct, frozen=True, kw_only=True):
     names: dict[str, Name] = {}
 
 
+class TicketWithdrawal(msgspec.Struct, frozen=True, kw_only=True):
+    """The text that the hotline last added before it withdrew a ticket's case, and when it added it."""
+
+    text: str
+    at: datetime
+
+
+class TicketResults(msgspec.Struct, frozen=True, kw_only=True):
+    """Tickets, and by case id the `withdrawals` of those that the hotline has ended itself."""
+
+    items: tuple[TicketCase, ...]
+    withdrawals: dict[UUID, TicketWithdrawal] = {}
+
+
 class ColumnMapping(msgspec.Struct, frozen=True, kw_only=True):
     """The heading from which each field is read; an empty one if the field is not read."""
 

@@ -21,7 +21,7 @@ from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 from gateway.schemas.fields import Day, Nothing, QueryFlag, Strict, Text
 from gateway.schemas.tables import SheetForm, pop_choice, pop_pairs
-from gateway.tickets import importing, sheet
+from gateway.tickets import exporting, importing, sheet
 from gateway.tickets.importing import SheetReport
 
 routes = Routes("tickets", "The tickets of the city's 12345 platform, and a previous system's cases.")
@@ -91,14 +91,14 @@ def city_ticket_results(form: dict[str, Any]) -> Response:
     """Return the spreadsheet of tickets in the part `file` as .xlsx, with each result in its row."""
     found = _read_sheet(form, SheetKind.TICKETS)
     found.match.require_settled()
-    return _workbook(importing.results_of(found), "12345-results")
+    return _workbook(exporting.export_sheet(found), "12345-results")
 
 
 @routes.view("GET", "/city-tickets/results", _HOTLINE, query=DayOfImport, binary=(_XLSX,))
 def city_ticket_results_of_day(query: dict[str, Any]) -> Response:
     """Return the results of the tickets that were imported on one day as .xlsx, by the city's number."""
     day = query["on"] or local_day(system_time())
-    return _workbook(importing.results_of_day(day), f"12345-results-{day}")
+    return _workbook(exporting.export_day(day), f"12345-results-{day}")
 
 
 def _workbook(content: bytes, name: str) -> Response:

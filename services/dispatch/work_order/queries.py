@@ -17,6 +17,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.queries import (
     FindOrderToConclude,
     GetOrder,
+    ListLatestResults,
     ListOrders,
     ListOrdersOfCase,
     ListResultTexts,
@@ -128,6 +129,17 @@ def result_texts(database: Database, principal: Principal, query: ListResultText
         found = reads.with_results(connection, query.order_ids)
     seen = (each for each in found if may_see(principal, each) and may_read(principal, each))
     return ResultTexts(texts={each.order.id: each.papers.result_text or "" for each in seen})
+
+
+def list_latest_results(database: Database, principal: Principal, query: ListLatestResults) -> ResultTexts:
+    """Return the latest result of each case. The gateway asks intake first which cases the hotline sees."""
+    is_hotline = principal.has(Role.HOTLINE)
+    with database.reading() as connection:
+        found = reads.list_completed_of_cases(connection, query.case_ids)
+    readable = (
+        each for each in found if (is_hotline or may_see(principal, each)) and may_read(principal, each)
+    )
+    return ResultTexts(texts={each.order.case_id: each.papers.result_text or "" for each in readable})
 
 
 def count_open(database: Database) -> dict[str, int]:
@@ -256,5 +268,6 @@ QUERIES = (
     answer(ListOrders, list_orders),
     answer(ListOrdersOfCase, orders_of_case),
     answer(FindOrderToConclude, proceedings.find_order_to_conclude),
+    answer(ListLatestResults, list_latest_results),
     answer(ListResultTexts, result_texts),
 )

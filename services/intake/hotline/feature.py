@@ -2,7 +2,16 @@
 
 from chassis.features import NAMES_STAFF, Feature, erased, impersonal, kept
 from services.intake.hooks import DELETE_HASHES, ERASE_MENTIONS
-from services.intake.hotline import columns, dangers, deletion, history, progress, questions, tickets
+from services.intake.hotline import (
+    columns,
+    dangers,
+    deletion,
+    history,
+    progress,
+    questions,
+    ticket_results,
+    tickets,
+)
 
 HOTLINE = Feature(
     commands=(
@@ -15,6 +24,7 @@ HOTLINE = Feature(
     queries=(
         *questions.QUERIES,
         *tickets.QUERIES,
+        *ticket_results.QUERIES,
         *dangers.QUERIES,
         *progress.QUERIES,
         *columns.QUERIES,

@@ -171,17 +171,17 @@ def _load_ticket(number: str, uow: UnitOfWork) -> Ticket:
 
 def open_tickets(database: Database, principal: Principal, _query: ListTickets) -> TicketCases:
     """Return the tickets that the city still waits for. Raises: Forbidden."""
-    _check_reader(principal)
+    check_reader(principal)
     with database.reading() as connection:
-        return _views(connection, Tickets.read(connection, _OPEN, {}), principal)
+        return build_views(connection, Tickets.read(connection, _OPEN, {}), principal)
 
 
 def find_tickets(database: Database, principal: Principal, query: FindTickets) -> TicketCases:
     """Return the tickets with these numbers. Raises: Forbidden."""
-    _check_reader(principal)
+    check_reader(principal)
     keys = [ticket_key(each) for each in query.tickets if "\0" not in each]
     with database.reading() as connection:
-        return _views(connection, Tickets.read(connection, _NUMBERED, {"keys": keys}), principal)
+        return build_views(connection, Tickets.read(connection, _NUMBERED, {"keys": keys}), principal)
 
 
 def ticket_caller(database: Database, principal: Principal, query: GetTicketCaller) -> ReporterToCall:
@@ -199,12 +199,14 @@ def ticket_caller(database: Database, principal: Principal, query: GetTicketCall
     return ReporterToCall(account_id=case.reporter_id, number=case.number)
 
 
-def _check_reader(principal: Principal) -> None:
+def check_reader(principal: Principal) -> None:
+    """Check that the caller may read tickets. Raises: Forbidden."""
     if not principal.has(Role.HOTLINE, Role.DISPATCHER):
         raise Forbidden
 
 
-def _views(connection: Connection, found: Sequence[Ticket], principal: Principal) -> TicketCases:
+def build_views(connection: Connection, found: Sequence[Ticket], principal: Principal) -> TicketCases:
+    """Return the tickets that the caller may see, each with the state of its case."""
     cases = reads.cases_of(connection, [each.case_id for each in found])
     main_ids = {case_id: reads.main_of(connection, case) or case_id for case_id, case in cases.items()}
     cases |= reads.cases_of(connection, set(main_ids.values()) - cases.keys())

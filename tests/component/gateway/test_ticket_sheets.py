@@ -8,21 +8,20 @@ from types import SimpleNamespace
 from uuid import uuid4
 
 import pytest
-from msgspec import UNSET
 from openpyxl import load_workbook
 
 from bench.generated.tickets import make_tickets, make_workbook
 from chassis.local_time import SHANGHAI
 from chassis.tables.errors import InvalidFile
+from contracts.dispatch.queries import ListLatestResults
 from contracts.intake.commands.hotline import ChangeTicketDeadline, RememberColumns
-from contracts.intake.hotline_queries import FindTickets
-from contracts.intake.queries import GetCase, GetTimeline, ListCases
-from contracts.intake.views.hotline import SheetKind
+from contracts.intake.hotline_queries import FindTicketResults, FindTickets
+from contracts.intake.views.hotline import SheetKind, TicketWithdrawal
 from contracts.tables import TableChoice
 from contracts.vocabulary import RefusalReason
 from gateway import emergencies
 from gateway.gazetteer import Gazetteer
-from gateway.tickets import importing, results, rows, sheet
+from gateway.tickets import exporting, importing, results, rows, sheet
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 
 Rows = Sequence[Sequence[object]]
@@ -271,7 +270,22 @@ def test_the_remarks_count_as_part_of_the_text(remarks, text, confidential):
 def a_case(**changes):
     empty = dict.fromkeys(("lead", "refusal", "closed_at", "score", "due_at", "text_digest", "urgency"))
     usual = {"ticket": "A1", "number": "N1", "state": "reported", "excerpt": "路灯不亮", "withheld": False}
-    return SimpleNamespace(**empty | usual | changes)
+    return SimpleNamespace(**empty | usual | {"case_id": None, "handled_as": None} | changes)
+
+
+def answer_exports(monkeypatch, found, withdrawals=None, texts=None):
+    """Answer the queries of an export, and return the list in which they are noted."""
+    asked = []
+
+    def answer(query):
+        asked.append(query)
+        if isinstance(query, ListLatestResults):
+            return SimpleNamespace(texts={each: texts[each] for each in query.case_ids})
+        return SimpleNamespace(items=found, withdrawals=withdrawals or {})
+
+    monkeypatch.setattr(exporting, "send_query", answer)
+    monkeypatch.setattr(exporting, "app_services", lambda: SimpleNamespace(names=SimpleNamespace(get=dict)))
+    return asked
 
 
 @pytest.mark.parametrize(
@@ -289,11 +303,11 @@ def a_case(**changes):
 def test_another_complaint_under_a_known_number_is_not_taken_for_imported(monkeypatch, case, text, is_same):
     answers = {FindTickets: SimpleNamespace(items=[case])}
     monkeypatch.setattr(importing, "send_query", lambda query: answers.get(type(query), ()))
-    monkeypatch.setattr(importing, "app_services", lambda: SimpleNamespace(names=SimpleNamespace(get=dict)))
+    answer_exports(monkeypatch, [case])
     given = read(text_file([["工单编号", "诉求内容", "办理期限"], ["A1", text, "2026-03-09"]]))
     report = importing.import_tickets(given, {}, key=uuid4(), dry_run=True)
     assert (report.known, report.rescheduled, report.faulty) == ((1, 1, 0) if is_same else (0, 0, 1))
-    _, row = load_workbook(io.BytesIO(importing.results_of(given))).worksheets[0].values
+    _, row = load_workbook(io.BytesIO(exporting.export_sheet(given))).worksheets[0].values
     assert row[3:5] == (("N1", "已上报") if is_same else (None, "未导入：编号已用于内容不同的工单"))
 
 
@@ -309,13 +323,9 @@ def test_a_ticket_is_renumbered_only_if_one_new_row_has_its_words(monkeypatch, o
 def test_a_row_that_was_not_imported_says_why_and_never_shows_the_case_of_another(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    known = SimpleNamespace(items=[a_case()])
-    monkeypatch.setattr(
-        importing, "send_query", lambda query: known if isinstance(query, FindTickets) else ()
-    )
-    monkeypatch.setattr(importing, "app_services", lambda: SimpleNamespace(names=SimpleNamespace(get=dict)))
+    answer_exports(monkeypatch, [a_case()])
     given = [["工单编号", "诉求内容"], ["A1", "无"], ["A1", "路灯不亮"], ["A1", "漏水"], ["A2", "噪声"]]
-    page = load_workbook(io.BytesIO(importing.results_of(read(text_file(given))))).worksheets[0]
+    page = load_workbook(io.BytesIO(exporting.export_sheet(read(text_file(given))))).worksheets[0]
     assert [row[2:4] for row in page.iter_rows(min_row=2, values_only=True)] == [
         (None, "未导入：没有内容"),
         ("N1", "已上报"),
@@ -324,54 +334,26 @@ def test_a_row_that_was_not_imported_says_why_and_never_shows_the_case_of_anothe
     ]
 
 
-@pytest.mark.parametrize(
-    ("story", "words"),
-    [
-        ("hotline add_text 又来电, hotline add_text 属郊区, hotline withdraw", "属郊区"),
-        ("hotline add_text 属郊区, dispatcher add_text 已核实, hotline withdraw", "属郊区"),
-        ("hotline add_text 又来电, reporter withdraw", None),
-        ("hotline add_text 属郊区, hotline withdraw, hotline restore, hotline withdraw", None),
-        ("hotline add_text 属郊区, hotline withdraw, reporter restore, system lapse", None),
-        ("hotline add_text, hotline withdraw", None),
-    ],
-)
-def test_the_city_reads_the_words_with_which_the_hotline_withdrew_a_ticket(monkeypatch, story, words):
-    at = datetime(2026, 3, 2, 9, tzinfo=SHANGHAI)
-    ticket = a_case(state="cancelled", case_id=1, handled_as=1)
-    entries = [
-        SimpleNamespace(at=at, role=role, step=step, detail={"text": text[0]} if text else {})
-        for role, step, *text in map(str.split, story.split(","))
+def test_the_results_of_a_day_take_one_query_of_each_service(monkeypatch):
+    at, ids = datetime(2026, 3, 2, 9, tzinfo=SHANGHAI), [uuid4() for _ in range(4)]
+    found = [
+        a_case(
+            ticket=f"A{index}", state=state, case_id=ids[index], handled_as=ids[index], corrections=("两盏",)
+        )
+        for index, state in enumerate(("closed", "answered", "in_progress", "cancelled"))
     ]
-    answers = {FindTickets: SimpleNamespace(items=[ticket]), GetTimeline: SimpleNamespace(entries=entries)}
-    monkeypatch.setattr(importing, "send_query", lambda query: answers.get(type(query), ()))
-    monkeypatch.setattr(importing, "app_services", lambda: SimpleNamespace(names=SimpleNamespace(get=dict)))
-    back = importing.results_of(read(text_file([["工单编号", "诉求内容"], ["A1", "路灯不亮"]])))
-    _, row = load_workbook(io.BytesIO(back)).worksheets[0].values
-    assert row[3:7] == (
-        ("热线已处理", None, words, "2026-03-02 09:00") if words else ("已撤销", None, None, None)
-    )
+    withdrawals = {ids[3]: TicketWithdrawal(text="属郊区", at=at)}
+    asked = answer_exports(monkeypatch, found[::-1], withdrawals, dict.fromkeys(ids, "已修好"))
 
+    _, *written = load_workbook(io.BytesIO(exporting.export_day(DAY))).worksheets[0].values
 
-def test_the_results_of_a_day_have_the_tickets_of_every_page_and_no_other_calls(monkeypatch):
-    made_of, empty = {1: "A2", 2: None, 3: "A1"}, dict.fromkeys(("lead", "refusal", "closed_at", "score"))
-
-    def answer(query):
-        if isinstance(query, ListCases):
-            assert (query.since, query.until) == (DAY, date(2026, 3, 3))
-            ids, cursor = ([3], None) if query.cursor else ([1, 2], "next")
-            return SimpleNamespace(items=[SimpleNamespace(case_id=each) for each in ids], next_cursor=cursor)
-        if isinstance(query, GetCase):
-            number = made_of[query.case_id]
-            return SimpleNamespace(city_ticket=SimpleNamespace(number=number) if number else UNSET)
-        found = [
-            SimpleNamespace(ticket=each, number="N", state="reported", **empty) for each in query.tickets
-        ]
-        return SimpleNamespace(items=found)
-
-    monkeypatch.setattr(importing, "send_query", answer)
-    monkeypatch.setattr(importing, "app_services", lambda: SimpleNamespace(names=SimpleNamespace(get=dict)))
-    page = load_workbook(io.BytesIO(importing.results_of_day(DAY))).worksheets[0]
-    assert [row[0] for row in page.values] == ["工单编号", "A1", "A2"]
+    assert [(row[0], row[2], row[4]) for row in written] == [
+        ("A0", "已结案", "已修好\n更正：两盏"),
+        ("A1", "待核查", "已修好\n更正：两盏"),
+        ("A2", "处置中", None),
+        ("A3", "热线已处理", "属郊区"),
+    ]
+    assert asked == [FindTicketResults(imported_on=DAY), ListLatestResults(case_ids=tuple(sorted(ids[:2])))]
 
 
 def test_every_reason_for_a_refusal_has_words_for_the_city() -> None:

@@ -59,6 +59,7 @@ QUERIES = (
     queries.FindAnswers(text=_QUESTION),
     queries.ListTickets(),
     queries.FindProgress(number="140303-20260302-000001"),
+    queries.FindTicketResults(tickets=(_TICKET,)),
     queries.FindTickets(tickets=(_TICKET,)),
     queries.RecogniseDangers(texts=("电表箱着火了",)),
     queries.FindRaisedDangers(digests=(_DIGEST,)),

@@ -213,6 +213,7 @@ QUERIES = (
     dispatch.CountDesks(),
     dispatch.ListOrdersOfCase(case_id=CASE),
     dispatch.FindOrderToConclude(case_id=CASE),
+    dispatch.ListLatestResults(case_ids=(CASE,)),
     dispatch.ListResultTexts(order_ids=(CASE,)),
     dispatch.GetAnswer(message_id=CASE),
     dispatch.GetLedger(case_id=CASE),

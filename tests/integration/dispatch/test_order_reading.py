@@ -10,6 +10,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.queries import (
     FindFilesInOrders,
     GetOrder,
+    ListLatestResults,
     ListOrders,
     ListOrdersOfCase,
     ListResultTexts,
@@ -83,6 +84,14 @@ def test_results_are_exported_only_to_those_who_may_see_their_orders(database: D
     query = ListResultTexts(order_ids=(ORDER,))
     assert queries.result_texts(database, DISPATCHER, query).texts == {ORDER: TEXT}
     assert queries.result_texts(database, officer(STRANGER), query).texts == {}
+
+
+def test_the_latest_results_of_cases_are_read_by_the_hotline_and_not_by_strangers(database: Database) -> None:
+    complete_one(database)
+    query = ListLatestResults(case_ids=(an_id("case"), an_id("another case")))
+    hotline = Principal(subject="hotline", roles=frozenset({"hotline"}))
+    assert queries.list_latest_results(database, hotline, query).texts == {an_id("case"): TEXT}
+    assert queries.list_latest_results(database, officer(STRANGER), query).texts == {}
 
 
 def test_a_result_that_completes_nothing_yet_is_not_shown(database: Database) -> None:

@@ -8,9 +8,11 @@ import msgspec
 import pytest
 import sqlalchemy as sa
 
+from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound
 from contracts.intake import hotline_queries as asks
+from contracts.intake.commands.cases import WithdrawCase
 from contracts.intake.commands.corrections import AddText
 from contracts.intake.commands.hotline import (
     AddHistory,
@@ -19,6 +21,7 @@ from contracts.intake.commands.hotline import (
     RecordQuestion,
     RemoveHistory,
     Renumbering,
+    UpdateTicket,
     WithdrawQuestion,
 )
 from contracts.intake.commands.notes import WriteReply
@@ -28,6 +31,7 @@ from contracts.intake.views.hotline import HistoricalCase, ProgressOfCase, Ticke
 from services.intake.case.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.queries import get_case
 from services.intake.hotline import history, progress, questions, tickets
+from services.intake.hotline.ticket_results import find_ticket_results
 from services.intake.triage.nearby import nearby_cases
 from tests.integration.intake.district import (
     CLERK,
@@ -193,6 +197,27 @@ def test_a_merged_ticket_stays_open_with_its_main_case_and_a_confidential_one_sh
     assert (secret.ticket, TEXT[:5] in secret.excerpt) == ("2", False)
     assert (secret.withheld, secret.text_digest, followed.withheld) == (True, None, False)
     assert (followed.handled_as, followed.state, followed.excerpt) == (main.case_id, "classified", TEXT)
+
+
+def test_results_are_found_by_number_or_day_with_the_readable_texts_of_withdrawals(intake: Intake) -> None:
+    plain, secret, _ = imported(intake, a_ticket("1"), a_ticket("2"), a_ticket("3"))
+    reported(intake)
+    for each in (plain, secret):
+        receipt(intake.ask((AddText(command_id=uuid4(), case_id=each.case_id, text="属郊区"), HOTLINE))[0])
+        receipt(intake.ask((WithdrawCase(command_id=uuid4(), case_id=each.case_id), HOTLINE))[0])
+    secrecy = UpdateTicket(command_id=uuid4(), ticket="2", urgency="", confidential=True)
+    assert isinstance(intake.ask((secrecy, HOTLINE))[0], bytes)
+    today = local_day(get_case(intake.database, HOTLINE, GetCase(case_id=plain.case_id)).reported_at)
+
+    def find(**fields: Any) -> tuple[set[str], dict[UUID, str]]:
+        found = find_ticket_results(intake.database, HOTLINE, asks.FindTicketResults(**fields))
+        return {each.ticket for each in found.items}, {
+            key: each.text for key, each in found.withdrawals.items()
+        }
+
+    assert find(imported_on=today) == ({"1", "2", "3"}, {plain.case_id: "属郊区"})
+    assert find(imported_on=today - timedelta(days=1)) == (set(), {})
+    assert find(tickets=("3", "4")) == ({"3"}, {})
 
 
 PAST = (

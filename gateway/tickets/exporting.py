@@ -1,0 +1,75 @@
+"""Fetches the results of tickets from intake and dispatch, for the workbook that goes back to the city."""
+
+from collections.abc import Sequence
+from datetime import date
+from uuid import UUID
+
+from contracts.dispatch.queries import ListLatestResults
+from contracts.intake.hotline_queries import FindTicketResults
+from contracts.intake.views.hotline import TicketResults, ticket_key
+from gateway.app_services import app_services, send_query
+from gateway.emergencies import current_places
+from gateway.tickets import results, rows
+from gateway.tickets.numbers import clashes
+from gateway.tickets.plan import Placing, unplaced
+from gateway.tickets.sheet import Sheet
+
+# This many of the longest results still fit into one message.
+_BATCH_SIZE = 500
+
+
+def export_sheet(sheet: Sheet) -> bytes:
+    """Return a sheet of tickets as a workbook with the result of each."""
+    numbers = {line.number: rows.number_in(line) or "" for line in sheet.lines}
+    found = send_query(FindTicketResults(tickets=tuple(numbers.values())))
+    known, cells = {ticket_key(each.ticket): each for each in found.items}, _build_cells(found)
+    tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
+    placing = Placing(current_places(), {})
+    faults += (
+        unplaced(each)
+        for each in tickets
+        if ticket_key(each.number) not in known and not placing.grid_of(each)
+    )
+    clashing = clashes(tickets, known)
+    causes = {each.row: each.cause for each in (*faults, *clashing.values())}
+    # Of rows with one number, the case belongs to the one that an import takes, or else to the first.
+    owners = {ticket_key(each.number): each.row for each in tickets}
+    written = {row: results.not_imported(causes.get(row)) for row in numbers}
+    for row, number in numbers.items():
+        key = ticket_key(number)
+        if key in known and owners.setdefault(key, row) == row and row not in clashing:
+            written[row] = cells[key]
+    return results.workbook_of(sheet, written)
+
+
+def export_day(day: date) -> bytes:
+    """Return a workbook with the result of each ticket that was imported on a day, by the city's number."""
+    found = send_query(FindTicketResults(imported_on=day))
+    numbers, cells = {ticket_key(each.ticket): each.ticket for each in found.items}, _build_cells(found)
+    return results.list_of({numbers[key]: cells[key] for key in sorted(numbers)})
+
+
+def _build_cells(found: TicketResults) -> dict[str, tuple[str, ...]]:
+    """Return the result cells of each ticket by its key, without results that were sent back for rework."""
+    names = app_services().names.get() or {}
+    texts = _fetch_results(
+        sorted({each.handled_as for each in found.items if each.state in results.WITH_RESULT})
+    )
+    cells = {}
+    for ticket in found.items:
+        key, lead, text = ticket_key(ticket.ticket), ticket.lead or "", texts.get(ticket.handled_as, "")
+        if withdrawal := found.withdrawals.get(ticket.case_id):
+            cells[key] = results.ended_by_hotline(ticket, withdrawal)
+        else:
+            result = text and "\n更正：".join((text, *ticket.corrections))
+            department = names[lead].zh if lead in names else lead
+            cells[key] = results.cells_of(ticket, department=department, result=result)
+    return cells
+
+
+def _fetch_results(case_ids: Sequence[UUID]) -> dict[UUID, str]:
+    """Return the latest result of each case."""
+    texts: dict[UUID, str] = {}
+    for start in range(0, len(case_ids), _BATCH_SIZE):
+        texts |= send_query(ListLatestResults(case_ids=tuple(case_ids[start : start + _BATCH_SIZE]))).texts
+    return texts

@@ -1,0 +1,83 @@
+"""Reads how the cases of tickets stand, for the workbook that goes back to the city."""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from datetime import timedelta
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.engine import Database
+from chassis.data.sql import equals_any
+from chassis.local_time import first_moment
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from contracts.intake.hotline_queries import FindTicketResults
+from contracts.intake.views.cases import TimelineEntry
+from contracts.intake.views.hotline import TicketResults, TicketWithdrawal, ticket_key
+from contracts.vocabulary import Role
+from services.intake.case import reads
+from services.intake.case.advancing import Entry
+from services.intake.case.disclosure import disclosure_for
+from services.intake.case.models import cases, timeline
+from services.intake.case.repository import Timeline
+from services.intake.case.states import State, Step
+from services.intake.case.views import timeline_view
+from services.intake.hotline.tickets import Tickets, build_views, check_reader, tickets
+
+_ADDED_AND_WITHDRAWN = [Step.ADD_TEXT, Step.WITHDRAW]
+
+
+def find_ticket_results(database: Database, principal: Principal, query: FindTicketResults) -> TicketResults:
+    """Return tickets with the state of their cases, and why the hotline withdrew any. Raises: Forbidden."""
+    check_reader(principal)
+    with database.reading() as connection:
+        found = Tickets.fetch(connection, Tickets.select().where(_build_condition(query)))
+        items = build_views(connection, found, principal).items
+        cancelled = [
+            each.case_id
+            for each in items
+            if each.state == State.CANCELLED and each.handled_as == each.case_id
+        ]
+        return TicketResults(items=items, withdrawals=_load_withdrawals(connection, cancelled, principal))
+
+
+def find_withdrawal(entries: Sequence[TimelineEntry]) -> TicketWithdrawal | None:
+    """Return the text that the hotline added just before it withdrew a case, since a withdrawal has none."""
+    steps = [
+        each
+        for each in entries
+        if each.step == Step.RESTORE or (each.role == Role.HOTLINE and each.step in _ADDED_AND_WITHDRAWN)
+    ]
+    # The timeline of a confidential case comes without its texts.
+    if [each.step for each in steps[-2:]] != _ADDED_AND_WITHDRAWN or "text" not in steps[-2].detail:
+        return None
+    return TicketWithdrawal(text=steps[-2].detail["text"], at=steps[-2].at)
+
+
+def _build_condition(query: FindTicketResults) -> sa.ColumnElement[bool]:
+    if (day := query.imported_on) is None:
+        return equals_any(tickets.c.key, (ticket_key(each) for each in query.tickets if "\0" not in each))
+    since, until = first_moment(day), first_moment(day + timedelta(days=1))
+    of_day = sa.select(cases.c.case_id).where(cases.c.reported_at >= since, cases.c.reported_at < until)
+    return tickets.c.case_id.in_(of_day)
+
+
+def _load_withdrawals(
+    connection: Connection, case_ids: Collection[UUID], principal: Principal
+) -> dict[UUID, TicketWithdrawal]:
+    """Return the withdrawals of these cases, as far as the caller may read their timelines."""
+    entries = defaultdict[UUID, list[Entry]](list)
+    query = Timeline.select().where(equals_any(timeline.c.case_id, case_ids)).order_by(timeline.c.position)
+    for entry in Timeline.fetch(connection, query):
+        entries[entry.case_id].append(entry)
+    return {
+        case_id: withdrawal
+        for case_id, case in reads.cases_of(connection, case_ids).items()
+        if (disclosure := disclosure_for(principal, case)) is not None
+        and (withdrawal := find_withdrawal(timeline_view(case, entries[case_id], disclosure)))
+    }
+
+
+QUERIES = (answer(FindTicketResults, find_ticket_results),)
