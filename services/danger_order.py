@@ -35,15 +35,6 @@ def build_rank(*, danger: Condition, possible: Condition, denied: Condition | No
     )
 
 
-def rank_sql(*, danger: str, possible: str, denied: str = "false") -> str:
-    """Return `rank_of` as an SQL expression of these conditions; NULL counts as false."""
-    return f"""CASE
-        WHEN ({danger}) IS NOT TRUE THEN {DangerRank.NONE}
-        WHEN ({possible}) IS NOT TRUE THEN {DangerRank.CERTAIN}
-        WHEN {denied} THEN {DangerRank.DENIED} ELSE {DangerRank.POSSIBLE}
-    END"""
-
-
 def rank_at_cursor(rank: DangerRank | None, *, danger: bool | None) -> int:
     """Return the rank at which a list goes on, as an SQL parameter.
 
