@@ -16,7 +16,7 @@ from demo.users import API, Users
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.waiting import wait_until
-from services.registry.demo import account_id_of
+from services.registry.demo import derive_account_id
 from services.registry.places import reference_data
 
 TITLE = "撤销桥头街道办事处，七个社区整合为五个"
@@ -78,7 +78,7 @@ class Reform:
     def elect(self, body: str, day: date, communities: tuple[str, ...] = NEW) -> None:
         """Record the elections of the `committee` or of the `representatives`. Raises: RefusedError."""
         for code in communities:
-            members = [str(account_id_of(f"committee-{code}"))] if body == "committee" else []
+            members = [str(derive_account_id(f"committee-{code}"))] if body == "committee" else []
             held = {"community": code, "body": body, "elected_on": str(day), "members": members}
             self.post("dispatcher", f"{self.path}/elections", {**held, "document": "选举结果报告单"})
 
@@ -147,7 +147,9 @@ class Reform:
                 *({"place": code, "heir": heir} for code, (*_, heir) in OLD.items()),
                 {"place": OFFICE, "heir": NEW[0]},
             ],
-            "staff": [{"account_id": str(account_id_of(login)), **to} for login, to in _iter_staff_posts()],
+            "staff": [
+                {"account_id": str(derive_account_id(login)), **to} for login, to in _iter_staff_posts()
+            ],
             "premises": self._rooms,
             "pooled": True,
         }

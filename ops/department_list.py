@@ -10,7 +10,7 @@ from ops.files import replace_private
 from services.registry import amendments
 from services.registry.amendments import Amendments
 from services.registry.places.organisation.department import Department, check_departments
-from services.registry.places.organisation.errors import UnfitDepartmentError
+from services.registry.places.organisation.errors import InvalidDepartmentError
 
 
 class DepartmentList:
@@ -77,6 +77,6 @@ def _build_department(code: str, zh: str | None, en: str | None, before: Departm
     department = replace(department, **{k: v for k, v in names.items() if v is not None})
     try:
         check_departments([department])
-    except UnfitDepartmentError as error:
+    except InvalidDepartmentError as error:
         raise OperatorError(f"{error}.") from error
     return department

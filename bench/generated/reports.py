@@ -20,7 +20,7 @@ from contracts.registry.events import Tier
 from contracts.vocabulary import MediaKind, Point
 from services.intake.case.case import Case, CaseId, Document, Stage
 from services.intake.case.states import By, State
-from services.registry.demo import account_id_of
+from services.registry.demo import derive_account_id
 from services.registry.places.reference_data import ReferenceData
 
 A_YEAR = 17_500
@@ -55,7 +55,7 @@ class Reports:
         self._subjects = [(kinds[code], words) for code, words in _WORDS["categories"].items()]
         self._weights = [words["weight"] for _, words in self._subjects]
         # The demo's resident reports twenty times as often as the others.
-        self._residents = [account_id_of("resident")] * 20 + [self._draw_id() for _ in range(RESIDENTS)]
+        self._residents = [derive_account_id("resident")] * 20 + [self._draw_id() for _ in range(RESIDENTS)]
 
     def __iter__(self) -> Iterator[Case]:
         """Yield the cases."""
@@ -126,11 +126,11 @@ class Reports:
     def _draw_reporter(self, grid: str) -> tuple[By, UUID | None]:
         way = self._random.random()
         if way < 0.70:
-            return By.GRID_WORKER, account_id_of(f"worker-{grid}")
+            return By.GRID_WORKER, derive_account_id(f"worker-{grid}")
         if way < 0.92:
             return By.RESIDENT, self._random.choice(self._residents)
         if way < 0.97:
-            return By.HOTLINE, account_id_of("hotline")
+            return By.HOTLINE, derive_account_id("hotline")
         return By.RESIDENT, None
 
     def _draw_state_fields(self, at: datetime) -> dict[str, Any]:

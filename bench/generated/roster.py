@@ -5,7 +5,7 @@ import io
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 
-from services.registry.residents.people.id_number import check_digit
+from services.registry.residents.people.id_number import compute_check_digit
 
 HEADING = ("社区", "网格", "小区", "楼", "单元", "门牌", "与户主关系", "姓名", "身份证号", "电话")
 FLATS_IN_A_BUILDING = 50
@@ -47,5 +47,9 @@ def _iter_rows(
             f"{door // 2 + 1}0{door % 2 + 1}",
             ("户主", "配偶")[number % 2],
             f"{'王李张刘陈'[number % 5]}{chr(0x4E00 + number % 5_000)}{chr(0x4E00 + number * 7 % 4_999)}",
-            *((born, f"1440{number:07d}") if real else (digits + check_digit(digits), f"1209{number:07d}")),
+            *(
+                (born, f"1440{number:07d}")
+                if real
+                else (digits + compute_check_digit(digits), f"1209{number:07d}")
+            ),
         )

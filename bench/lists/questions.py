@@ -10,7 +10,7 @@ from chassis.principal import Principal
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
 from services.intake.case.lists.filters import CURSORS, Cursor
-from services.registry.demo import account_id_of
+from services.registry.demo import derive_account_id
 
 COMMON = ("路灯", "垃圾", "小区", "居民")
 SOMETIMES = ("井盖", "暖气", "漏水", "电梯", "遗产", "赛鱼路")
@@ -35,7 +35,7 @@ class User(NamedTuple):
     def principal(self) -> Principal:
         """The principal that the gateway sends for this user."""
         return Principal(
-            subject=str(account_id_of(self.login)), roles=frozenset({str(self.role)}), scope=self.scope
+            subject=str(derive_account_id(self.login)), roles=frozenset({str(self.role)}), scope=self.scope
         )
 
 

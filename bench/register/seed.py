@@ -13,10 +13,10 @@ from psycopg import sql
 
 from chassis.config import Settings
 from contracts.registry.views.facts import Hukou, PersonFacts, Sex
-from services.registry.residents.people.id_number import check_digit
+from services.registry.residents.people.id_number import compute_check_digit
 from services.registry.residents.people.person import Person
-from services.registry.residents.people.sealed import row_of
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.sealed import encrypt_person
+from services.registry.residents.people.settings import get_person_settings
 
 # The demo has no residents there.
 COMMUNITY = "c01"
@@ -63,7 +63,7 @@ def _add_home(number: int, grids: Sequence[str], places: dict[str, Row]) -> str:
 
 
 def _iter_person_rows(ids: Iterable[UUID]) -> Iterator[Row]:
-    vault = person_settings().vault
+    vault = get_person_settings().vault
     for number, person_id in enumerate(ids):
         born = _FIRST_BIRTHDAY + timedelta(days=number * 101 % _DAYS)
         digits = f"999700{born:%Y%m%d}{number // _DAYS:03d}"
@@ -77,12 +77,12 @@ def _iter_person_rows(ids: Iterable[UUID]) -> Iterator[Row]:
             person_id=person_id,
             name=f"王{chr(0x4E00 + number % 5_000)}{chr(0x4E00 + number % 4_999)}",
             birthday=born,
-            id_number=digits + check_digit(digits),
+            id_number=digits + compute_check_digit(digits),
             phone=f"1209{number:07d}",
             address=f"示例路{number}号",
             facts=facts,
         )
-        yield row_of(person, vault)
+        yield encrypt_person(person, vault)
 
 
 def _copy(connection: psycopg.Connection, table: str, rows: Iterator[Row]) -> None:

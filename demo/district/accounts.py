@@ -9,7 +9,7 @@ from typing import NamedTuple
 from contracts.registry.events import Tier
 from contracts.vocabulary import Role
 from services.registry.accounts.account import Account
-from services.registry.demo import OPERATOR, RESIDENT, SETTLED, account_id_of
+from services.registry.demo import OPERATOR, RESIDENT, SETTLED, derive_account_id
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import Place
 
@@ -68,7 +68,7 @@ def make_demo_account(
 ) -> DemoAccount:
     """Return an account whose id is derived from its login."""
     account = Account(
-        account_id=account_id_of(login),
+        account_id=derive_account_id(login),
         display_name=name,
         roles=roles,
         community=community,

@@ -12,12 +12,12 @@ from msgspec.structs import replace
 
 from contracts.registry.views.facts import BuildingPremises, BusinessKind, HomeTenure, Hukou, PersonFacts, Sex
 from contracts.registry.views.people import Relation, UnitUse
-from services.registry.demo import RESIDENT, account_id_of
+from services.registry.demo import RESIDENT, derive_account_id
 from services.registry.places.organisation.place import Place
-from services.registry.residents.people.id_number import DEMO_PREFIX, check_digit
+from services.registry.residents.people.id_number import DEMO_PREFIX, compute_check_digit
 from services.registry.residents.people.person import Person, Residence, Resident
-from services.registry.residents.property.buildings import BuildingRecord, blank_record
-from services.registry.residents.property.unit import Ownership, Unit, organisation_id_of, unit_id_of
+from services.registry.residents.property.buildings import BuildingRecord, make_blank_record
+from services.registry.residents.property.unit import Ownership, Unit, derive_organisation_id, derive_unit_id
 
 LANDLORD = "四矿房产管理处(虚构)"
 # A test cell has the residents of two buildings in two grids only.
@@ -84,7 +84,7 @@ def iter_homes(households: Iterable[Place]) -> Iterator[Home]:
 def find_visitor(households: Iterable[Place]) -> Resident:
     """Return the resident of the demo's trial account, who lives in the last household."""
     *_, place = (each for each in households if each.code.startswith(_VISITED))
-    person_id = account_id_of(RESIDENT)
+    person_id = derive_account_id(RESIDENT)
     residence = Residence(
         person_id=person_id, household=place.code, relation=Relation.OTHER, valid_from=place.valid_from
     )
@@ -93,7 +93,7 @@ def find_visitor(households: Iterable[Place]) -> Resident:
         person_id=person_id,
         name="李晓燕",
         birthday=_VISITOR_BORN,
-        id_number=first + check_digit(first),
+        id_number=first + compute_check_digit(first),
         address=place.name_zh,
         facts=PersonFacts(sex=Sex.FEMALE, hukou=Hukou.LOCAL, tenure=HomeTenure.TENANT),
     )
@@ -129,7 +129,7 @@ def _make_person(place: Place, relation: Relation, number: int, *, born_in: int)
         person_id=derive_person_id(place.code, relation),
         name=_SURNAMES[number % len(_SURNAMES)] + _GIVEN[number % len(_GIVEN)],
         birthday=birthday,
-        id_number=first + check_digit(first),
+        id_number=first + compute_check_digit(first),
         phone=make_phone(number),
         address=place.name_zh,
     )
@@ -154,7 +154,7 @@ def _make_facts(relation: Relation, order: int, number: int, *, is_alone: bool) 
 def iter_building_records(today: date) -> Iterator[BuildingRecord]:
     """Yield the records of two buildings, each with shops and a flat whose residents are away."""
     for prefix in FEW:
-        blank = blank_record(prefix.removesuffix("-"))
+        blank = make_blank_record(prefix.removesuffix("-"))
         premises = tuple(
             BuildingPremises(premises_id=uuid5(blank.record_id, name), name=name, use=use, location=location)
             for name, use, location in _PREMISES
@@ -177,7 +177,7 @@ def make_phone(number: int) -> str:
 
 def _make_dwelling(place: Place, order: int) -> Unit:
     return Unit(
-        unit_id=unit_id_of(place.code),
+        unit_id=derive_unit_id(place.code),
         code=place.code,
         place=place.code,
         use=UnitUse.DWELLING,
@@ -193,9 +193,9 @@ def _iter_ownerships(
 
     The owner is the head of the household (alone or with the spouse), a neighbour, or an organisation.
     """
-    unit_id, since = unit_id_of(place.code), place.valid_from
+    unit_id, since = derive_unit_id(place.code), place.valid_from
     if order % 50 == 49:  # noqa: PLR2004 - one flat of fifty
-        yield Ownership(unit_id=unit_id, organisation_id=organisation_id_of(LANDLORD), valid_from=since)
+        yield Ownership(unit_id=unit_id, organisation_id=derive_organisation_id(LANDLORD), valid_from=since)
     elif order % 61 == 60 and neighbour is not None:  # noqa: PLR2004 - one of sixty-one
         yield Ownership(unit_id=unit_id, person_id=neighbour, valid_from=since)
     else:

@@ -18,9 +18,9 @@ from demo.district import before_reform, people
 from demo.district.accounts import DemoAccount, iter_demo_accounts
 from demo.district.company import COMPANY
 from services.registry import demo
-from services.registry.accounts.account import Account, check
-from services.registry.accounts.handlers import define_account, posting_of
-from services.registry.accounts.passwords import passwords
+from services.registry.accounts.account import Account, check_account
+from services.registry.accounts.handlers import define_account, load_posting
+from services.registry.accounts.passwords import get_password_hasher
 from services.registry.accounts.repository import (
     AccountStore,
     Credential,
@@ -28,22 +28,22 @@ from services.registry.accounts.repository import (
 )
 from services.registry.amendments import Amendments
 from services.registry.places import reference_data
-from services.registry.places.district.repository import district_of
+from services.registry.places.district.repository import load_district
 from services.registry.places.outlines.handlers import seed_demo_outlines
 from services.registry.places.reference_data import ReferenceData
 from services.registry.residents.people.repository import PersonStore, ResidenceStore, are_known
 from services.registry.residents.property.buildings import BuildingRecords
 from services.registry.residents.property.repository import OrganisationStore, Ownerships, UnitStore
-from services.registry.residents.property.unit import organisation_id_of
+from services.registry.residents.property.unit import derive_organisation_id
 from services.registry.seed import (
     AS_REVIEWED,
     MixedCellError,
     SeedCounts,
     WrongCellError,
+    begin_seeding,
     define,
     has_demo_accounts,
     main,
-    seeding,
 )
 
 _HAS_ACCOUNTS = sa.text("SELECT EXISTS (SELECT FROM account)")
@@ -56,7 +56,7 @@ def seed(
 
     Raises: WrongCellError, ReferenceDataError.
     """
-    data = amended.applied_to(reference_data.read())
+    data = amended.apply_to(reference_data.read())
     if district not in ("", data.district):
         raise WrongCellError(f"the data files are of the district {data.district}")
     data = data._replace(departments=[*data.departments, COMPANY])
@@ -65,7 +65,7 @@ def seed(
         accounts = list(before_reform.iter_old_accounts(accounts, data.places))
         data = data._replace(places=before_reform.list_old_places(data.places))
     accounts = [each for each in accounts if each.account.department not in amended.removed]
-    with seeding(database, amended) as uow:
+    with begin_seeding(database, amended) as uow:
         _refuse_real_district(uow.connection, mode=mode)
         seeded = define(_apply_own_code(data, uow.connection), uow)._replace(
             accounts=define_accounts(accounts, uow)
@@ -76,7 +76,7 @@ def seed(
 
 def _apply_own_code(data: ReferenceData, connection: Connection) -> ReferenceData:
     """Return the data with the district's code replaced by the one that an operator has set, if any."""
-    code, given = district_of(connection).code, data.district
+    code, given = load_district(connection).code, data.district
     if code in (None, given):
         return data
     below = [each for each in data.places if each.code != given]
@@ -100,12 +100,12 @@ def define_accounts(accounts: Sequence[DemoAccount], uow: UnitOfWork) -> int:
     logins = uow.store(CredentialStore)
     logins.prefetch(each.login for each in accounts)
     without = [each for each in accounts if logins.get(each.login) is None]
-    password_hash = passwords().hash(demo.PASSWORD) if without else ""
+    password_hash = get_password_hasher().hash(demo.PASSWORD) if without else ""
     for each in without:
         logins.put(each.login, Credential(each.account.account_id, password_hash))
     untouched = [each.account for each in accounts if not _is_administered(each.account, uow)]
     for account in untouched:
-        check(account, posting_of(account, uow))
+        check_account(account, load_posting(account, uow))
     return sum(define_account(account, uow) for account in untouched)
 
 
@@ -129,7 +129,7 @@ def _add_residents(data: ReferenceData, uow: UnitOfWork, *, few: bool) -> int:
     first = [people.derive_person_id(each.code, Relation.HEAD) for each in places[:1]]
     homes = [] if are_known(uow.connection, first) else list(people.iter_homes(places))
     residents += [resident for home in homes for resident in home.residents]
-    uow.store(OrganisationStore).put(organisation_id_of(people.LANDLORD), people.LANDLORD)
+    uow.store(OrganisationStore).put(derive_organisation_id(people.LANDLORD), people.LANDLORD)
     for record in people.iter_building_records(local_day(uow.now)) if homes else ():
         uow.store(BuildingRecords).put(record.record_id, record)
     for home in homes:

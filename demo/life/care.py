@@ -2,9 +2,9 @@
 
 from demo.actors import Actors
 from demo.life.setting import Days, get_elder_id, get_head_id, get_home_code
-from services.registry.demo import CLERK, RESIDENT, WORKER, account_id_of
+from services.registry.demo import CLERK, RESIDENT, WORKER, derive_account_id
 
-_RESIDENT_ID = str(account_id_of(RESIDENT))
+_RESIDENT_ID = str(derive_account_id(RESIDENT))
 _LEADER = get_head_id("5-301")
 # Flat, days between visits, the day of the next one, and why.
 _VISITS = (

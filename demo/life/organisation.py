@@ -4,7 +4,7 @@ from itertools import product
 
 from demo.actors import Actors
 from demo.life.setting import BUILDING, DISPATCHER, OFFICER, Days
-from services.registry.demo import CLERK, COMMITTEE, HOME_GRID, RESIDENT, SETTLED, account_id_of
+from services.registry.demo import CLERK, COMMITTEE, HOME_GRID, RESIDENT, SETTLED, derive_account_id
 
 _FEN = 100
 _BUDGETS = (("c01", 120_000), (SETTLED, 100_000))
@@ -32,7 +32,7 @@ def begin(actors: Actors, days: Days) -> None:
         agreement = actors.post(CLERK, "/agreements", {**terms, "pledges": pledged})["agreement_id"]
         actors.post(CLERK, f"/agreements/{agreement}/signatures", {})
     for secretary in (COMMITTEE, OFFICER):
-        actors.post(DISPATCHER, "/party/secretaries", {"account_id": str(account_id_of(secretary))})
+        actors.post(DISPATCHER, "/party/secretaries", {"account_id": str(derive_account_id(secretary))})
     for name, places in _PARTY_UNITS:
         actors.post(COMMITTEE, "/party/units", {"name": name, "places": places})
     actors.post(COMMITTEE, f"{_ensure_offer(actors)}/acceptance", {})

@@ -17,8 +17,8 @@ from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.servers.servers import Servers
 from services.registry.accounts.repository import find_by_id
-from services.registry.accounts.sessions.repository import last_sign_out
-from services.registry.demo import MODES, account_id_of
+from services.registry.accounts.sessions.repository import get_last_sign_out
+from services.registry.demo import MODES, derive_account_id
 
 PATIENCE_S = 300.0
 _LIFETIME = timedelta(hours=12)
@@ -40,7 +40,7 @@ def open_demo_users(cell: Cell, picture_size: tuple[int, int] = LARGE) -> Iterat
         def open_session(login: str) -> str:
             with registry.reading() as connection:
                 account = _load_account(connection, login)
-                signed_out = last_sign_out(connection, UUID(account.account_id))
+                signed_out = get_last_sign_out(connection, UUID(account.account_id))
             token, session = sessions.open(account=account, kind=STAFF, last_sign_out=signed_out)
             opened.append(session)
             return token
@@ -63,7 +63,7 @@ def _derive_account_id(login: str) -> UUID:
     try:
         return UUID(login)
     except ValueError:
-        return account_id_of(login)
+        return derive_account_id(login)
 
 
 def _load_account(connection: Connection, login: str) -> Account:

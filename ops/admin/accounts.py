@@ -38,7 +38,7 @@ class AccountAdmin:
     def all(self, *, role: Role | None, place: str | None, closed: bool) -> list[StaffAccount]:
         """Return the accounts of staff by login. Raises: OperatorError."""
         found: list[StaffAccount] = []
-        query = ListAccounts(role=role, place=place, closed=closed, limit=staff_queries.MOST)
+        query = ListAccounts(role=role, place=place, closed=closed, limit=staff_queries.MAX_ACCOUNTS)
         with self._open_registry_database() as database:
             while True:
                 page = staff_queries.list_accounts(database, AT_THE_MACHINE, query)
@@ -80,7 +80,7 @@ class AccountAdmin:
             closed = _run_in_transaction(database, lambda uow: staff_handlers.close(command, uow))
             if command.successor is not None:
                 query = GetStaffAccount(account_id=command.successor)
-                self._update_sessions(staff_queries.staff_account(database, AT_THE_MACHINE, query))
+                self._update_sessions(staff_queries.get_staff_account(database, AT_THE_MACHINE, query))
         self._end_sessions(command.account_id, SqlSessions.close_account)
         return closed
 

@@ -33,7 +33,7 @@ from ops.servers.servers import Servers
 from services.dispatch.work_order.desk_counts import department_orders
 from services.registry.places.departments.handlers import check_removable, set_standing
 from services.registry.places.organisation.department import Department
-from services.registry.places.organisation.repository import all_departments, lock_definitions
+from services.registry.places.organisation.repository import list_all_departments, lock_definitions
 from services.registry.places.reference.handlers import define_department
 from services.registry.seed import withdraw_department
 
@@ -162,7 +162,7 @@ class DepartmentAdmin:
 def _load_departments(servers: Servers) -> dict[str, Department]:
     """Return the departments as registry has them, with those that were added or renamed in the browser."""
     with open_service_database(servers.databases, "registry") as database, database.reading() as connection:
-        return {each.code: each for each in all_departments(connection)}
+        return {each.code: each for each in list_all_departments(connection)}
 
 
 @contextmanager

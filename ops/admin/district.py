@@ -56,15 +56,15 @@ class DistrictAdmin:
 
     def remove_invented(self, code: str, *, dry_run: bool) -> InventedPlaces:
         """Remove the bundled places that are foreign to the district `code` and unused."""
-        foreign = invented.invented(reference_data.read().places, code)
+        foreign = invented.list_invented_codes(reference_data.read().places, code)
         mentioned = {each for service in SERVICES for each in self._find_mentioned_places(service)}
         with (
             open_service_database(self._databases, "registry") as database,
             database.writing(make_operator_context()) as uow,
         ):
             lock_definitions(uow.connection)
-            places = uow.store(PlaceStore).all()
-            unused = invented.unused(places, foreign, mentioned)
+            places = uow.store(PlaceStore).load_all()
+            unused = invented.find_unused_places(places, foreign, mentioned)
             if not dry_run:
                 remove_places(unused, uow)
         kept = (foreign & places.keys()) - {each.code for each in unused}

@@ -23,7 +23,7 @@ from ops.servers.servers import Servers
 from services.registry.residents.imports import background
 from services.registry.residents.imports.job import MAX_BYTES
 from services.registry.residents.people import reads
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 _POLL_S = 0.5
 _UNFINISHED = (ImportState.QUEUED, ImportState.CHECKING, ImportState.WRITING)
@@ -35,7 +35,7 @@ class PeopleAdmin:
     def __init__(self, cell: Cell, community: str | None) -> None:
         # Registry's functions find the keys where its process does.
         os.environ.update(build_person_key_variables(cell) | {"QIAOTOU_MODE": cell.mode})
-        person_settings.cache_clear()
+        get_person_settings.cache_clear()
         self._databases = Servers(cell).databases
         if community is None:
             self._principal = Principal(subject=SYSTEM, roles=frozenset({SYSTEM, Role.OPERATOR}))
@@ -44,7 +44,7 @@ class PeopleAdmin:
             subject=SYSTEM, roles=frozenset({SYSTEM, Role.CLERK}), scope={"community": community}
         )
         with open_service_database(self._databases, "registry") as database, database.reading() as connection:
-            if reads.community_of_place(connection, community) != community:
+            if reads.find_place_community(connection, community) != community:
                 raise OperatorError(f"There is no community {community}.")
 
     def start(
@@ -62,7 +62,7 @@ class PeopleAdmin:
             command_id=uuid7(),
             import_id=uuid7(),
             kind=ImportKind(kind),
-            content=seal_for(person_settings().vault.recipient().public, content),
+            content=seal_for(get_person_settings().vault.recipient().public, content),
             correct=correct,
             skip_faulty=skip_faulty,
             dry_run=dry_run,

@@ -15,11 +15,11 @@ from ops.commands.common import cell_option, is_help, require_cell
 from ops.errors import OperatorError
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
-from services.registry.places.calendar.notice import changed_days, notice_of, years_after
+from services.registry.places.calendar.notice import apply_notice, list_changed_days, parse_notice
 from services.registry.places.calendar.published import (
-    known_years,
-    provisional_year,
-    published_year,
+    build_provisional_year,
+    list_known_years,
+    load_published_year,
 )
 from services.registry.places.organisation.errors import ReferenceDataError
 
@@ -58,12 +58,12 @@ def load(calendar: CellCalendar, year: int | None, path: Path | None, *, dry_run
     stored = {each.year: each for each in calendar.years()}
 
     def known(number: int) -> Year:
-        return stored.get(number) or provisional_year(number)
+        return stored.get(number) or build_provisional_year(number)
 
     years = _select_years(year, path, known)
     if path is not None or dry_run:
         taken = [each for each in years if not each.provisional or known(each.year).provisional]
-        for day, works in changed_days(taken, known).items():
+        for day, works in list_changed_days(taken, known).items():
             click.echo(f"{day:%Y-%m-%d %a}  becomes a {'working day' if works else 'day off'}")
     if dry_run:
         click.echo("Nothing was saved.")
@@ -87,17 +87,17 @@ def show(calendar: CellCalendar, year: int | None, *, as_json: bool) -> None:
         for each in found:
             click.echo(_summarise_year(each))
     else:
-        _print_year(found[0] if found else provisional_year(year))
+        _print_year(found[0] if found else build_provisional_year(year))
 
 
 def _select_years(year: int | None, path: Path | None, known: Callable[[int], Year]) -> list[Year]:
     try:
         if path is not None:
-            found = notice_of(path.read_bytes())
+            found = parse_notice(path.read_bytes())
             if year not in {None, found.year}:
                 raise OperatorError(f"{path} is of {found.year}, not of {year}.")
-            return years_after(found, known)
-        return known_years() if year is None else [published_year(year)]
+            return apply_notice(found, known)
+        return list_known_years() if year is None else [load_published_year(year)]
     except ReferenceDataError as error:
         raise OperatorError(f"Nothing was loaded: {error}.") from error
 

@@ -13,13 +13,15 @@ from ops.commands.common import cell_option, require_cell
 from ops.errors import OperatorError
 from ops.runtime.mode import PRODUCTION
 from ops.servers.servers import Servers
-from services.registry.places.district.district import place_of
+from services.registry.places.district.district import build_district_place
 
 
 def build_name_command(code: str, name_zh: str, name_en: str = "") -> NameDistrict:
     """Return the command that names the district. Raises: OperatorError."""
     try:
-        place = place_of(NameDistrict(command_id=uuid7(), code=code, name_zh=name_zh, name_en=name_en))
+        place = build_district_place(
+            NameDistrict(command_id=uuid7(), code=code, name_zh=name_zh, name_en=name_en)
+        )
     except Invalid as error:
         raise OperatorError(f"The district cannot be named so: {error.detail}.") from error
     return NameDistrict(command_id=uuid7(), code=place.code, name_zh=place.name_zh, name_en=place.name_en)

@@ -15,8 +15,8 @@ from ops.commands.common import cell_option, format_up_command, interrupt_on_sig
 from ops.commands.district import build_name_command
 from ops.errors import OperatorError
 from ops.runtime.display import Display
-from services.registry.accounts.account import SHORTEST_PASSWORD
-from services.registry.accounts.first_administrator import administrator
+from services.registry.accounts.account import MIN_PASSWORD_LENGTH
+from services.registry.accounts.first_administrator import build_open_command
 
 STANDARD_INPUT = Path("-")
 _CODE, _NAME = "Code of the district 行政区划代码", "Name of the district 区名"
@@ -119,7 +119,7 @@ def _prompt(question: str, option: str, *, usual: str | None = None) -> str:
 def _read_password(file: Path | None) -> str:
     """Read the password from a file or a prompt; other users could see a command-line argument."""
     if file is None and _is_interactive():
-        question = f"Password, at least {SHORTEST_PASSWORD} characters 密码"
+        question = f"Password, at least {MIN_PASSWORD_LENGTH} characters 密码"
         return str(click.prompt(question, hide_input=True, confirmation_prompt=True))
     if file is None or file == STANDARD_INPUT:
         return sys.stdin.readline().rstrip("\r\n")
@@ -137,7 +137,7 @@ def _build_administrator_command(login: str, name: str, password_file: Path | No
     """
     while True:
         try:
-            return administrator(login=login, display_name=name, password=_read_password(password_file))
+            return build_open_command(login=login, display_name=name, password=_read_password(password_file))
         except Invalid as error:
             fault = f"The {error.fields['field']} is unfit: {error.detail}."
             if error.fields["field"] != "password" or password_file or not _is_interactive():

@@ -17,7 +17,7 @@ from ops.admin.people import PeopleAdmin
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.runtime.display import Display
-from services.registry.residents.imports.sample import sample
+from services.registry.residents.imports.sample import build_sample
 
 _MAX_SHOWN = 10
 _KIND = click.option(
@@ -69,7 +69,7 @@ def import_(
 @_KIND
 def sample_(path: Path, kind: str) -> None:
     """Write an empty table to fill in and import (.xlsx) to FILE."""
-    path.write_bytes(sample(ImportKind(kind)))
+    path.write_bytes(build_sample(ImportKind(kind)))
     click.echo(f"{path} has the headings, and a second sheet that explains them.")
 
 

@@ -23,7 +23,7 @@ from services.registry.messaging.delivery.settings import (
     WrongDeliverySettingsError,
     read,
 )
-from services.registry.messaging.sender import clients_of
+from services.registry.messaging.sender import build_clients
 
 _MISSED = "watch.missed"
 _WATCHED = "SELECT 1 FROM commitment WHERE alarm_at IS NOT NULL LIMIT 1"
@@ -73,8 +73,8 @@ def find_problems(environ: Mapping[str, str], url: str) -> Iterator[str]:
         StaffMessage: "WeCom",
         WebhookMessage: "the receiver of forwarded messages",
     }
-    for content, client in clients_of(settings).items():
-        if reason := client.problem():
+    for content, client in build_clients(settings).items():
+        if reason := client.find_problem():
             yield f"{names[content]} answers {reason}"
     for channel, approved in settings.approved.items():
         if channel in settings.channels and WARNED not in approved:

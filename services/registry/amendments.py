@@ -19,8 +19,8 @@ class Amendments(msgspec.Struct, frozen=True, omit_defaults=True):
     removed: tuple[str, ...] = ()
     before_reform: bool = False
 
-    def applied_to(self, data: ReferenceData) -> ReferenceData:
-        """Return the reference data including the cell's own departments. Raises: UnfitDepartmentError."""
+    def apply_to(self, data: ReferenceData) -> ReferenceData:
+        """Return the reference data including the cell's own departments. Raises: InvalidDepartmentError."""
         check_departments(self.added, known={each.code for each in data.departments})
         return data._replace(departments=[*data.departments, *self.added])
 

@@ -33,14 +33,14 @@ class DefinitionStore(TableStore[K, StoredDefinition[V]], Generic[K, V]):
         """Convert the definition and the number of its events to columns."""
         return {**super().to_row(value.value), "emitted": value.emitted}
 
-    def all(self) -> dict[K, V]:
+    def load_all(self) -> dict[K, V]:
         """Return every definition by key, including unflushed changes in this transaction."""
         read = self.read(self.connection, "", {})
         pending = {key: stored.value for key, stored in (self._kept | self._staged).items()}
         return {each.value.code: each.value for each in read} | pending  # type: ignore[attr-defined]
 
-    def emitted_before(self, key: K) -> int:  # noqa: ARG002 - for stores that remove definitions
-        """Return the number of events about a removed definition with this key; a new one counts on."""
+    def count_earlier_events(self, key: K) -> int:  # noqa: ARG002 - for stores that remove definitions
+        """Return the number of events about a removed definition, so that a new one continues the count."""
         return 0
 
     def define(self, key: K, value: V, event: Payload | None, *, subject: str) -> bool:
@@ -50,7 +50,7 @@ class DefinitionStore(TableStore[K, StoredDefinition[V]], Generic[K, V]):
             return False
         emitted = 0 if stored is None else stored.emitted
         if event is not None:
-            emitted = (emitted or self.emitted_before(key)) + 1
+            emitted = (emitted or self.count_earlier_events(key)) + 1
             self._uow.store(Outbox).event(event, subject=subject, sequence=emitted, ordering_key=subject)
         self.put(key, StoredDefinition(value, emitted))
         return True

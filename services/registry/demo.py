@@ -20,6 +20,6 @@ OFFERED = (
 )
 
 
-def account_id_of(login: str) -> UUID:
+def derive_account_id(login: str) -> UUID:
     """Return the id of a demo account: the same in every demo cell."""
     return uuid5(NAMESPACE_URL, f"urn:qiaotou:demo:{login}")

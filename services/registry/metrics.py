@@ -37,7 +37,7 @@ IMPORTED = Counter("qiaotou_imported_rows_total", "Rows that were taken from fil
 
 
 @contextmanager
-def counting_sign_ins() -> Iterator[None]:
+def count_sign_in() -> Iterator[None]:
     """Count a sign-in by its outcome: `ok`, or the code of the refusal."""
     try:
         yield

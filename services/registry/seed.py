@@ -27,7 +27,7 @@ from services.registry.places.calendar.handlers import fill_year
 from services.registry.places.calendar.repository import YearStore
 from services.registry.places.departments.handlers import set_standing
 from services.registry.places.organisation.category import Category
-from services.registry.places.organisation.community import bodies_of, groups_of
+from services.registry.places.organisation.community import build_bodies, build_groups
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.place import Place
@@ -38,7 +38,7 @@ from services.registry.places.organisation.repository import (
     PlaceStore,
     lock_definitions,
 )
-from services.registry.places.organisation.version_repository import changed_codes
+from services.registry.places.organisation.version_repository import list_changed_codes
 from services.registry.places.reference_data import ReferenceData
 
 SOURCE = "registry"
@@ -71,12 +71,12 @@ class SeedCounts(NamedTuple):
 
 
 def seed(database: Database, *, mode: str, amended: Amendments = AS_REVIEWED) -> SeedCounts:
-    """Load the template of a production cell, with the cell's amendments. Its places are its own.
+    """Load the template of a production cell with the cell's amendments. The template has no places.
 
     Raises: WrongCellError, ReferenceDataError.
     """
-    data = amended.applied_to(reference_data.template())
-    with seeding(database, amended) as uow:
+    data = amended.apply_to(reference_data.read_template())
+    with begin_seeding(database, amended) as uow:
         if has_demo_accounts(uow.connection):
             raise MixedCellError(
                 "These databases hold demo accounts, whose password is public. Start a production cell "
@@ -87,13 +87,13 @@ def seed(database: Database, *, mode: str, amended: Amendments = AS_REVIEWED) ->
 
 
 @contextmanager
-def seeding(database: Database, amended: Amendments) -> Iterator[UnitOfWork]:
-    """Lock the reference data in a unit of work, and end the sign-ins of removed departments."""
+def begin_seeding(database: Database, amended: Amendments) -> Iterator[UnitOfWork]:
+    """Open a unit of work, lock the reference data, and delete the credentials of removed departments."""
     with database.writing(Context.for_system()) as uow:
         lock_definitions(uow.connection)
         yield uow
         # Those without a queue were dealt with before, and may have been brought back in the browser since.
-        known = uow.store(DepartmentStore).all()
+        known = uow.store(DepartmentStore).load_all()
         for code in amended.removed:
             if code in known and not known[code].browser_only:
                 withdraw_department(code, uow)
@@ -107,7 +107,7 @@ def withdraw_department(code: str, uow: UnitOfWork) -> None:
 
 def has_demo_accounts(connection: Connection) -> bool:
     """Return whether the database was seeded as a demo. Accounts are closed, but never deleted."""
-    return bool(connection.scalar(_HAS_ACCOUNT, {"id": demo.account_id_of(demo.OPERATOR)}))
+    return bool(connection.scalar(_HAS_ACCOUNT, {"id": demo.derive_account_id(demo.OPERATOR)}))
 
 
 def define(data: ReferenceData, uow: UnitOfWork) -> SeedCounts:
@@ -116,9 +116,9 @@ def define(data: ReferenceData, uow: UnitOfWork) -> SeedCounts:
     Definitions that the district has edited itself are left alone. So are the recommended categories after
     the first start, since an upgrade must not send cases elsewhere unasked.
     """
-    own = changed_codes(uow.connection)
-    if uow.store(CategoryStore).all():
-        own |= {("category", code) for code in reference_data.recommended_categories()}
+    own = list_changed_codes(uow.connection)
+    if uow.store(CategoryStore).load_all():
+        own |= {("category", code) for code in reference_data.list_recommended_categories()}
     uow.store(YearStore).prefetch(each.year for each in data.years)
     seeded = SeedCounts(
         places=_define_all(PlaceStore, data.places, uow, kind="place", own=own),
@@ -126,16 +126,16 @@ def define(data: ReferenceData, uow: UnitOfWork) -> SeedCounts:
         categories=_define_all(CategoryStore, data.categories, uow, kind="category", own=own),
         years=sum(fill_year(each, uow) for each in data.years),
     )
-    for body in bodies_of(data.places):
+    for body in build_bodies(data.places):
         uow.store(Communities).append(body)
-    for group in groups_of(data.places):
+    for group in build_groups(data.places):
         uow.store(Communities).append(group)
     return seeded
 
 
 def _define_all(
     stores: type[DefinitionStore[str, V]],
-    given: Sequence[V],
+    definitions: Sequence[V],
     uow: UnitOfWork,
     *,
     kind: str,
@@ -143,22 +143,24 @@ def _define_all(
 ) -> int:
     """Store the definitions of one kind, except those that the district has edited; count the changes."""
     store = uow.store(stores)
-    values = [each for each in given if (kind, each.code) not in own]
+    values = [each for each in definitions if (kind, each.code) not in own]
     store.prefetch(each.code for each in values)
-    return sum(store.define(each.code, each, each.event(), subject=f"{kind}:{each.code}") for each in values)
+    return sum(
+        store.define(each.code, each, each.to_event(), subject=f"{kind}:{each.code}") for each in values
+    )
 
 
 def main(arguments: Sequence[str], load: Callable[..., SeedCounts] = seed) -> int:
     """Seed the database named in the environment by calling `load`; return the exit code."""
     parser = argparse.ArgumentParser(prog="python -m services.registry.seed")
     parser.add_argument("--amendments", type=Path, help="what this cell changes of the departments")
-    given = parser.parse_args(arguments)
+    options = parser.parse_args(arguments)
     settings = Settings.from_env()
     logs.configure(settings.log_level, service=SOURCE)
     log = structlog.get_logger()
     database = Database(settings.database_url, source=SOURCE, timeout_s=_PATIENCE_S)
     try:
-        amended = amendments.read(given.amendments)
+        amended = amendments.read(options.amendments)
         seeded = load(database, mode=settings.mode, amended=amended)
     except (MixedCellError, ClockIsFixedError) as error:
         print(error, file=sys.stderr)  # noqa: T201 - for whoever starts the cell

@@ -16,7 +16,7 @@ from playwright.sync_api import expect
 
 from demo.district.before_reform import LEADERS, NEW
 from ops.cell import REPOSITORY
-from services.registry.demo import account_id_of
+from services.registry.demo import derive_account_id
 from tests.e2e.desk import check, open_desk
 from tests.e2e.phone import handset, has_no_barriers, show_as
 from tests.support import reform
@@ -134,7 +134,7 @@ def paid(browsers, merger):
 @pytest.fixture(scope="module")
 def offered(browsers, merger, browser):
     """A member makes an offer on their phone, and the secretary takes it up."""
-    merger.post("dispatcher", "/party/secretaries", {"account_id": str(account_id_of(HOME_SECRETARY))})
+    merger.post("dispatcher", "/party/secretaries", {"account_id": str(derive_account_id(HOME_SECRETARY))})
     phone = handset(browser, merger.cell.base)
     phone.sign_in("resident")
     page = phone.open("/volunteers")
@@ -240,7 +240,7 @@ def test_no_route_tells_of_a_members_offer_or_of_a_persons_money_but_to_who_may_
     paths = json.loads((REPOSITORY / "docs" / "api" / "openapi.json").read_text())["paths"]
     reading = [path for path, operations in paths.items() if "get" in operations and "/changes" not in path]
     (offer,) = merger.get(SECRETARY, "/party")["offers"]
-    member, key = str(account_id_of("resident")), merger.reform.path.rpartition("/")[2]
+    member, key = str(derive_account_id("resident")), merger.reform.path.rpartition("/")[2]
     known = {"code": "c02", "person_id": member, "account_id": member, "reorganisation_id": key}
     told = {OFFER: set(), offer["offer_id"]: set(), PAYEE: set()}
     with requests.Session() as session:

@@ -14,7 +14,7 @@ from chassis.principal import Principal
 from contracts.governance.queries import GetCivicSummary
 from contracts.registry.queries.rounds import GetCareCounts
 from services.governance.community_report.queries import get_civic_summary
-from services.registry.care.community.care_counts import care_counts
+from services.registry.care.community.care_counts import get_care_counts
 
 
 def reported_decisions(database: Database, code: str = "c01") -> dict[str, int]:
@@ -35,7 +35,7 @@ def reported_care(database: Database, code: str = "c02", *, days_ago: int = 0) -
     until = _today(database) + timedelta(days=1 - days_ago)
     query = GetCareCounts(code=code, since=until - timedelta(days=7), until=until)
     return {
-        name: count for name, count in asdict(care_counts(database, _clerk(code), query)).items() if count
+        name: count for name, count in asdict(get_care_counts(database, _clerk(code), query)).items() if count
     }
 
 

@@ -7,7 +7,7 @@ from services.registry.places import reference_data
 
 def seed_with_places(database: Database) -> seed.SeedCounts:
     """Seed a registry as earlier releases seeded a production cell: with the places of the demo."""
-    with seed.seeding(database, seed.AS_REVIEWED) as uow:
+    with seed.begin_seeding(database, seed.AS_REVIEWED) as uow:
         return seed.define(reference_data.read(), uow)
 
 

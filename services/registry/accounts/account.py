@@ -16,14 +16,14 @@ from contracts.registry.events import AccountOpened, Tier
 from contracts.registry.views.accounts import AccountView
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment, UnknownGrid
-from services.registry.accounts.errors import UnfitPlace, UnfitRoles
+from services.registry.accounts.errors import InvalidPlace, InvalidRoles
 from services.registry.accounts.password_strength import is_trivial
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import Place
 from services.wording import is_words
 
-SHORTEST_PASSWORD, LONGEST_PASSWORD = 12, 128
-LONGEST_NAME = 64
+MIN_PASSWORD_LENGTH, MAX_PASSWORD_LENGTH = 12, 128
+MAX_NAME_LENGTH = 64
 _LOGIN = re.compile(r"[a-z0-9][a-z0-9._-]{2,63}")
 
 COMMUNITY, GRID, DEPARTMENT = "community", "grid", "department"
@@ -62,7 +62,7 @@ class _RolesAtPlace(Protocol):
 class Account(msgspec.Struct, frozen=True, kw_only=True):
     """A user with roles at one place.
 
-    If the account has appointments, they determine its roles and place for each day; see the method `on`.
+    If the account has appointments, they determine its roles and place for each day; see `as_of`.
     """
 
     account_id: UUID
@@ -75,14 +75,14 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     appointments: tuple[Appointment, ...] = ()
     closed_at: datetime | None = None
 
-    def on(self, day: date) -> "Account":
+    def as_of(self, day: date) -> "Account":
         """Return the account with its roles and its place on a day."""
         if not self.appointments and self.closed_at is None:
             return self
         standing = standing_on(self.appointments if self.closed_at is None else (), day)
         return msgspec.structs.replace(self, **msgspec.structs.asdict(standing))
 
-    def event(self) -> AccountOpened:
+    def to_event(self) -> AccountOpened:
         """Return the event for the other services, without name and login."""
         return AccountOpened(
             account_id=self.account_id,
@@ -93,7 +93,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
             further_grids=self.further_grids,
         )
 
-    def view(self, login: str) -> AccountView:
+    def to_view(self, login: str) -> AccountView:
         """Return the view of the account that a session uses."""
         return AccountView(
             account_id=self.account_id,
@@ -121,8 +121,8 @@ class Posting(msgspec.Struct, frozen=True, kw_only=True):
 
 def check_new_password(password: str, *, names: tuple[str, ...], field: str = "password") -> None:
     """Check a password that is being set; `names` are its owner's login and name. Raises: Invalid."""
-    if not SHORTEST_PASSWORD <= len(password) <= LONGEST_PASSWORD:
-        raise Invalid(f"{SHORTEST_PASSWORD} to {LONGEST_PASSWORD} characters", field=field)
+    if not MIN_PASSWORD_LENGTH <= len(password) <= MAX_PASSWORD_LENGTH:
+        raise Invalid(f"{MIN_PASSWORD_LENGTH} to {MAX_PASSWORD_LENGTH} characters", field=field)
     if is_trivial(password, names):
         raise Invalid(
             "too easy to guess; use several unrelated words, without your name, a date or a row of keys",
@@ -133,7 +133,7 @@ def check_new_password(password: str, *, names: tuple[str, ...], field: str = "p
 def open_account(command: OpenAccount, principal: Principal, posting: Posting) -> Account:
     """Validate an operator's command and return the new account.
 
-    Raises: Forbidden, Invalid, UnfitRoles, UnfitPlace, UnknownGrid, UnknownDepartment.
+    Raises: Forbidden, Invalid, InvalidRoles, InvalidPlace, UnknownGrid, UnknownDepartment.
     """
     if not principal.has(Role.OPERATOR):
         raise Forbidden("only an operator can open accounts")
@@ -148,7 +148,7 @@ def open_account(command: OpenAccount, principal: Principal, posting: Posting) -
         grid=command.grid,
         department=command.department,
     )
-    check(account, posting)
+    check_account(account, posting)
     return account
 
 
@@ -157,7 +157,7 @@ def is_login(text: str) -> bool:
     return _LOGIN.fullmatch(text) is not None
 
 
-def check(account: Account, posting: Posting) -> None:
+def check_account(account: Account, posting: Posting) -> None:
     """Validate an account's name, roles and place. Raises: as `open_account`."""
     check_name(account.display_name)
     check_roles_and_place(account, posting)
@@ -165,26 +165,26 @@ def check(account: Account, posting: Posting) -> None:
 
 def check_name(name: str) -> None:
     """Check the name of an account. Raises: Invalid."""
-    if not is_words(name, LONGEST_NAME):
-        raise Invalid(f"1 to {LONGEST_NAME} printable characters", field="display_name")
+    if not is_words(name, MAX_NAME_LENGTH):
+        raise Invalid(f"1 to {MAX_NAME_LENGTH} printable characters", field="display_name")
 
 
 def check_roles_and_place(held: _RolesAtPlace, posting: Posting) -> None:
     """Check that the roles are valid for the place.
 
-    Raises: UnfitRoles, UnfitPlace, UnknownGrid, UnknownDepartment.
+    Raises: InvalidRoles, InvalidPlace, UnknownGrid, UnknownDepartment.
     """
     if not held.roles or len(set(held.roles)) != len(held.roles):
-        raise UnfitRoles("at least one role, each once")
+        raise InvalidRoles("at least one role, each once")
     _check_place_fields(held)
     _check_place_exists(held, posting)
 
 
-def _parse_roles(given: Iterable[str]) -> tuple[Role, ...]:
+def _parse_roles(names: Iterable[str]) -> tuple[Role, ...]:
     try:
-        return tuple(Role(role) for role in given)
+        return tuple(Role(role) for role in names)
     except ValueError as error:
-        raise UnfitRoles("there is no such role") from error
+        raise InvalidRoles("there is no such role") from error
 
 
 def _check_place_fields(held: _RolesAtPlace) -> None:
@@ -193,19 +193,19 @@ def _check_place_fields(held: _RolesAtPlace) -> None:
     for field in (COMMUNITY, GRID, DEPARTMENT):
         named = getattr(held, field) is not None
         if named and field not in allowed:
-            raise UnfitPlace("none of these roles has one", field=field)
+            raise InvalidPlace("none of these roles has one", field=field)
         if not named and field in needed:
-            raise UnfitPlace("one of these roles needs one", field=field)
+            raise InvalidPlace("one of these roles needs one", field=field)
 
 
 def _check_place_exists(held: _RolesAtPlace, posting: Posting) -> None:
     if held.community is not None and not _exists_in_tier(posting.community, Tier.COMMUNITY, posting.day):
-        raise UnfitPlace("there is no such community", field=COMMUNITY)
+        raise InvalidPlace("there is no such community", field=COMMUNITY)
     if held.grid is not None:
         if posting.grid is None or not _exists_in_tier(posting.grid, Tier.GRID, posting.day):
             raise UnknownGrid(grid=held.grid)
         if posting.grid.parent != held.community:
-            raise UnfitPlace("this grid is not in this community", field=GRID)
+            raise InvalidPlace("this grid is not in this community", field=GRID)
     if held.department is not None and posting.department is None:
         raise UnknownDepartment(department=held.department)
 
@@ -215,9 +215,9 @@ def _exists_in_tier(place: Place | None, tier: Tier, day: date) -> bool:
     return place is not None and place.tier is tier and place.exists_on(day)
 
 
-def unit_of(account: Account, day: date) -> str | None:
+def find_unit(account: Account, day: date) -> str | None:
     """Return the community or department that an account works for on a day."""
-    standing = account.on(day)
+    standing = account.as_of(day)
     if COMMUNITY_STAFF.intersection(standing.roles):
         return standing.community
     return standing.department

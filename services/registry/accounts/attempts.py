@@ -13,19 +13,19 @@ LIMIT = 10
 WINDOW = timedelta(minutes=15)
 
 
-def hash_of(login: str) -> bytes:
+def hash_login(login: str) -> bytes:
     """Return the hash under which the failures of a login are stored."""
     return sha256(login.encode(errors="surrogatepass")).digest()
 
 
 def refuse_when_exhausted(connection: Connection, login: str) -> None:
     """Refuse a login with too many recent failures. Raises: TooManyRequests."""
-    failed = repository.failures(connection, hash_of(login), window=WINDOW)
+    failed = repository.count_failures(connection, hash_login(login), window=WINDOW)
     if failed.number >= LIMIT:
         raise TooManyRequests(retry_after_s=max(1, ceil(failed.oldest_counts_for_s)))
 
 
-def record(connection: Connection, login: str, *, right: bool | None) -> None:
+def record_attempt(connection: Connection, login: str, *, right: bool | None) -> None:
     """Record a sign-in attempt; a success clears earlier failures.
 
     `right` is True for a success and False for a failure. It is None if the password was correct but the
@@ -36,7 +36,7 @@ def record(connection: Connection, login: str, *, right: bool | None) -> None:
 
     Raises: TooManyRequests.
     """
-    login_hash = hash_of(login)
+    login_hash = hash_login(login)
     repository.lock_failures(connection, login_hash)
     refuse_when_exhausted(connection, login)
     if right:

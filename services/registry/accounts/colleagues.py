@@ -19,56 +19,58 @@ from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.account import Account
 
-MOST_NAMED = 100
+MAX_NAMES = 100
 _OF_DISTRICT = frozenset({Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR})
 _OF_COMMUNITY = frozenset({Role.CLERK, Role.COMMITTEE})
 
 
-def colleagues(database: Database, principal: Principal, query: ListColleagues) -> Colleagues:
+def list_colleagues(database: Database, principal: Principal, query: ListColleagues) -> Colleagues:
     """Return the staff who work at a place today, except the caller. Raises: Forbidden."""
     _check_staff(principal)
     with database.reading() as connection:
         today = local_day(cell_now(connection))
-        found = [account.on(today) for account in staff_reads.open_accounts(connection)]
-    return _colleagues_view(
+        found = [account.as_of(today) for account in staff_reads.list_open_accounts(connection)]
+    return _build_colleagues_view(
         each
         for each in found
         if each.account_id != principal.account and works_at(each, query.community, query.grid)
     )
 
 
-def duty_candidates(database: Database, principal: Principal, _query: ListDutyCandidates) -> Colleagues:
+def list_duty_candidates(database: Database, principal: Principal, _query: ListDutyCandidates) -> Colleagues:
     """Return the dispatchers and inspectors. Raises: Forbidden."""
     _check_staff(principal)
     with database.reading() as connection:
-        found = staff_reads.open_accounts(connection)
-    return _colleagues_view(each for each in found if {Role.DISPATCHER, Role.INSPECTOR} & set(each.roles))
+        found = staff_reads.list_open_accounts(connection)
+    return _build_colleagues_view(
+        each for each in found if {Role.DISPATCHER, Role.INSPECTOR} & set(each.roles)
+    )
 
 
-def handlers(database: Database, principal: Principal, _query: ListHandlers) -> Colleagues:
+def list_case_handlers(database: Database, principal: Principal, _query: ListHandlers) -> Colleagues:
     """Return the officers of the caller's department, or the staff of their community. Raises: Forbidden."""
     department, community = principal.department, principal.working_community
     if department is None:
         raise Forbidden("only a department may do this")
     with database.reading() as connection:
         today = local_day(cell_now(connection))
-        found = [account.on(today) for account in staff_reads.open_accounts(connection)]
+        found = [account.as_of(today) for account in staff_reads.list_open_accounts(connection)]
     if community is None:
-        return _colleagues_view(
+        return _build_colleagues_view(
             each for each in found if Role.DEPARTMENT in each.roles and each.department == department
         )
-    return _colleagues_view(
+    return _build_colleagues_view(
         each for each in found if _OF_COMMUNITY.intersection(each.roles) and each.community == community
     )
 
 
-def name_colleagues(database: Database, principal: Principal, query: NameColleagues) -> Colleagues:
+def get_colleague_names(database: Database, principal: Principal, query: NameColleagues) -> Colleagues:
     """Return the names of the given staff accounts, skipping unknown ids. Raises: Forbidden, Invalid."""
     _check_staff(principal)
-    if len(query.account_ids) > MOST_NAMED:
-        raise Invalid(f"at most {MOST_NAMED} at a time", field="account_ids")
+    if len(query.account_ids) > MAX_NAMES:
+        raise Invalid(f"at most {MAX_NAMES} at a time", field="account_ids")
     with database.reading() as connection:
-        return _colleagues_view(staff_reads.accounts_of(connection, query.account_ids))
+        return _build_colleagues_view(staff_reads.find_accounts(connection, query.account_ids))
 
 
 def works_at(account: Account, community: str, grid: str) -> bool:
@@ -86,7 +88,7 @@ def _check_staff(principal: Principal) -> None:
         raise Forbidden("only staff can see who their colleagues are")
 
 
-def _colleagues_view(accounts: Iterable[Account]) -> Colleagues:
+def _build_colleagues_view(accounts: Iterable[Account]) -> Colleagues:
     items = (
         Colleague(account_id=each.account_id, name=each.display_name, roles=each.roles) for each in accounts
     )
@@ -94,8 +96,8 @@ def _colleagues_view(accounts: Iterable[Account]) -> Colleagues:
 
 
 QUERIES = (
-    answer(ListColleagues, colleagues),
-    answer(ListDutyCandidates, duty_candidates),
-    answer(ListHandlers, handlers),
-    answer(NameColleagues, name_colleagues),
+    answer(ListColleagues, list_colleagues),
+    answer(ListDutyCandidates, list_duty_candidates),
+    answer(ListHandlers, list_case_handlers),
+    answer(NameColleagues, get_colleague_names),
 )

@@ -18,14 +18,14 @@ from services.registry.accounts.staff import require_open, require_operator
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.contact_repository import Contact
 from services.registry.messaging.delivery.message import Channel
-from services.registry.messaging.delivery.settings import configured
+from services.registry.messaging.delivery.settings import is_configured
 
 
-def account_email(database: Database, context: Context, query: GetAccountEmail) -> AccountEmail:
+def get_account_email(database: Database, context: Context, query: GetAccountEmail) -> AccountEmail:
     """Return the address of a staff account. Raises: Forbidden, NotFound."""
     require_operator(context.required())
     with database.reading() as connection:
-        return _email_of(connection, query.account_id)
+        return _load_email(connection, query.account_id)
 
 
 def set_account_email(database: Database, context: Context, query: SetAccountEmail) -> AccountEmail:
@@ -38,7 +38,7 @@ def set_account_email(database: Database, context: Context, query: SetAccountEma
         known = uow.store(AccountStore).get(account_id)
         if known is None:
             raise NotFound
-        before = _email_of(uow.connection, account_id)
+        before = _load_email(uow.connection, account_id)
         require_open(known.value)
         if email is None:
             contact_repository.delete(uow.connection, account_id, Channel.EMAIL)
@@ -49,15 +49,15 @@ def set_account_email(database: Database, context: Context, query: SetAccountEma
     return AccountEmail(email=email, has_mail_server=before.has_mail_server)
 
 
-def _email_of(connection: Connection, account_id: UUID) -> AccountEmail:
-    if staff_reads.member(connection, account_id) is None:
+def _load_email(connection: Connection, account_id: UUID) -> AccountEmail:
+    if staff_reads.find_member(connection, account_id) is None:
         raise NotFound
-    contacts = contact_repository.contacts_in(connection, [account_id])
+    contacts = contact_repository.iter_contacts(connection, [account_id])
     addresses = {each.channel: each.address for each in contacts}
-    return AccountEmail(email=addresses.get(Channel.EMAIL), has_mail_server=configured(Channel.EMAIL))
+    return AccountEmail(email=addresses.get(Channel.EMAIL), has_mail_server=is_configured(Channel.EMAIL))
 
 
 QUERIES = (
-    answer_in_context(GetAccountEmail, account_email),
+    answer_in_context(GetAccountEmail, get_account_email),
     answer_in_context(SetAccountEmail, set_account_email),
 )

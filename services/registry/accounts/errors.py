@@ -19,18 +19,18 @@ class LoginTaken(Conflict):
     """Another account has this login."""
 
 
-class UnfitRoles(Invalid):
+class InvalidRoles(Invalid):
     """The roles are unknown, missing or repeated."""
 
     def __init__(self, detail: str) -> None:
         super().__init__(detail, field="roles")
 
 
-class UnfitPlace(Invalid):
+class InvalidPlace(Invalid):
     """The place is not valid for the roles; `field` names the wrong part."""
 
 
-class UnfitPeriod(Invalid):
+class InvalidPeriod(Invalid):
     """An appointment ends before it begins, or is over already."""
 
     def __init__(self) -> None:

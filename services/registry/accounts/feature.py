@@ -41,7 +41,7 @@ ACCOUNTS = Feature(
     ),
     events=election_members.EVENTS,
     timers=(
-        Every("forget_old_failures", queries.forget_old_failures, seconds=60.0),
+        Every("forget_old_failures", queries.delete_old_failures, seconds=60.0),
         Every("follow_the_calendar", staff_handlers.publish_appointment_changes, seconds=60.0),
     ),
     tables=(
@@ -58,7 +58,7 @@ ACCOUNTS = Feature(
                 "second_factor",
                 "account_id",
                 ("sealed", "offered"),
-                replacements={"sealed": second_factor.new_secret},
+                replacements={"sealed": second_factor.generate_secret},
             )
         ),
         DELETE_UNREADABLE.attach("UPDATE second_factor SET offered = NULL WHERE offered < :oldest"),

@@ -14,7 +14,7 @@ from contracts.registry.views.accounts import AccountView
 from contracts.vocabulary import Role
 from services.registry import demo
 from services.registry.accounts.account import Posting, open_account
-from services.registry.accounts.handlers import open_one
+from services.registry.accounts.handlers import handle_open_account
 from services.registry.places.organisation.repository import lock_definitions
 
 _OPERATORS = sa.text("SELECT EXISTS (SELECT FROM account WHERE roles @> '[\"operator\"]')")
@@ -26,7 +26,7 @@ class AdministratorExists(Conflict):
     """The cell has an administrator already, who opens all other accounts."""
 
 
-def administrator(*, login: str, display_name: str, password: str) -> OpenAccount:
+def build_open_command(*, login: str, display_name: str, password: str) -> OpenAccount:
     """Return the command that opens the first administrator's account.
 
     Raises: Invalid for a bad login, name or password, including the demo's public password.
@@ -55,7 +55,7 @@ def open_first_administrator(database: Database, command: OpenAccount) -> Accoun
         lock_definitions(uow.connection)
         if uow.connection.scalar(_OPERATORS):
             raise AdministratorExists("this cell has an administrator already")
-        return open_one(command, uow)
+        return handle_open_account(command, uow)
 
 
 def has_administrator(database: Database) -> bool:

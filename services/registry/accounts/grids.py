@@ -17,21 +17,21 @@ from contracts.registry.views.accounts import Grids, GridView, InCharge
 from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.account import Account
-from services.registry.accounts.staff import appointments_of
-from services.registry.places.organisation.repository import places_on
+from services.registry.accounts.staff import list_appointments
+from services.registry.places.organisation.repository import list_places_on
 
 _STAFF = tuple(role for role in Role if role is not Role.RESIDENT)
 
 
-def grids(database: Database, principal: Principal, query: ListGrids) -> Grids:
+def list_grids(database: Database, principal: Principal, query: ListGrids) -> Grids:
     """Return all grids, or those of one community, with their grid workers. Raises: Forbidden."""
     if not principal.has(*_STAFF):
         raise Forbidden("only staff can see who their colleagues are")
     with database.reading() as connection:
         today = local_day(cell_now(connection))
-        found = places_on(connection, today, parent=query.community, tier=Tier.GRID, ended=False)
-        accounts = staff_reads.open_accounts(connection)
-    charged = in_charge(accounts, today)
+        found = list_places_on(connection, today, parent=query.community, tier=Tier.GRID, ended=False)
+        accounts = staff_reads.list_open_accounts(connection)
+    charged = group_workers_by_grid(accounts, today)
     return Grids(
         items=tuple(
             GridView(
@@ -46,17 +46,17 @@ def grids(database: Database, principal: Principal, query: ListGrids) -> Grids:
     )
 
 
-def in_charge(accounts: Iterable[Account], today: date) -> dict[str, tuple[InCharge, ...]]:
+def group_workers_by_grid(accounts: Iterable[Account], today: date) -> dict[str, tuple[InCharge, ...]]:
     """Return the current and future grid workers by grid, with stand-ins last."""
     found: dict[str, list[InCharge]] = defaultdict(list)
     for account in accounts:
-        for grid, each in _grid_assignments(account, today):
+        for grid, each in _iter_grid_assignments(account, today):
             found[grid].append(each)
-    return {grid: tuple(sorted(charges, key=_grid_worker_sort_key)) for grid, charges in found.items()}
+    return {grid: tuple(sorted(charges, key=_rank_grid_worker)) for grid, charges in found.items()}
 
 
-def _grid_assignments(account: Account, today: date) -> Iterator[tuple[str, InCharge]]:
-    for term in appointments_of(account):
+def _iter_grid_assignments(account: Account, today: date) -> Iterator[tuple[str, InCharge]]:
+    for term in list_appointments(account):
         if term.grid is None or Role.GRID_WORKER not in term.roles or term.is_over(today):
             continue
         yield (
@@ -66,21 +66,21 @@ def _grid_assignments(account: Account, today: date) -> Iterator[tuple[str, InCh
                 name=account.display_name,
                 first_day=term.first_day,
                 last_day=term.last_day,
-                stands_in=stands_in(account, term, today),
+                stands_in=is_stand_in(account, term, today),
             ),
         )
 
 
-def stands_in(account: Account, term: Appointment, today: date) -> bool:
+def is_stand_in(account: Account, term: Appointment, today: date) -> bool:
     """Return whether an appointment is for a grid other than the account's main grid.
 
     The main grid is determined for today, or for the first day of a future appointment.
     """
-    return account.on(max(today, term.first_day or today)).grid != term.grid
+    return account.as_of(max(today, term.first_day or today)).grid != term.grid
 
 
-def _grid_worker_sort_key(charge: InCharge) -> tuple[bool, date, str]:
+def _rank_grid_worker(charge: InCharge) -> tuple[bool, date, str]:
     return charge.stands_in, charge.first_day or date.min, charge.name
 
 
-QUERIES = (answer(ListGrids, grids),)
+QUERIES = (answer(ListGrids, list_grids),)

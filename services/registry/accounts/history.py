@@ -69,7 +69,7 @@ def record(
     )
 
 
-def history_of(connection: Connection, account_id: UUID, *, limit: int) -> tuple[AccountEntry, ...]:
+def list_history(connection: Connection, account_id: UUID, *, limit: int) -> tuple[AccountEntry, ...]:
     """Return the entries of an account, newest first."""
     rows = connection.execute(_HISTORY, {"account_id": account_id, "limit": limit}).mappings()
     return tuple(msgspec.convert(dict(row), AccountEntry) for row in rows)

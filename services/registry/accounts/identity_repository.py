@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA
 
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 metadata = sa.MetaData()
 
@@ -33,17 +33,17 @@ _LINK = sa.text(
 _REMOVE = sa.text("DELETE FROM identity WHERE account_id = :account_id RETURNING true")
 
 
-def account_of(connection: Connection, *, issuer: str, subject: str) -> UUID | None:
+def find_account_id(connection: Connection, *, issuer: str, subject: str) -> UUID | None:
     """Return the account that a subject is linked to."""
-    given = {"subject_hash": _hash_subject(issuer, subject)}
-    found: UUID | None = connection.execute(_FIND, given).scalar_one_or_none()
+    params = {"subject_hash": _hash_subject(issuer, subject)}
+    found: UUID | None = connection.execute(_FIND, params).scalar_one_or_none()
     return found
 
 
 def link(connection: Connection, account_id: UUID, *, issuer: str, subject: str) -> bool:
     """Link an account to a subject; return False if it is linked to another subject of this provider."""
-    given = {"account_id": account_id, "issuer": issuer, "subject_hash": _hash_subject(issuer, subject)}
-    return connection.execute(_LINK, given).one_or_none() is not None
+    params = {"account_id": account_id, "issuer": issuer, "subject_hash": _hash_subject(issuer, subject)}
+    return connection.execute(_LINK, params).one_or_none() is not None
 
 
 def remove(connection: Connection, account_id: UUID) -> bool:
@@ -52,4 +52,4 @@ def remove(connection: Connection, account_id: UUID) -> bool:
 
 
 def _hash_subject(issuer: str, subject: str) -> bytes:
-    return person_settings().vault.index(f"{issuer}\0{subject}", column="identity")
+    return get_person_settings().vault.index(f"{issuer}\0{subject}", column="identity")

@@ -74,17 +74,17 @@ def issue(
 
     `delivery_id` identifies its e-mail.
     """
-    given = {
+    params = {
         "account_id": account_id,
         "token_hash": token_hash,
         "lifetime": lifetime,
         "delivery_id": delivery_id,
     }
-    expires_at: datetime = connection.execute(_ISSUE, given).scalar_one()
+    expires_at: datetime = connection.execute(_ISSUE, params).scalar_one()
     return expires_at
 
 
-def invited_account(connection: Connection, token_hash: bytes) -> UUID | None:
+def find_invited_account(connection: Connection, token_hash: bytes) -> UUID | None:
     """Return the account id of an invitation; None unless it can be accepted."""
     found: UUID | None = connection.execute(_INVITED, {"token_hash": token_hash}).scalar_one_or_none()
     return found
@@ -108,6 +108,6 @@ def withdraw(connection: Connection, account_id: UUID) -> None:
 
 def set_password(connection: Connection, account_id: UUID, password_hash: str) -> str | None:
     """Replace an account's password and return its login; None if the account has no login."""
-    given = {"account_id": account_id, "password_hash": password_hash}
-    login: str | None = connection.execute(_SET_PASSWORD, given).scalar_one_or_none()
+    params = {"account_id": account_id, "password_hash": password_hash}
+    login: str | None = connection.execute(_SET_PASSWORD, params).scalar_one_or_none()
     return login

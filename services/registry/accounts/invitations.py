@@ -32,17 +32,17 @@ from services.registry.accounts import (
 from services.registry.accounts.account import Account, check_new_password
 from services.registry.accounts.errors import WrongInvitation, WrongPassword
 from services.registry.accounts.history import record
-from services.registry.accounts.letter import letter
-from services.registry.accounts.passwords import passwords
-from services.registry.accounts.qr import picture_of
+from services.registry.accounts.letter import compose_invitation_email
+from services.registry.accounts.passwords import get_password_hasher
+from services.registry.accounts.qr import render_qr_code
 from services.registry.accounts.repository import AccountStore
 from services.registry.accounts.staff import require_open, require_operator
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.contact_repository import Contact
 from services.registry.messaging.delivery.message import Channel, Delivery
 from services.registry.messaging.delivery.repository import Deliveries
-from services.registry.messaging.delivery.settings import configured
-from services.registry.places.district.repository import district_of
+from services.registry.messaging.delivery.settings import is_configured
+from services.registry.places.district.repository import load_district
 
 LIFETIME = timedelta(days=7)
 
@@ -55,13 +55,13 @@ def issue(database: Database, context: Context, query: IssueInvitation) -> Invit
     require_operator(context.required())
     if query.email is not None and not is_address(query.email):
         raise Invalid("no e-mail address", field="email")
-    lost = passwords().unknown()
+    lost = get_password_hasher().get_unknown_hash()
     with database.writing(context) as uow:
         account, login = revoke_access(
             query.account_id, uow, unknown_hash=lost, remove_second_factor=query.remove_second_factor
         )
         link, expires_at = replace_invitation(account, uow, login=login, site=query.site, email=query.email)
-    return InvitationIssued(link=link, qr=link and picture_of(link), expires_at=expires_at)
+    return InvitationIssued(link=link, qr=link and render_qr_code(link), expires_at=expires_at)
 
 
 def revoke_access(
@@ -73,7 +73,7 @@ def revoke_access(
     """
     known = uow.store(AccountStore).get(account_id)
     login = invitation_repository.set_password(uow.connection, account_id, unknown_hash)
-    if known is None or login is None or staff_reads.member(uow.connection, account_id) is None:
+    if known is None or login is None or staff_reads.find_member(uow.connection, account_id) is None:
         raise NotFound
     require_open(known.value)
     if identity_repository.remove(uow.connection, account_id):
@@ -87,29 +87,32 @@ def revoke_access(
 def replace_invitation(
     account: Account, uow: UnitOfWork, *, login: str, site: str, email: str | None = None
 ) -> tuple[str | None, datetime]:
-    """Give a stored account a new invitation; return its link, unless it is e-mailed, and its end."""
-    # The client knows a link that was cut off by the length of its token, 43 characters.
+    """Replace an account's invitation, and return the new link and its expiry time.
+
+    The link is None if it is sent by e-mail.
+    """
+    # The token has 43 characters, and the client detects a truncated link by that length.
     token, account_id = token_urlsafe(32), account.account_id
     link = f"{site.rstrip('/')}/invitation#{token}"
-    delivery_id = uuid4() if email is not None and configured(Channel.EMAIL) else None
+    delivery_id = uuid4() if email is not None and is_configured(Channel.EMAIL) else None
     expires_at = invitation_repository.issue(
         uow.connection, account_id, token_hash=_hash_token(token), lifetime=LIFETIME, delivery_id=delivery_id
     )
     record(uow, account_id, AccountAction.INVITED)
     if email is None or delivery_id is None:
         return link, expires_at
-    content = letter(
-        email, account.display_name, login, link, until=expires_at, district=district_of(uow.connection)
+    content = compose_invitation_email(
+        email, account.display_name, login, link, until=expires_at, district=load_district(uow.connection)
     )
     uow.store(Deliveries).append(Delivery(delivery_id=delivery_id, content=content, lifetime=LIFETIME))
     contact_repository.save(uow.connection, Contact(account_id, Channel.EMAIL, email))
     return None, expires_at
 
 
-def invitee(database: Database, _context: Context, query: GetInvitee) -> Invitee:
-    """Return whose account an open invitation is for. Raises: NotFound."""
+def get_invitee(database: Database, _context: Context, query: GetInvitee) -> Invitee:
+    """Return the name and login of the account that an open invitation is for. Raises: NotFound."""
     with database.reading() as connection:
-        account_id = invitation_repository.invited_account(connection, _hash_token(query.token))
+        account_id = invitation_repository.find_invited_account(connection, _hash_token(query.token))
         found = None if account_id is None else repository.find_by_id(connection, account_id)
     if found is None:
         raise NotFound
@@ -120,13 +123,13 @@ def accept(database: Database, context: Context, query: AcceptInvitation) -> Inv
     """Set the password of the invited person. Raises: WrongInvitation, Invalid."""
     token_hash = _hash_token(query.token)
     with database.reading() as connection:
-        account_id = invitation_repository.invited_account(connection, token_hash)
+        account_id = invitation_repository.find_invited_account(connection, token_hash)
         owner = None if account_id is None else repository.find_by_id(connection, account_id)
     if owner is None:
         raise WrongInvitation
     _check_password(query.password, owner, field="password")
     # No connection is held meanwhile: this is the slow part.
-    password_hash = passwords().hash(query.password)
+    password_hash = get_password_hasher().hash(query.password)
     with database.writing(context) as uow:
         account_id = invitation_repository.consume(uow.connection, token_hash)
         if account_id is None:
@@ -134,7 +137,7 @@ def accept(database: Database, context: Context, query: AcceptInvitation) -> Inv
         invitation_repository.set_password(uow.connection, account_id, password_hash)
         found = repository.find_by_id(uow.connection, account_id)
         assert found is not None, "an invitation refers to an account"
-        repository.clear_failures(uow.connection, attempts.hash_of(found.login))
+        repository.clear_failures(uow.connection, attempts.hash_login(found.login))
         record(uow, account_id, AccountAction.PASSWORD_SET, by=str(account_id))
     return InvitationAccepted(login=found.login, display_name=found.account.display_name)
 
@@ -151,16 +154,16 @@ def change_password(database: Database, context: Context, query: ChangePassword)
             raise NotFound
         attempts.refuse_when_exhausted(connection, found.login)
     _check_password(query.new, found, field="new")
-    is_right = passwords().matches(found.password_hash, query.current)
-    password_hash = passwords().hash(query.new)
+    is_right = get_password_hasher().matches(found.password_hash, query.current)
+    password_hash = get_password_hasher().hash(query.new)
     with database.writing(context) as uow:
-        attempts.record(uow.connection, found.login, right=is_right)
+        attempts.record_attempt(uow.connection, found.login, right=is_right)
         if is_right:
             invitation_repository.set_password(uow.connection, found.account.account_id, password_hash)
             record(uow, found.account.account_id, AccountAction.PASSWORD_CHANGED)
     if not is_right:
         raise WrongPassword
-    return found.account.view(found.login)
+    return found.account.to_view(found.login)
 
 
 def _check_password(password: str, owner: repository.LoginAccount, *, field: str) -> None:
@@ -176,7 +179,7 @@ def _hash_token(token: str) -> bytes:
 
 QUERIES = (
     answer_in_context(IssueInvitation, issue),
-    answer_in_context(GetInvitee, invitee),
+    answer_in_context(GetInvitee, get_invitee),
     answer_in_context(AcceptInvitation, accept),
     answer_in_context(ChangePassword, change_password),
 )

@@ -5,7 +5,7 @@ from datetime import datetime
 from chassis.local_time import SHANGHAI
 from contracts.registry.views.district import DistrictView
 from services.registry.messaging.delivery.message import Email
-from services.registry.places.district.district import signature_of
+from services.registry.places.district.district import format_signature
 
 _SUBJECT = "桥头系统：请设置密码 Set your Qiaotou password"
 _TEXT = """{name}，您好：
@@ -22,12 +22,12 @@ Questions? Ask the administrator of your district. Do not forward this e-mail.
 """
 
 
-def letter(
+def compose_invitation_email(
     address: str, name: str, login: str, link: str, *, until: datetime, district: DistrictView
 ) -> Email:
     """Return the e-mail with the link of an invitation."""
     ends = f"{until.astimezone(SHANGHAI):%Y-%m-%d %H:%M}"
     text = _TEXT.format(name=name, login=login, link=link, until=ends)
-    if signature := signature_of(district):
+    if signature := format_signature(district):
         text += f"\n{signature}\n"
     return Email(address=address, subject=f"{district.name_zh}{_SUBJECT}", text=text)

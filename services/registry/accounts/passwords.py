@@ -11,11 +11,11 @@ from argon2 import PasswordHasher
 from argon2.exceptions import InvalidHashError, VerificationError
 
 from chassis.data.green_waiting import is_green
-from services.registry.accounts.account import LONGEST_PASSWORD
+from services.registry.accounts.account import MAX_PASSWORD_LENGTH
 
 T = TypeVar("T")
 # Each hash takes 64 MiB and several cores; more at a time would only finish later.
-_AT_ONCE = 2
+_MAX_CONCURRENT_HASHES = 2
 
 
 class Cost(msgspec.Struct, frozen=True, kw_only=True):
@@ -28,10 +28,10 @@ class Cost(msgspec.Struct, frozen=True, kw_only=True):
     @classmethod
     def from_env(cls) -> "Cost":
         """Read `QIAOTOU_ARGON2`, e.g. `3,65536,4`: iterations, memory in KiB, lanes. Raises: ValueError."""
-        given = os.environ.get("QIAOTOU_ARGON2")
-        if not given:
+        setting = os.environ.get("QIAOTOU_ARGON2")
+        if not setting:
             return cls()
-        rounds, memory_kib, lanes = (int(part) for part in given.split(","))
+        rounds, memory_kib, lanes = (int(part) for part in setting.split(","))
         return cls(rounds=rounds, memory_kib=memory_kib, lanes=lanes)
 
 
@@ -46,12 +46,12 @@ class Passwords:
 
     def hash(self, password: str) -> str:
         """Return the hash of a password."""
-        return _beside_the_service(lambda: self._hasher.hash(password))
+        return _run_in_os_thread(lambda: self._hasher.hash(password))
 
-    def unknown(self) -> str:
+    def get_unknown_hash(self) -> str:
         """Return the hash of a random password, so that every sign-in fails as with a wrong password.
 
-        It is not computed anew, which on a busy machine would take longer than a command may.
+        The hash is computed only once: on a busy machine, hashing takes longer than a command may.
         """
         return self._nobodys
 
@@ -59,9 +59,9 @@ class Passwords:
         """Return whether a password is correct; `stored_hash` is None if there is no such account."""
         # Verify against a dummy hash, so that the answer takes as long as usual.
         against = (
-            stored_hash if stored_hash is not None and len(password) <= LONGEST_PASSWORD else self._nobodys
+            stored_hash if stored_hash is not None and len(password) <= MAX_PASSWORD_LENGTH else self._nobodys
         )
-        return _beside_the_service(lambda: self._verify(against, password[:LONGEST_PASSWORD]))
+        return _run_in_os_thread(lambda: self._verify(against, password[:MAX_PASSWORD_LENGTH]))
 
     def _verify(self, against: str, password: str) -> bool:
         try:
@@ -70,26 +70,26 @@ class Passwords:
             return False
 
 
-def _beside_the_service(work: Callable[[], T]) -> T:
-    """Run a hash in a thread of the system, since in a green thread it would stop the whole service."""
+def _run_in_os_thread(work: Callable[[], T]) -> T:
+    """Run a hash in an operating-system thread, because it would block all green threads."""
     if not is_green():
         return work()
     from eventlet import tpool  # noqa: PLC0415 - only services have loaded eventlet
 
-    with _turns():
+    with _get_semaphore():
         done: T = tpool.execute(work)
     return done
 
 
 @lru_cache(maxsize=1)
-def _turns() -> Any:
-    """Return the queue for hashes; eventlet's semaphore, unlike Python's, lets nobody overtake."""
+def _get_semaphore() -> Any:
+    """Return the semaphore that limits concurrent hashes. Unlike Python's, eventlet's serves in order."""
     from eventlet.semaphore import Semaphore  # noqa: PLC0415 - as above
 
-    return Semaphore(_AT_ONCE)
+    return Semaphore(_MAX_CONCURRENT_HASHES)
 
 
 @lru_cache(maxsize=1)
-def passwords() -> Passwords:
+def get_password_hasher() -> Passwords:
     """Return the process's hasher."""
     return Passwords(Cost.from_env())

@@ -35,15 +35,17 @@ def sign_in(database: Database, context: Context, query: SignInByProvider) -> Ac
     Raises: NoAccount, OwnAccountClosed, OtherIdentity, NoRoleToday, CodeNeeded, WrongSecondFactor,
     SecondFactorNeeded, TooManyRequests.
     """
-    with metrics.counting_sign_ins():
+    with metrics.count_sign_in():
         return _sign_in(database, context, query)
 
 
 def _sign_in(database: Database, context: Context, query: SignInByProvider) -> AccountView:
     with database.writing(context) as uow:
-        linked = identity_repository.account_of(uow.connection, issuer=query.issuer, subject=query.subject)
+        linked = identity_repository.find_account_id(
+            uow.connection, issuer=query.issuer, subject=query.subject
+        )
         holder = _find_account(uow.connection, linked, query.login)
-        account = holder.account.on(local_day(uow.now))
+        account = holder.account.as_of(local_day(uow.now))
         if not account.roles:
             raise NoRoleToday
         refusal = None if query.second_factor else _verify_second_factor(uow.connection, holder, query.code)
@@ -56,7 +58,7 @@ def _sign_in(database: Database, context: Context, query: SignInByProvider) -> A
     # Raised after the commit, which stores a failed attempt.
     if refusal is not None:
         raise refusal
-    return account.view(holder.login)
+    return account.to_view(holder.login)
 
 
 def _find_account(connection: Connection, linked: UUID | None, login: str | None) -> LoginAccount:
@@ -90,7 +92,7 @@ def _verify_second_factor(connection: Connection, holder: LoginAccount, code: st
         return None
     refusal = use_code(connection, holder, code)
     right = None if isinstance(refusal, CodeNeeded) else refusal is None
-    attempts.record(connection, holder.login, right=right)
+    attempts.record_attempt(connection, holder.login, right=right)
     return refusal
 
 

@@ -71,8 +71,8 @@ _FAILURES = sa.text(
     "FROM failed_sign_in WHERE login_hash = :login_hash AND at > clock_timestamp() - :window"
 )
 _ADD_FAILURE = sa.text("INSERT INTO failed_sign_in (login_hash) VALUES (:login_hash)")
-_FORGET_FAILURES = sa.text("DELETE FROM failed_sign_in WHERE login_hash = :login_hash")
-_FORGET_OLD = sa.text("DELETE FROM failed_sign_in WHERE at <= clock_timestamp() - :window")
+_DELETE_FAILURES = sa.text("DELETE FROM failed_sign_in WHERE login_hash = :login_hash")
+_DELETE_OLD_FAILURES = sa.text("DELETE FROM failed_sign_in WHERE at <= clock_timestamp() - :window")
 _USED = sa.text("UPDATE credential SET unused = false WHERE login = :login AND unused")
 _END_SIGN_INS = sa.text(
     "DELETE FROM credential USING account WHERE credential.account_id = account.account_id "
@@ -119,8 +119,8 @@ def find_by_id(connection: Connection, account_id: UUID) -> LoginAccount | None:
     return _find_login_account(connection, _BY_ID, account_id=account_id)
 
 
-def _find_login_account(connection: Connection, statement: Query, **given: object) -> LoginAccount | None:
-    row = connection.execute(statement, given).mappings().one_or_none()
+def _find_login_account(connection: Connection, statement: Query, **params: object) -> LoginAccount | None:
+    row = connection.execute(statement, params).mappings().one_or_none()
     return (
         None
         if row is None
@@ -145,7 +145,7 @@ def lock_failures(connection: Connection, login_hash: bytes) -> None:
     connection.execute(_LOCK, {"key": int.from_bytes(login_hash[:8], signed=True)})
 
 
-def failures(connection: Connection, login_hash: bytes, *, window: timedelta) -> Failures:
+def count_failures(connection: Connection, login_hash: bytes, *, window: timedelta) -> Failures:
     """Count a login's failed sign-ins within the last `window`."""
     row = connection.execute(_FAILURES, {"login_hash": login_hash, "window": window}).one()
     return Failures(int(row[0]), float(row[1]))
@@ -158,12 +158,12 @@ def add_failure(connection: Connection, login_hash: bytes) -> None:
 
 def clear_failures(connection: Connection, login_hash: bytes) -> None:
     """Delete the failures of one login."""
-    connection.execute(_FORGET_FAILURES, {"login_hash": login_hash})
+    connection.execute(_DELETE_FAILURES, {"login_hash": login_hash})
 
 
 def delete_old_failures(connection: Connection, *, window: timedelta) -> None:
     """Delete the failures that are older than `window`."""
-    connection.execute(_FORGET_OLD, {"window": window})
+    connection.execute(_DELETE_OLD_FAILURES, {"window": window})
 
 
 def delete_credentials(connection: Connection, *, departments: Collection[str]) -> None:

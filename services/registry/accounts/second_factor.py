@@ -18,12 +18,12 @@ _OFFSETS = (0, -1, 1)
 _GROUP = 4
 
 
-def new_secret() -> str:
+def generate_secret() -> str:
     """Return a secret of 160 bits, which the app and registry share."""
     return pyotp.random_base32()
 
 
-def provisioning_uri(secret: str, login: str, *, district: str) -> str:
+def build_provisioning_uri(secret: str, login: str, *, district: str) -> str:
     """Return the `otpauth:` URI that an authenticator app reads from a QR code.
 
     Its entry begins with the name of the `district`, which may be empty.
@@ -33,7 +33,7 @@ def provisioning_uri(secret: str, login: str, *, district: str) -> str:
     return pyotp.TOTP(secret).provisioning_uri(name=login, issuer_name=issuer)
 
 
-def step_of(secret: str, code: str, *, now: datetime, after: int) -> int | None:
+def find_matching_step(secret: str, code: str, *, now: datetime, after: int) -> int | None:
     """Return the time step that a code matches; None if it is wrong or its step is not later than `after`."""
     totp = pyotp.TOTP(secret)
     present = int(now.astimezone(UTC).timestamp()) // _STEP_S
@@ -43,7 +43,7 @@ def step_of(secret: str, code: str, *, now: datetime, after: int) -> int | None:
     return None
 
 
-def new_recovery_codes() -> tuple[str, ...]:
+def generate_recovery_codes() -> tuple[str, ...]:
     """Return 80-bit recovery codes, split into groups for easy typing."""
     return tuple(_hyphenate(b32encode(token_bytes(10)).decode()) for _ in range(RECOVERY_CODES))
 

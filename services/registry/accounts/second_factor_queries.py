@@ -16,9 +16,9 @@ from contracts.registry.views.accounts import AccountAction, RecoveryCodes, Seco
 from services.registry.accounts import attempts, second_factor, second_factor_repository
 from services.registry.accounts.errors import WrongCredentials, WrongSecondFactor
 from services.registry.accounts.history import record
-from services.registry.accounts.qr import picture_of
+from services.registry.accounts.qr import render_qr_code
 from services.registry.accounts.sign_in import authenticate, verify_password
-from services.registry.places.district.repository import district_of
+from services.registry.places.district.repository import load_district
 
 
 def offer(database: Database, context: Context, query: OfferSecondFactor) -> SecondFactorOffered:
@@ -27,12 +27,12 @@ def offer(database: Database, context: Context, query: OfferSecondFactor) -> Sec
     Raises: the errors of `authenticate`.
     """
     holder = authenticate(database, context, login=query.login, password=query.password, code=query.code)
-    secret = second_factor.new_secret()
+    secret = second_factor.generate_secret()
     with database.writing(context) as uow:
         second_factor_repository.offer(uow.connection, holder.account.account_id, secret)
-        district = district_of(uow.connection).name_zh
-    uri = second_factor.provisioning_uri(secret, holder.login, district=district)
-    return SecondFactorOffered(secret=secret, uri=uri, qr=picture_of(uri))
+        district = load_district(uow.connection).name_zh
+    uri = second_factor.build_provisioning_uri(secret, holder.login, district=district)
+    return SecondFactorOffered(secret=secret, uri=uri, qr=render_qr_code(uri))
 
 
 def accept(database: Database, context: Context, query: AcceptSecondFactor) -> RecoveryCodes:
@@ -40,11 +40,11 @@ def accept(database: Database, context: Context, query: AcceptSecondFactor) -> R
 
     Raises: WrongCredentials, WrongSecondFactor, TooManyRequests.
     """
-    login, codes = query.login.strip().lower(), second_factor.new_recovery_codes()
+    login, codes = query.login.strip().lower(), second_factor.generate_recovery_codes()
     holder = verify_password(database, login, query.password)
     with database.writing(context) as uow:
         right = holder is not None and _activate(uow, holder.account.account_id, query.code, codes)
-        attempts.record(uow.connection, login, right=right)
+        attempts.record_attempt(uow.connection, login, right=right)
     if not right:
         raise WrongCredentials if holder is None else WrongSecondFactor
     return RecoveryCodes(codes=codes)
@@ -55,7 +55,9 @@ def _activate(uow: UnitOfWork, account_id: UUID, code: str, recovery_codes: Sequ
     secret = second_factor_repository.find(uow.connection, account_id).offered
     if secret is None:
         return False
-    step = second_factor.step_of(secret, second_factor.normalise(code), now=datetime.now(UTC), after=0)
+    step = second_factor.find_matching_step(
+        secret, second_factor.normalise(code), now=datetime.now(UTC), after=0
+    )
     if step is None:
         return False
     second_factor_repository.accept(uow.connection, account_id, secret, step=step, codes=recovery_codes)

@@ -10,7 +10,7 @@ from sqlalchemy.dialects.postgresql import BYTEA
 
 from chassis.crypto.sealing import ColumnRef
 from services.registry.accounts import second_factor
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 metadata = sa.MetaData()
 
@@ -73,14 +73,14 @@ def find(connection: Connection, account_id: UUID) -> SecondFactor:
 
 def offer(connection: Connection, account_id: UUID, secret: str) -> None:
     """Store a secret that is not active yet."""
-    sealed = person_settings().vault.seal(secret, _column_ref(account_id, "offered"))
+    sealed = get_person_settings().vault.seal(secret, _make_column_ref(account_id, "offered"))
     connection.execute(_OFFER, {"account_id": account_id, "offered": sealed})
 
 
 def accept(connection: Connection, account_id: UUID, secret: str, *, step: int, codes: Iterable[str]) -> None:
     """Activate a secret and replace the recovery codes."""
-    vault = person_settings().vault
-    sealed = vault.seal(secret, _column_ref(account_id, "sealed"))
+    vault = get_person_settings().vault
+    sealed = vault.seal(secret, _make_column_ref(account_id, "sealed"))
     connection.execute(_ACCEPT, {"account_id": account_id, "sealed": sealed, "step": step})
     connection.execute(_REMOVE_CODES, {"account_id": account_id})
     hashes = [
@@ -89,15 +89,15 @@ def accept(connection: Connection, account_id: UUID, secret: str, *, step: int, 
     connection.execute(_ADD_CODE, hashes)
 
 
-def use(connection: Connection, account_id: UUID, *, step: int) -> None:
+def mark_step_used(connection: Connection, account_id: UUID, *, step: int) -> None:
     """Mark a time step as used, which invalidates its code and all earlier ones."""
     connection.execute(_USE, {"account_id": account_id, "step": step})
 
 
 def use_recovery_code(connection: Connection, account_id: UUID, code: str) -> bool:
     """Consume a recovery code; return whether it was valid."""
-    given = {"account_id": account_id, "code_hash": _hash_recovery_code(account_id, code)}
-    return connection.execute(_USE_CODE, given).one_or_none() is not None
+    params = {"account_id": account_id, "code_hash": _hash_recovery_code(account_id, code)}
+    return connection.execute(_USE_CODE, params).one_or_none() is not None
 
 
 def remove(connection: Connection, account_id: UUID) -> None:
@@ -109,12 +109,14 @@ def remove(connection: Connection, account_id: UUID) -> None:
 def _decrypt(account_id: UUID, column: str, sealed: bytes | None) -> str | None:
     if sealed is None:
         return None
-    return person_settings().vault.open(bytes(sealed), _column_ref(account_id, column))
+    return get_person_settings().vault.open(bytes(sealed), _make_column_ref(account_id, column))
 
 
-def _column_ref(account_id: UUID, column: str) -> ColumnRef:
+def _make_column_ref(account_id: UUID, column: str) -> ColumnRef:
     return ColumnRef("second_factor", account_id, column)
 
 
 def _hash_recovery_code(account_id: UUID, code: str) -> bytes:
-    return person_settings().vault.index(second_factor.normalise(code), column=f"recovery_code {account_id}")
+    return get_person_settings().vault.index(
+        second_factor.normalise(code), column=f"recovery_code {account_id}"
+    )

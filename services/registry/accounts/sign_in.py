@@ -18,7 +18,7 @@ from services.registry.accounts.errors import (
     WrongCredentials,
     WrongSecondFactor,
 )
-from services.registry.accounts.passwords import passwords
+from services.registry.accounts.passwords import get_password_hasher
 from services.registry.accounts.repository import LoginAccount
 
 
@@ -41,7 +41,7 @@ def authenticate(
         if present is not None and found is not None and present.password_hash == found.password_hash:
             refusal = use_code(uow.connection, present, code)
         right = None if isinstance(refusal, CodeNeeded) else refusal is None
-        attempts.record(uow.connection, login, right=right)
+        attempts.record_attempt(uow.connection, login, right=right)
         if right:
             repository.record_sign_in(uow.connection, login)
     if refusal is not None or present is None:
@@ -58,7 +58,7 @@ def verify_password(database: Database, login: str, password: str) -> LoginAccou
         attempts.refuse_when_exhausted(connection, login)
         found = repository.find_by_login(connection, login) if is_login(login) else None
     # No connection is held meanwhile: this is the slow part.
-    right = passwords().matches(None if found is None else found.password_hash, password)
+    right = get_password_hasher().matches(None if found is None else found.password_hash, password)
     return found if right else None
 
 
@@ -81,11 +81,11 @@ def use_code(connection: Connection, holder: LoginAccount, code: str | None) -> 
         return None
     if not code:
         return CodeNeeded()
-    step = second_factor.step_of(
+    step = second_factor.find_matching_step(
         known.secret, second_factor.normalise(code), now=datetime.now(UTC), after=known.last_step
     )
     if step is not None:
-        second_factor_repository.use(connection, account_id, step=step)
+        second_factor_repository.mark_step_used(connection, account_id, step=step)
         return None
     return (
         None

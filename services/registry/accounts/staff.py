@@ -27,10 +27,10 @@ from services.registry.accounts.account import (
 )
 from services.registry.accounts.errors import (
     AccountClosed,
+    InvalidPeriod,
     LastOperator,
     PlaceUnattended,
     SuccessorElsewhere,
-    UnfitPeriod,
 )
 
 # Nobody becomes an administrator, or a resident, because somebody else has left.
@@ -50,7 +50,7 @@ def require_operator(principal: Principal) -> None:
 def invite(command: InviteAccount, posting_of: PostingOf, *, today: date) -> Account:
     """Validate an invitation and return the new account.
 
-    Raises: Invalid, UnfitPeriod, and as `check_roles_and_place`.
+    Raises: Invalid, InvalidPeriod, and as `check_roles_and_place`.
     """
     if not is_login(command.login):
         raise Invalid("3 to 64 of a-z, 0-9, dot, dash and underscore", field="login")
@@ -61,7 +61,7 @@ def invite(command: InviteAccount, posting_of: PostingOf, *, today: date) -> Acc
         display_name=command.display_name,
         roles=(),
         appointments=command.appointments,
-    ).on(today)
+    ).as_of(today)
 
 
 def change(account: Account, command: ChangeAccount, posting_of: PostingOf, *, today: date) -> Account:
@@ -76,17 +76,19 @@ def change(account: Account, command: ChangeAccount, posting_of: PostingOf, *, t
     check_name(name)
     if command.appointments is None:
         return msgspec.structs.replace(account, display_name=name)
-    known = set(appointments_of(account))
+    known = set(list_appointments(account))
     _check_appointments([each for each in command.appointments if each not in known], posting_of, today=today)
     if not command.appointments:
         raise Invalid("at least one; close the account of somebody who has left", field="appointments")
-    return msgspec.structs.replace(account, display_name=name, appointments=command.appointments).on(today)
+    return msgspec.structs.replace(account, display_name=name, appointments=command.appointments).as_of(today)
 
 
 def close(account: Account, *, now: datetime, today: date) -> Account:
     """Return the account as closed. Raises: AccountClosed."""
     require_open(account)
-    return msgspec.structs.replace(account, appointments=appointments_of(account), closed_at=now).on(today)
+    return msgspec.structs.replace(account, appointments=list_appointments(account), closed_at=now).as_of(
+        today
+    )
 
 
 def take_over(successor: Account, leaver: Account, *, today: date) -> Account:
@@ -97,15 +99,15 @@ def take_over(successor: Account, leaver: Account, *, today: date) -> Account:
     require_open(successor)
     if successor.account_id == leaver.account_id:
         raise Conflict("somebody else has to take over", field="successor")
-    own = appointments_of(successor)
+    own = list_appointments(successor)
     new = [
         each
-        for each in _transferable_appointments(leaver, today)
+        for each in _iter_transferable_appointments(leaver, today)
         if not any(_covers(mine, each) for mine in own)
     ]
     for each in new:
         _check_can_take_over(each, leaver, (*own, *new))
-    return msgspec.structs.replace(successor, appointments=(*own, *new)).on(today) if new else successor
+    return msgspec.structs.replace(successor, appointments=(*own, *new)).as_of(today) if new else successor
 
 
 def _check_can_take_over(left: Appointment, leaver: Account, terms: Iterable[Appointment]) -> None:
@@ -114,13 +116,13 @@ def _check_can_take_over(left: Appointment, leaver: Account, terms: Iterable[App
     Raises: SuccessorElsewhere.
     """
     begins = left.first_day or date.min
-    if standing_on(appointments_of(leaver), begins).holds(left) and not standing_on(terms, begins).holds(
+    if standing_on(list_appointments(leaver), begins).holds(left) and not standing_on(terms, begins).holds(
         left
     ):
         raise SuccessorElsewhere(place=left.department or left.grid or left.community)
 
 
-def appointments_of(account: Account) -> tuple[Appointment, ...]:
+def list_appointments(account: Account) -> tuple[Appointment, ...]:
     """Return an account's appointments.
 
     For an account without appointments, its roles are returned as a single permanent appointment.
@@ -146,7 +148,7 @@ def require_open(account: Account) -> None:
 def is_permanent_operator(account: Account) -> bool:
     """Return whether an open account has an operator appointment without an end date."""
     return account.closed_at is None and any(
-        Role.OPERATOR in each.roles and each.last_day is None for each in appointments_of(account)
+        Role.OPERATOR in each.roles and each.last_day is None for each in list_appointments(account)
     )
 
 
@@ -161,25 +163,25 @@ def require_cover(leaver: Account, others: Iterable[Account], *, today: date) ->
 
     Raises: PlaceUnattended.
     """
-    held = {post for each in others for post in _roles_with_places(each, today)}
-    for post in _roles_with_places(leaver, today):
+    held = {post for each in others for post in _iter_roles_with_places(each, today)}
+    for post in _iter_roles_with_places(leaver, today):
         if post not in held:
             role, *places = post
             raise PlaceUnattended(role=role, place=next(filter(None, reversed(places)), None))
 
 
-def _roles_with_places(account: Account, today: date) -> Iterator[tuple[Role | str | None, ...]]:
+def _iter_roles_with_places(account: Account, today: date) -> Iterator[tuple[Role | str | None, ...]]:
     """Yield each current role with the places that it requires, the smallest place last."""
-    for each in appointments_of(account):
+    for each in list_appointments(account):
         if account.closed_at is None and each.counts_on(today):
             for role in each.roles:
                 if role not in _NEVER_TAKEN_OVER:
                     yield role, *(getattr(each, kind) if kind in PLACE_OF[role] else None for kind in _PLACES)
 
 
-def _transferable_appointments(leaver: Account, today: date) -> Iterator[Appointment]:
+def _iter_transferable_appointments(leaver: Account, today: date) -> Iterator[Appointment]:
     """Yield the leaver's current and future appointments that a successor inherits."""
-    for each in appointments_of(leaver):
+    for each in list_appointments(leaver):
         roles = tuple(role for role in each.roles if role not in _NEVER_TAKEN_OVER)
         if roles and not each.is_over(today):
             begins = today if each.first_day is None else max(today, each.first_day)
@@ -196,10 +198,10 @@ def _covers(mine: Appointment, theirs: Appointment) -> bool:
     )
 
 
-def _check_appointments(given: Iterable[Appointment], posting_of: PostingOf, *, today: date) -> None:
-    for each in given:
+def _check_appointments(appointments: Iterable[Appointment], posting_of: PostingOf, *, today: date) -> None:
+    for each in appointments:
         if each.last_day is not None and each.last_day < max(today, each.first_day or today):
-            raise UnfitPeriod
+            raise InvalidPeriod
         posting = posting_of(each)
         check_roles_and_place(each, posting)
         if posting.department is not None and posting.department.removed:

@@ -18,23 +18,23 @@ from contracts.registry.views.accounts import AccountAction, StaffAccount
 from services.registry.accounts import identity_repository, invitation_repository, staff, staff_reads
 from services.registry.accounts.account import Account, Posting
 from services.registry.accounts.errors import LoginTaken
-from services.registry.accounts.handlers import define_account, posting_of
+from services.registry.accounts.handlers import define_account, load_posting
 from services.registry.accounts.history import record
 from services.registry.accounts.invitation_repository import Invitation, InvitationStore
-from services.registry.accounts.passwords import passwords
+from services.registry.accounts.passwords import get_password_hasher
 from services.registry.accounts.repository import AccountStore, Credential, CredentialStore
-from services.registry.accounts.staff_queries import view_of
+from services.registry.accounts.staff_queries import build_account_view
 from services.registry.accounts.staff_reads import Member
 
 
 def invite(command: InviteAccount, uow: UnitOfWork) -> StaffAccount:
     """Open an account, whose password is set by an invitation."""
     staff.require_operator(uow.principal)
-    account = staff.invite(command, _posting_loader(uow), today=local_day(uow.now))
+    account = staff.invite(command, _make_posting_loader(uow), today=local_day(uow.now))
     if uow.store(AccountStore).get(account.account_id) is not None:
         raise Conflict(account_id=str(account.account_id))
-    open_invited(account, uow, login=command.login, unknown_hash=passwords().unknown())
-    return view_of(Member(login=command.login, invited=True, signed_in=False, account=account))
+    open_invited(account, uow, login=command.login, unknown_hash=get_password_hasher().get_unknown_hash())
+    return build_account_view(Member(login=command.login, invited=True, signed_in=False, account=account))
 
 
 def open_invited(account: Account, uow: UnitOfWork, *, login: str, unknown_hash: str) -> None:
@@ -44,7 +44,7 @@ def open_invited(account: Account, uow: UnitOfWork, *, login: str, unknown_hash:
         raise LoginTaken("this login is taken")
     logins.put(login, Credential(account.account_id, unknown_hash, unused=True))
     define_account(account, uow)
-    # Until an invitation is issued there is one that nobody can accept, so that it counts as invited.
+    # Store an invitation that nobody can accept, so that the account counts as invited.
     nobodys = Invitation(account.account_id, token_bytes(32), uow.now)
     uow.store(InvitationStore).put(account.account_id, nobodys)
     record(uow, account.account_id, AccountAction.OPENED, appointments=account.appointments)
@@ -59,12 +59,12 @@ def change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
 def apply_change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
     """Change an account for a caller whose permission has been checked."""
     found, today = _load_member(command.account_id, uow), local_day(uow.now)
-    account = staff.change(found.account, command, _posting_loader(uow), today=today)
+    account = staff.change(found.account, command, _make_posting_loader(uow), today=today)
     if staff.is_permanent_operator(found.account) and not staff.is_permanent_operator(account):
         staff.require_other_operator(_lock_other_active_accounts(uow, command.account_id))
     define_account(account, uow)
     record(uow, command.account_id, AccountAction.CHANGED, appointments=command.appointments)
-    return view_of(_replace_account(found, account))
+    return build_account_view(_replace_account(found, account))
 
 
 def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
@@ -82,9 +82,11 @@ def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
     define_account(account, uow)
     invitation_repository.withdraw(uow.connection, command.account_id)
     identity_repository.remove(uow.connection, command.account_id)
-    invitation_repository.set_password(uow.connection, command.account_id, passwords().unknown())
+    invitation_repository.set_password(
+        uow.connection, command.account_id, get_password_hasher().get_unknown_hash()
+    )
     record(uow, command.account_id, AccountAction.CLOSED, other=command.successor)
-    return view_of(_replace_account(found, account))
+    return build_account_view(_replace_account(found, account))
 
 
 def publish_appointment_changes(database: Database) -> None:
@@ -92,12 +94,12 @@ def publish_appointment_changes(database: Database) -> None:
     with database.writing(Context.for_system()) as uow:
         today = local_day(uow.now)
         appointed = AccountStore.read(uow.connection, "WHERE closed_at IS NULL AND appointments <> '[]'", {})
-        changed = [each.value.account_id for each in appointed if each.value.on(today) != each.value]
+        changed = [each.value.account_id for each in appointed if each.value.as_of(today) != each.value]
         accounts = uow.store(AccountStore)
         accounts.prefetch(changed)
         for known in map(accounts.get, changed):
             if known is not None:
-                define_account(known.value.on(today), uow)
+                define_account(known.value.as_of(today), uow)
 
 
 def _transfer_appointments(leaver: Account, successor_id: UUID, uow: UnitOfWork) -> None:
@@ -116,7 +118,10 @@ def _transfer_appointments(leaver: Account, successor_id: UUID, uow: UnitOfWork)
 
 def _load_member(account_id: UUID, uow: UnitOfWork) -> Member:
     """Load a staff account, including unflushed changes in this transaction. Raises: NotFound."""
-    known, found = uow.store(AccountStore).get(account_id), staff_reads.member(uow.connection, account_id)
+    known, found = (
+        uow.store(AccountStore).get(account_id),
+        staff_reads.find_member(uow.connection, account_id),
+    )
     if known is None or found is None:
         raise NotFound
     return _replace_account(found, known.value)
@@ -129,14 +134,14 @@ def _replace_account(found: Member, account: Account) -> Member:
 def _lock_other_active_accounts(uow: UnitOfWork, account_id: UUID) -> list[Account]:
     """Lock and return the other active accounts, so that the last two cannot be closed concurrently."""
     accounts = uow.store(AccountStore)
-    ids = [each for each in staff_reads.active_account_ids(uow.connection) if each != account_id]
+    ids = [each for each in staff_reads.list_active_account_ids(uow.connection) if each != account_id]
     accounts.prefetch(ids)
     return [known.value for known in map(accounts.get, ids) if known is not None]
 
 
-def _posting_loader(uow: UnitOfWork) -> Callable[[Appointment], Posting]:
+def _make_posting_loader(uow: UnitOfWork) -> Callable[[Appointment], Posting]:
     """Return a function that loads the places and the department of an appointment."""
-    return lambda appointment: posting_of(appointment, uow, first_day=appointment.first_day)
+    return lambda appointment: load_posting(appointment, uow, first_day=appointment.first_day)
 
 
 COMMANDS = (command(InviteAccount, invite), command(ChangeAccount, change), command(CloseAccount, close))

@@ -10,11 +10,11 @@ from chassis.refusal import Invalid, NotFound
 from contracts.registry.queries.accounts import GetAccountHistory, GetStaffAccount, ListAccounts
 from contracts.registry.views.accounts import AccountHistory, MailState, StaffAccount, StaffPage
 from services.registry.accounts import history, staff_reads
-from services.registry.accounts.staff import appointments_of, require_operator
+from services.registry.accounts.staff import list_appointments, require_operator
 from services.registry.accounts.staff_reads import Member
 from services.registry.messaging.delivery.message import State
 
-MOST, MOST_ENTRIES = 100, 200
+MAX_ACCOUNTS, MAX_ENTRIES = 100, 200
 _MAIL = {
     State.WAITING: MailState.WAITING,
     State.SENDING: MailState.WAITING,
@@ -38,11 +38,11 @@ _cursors = Cursors(_Cursor)
 def list_accounts(database: Database, principal: Principal, query: ListAccounts) -> StaffPage:
     """Return a page of accounts. Raises: Forbidden, Invalid, MalformedCursor."""
     require_operator(principal)
-    if not 1 <= query.limit <= MOST:
-        raise Invalid(f"1 to {MOST}", field="limit")
+    if not 1 <= query.limit <= MAX_ACCOUNTS:
+        raise Invalid(f"1 to {MAX_ACCOUNTS}", field="limit")
     after = _cursors.decode(query.cursor) or _Cursor("")
     with database.reading() as connection:
-        found = staff_reads.page(
+        found = staff_reads.list_page(
             connection,
             after=after.login,
             role=query.role,
@@ -51,29 +51,29 @@ def list_accounts(database: Database, principal: Principal, query: ListAccounts)
             limit=query.limit + 1,
         )
     items, cursor = _cursors.page(found, query.limit, lambda each: _Cursor(each.login))
-    return StaffPage(items=tuple(map(view_of, items)), next_cursor=cursor)
+    return StaffPage(items=tuple(map(build_account_view, items)), next_cursor=cursor)
 
 
-def staff_account(database: Database, principal: Principal, query: GetStaffAccount) -> StaffAccount:
+def get_staff_account(database: Database, principal: Principal, query: GetStaffAccount) -> StaffAccount:
     """Return one staff account. Raises: Forbidden, NotFound."""
     require_operator(principal)
     with database.reading() as connection:
-        found = staff_reads.member(connection, query.account_id)
+        found = staff_reads.find_member(connection, query.account_id)
     if found is None:
         raise NotFound
-    return view_of(found)
+    return build_account_view(found)
 
 
-def account_history(database: Database, principal: Principal, query: GetAccountHistory) -> AccountHistory:
+def get_account_history(database: Database, principal: Principal, query: GetAccountHistory) -> AccountHistory:
     """Return the history of changes to an account. Raises: Forbidden, NotFound."""
     require_operator(principal)
     with database.reading() as connection:
-        if staff_reads.member(connection, query.account_id) is None:
+        if staff_reads.find_member(connection, query.account_id) is None:
             raise NotFound
-        return AccountHistory(items=history.history_of(connection, query.account_id, limit=MOST_ENTRIES))
+        return AccountHistory(items=history.list_history(connection, query.account_id, limit=MAX_ENTRIES))
 
 
-def view_of(member: Member) -> StaffAccount:
+def build_account_view(member: Member) -> StaffAccount:
     """Return an account as an administrator sees it."""
     account = member.account
     return StaffAccount(
@@ -85,7 +85,7 @@ def view_of(member: Member) -> StaffAccount:
         community=account.community,
         grid=account.grid,
         department=account.department,
-        appointments=appointments_of(account),
+        appointments=list_appointments(account),
         closed_at=account.closed_at,
         second_factor=member.second_factor,
         signed_in=member.signed_in,
@@ -95,6 +95,6 @@ def view_of(member: Member) -> StaffAccount:
 
 QUERIES = (
     answer(ListAccounts, list_accounts),
-    answer(GetStaffAccount, staff_account),
-    answer(GetAccountHistory, account_history),
+    answer(GetStaffAccount, get_staff_account),
+    answer(GetAccountHistory, get_account_history),
 )

@@ -72,18 +72,18 @@ class Member(msgspec.Struct, frozen=True, kw_only=True):
         return AccountState.INVITED if self.invited else AccountState.ACTIVE
 
 
-def member(connection: Connection, account_id: UUID) -> Member | None:
+def find_member(connection: Connection, account_id: UUID) -> Member | None:
     """Return a staff account by id, or None."""
     row = connection.execute(_MEMBERS.where(_account.account_id == account_id)).mappings().one_or_none()
-    return None if row is None else _member_from_row(row)
+    return None if row is None else _convert_member(row)
 
 
-def members(connection: Connection) -> Sequence[Member]:
+def list_members(connection: Connection) -> Sequence[Member]:
     """Return all staff accounts, including closed ones, ordered by login."""
-    return [_member_from_row(row) for row in connection.execute(_MEMBERS).mappings()]
+    return [_convert_member(row) for row in connection.execute(_MEMBERS).mappings()]
 
 
-def page(
+def list_page(
     connection: Connection, *, after: str, role: str | None, place: str | None, closed: bool, limit: int
 ) -> Sequence[Member]:
     """Return a page of staff accounts, ordered by login and starting after `after`."""
@@ -96,7 +96,7 @@ def page(
     if place is not None:
         works_there = sa.literal(place).in_([_account.community, _account.grid, _account.department])
         query = query.where(works_there | _has_appointment(_APPOINTED_TO_PLACE, place))
-    return [_member_from_row(row) for row in connection.execute(query).mappings()]
+    return [_convert_member(row) for row in connection.execute(query).mappings()]
 
 
 def _has_appointment(path: str, wanted: str) -> Condition:
@@ -107,26 +107,26 @@ def _has_appointment(path: str, wanted: str) -> Condition:
     )
 
 
-def active_account_ids(connection: Connection) -> Sequence[UUID]:
+def list_active_account_ids(connection: Connection) -> Sequence[UUID]:
     """Return the ids of the accounts that can sign in."""
     query = sa.select(_account.account_id).select_from(_STAFF_AND_INVITATIONS)
     query = query.where(_account.closed_at.is_(None), ~_IS_INVITED).order_by(_account.account_id)
     return list(connection.scalars(query))
 
 
-def open_accounts(connection: Connection) -> Sequence[Account]:
+def list_open_accounts(connection: Connection) -> Sequence[Account]:
     """Return all staff accounts that are not closed; a district has a few hundred."""
     found = connection.execute(_ACCOUNTS.where(_account.closed_at.is_(None))).mappings()
     return [msgspec.convert(row, Account) for row in found]
 
 
-def accounts_of(connection: Connection, account_ids: Collection[UUID]) -> Sequence[Account]:
+def find_accounts(connection: Connection, account_ids: Collection[UUID]) -> Sequence[Account]:
     """Return the staff accounts with these ids, including closed ones."""
     found = connection.execute(_ACCOUNTS.where(equals_any(_account.account_id, account_ids))).mappings()
     return [msgspec.convert(row, Account) for row in found]
 
 
-def _member_from_row(row: sa.RowMapping) -> Member:
+def _convert_member(row: sa.RowMapping) -> Member:
     fields = {name: row[name] for name in ("login", "invited", "signed_in", "second_factor")}
     mail = None if row["mail"] is None else State(row["mail"])
     return Member(account=msgspec.convert(row, Account), mail=mail, **fields)

@@ -8,7 +8,7 @@ from contracts.registry.views.committees import InvitationWay
 from contracts.vocabulary import Role
 from services.registry.committees.committee import Holder, Term
 
-# For so long an election committee prints letters, and a winner can take back an account opened by one.
+# How long an election committee may print letters, and a winner may reclaim an account opened by one.
 LETTERS = timedelta(days=30)
 DISTRICT = (Role.DISPATCHER, Role.INSPECTOR)
 
@@ -25,15 +25,18 @@ def may_see(principal: Principal, community: str, term: Term) -> bool:
     return is_staff_of(principal, community) or principal.account in concerned
 
 
-def invitation_way(
+def choose_invitation_way(
     principal: Principal, term: Term, holder: Holder, *, is_active: bool, today: date
 ) -> InvitationWay | None:
-    """Return how the caller may issue the invitation of somebody who serves, or None.
+    """Return how the caller may issue an office holder's invitation, or None if they may not.
 
-    Nobody issues one for an account in use, except its owner after a letter that somebody else has held.
+    An account that is in use gets no invitation. The exception is its owner, who may collect one soon after a
+    letter, because somebody else handled that letter.
     """
     if principal.account == holder.person_id:
-        may_collect = principal.is_in_person and (not is_active or _follows_letter(holder, today))
+        may_collect = principal.is_in_person and (
+            not is_active or _was_recently_invited_by_letter(holder, today)
+        )
         return InvitationWay.COLLECTED if may_collect else None
     if is_active or principal.account in term.outgoing:
         return None
@@ -43,7 +46,7 @@ def invitation_way(
     return InvitationWay.LETTER if may_print else None
 
 
-def _follows_letter(holder: Holder, today: date) -> bool:
+def _was_recently_invited_by_letter(holder: Holder, today: date) -> bool:
     return any(
         each.way is InvitationWay.LETTER and today <= local_day(each.at) + LETTERS
         for each in holder.invitations[-1:]

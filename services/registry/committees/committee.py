@@ -40,7 +40,8 @@ class Holder(msgspec.Struct, frozen=True, kw_only=True):
 class Term(msgspec.Struct, frozen=True, kw_only=True):
     """The posts that one election has filled, the highest first.
 
-    `outgoing` has the accounts and the persons whose rights it ended; `reminded` the reminders sent.
+    `outgoing` lists the accounts and persons whose rights the election ended. `reminded` lists the reminders
+    that were sent.
     """
 
     election_id: UUID
@@ -58,11 +59,11 @@ class Term(msgspec.Struct, frozen=True, kw_only=True):
         has_director = any(each.post is Post.DIRECTOR for each in self.holders)
         return self.first_day + HANDOVER if has_director or not self.is_by_election else None
 
-    def holder(self, person_id: UUID) -> Holder | None:
+    def find_holder(self, person_id: UUID) -> Holder | None:
         """Return the post that this election gave to a person."""
         return next((each for each in self.holders if each.person_id == person_id), None)
 
-    def with_holder(self, changed: Holder) -> "Term":
+    def replace_holder(self, changed: Holder) -> "Term":
         """Return the term with a person's post replaced."""
         holders = (changed if each.person_id == changed.person_id else each for each in self.holders)
         return replace(self, holders=tuple(holders))
@@ -102,29 +103,31 @@ class Committee(msgspec.Struct, frozen=True, kw_only=True):
         """The members of the supervisory committee."""
         return () if self.supervisors is None else self.supervisors.members
 
-    def posts(self) -> Iterator[tuple[Term, Holder]]:
+    def iter_posts(self) -> Iterator[tuple[Term, Holder]]:
         """Yield the posts that have not been ended, the highest first."""
         for post in Post:
             for term in self.sitting:
                 yield from ((term, each) for each in term.holders if each.post is post and not each.ended_on)
 
-    def term(self, election_id: UUID) -> Term | None:
+    def find_term(self, election_id: UUID) -> Term | None:
         """Return the term that an election began."""
         return next((each for each in self.terms if each.election_id == election_id), None)
 
-    def with_term(self, changed: Term) -> "Committee":
+    def replace_term(self, changed: Term) -> "Committee":
         """Return the committee with one of its terms replaced."""
         terms = (changed if each.election_id == changed.election_id else each for each in self.terms)
         return replace(self, terms=tuple(terms))
 
 
-def last_day_of_term(first_day: date) -> date:
-    """Return the day before the fifth anniversary; that of 29 February is 1 March."""
+def compute_last_day(first_day: date) -> date:
+    """Return the day before a term's fifth anniversary. The anniversary of 29 February is 1 March."""
     month = first_day.replace(year=first_day.year + TERM_YEARS, day=1)
     return month + timedelta(days=first_day.day - 2)
 
 
-def displaced_by(committee: Committee, winners: Sequence[Holder], *, is_by_election: bool) -> list[Holder]:
+def find_displaced_posts(
+    committee: Committee, winners: Sequence[Holder], *, is_by_election: bool
+) -> list[Holder]:
     """Return the posts that an election ends.
 
     A by-election ends only its winners' earlier posts, and that of a director whom it replaces.
@@ -133,7 +136,7 @@ def displaced_by(committee: Committee, winners: Sequence[Holder], *, is_by_elect
     has_director = any(each.post is Post.DIRECTOR for each in winners)
     return [
         each
-        for _, each in committee.posts()
+        for _, each in committee.iter_posts()
         if not is_by_election or each.person_id in elected or (has_director and each.post is Post.DIRECTOR)
     ]
 
@@ -142,13 +145,13 @@ def begin_term(
     committee: Committee, event: CommitteeElected, winners: Sequence[Holder], *, outgoing: Collection[UUID]
 ) -> Committee:
     """就职: add an election's term, and end the posts that it replaces."""
-    displaced = displaced_by(committee, winners, is_by_election=event.is_by_election)
+    displaced = find_displaced_posts(committee, winners, is_by_election=event.is_by_election)
     sitting_until = next((each.last_day for each in committee.sitting), None)
     term = Term(
         election_id=event.election_id,
         is_by_election=event.is_by_election,
         first_day=event.first_day,
-        last_day=sitting_until if event.is_by_election else last_day_of_term(event.first_day),
+        last_day=sitting_until if event.is_by_election else compute_last_day(event.first_day),
         holders=tuple(sorted(winners, key=lambda each: list(Post).index(each.post))),
         presiding=event.presiding,
         outgoing=tuple(sorted({*outgoing, *(each.person_id for each in displaced)})),

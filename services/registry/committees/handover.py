@@ -1,4 +1,7 @@
-"""工作移交: records a handover item by item; reminds of it, and of a committee without anybody to act."""
+"""工作移交: records a handover item by item, and sends reminders.
+
+Reminders are sent about a handover that is due, and about a committee for which nobody can sign in.
+"""
 
 from datetime import date, timedelta
 
@@ -15,7 +18,7 @@ from contracts.registry.events import CommitteeNews
 from contracts.registry.views.committees import CommitteeHandover, CommitteeReceipt
 from services.registry.committees import repository
 from services.registry.committees.committee import Committee, Term
-from services.registry.committees.news import tell
+from services.registry.committees.news import notify
 from services.registry.committees.reads import Incumbents
 from services.registry.committees.repository import Committees, HandoverEntries, HandoverEntry
 from services.wording import fit_text
@@ -27,8 +30,8 @@ _UNATTENDED_AFTER = timedelta(days=2)
 
 def record_item(message: RecordHandoverItem, uow: UnitOfWork) -> CommitteeReceipt:
     """登记移交: add an entry about an item. Raises: NotFound, Forbidden, TextTooShort, TextTooLong."""
-    committee, term = uow.store(Committees).of_election(message.election_id)
-    handover = Incumbents(uow.connection, [committee]).handover(committee, term, uow.principal)
+    committee, term = uow.store(Committees).lock_by_election(message.election_id)
+    handover = Incumbents(uow.connection, [committee]).build_handover_view(committee, term, uow.principal)
     if handover is None:
         raise NotFound
     if not handover.may_record:
@@ -50,12 +53,12 @@ def remind(database: Database) -> None:
     with database.writing(Context.for_system()) as uow:
         store = uow.store(Committees)
         store.lock()
-        found = [each for each in repository.all_committees(uow.connection) if each.terms]
+        found = [each for each in repository.list_committees(uow.connection) if each.terms]
         incumbents = Incumbents(uow.connection, found)
-        for committee in filter(incumbents.exists, found):
+        for committee in filter(incumbents.community_exists, found):
             reminded = _report_if_unattended(committee, incumbents, uow)
             for term in committee.sitting:
-                reminded = reminded.with_term(_remind_of_handover(committee, term, incumbents, uow))
+                reminded = reminded.replace_term(_remind_of_handover(committee, term, incumbents, uow))
             if reminded != committee:
                 store.write(reminded)
 
@@ -64,23 +67,23 @@ def _report_if_unattended(committee: Committee, incumbents: Incumbents, uow: Uni
     latest = committee.terms[-1]
     is_due = incumbents.is_unattended(committee) and incumbents.today >= latest.first_day + _UNATTENDED_AFTER
     if is_due and not committee.unattended_told:
-        tell(CommitteeNews.UNATTENDED, latest.election_id, (), uow)
+        notify(CommitteeNews.UNATTENDED, latest.election_id, (), uow)
     return replace(committee, unattended_told=is_due)
 
 
 def _remind_of_handover(committee: Committee, term: Term, incumbents: Incumbents, uow: UnitOfWork) -> Term:
-    news = _reminder_for(incumbents.handover(committee, term, uow.principal), incumbents.today)
+    news = _choose_reminder(incumbents.build_handover_view(committee, term, uow.principal), incumbents.today)
     if news is None or news in term.reminded:
         return term
     # The owner may not have opened the committee account yet.
     owner = [
-        key for _, each in incumbents.serving(committee)[:1] for key in (each.account_id, each.person_id)
+        key for _, each in incumbents.list_serving(committee)[:1] for key in (each.account_id, each.person_id)
     ]
-    tell(news, term.election_id, owner, uow)
+    notify(news, term.election_id, owner, uow)
     return replace(term, reminded=(*term.reminded, news))
 
 
-def _reminder_for(handover: CommitteeHandover | None, today: date) -> CommitteeNews | None:
+def _choose_reminder(handover: CommitteeHandover | None, today: date) -> CommitteeNews | None:
     if handover is None or all(each.received for each in handover.items):
         return None
     if handover.is_overdue:

@@ -11,30 +11,30 @@ from contracts.registry.events import CommitteeNews, CommitteeTold, SupervisorsC
 from services.registry.committees.committee import Committee, Supervisors
 
 
-def tell(news: CommitteeNews, about: UUID, persons: Iterable[UUID], uow: UnitOfWork) -> None:
-    """Have these persons or accounts notified; `about` is an election, or the supervisors' assembly."""
+def notify(news: CommitteeNews, about: UUID, persons: Iterable[UUID], uow: UnitOfWork) -> None:
+    """Publish news for these persons or accounts. `about` is the id of an election or of an assembly."""
     subject = f"committee-news:{uuid7()}"
     event = CommitteeTold(news=news, about=about, persons=tuple(dict.fromkeys(persons)), at=uow.now)
     uow.outbox.event(event, subject=subject, sequence=1, ordering_key=subject)
 
 
-def with_supervisors(committee: Committee, chosen: Supervisors, uow: UnitOfWork) -> Committee:
-    """Return the committee with other supervisors; tell governance, and those who join or leave."""
+def replace_supervisors(committee: Committee, chosen: Supervisors, uow: UnitOfWork) -> Committee:
+    """Replace a committee's supervisors, and notify governance and those who join or leave."""
     subject, sequence = f"supervisors:{committee.community}", committee.emitted + 1
     event = SupervisorsChanged(community=committee.community, members=chosen.members)
     uow.outbox.event(event, subject=subject, sequence=sequence, ordering_key=subject)
     before, after = set(committee.supervising), set(chosen.members)
     if after - before:
-        tell(CommitteeNews.SUPERVISOR_CHOSEN, chosen.assembly_id, sorted(after - before), uow)
+        notify(CommitteeNews.SUPERVISOR_CHOSEN, chosen.assembly_id, sorted(after - before), uow)
     if before - after:
-        tell(CommitteeNews.SUPERVISOR_REPLACED, chosen.assembly_id, sorted(before - after), uow)
+        notify(CommitteeNews.SUPERVISOR_REPLACED, chosen.assembly_id, sorted(before - after), uow)
     return replace(committee, supervisors=chosen, emitted=sequence)
 
 
-def without_supervisors(committee: Committee, persons: Iterable[UUID], uow: UnitOfWork) -> Committee:
+def remove_supervisors(committee: Committee, persons: Iterable[UUID], uow: UnitOfWork) -> Committee:
     """Return the committee with these persons taken off its supervisory committee."""
     leaving = set(persons)
     if committee.supervisors is None or leaving.isdisjoint(committee.supervising):
         return committee
     staying = tuple(each for each in committee.supervising if each not in leaving)
-    return with_supervisors(committee, replace(committee.supervisors, members=staying), uow)
+    return replace_supervisors(committee, replace(committee.supervisors, members=staying), uow)

@@ -19,50 +19,52 @@ from contracts.registry.views.committees import (
 )
 from services.registry.accounts import invitation_repository
 from services.registry.accounts.invitations import replace_invitation, revoke_access
-from services.registry.accounts.passwords import passwords
+from services.registry.accounts.passwords import get_password_hasher
 from services.registry.committees import repository
 from services.registry.committees.authority import is_staff_of, may_see
 from services.registry.committees.committee import IssuedInvitation
-from services.registry.committees.news import tell
+from services.registry.committees.news import notify
 from services.registry.committees.reads import Incumbents
 from services.registry.committees.repository import Committees
 
 
-def term(database: Database, principal: Principal, query: GetTerm) -> TermView:
+def get_term(database: Database, principal: Principal, query: GetTerm) -> TermView:
     """Return the term that an election began. Raises: NotFound, Forbidden."""
     with database.snapshot() as connection:
         committee, found = repository.find_term(connection, query.election_id)
         if not may_see(principal, committee.community, found):
             raise Forbidden
-        return Incumbents(connection, [committee]).view(committee, found, principal)
+        return Incumbents(connection, [committee]).build_term_view(committee, found, principal)
 
 
-def terms(database: Database, principal: Principal, _query: ListTerms) -> CommitteeTerms:
+def list_terms(database: Database, principal: Principal, _query: ListTerms) -> CommitteeTerms:
     """Return the terms of the sitting committees that the caller works for or oversees."""
     with database.snapshot() as connection:
         found = [
-            each for each in repository.all_committees(connection) if is_staff_of(principal, each.community)
+            each for each in repository.list_committees(connection) if is_staff_of(principal, each.community)
         ]
         incumbents = Incumbents(connection, found)
     views = [
-        incumbents.view(committee, each, principal)
-        for committee in filter(incumbents.exists, found)
+        incumbents.build_term_view(committee, each, principal)
+        for committee in filter(incumbents.community_exists, found)
         for each in reversed(committee.sitting)
     ]
     return CommitteeTerms(items=tuple(sorted(views, key=lambda each: each.first_day, reverse=True)))
 
 
-def own_offices(database: Database, principal: Principal, _query: GetOwnOffices) -> OwnOffices:
+def list_own_offices(database: Database, principal: Principal, _query: GetOwnOffices) -> OwnOffices:
     """Return what the caller can do as a winner, for an election committee, or as a supervisor."""
     person_id = own_account(principal)
     with database.snapshot() as connection:
-        found = repository.naming(connection, person_id)
+        found = repository.find_committees_naming(connection, person_id)
         if not found:
             return OwnOffices(terms=(), supervised=())
         incumbents = Incumbents(connection, found)
-    existing = list(filter(incumbents.exists, found))
+    existing = list(filter(incumbents.community_exists, found))
     views = (
-        incumbents.view(committee, each, principal) for committee in existing for each in committee.sitting
+        incumbents.build_term_view(committee, each, principal)
+        for committee in existing
+        for each in committee.sitting
     )
     return OwnOffices(
         terms=tuple(each for each in views if any(map(_waits_for_caller, each.posts))),
@@ -71,35 +73,39 @@ def own_offices(database: Database, principal: Principal, _query: GetOwnOffices)
 
 
 def _waits_for_caller(post: PostView) -> bool:
+    """Return whether a post's account is not active yet and the caller can do something about it."""
     return post.is_serving and not post.is_active and (post.is_yours or post.invite_by is not None)
 
 
 def issue_invitation(database: Database, context: Context, query: IssueOfficeInvitation) -> OfficeInvitation:
-    """Issue a winner's invitation, and tell them if somebody else has it. Raises: NotFound, Forbidden."""
-    principal, lost = context.required(), passwords().unknown()
+    """Issue a winner's invitation. If the caller is somebody else, the winner is notified.
+
+    Raises: NotFound, Forbidden.
+    """
+    principal, lost = context.required(), get_password_hasher().get_unknown_hash()
     with database.writing(context) as uow:
-        committee, found = uow.store(Committees).of_election(query.election_id)
-        holder = found.holder(query.person_id)
+        committee, found = uow.store(Committees).lock_by_election(query.election_id)
+        holder = found.find_holder(query.person_id)
         if holder is None or not may_see(principal, committee.community, found):
             raise NotFound
         # The account must not come into use between the check and the new invitation.
         invitation_repository.lock(uow.connection, [holder.account_id])
-        post = Incumbents(uow.connection, [committee]).post(committee, found, holder, principal)
-        way = _way_for(post)
+        post = Incumbents(uow.connection, [committee]).build_post_view(committee, found, holder, principal)
+        way = _require_invitation_way(post)
         account, login = revoke_access(
             holder.account_id, uow, unknown_hash=lost, remove_second_factor=post.is_active
         )
         link, expires_at = replace_invitation(account, uow, login=login, site=query.site)
         issued = IssuedInvitation(at=uow.now, way=way, by=own_account(principal))
         invited = replace(holder, invitations=(*holder.invitations, issued))
-        uow.store(Committees).write(committee.with_term(found.with_holder(invited)))
+        uow.store(Committees).write(committee.replace_term(found.replace_holder(invited)))
         if way is InvitationWay.LETTER:
-            tell(CommitteeNews.LETTER_PRINTED, found.election_id, [holder.person_id], uow)
+            notify(CommitteeNews.LETTER_PRINTED, found.election_id, [holder.person_id], uow)
     assert link is not None, "only an e-mail withholds the link"
     return OfficeInvitation(account_id=account.account_id, login=login, link=link, expires_at=expires_at)
 
 
-def _way_for(post: PostView) -> InvitationWay:
+def _require_invitation_way(post: PostView) -> InvitationWay:
     """Return how the caller issues an invitation. Raises: Forbidden."""
     if post.invite_by is not None:
         return post.invite_by
@@ -113,8 +119,8 @@ def _way_for(post: PostView) -> InvitationWay:
 
 
 QUERIES = (
-    answer(GetTerm, term),
-    answer(ListTerms, terms),
-    answer(GetOwnOffices, own_offices),
+    answer(GetTerm, get_term),
+    answer(ListTerms, list_terms),
+    answer(GetOwnOffices, list_own_offices),
     answer_in_context(IssueOfficeInvitation, issue_invitation),
 )

@@ -12,7 +12,7 @@ from contracts.registry.views import committees as views
 from contracts.registry.views.accounts import AccountState
 from services.registry.accounts import staff_reads
 from services.registry.committees import repository
-from services.registry.committees.authority import invitation_way
+from services.registry.committees.authority import choose_invitation_way
 from services.registry.committees.committee import Committee, Holder, Term
 from services.registry.committees.rights import serves
 from services.registry.places.organisation.repository import PlaceStore
@@ -22,24 +22,24 @@ _UNKNOWN = "—"
 
 
 class Incumbents:
-    """Some committees as they stand today, with the accounts of all staff."""
+    """The current state of some committees and of their members' accounts."""
 
     def __init__(self, connection: Connection, committees: Sequence[Committee]) -> None:
         self.today = local_day(cell_now(connection))
-        self._staff = {each.account.account_id: each for each in staff_reads.members(connection)}
+        self._staff = {each.account.account_id: each for each in staff_reads.list_members(connection)}
         places = PlaceStore.find(connection, [each.community for each in committees])
         self._existing = {code for code, each in places.items() if each.value.exists_on(self.today)}
         terms = [term for each in committees for term in each.terms]
-        self._entries = repository.entries_of(connection, [each.election_id for each in terms])
+        self._entries = repository.list_handover_entries(connection, [each.election_id for each in terms])
         inviters = {each.by for term in terms for holder in term.holders for each in holder.invitations}
-        self._residents = names_of(connection, inviters - self._staff.keys())
+        self._residents = load_names(connection, inviters - self._staff.keys())
 
-    def exists(self, committee: Committee) -> bool:
+    def community_exists(self, committee: Committee) -> bool:
         """Return whether a committee's community has not been dissolved."""
         return committee.community in self._existing
 
     def is_serving(self, committee: Committee, holder: Holder) -> bool:
-        """Return whether a post has not ended, and neither an operator nor a reorganisation took its role."""
+        """Return whether a post has not ended and its account still has the committee's role."""
         member = self._staff.get(holder.account_id)
         return (
             not holder.ended_on
@@ -47,30 +47,30 @@ class Incumbents:
             and serves(member.account, committee.community, self.today)
         )
 
-    def serving(self, committee: Committee) -> list[tuple[Term, Holder]]:
+    def list_serving(self, committee: Committee) -> list[tuple[Term, Holder]]:
         """Return the posts whose holders serve today, the highest first."""
-        return [(term, each) for term, each in committee.posts() if self.is_serving(committee, each)]
+        return [(term, each) for term, each in committee.iter_posts() if self.is_serving(committee, each)]
 
     def is_unattended(self, committee: Committee) -> bool:
         """Return whether nobody can sign in for the committee of an existing community."""
-        return self.exists(committee) and not any(
+        return self.community_exists(committee) and not any(
             each.state is AccountState.ACTIVE and serves(each.account, committee.community, self.today)
             for each in self._staff.values()
         )
 
-    def officers(self, committee: Committee) -> tuple[views.Officer, ...]:
+    def list_officers(self, committee: Committee) -> tuple[views.Officer, ...]:
         """Return the posts for the public chart."""
         return tuple(
             views.Officer(
-                name=self._name(each.account_id),
+                name=self._get_name(each.account_id),
                 post=each.post,
                 first_day=term.first_day,
                 last_day=term.last_day,
             )
-            for term, each in self.serving(committee)
+            for term, each in self.list_serving(committee)
         )
 
-    def view(self, committee: Committee, term: Term, principal: Principal) -> views.TermView:
+    def build_term_view(self, committee: Committee, term: Term, principal: Principal) -> views.TermView:
         """Return a term with what the caller may do in it."""
         return views.TermView(
             election_id=term.election_id,
@@ -78,19 +78,21 @@ class Incumbents:
             is_by_election=term.is_by_election,
             first_day=term.first_day,
             last_day=term.last_day,
-            posts=tuple(self.post(committee, term, each, principal) for each in term.holders),
-            handover=self.handover(committee, term, principal),
+            posts=tuple(self.build_post_view(committee, term, each, principal) for each in term.holders),
+            handover=self.build_handover_view(committee, term, principal),
             is_unattended=self.is_unattended(committee),
         )
 
-    def post(self, committee: Committee, term: Term, holder: Holder, principal: Principal) -> views.PostView:
+    def build_post_view(
+        self, committee: Committee, term: Term, holder: Holder, principal: Principal
+    ) -> views.PostView:
         """Return a post with the state of its account."""
         is_serving = self.is_serving(committee, holder)
         is_active = self._staff[holder.account_id].state is AccountState.ACTIVE
-        way = invitation_way(principal, term, holder, is_active=is_active, today=self.today)
+        way = choose_invitation_way(principal, term, holder, is_active=is_active, today=self.today)
         return views.PostView(
             person_id=holder.person_id,
-            name=self._name(holder.account_id),
+            name=self._get_name(holder.account_id),
             post=holder.post,
             is_serving=is_serving,
             ended_on=holder.ended_on,
@@ -99,57 +101,57 @@ class Incumbents:
             account_kept=holder.account_kept,
             is_yours=principal.account in {holder.person_id, holder.account_id},
             invitations=tuple(
-                views.InvitationRecord(at=each.at, way=each.way, by=self._name(each.by))
+                views.InvitationRecord(at=each.at, way=each.way, by=self._get_name(each.by))
                 for each in holder.invitations
             ),
             invite_by=way if is_serving else None,
         )
 
-    def handover(
+    def build_handover_view(
         self, committee: Committee, term: Term, principal: Principal
     ) -> views.CommitteeHandover | None:
         """Return a term's handover, if it has one. Only the sitting committee's can be overdue."""
         if term.handover_due_on is None:
             return None
-        items = tuple(self._line(term, each) for each in views.HandoverSubject)
-        is_current = self.exists(committee) and term in committee.sitting
-        members = [each.account_id for _, each in self.serving(committee)] if is_current else []
+        items = tuple(self._build_handover_line(term, each) for each in views.HandoverSubject)
+        is_current = self.community_exists(committee) and term in committee.sitting
+        members = [each.account_id for _, each in self.list_serving(committee)] if is_current else []
         return views.CommitteeHandover(
             due_on=term.handover_due_on,
             is_overdue=is_current
             and self.today > term.handover_due_on
             and not all(each.received for each in items),
-            owner=self._name(members[0]) if members else None,
+            owner=self._get_name(members[0]) if members else None,
             items=items,
             may_record=principal.account in members,
         )
 
-    def _line(self, term: Term, subject: views.HandoverSubject) -> views.HandoverLine:
+    def _build_handover_line(self, term: Term, subject: views.HandoverSubject) -> views.HandoverLine:
         notes = tuple(
             views.HandoverNote(
-                at=each.at, by=self._name(each.account_id), received=each.received, note=each.note
+                at=each.at, by=self._get_name(each.account_id), received=each.received, note=each.note
             )
             for each in self._entries
             if (each.election_id, each.subject) == (term.election_id, subject)
         )
         return views.HandoverLine(subject=subject, received=bool(notes) and notes[-1].received, notes=notes)
 
-    def _name(self, account_id: UUID) -> str:
+    def _get_name(self, account_id: UUID) -> str:
         member = self._staff.get(account_id)
         return member.account.display_name if member else self._residents.get(account_id, _UNKNOWN)
 
 
-def names_of(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, str]:
-    """Return the names of those of some persons who are on record and alive."""
+def load_names(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, str]:
+    """Return the names of these persons by id, leaving out those who are dead or not on record."""
     found = PersonStore.find(connection, person_ids) if person_ids else {}
     return {key: each.name for key, each in found.items() if each.died_on is None}
 
 
-def supervisory_committees(
+def list_supervisory_committees(
     connection: Connection, committees: Sequence[Committee]
 ) -> dict[str, views.SupervisoryCommittee]:
     """Return the supervisory committees for the public chart, by community."""
-    names = names_of(connection, [person for each in committees for person in each.supervising])
+    names = load_names(connection, [person for each in committees for person in each.supervising])
     return {
         each.community: views.SupervisoryCommittee(
             names=tuple(names[person] for person in each.supervising if person in names),

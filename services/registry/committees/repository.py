@@ -43,7 +43,7 @@ handover_entries = sa.Table(
 
 # A row lock would not cover a community's first record.
 _LOCK = "SELECT pg_advisory_xact_lock(hashtext('committees'))"
-_FORGET_LOGIN = (
+_ANONYMISE_LOGIN = (
     "UPDATE credential SET login = 'deleted-' || account_id WHERE account_id = :id",
     "DELETE FROM invitation WHERE account_id = :id",
     "DELETE FROM contact WHERE account_id = :id",
@@ -75,27 +75,27 @@ class Committees(TableStore[str, Committee], table=committees, upsert=True):
         """Keep others from changing any committee until the transaction ends."""
         direct.execute(self.connection, _LOCK, {})
 
-    def of(self, community: str) -> Committee:
+    def lock_by_community(self, community: str) -> Committee:
         """Lock and return a community's committee, which may have no record yet."""
         self.lock()
         return self.get(community) or Committee(community=community)
 
-    def of_election(self, election_id: UUID) -> tuple[Committee, Term]:
+    def lock_by_election(self, election_id: UUID) -> tuple[Committee, Term]:
         """Lock and return a term with its committee. Raises: NotFound."""
-        committee = self.of(find_term(self.connection, election_id)[0].community)
-        return committee, _term_of(committee, election_id)
+        committee = self.lock_by_community(find_term(self.connection, election_id)[0].community)
+        return committee, _get_term(committee, election_id)
 
     def write(self, committee: Committee) -> None:
         """Store a committee."""
         self.put(committee.community, committee)
 
 
-def all_committees(connection: Connection) -> list[Committee]:
+def list_committees(connection: Connection) -> list[Committee]:
     """Return the committees of all communities that have a record."""
     return Committees.read(connection, "ORDER BY community", {})
 
 
-def naming(connection: Connection, person_id: UUID) -> list[Committee]:
+def find_committees_naming(connection: Connection, person_id: UUID) -> list[Committee]:
     """Return the committees whose record names a person in any way."""
     return Committees.read(connection, _NAMING, {"id": str(person_id)})
 
@@ -104,28 +104,28 @@ def find_term(connection: Connection, election_id: UUID) -> tuple[Committee, Ter
     """Return the term that an election began, with its committee. Raises: NotFound."""
     wanted = json.dumps([{"election_id": str(election_id)}])
     for committee in Committees.read(connection, "WHERE terms @> %(wanted)s::jsonb", {"wanted": wanted}):
-        return committee, _term_of(committee, election_id)
+        return committee, _get_term(committee, election_id)
     raise NotFound
 
 
-def _term_of(committee: Committee, election_id: UUID) -> Term:
-    term = committee.term(election_id)
+def _get_term(committee: Committee, election_id: UUID) -> Term:
+    term = committee.find_term(election_id)
     assert term is not None, "terms are never removed"
     return term
 
 
-def entries_of(connection: Connection, election_ids: Collection[UUID]) -> list[HandoverEntry]:
+def list_handover_entries(connection: Connection, election_ids: Collection[UUID]) -> list[HandoverEntry]:
     """Return the entries of some handovers, oldest first."""
     clause = "WHERE election_id = ANY(%(ids)s::uuid[]) ORDER BY position"
     return HandoverEntries.read(connection, clause, {"ids": list(election_ids)})
 
 
-def revision(connection: Connection) -> int:
+def get_revision(connection: Connection) -> int:
     """Return a counter that increases whenever the rights of a committee's members change."""
     return int(connection.scalar(_REVISION))
 
 
-def forget_login(connection: Connection, account_id: UUID) -> None:
+def anonymise_login(connection: Connection, account_id: UUID) -> None:
     """Replace an account's login, which spells its owner's name, and delete its invitation and contacts."""
-    for statement in _FORGET_LOGIN:
+    for statement in _ANONYMISE_LOGIN:
         connection.execute(sa.text(statement), {"id": account_id})

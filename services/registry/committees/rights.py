@@ -8,33 +8,33 @@ from msgspec.structs import replace
 from contracts.appointments import Appointment
 from contracts.vocabulary import Role
 from services.registry.accounts.account import COMMUNITY, PLACE_OF, Account
-from services.registry.accounts.staff import appointments_of
+from services.registry.accounts.staff import list_appointments
 
 
 def serves(account: Account, community: str, today: date) -> bool:
     """Return whether an account has the committee's role in a community."""
     return account.closed_at is None and any(
-        _is_seat(each, community) and each.counts_on(today) for each in appointments_of(account)
+        _is_seat(each, community) and each.counts_on(today) for each in list_appointments(account)
     )
 
 
-def with_seat(account: Account, community: str, today: date) -> Account:
+def grant_seat(account: Account, community: str, today: date) -> Account:
     """Return the account with the committee's role from today.
 
     The role has no last day, because a committee acts until the next one takes office.
     """
     seat = Appointment(roles=(Role.COMMITTEE,), community=community, first_day=today)
-    known = appointments_of(account)
+    known = list_appointments(account)
     if any(_is_seat(each, community) and each.counts_on(today) and not each.last_day for each in known):
         return account
-    return replace(account, appointments=(seat, *known)).on(today)
+    return replace(account, appointments=(seat, *known)).as_of(today)
 
 
-def without_seat(account: Account, community: str, today: date) -> Account:
+def revoke_seat(account: Account, community: str, today: date) -> Account:
     """Return the account without its present and future seats in a community; other roles stay."""
-    known = appointments_of(account)
+    known = list_appointments(account)
     left = tuple(part for each in known for part in _end_seat(each, community, today))
-    return account if left == known else replace(account, appointments=left).on(today)
+    return account if left == known else replace(account, appointments=left).as_of(today)
 
 
 def _is_seat(appointment: Appointment, community: str) -> bool:

@@ -21,22 +21,28 @@ from services.registry.accounts import staff_reads
 from services.registry.accounts.account import Account
 from services.registry.accounts.handlers import define_account
 from services.registry.accounts.history import record
-from services.registry.accounts.passwords import passwords
+from services.registry.accounts.passwords import get_password_hasher
 from services.registry.accounts.repository import AccountStore, CredentialStore
 from services.registry.accounts.staff_handlers import open_invited
-from services.registry.accounts.staffing.logins import login_for
+from services.registry.accounts.staffing.logins import make_login
 from services.registry.committees import repository
-from services.registry.committees.committee import Committee, Holder, begin_term, displaced_by, end_posts
-from services.registry.committees.news import tell, without_supervisors
-from services.registry.committees.reads import names_of
+from services.registry.committees.committee import (
+    Committee,
+    Holder,
+    begin_term,
+    end_posts,
+    find_displaced_posts,
+)
+from services.registry.committees.news import notify, remove_supervisors
+from services.registry.committees.reads import load_names
 from services.registry.committees.repository import Committees
-from services.registry.committees.rights import with_seat, without_seat
-from services.registry.residents.electors.electorate import electorate_in
+from services.registry.committees.rights import grant_seat, revoke_seat
+from services.registry.residents.electors.electorate import load_election_electorate
 from services.wording import fit_text
 
 
 class _Names(NamedTuple):
-    """A winner's name, and the same with what tells them from a namesake."""
+    """A winner's name, both plain and with the detail that distinguishes them from a namesake."""
 
     plain: str
     published: str
@@ -52,45 +58,47 @@ class _TakenLogins:
         return self._credentials.get(str(login)) is not None
 
 
-def committee_elected(event: CommitteeElected, uow: UnitOfWork) -> None:
+def install_committee(event: CommitteeElected, uow: UnitOfWork) -> None:
     """就职: give the winners their posts and accounts, and end the rights of those whom they replace.
 
     Winners who have died or were deleted since are left out. If none is left, the old committee goes on.
     """
-    committee = uow.store(Committees).of(event.community)
-    if committee.term(event.election_id) is not None:
+    committee = uow.store(Committees).lock_by_community(event.community)
+    if committee.find_term(event.election_id) is not None:
         return
-    names = _names_of_winners(event, uow)
+    names = _load_winner_names(event, uow)
     winners = [
-        _seat(each, names[each.person_id], committee, uow)
+        _seat_winner(each, names[each.person_id], committee, uow)
         for each in event.members
         if each.person_id in names
     ]
     if not winners:
         event = replace(event, is_by_election=True)
-    leaving = _replaced_accounts(committee, winners, uow, is_by_election=event.is_by_election)
+    leaving = _find_replaced_accounts(committee, winners, uow, is_by_election=event.is_by_election)
     outgoing = _end_rights(leaving, event.community, uow)
     changed = begin_term(committee, event, winners, outgoing=outgoing)
-    uow.store(Committees).write(without_supervisors(changed, names, uow))
+    uow.store(Committees).write(remove_supervisors(changed, names, uow))
     _announce(event.election_id, winners, outgoing, uow)
 
 
-def _names_of_winners(event: CommitteeElected, uow: UnitOfWork) -> dict[UUID, _Names]:
+def _load_winner_names(event: CommitteeElected, uow: UnitOfWork) -> dict[UUID, _Names]:
     """Return the names of the winners who are on record and alive."""
-    living = names_of(uow.connection, [each.person_id for each in event.members])
-    electorate = electorate_in(uow.connection, event.election_id, event.community, day=event.first_day)
-    published = electorate.published_names()
+    living = load_names(uow.connection, [each.person_id for each in event.members])
+    electorate = load_election_electorate(
+        uow.connection, event.election_id, event.community, day=event.first_day
+    )
+    published = electorate.build_published_names()
     return {key: _Names(name, published.get(key, name)) for key, name in living.items()}
 
 
-def _seat(member: ElectedMember, name: _Names, committee: Committee, uow: UnitOfWork) -> Holder:
+def _seat_winner(member: ElectedMember, name: _Names, committee: Committee, uow: UnitOfWork) -> Holder:
     """Give a winner the committee's role: in the account that they still use, or else in a new one."""
-    today, kept = local_day(uow.now), _account_in_use(member.person_id, committee, uow)
+    today, kept = local_day(uow.now), _find_active_account(member.person_id, committee, uow)
     account = kept or Account(account_id=uuid4(), display_name=name.published, roles=())
-    seated = with_seat(account, committee.community, today)
+    seated = grant_seat(account, committee.community, today)
     if kept is None:
-        login = login_for(name.plain, _TakenLogins(uow))
-        open_invited(seated, uow, login=login, unknown_hash=passwords().unknown())
+        login = make_login(name.plain, _TakenLogins(uow))
+        open_invited(seated, uow, login=login, unknown_hash=get_password_hasher().get_unknown_hash())
     else:
         _save_change(seated, uow)
     return Holder(
@@ -98,22 +106,24 @@ def _seat(member: ElectedMember, name: _Names, committee: Committee, uow: UnitOf
     )
 
 
-def _account_in_use(person_id: UUID, committee: Committee, uow: UnitOfWork) -> Account | None:
+def _find_active_account(person_id: UUID, committee: Committee, uow: UnitOfWork) -> Account | None:
     """Return a person's account from an earlier election, if it still has a role."""
-    earlier = [each.account_id for term in committee.terms if (each := term.holder(person_id))]
+    earlier = [each.account_id for term in committee.terms if (each := term.find_holder(person_id))]
     known = uow.store(AccountStore).get(earlier[-1]) if earlier else None
-    return known.value if known and known.value.on(local_day(uow.now)).roles else None
+    return known.value if known and known.value.as_of(local_day(uow.now)).roles else None
 
 
-def _replaced_accounts(
+def _find_replaced_accounts(
     committee: Committee, winners: list[Holder], uow: UnitOfWork, *, is_by_election: bool
 ) -> set[UUID]:
-    """Return the accounts that must not keep a seat: after a whole election, all but the winners'."""
-    found = {each.account_id for each in displaced_by(committee, winners, is_by_election=is_by_election)}
+    """Return the accounts that lose their seat. After a full election, that is all but the winners'."""
+    found = {
+        each.account_id for each in find_displaced_posts(committee, winners, is_by_election=is_by_election)
+    }
     if not is_by_election:
-        today, staff = local_day(uow.now), staff_reads.open_accounts(uow.connection)
+        today, staff = local_day(uow.now), staff_reads.list_open_accounts(uow.connection)
         found.update(
-            each.account_id for each in staff if without_seat(each, committee.community, today) != each
+            each.account_id for each in staff if revoke_seat(each, committee.community, today) != each
         )
     return found - {each.account_id for each in winners}
 
@@ -123,7 +133,7 @@ def _end_rights(account_ids: Iterable[UUID], community: str, uow: UnitOfWork) ->
     accounts, today, ended = uow.store(AccountStore), local_day(uow.now), []
     for account_id in sorted(account_ids):
         known = accounts.get(account_id)
-        if known is not None and _save_change(without_seat(known.value, community, today), uow):
+        if known is not None and _save_change(revoke_seat(known.value, community, today), uow):
             ended.append(account_id)
     return ended
 
@@ -143,35 +153,35 @@ def _announce(election_id: UUID, winners: list[Holder], outgoing: list[UUID], uo
     }
     for news, persons in recipients.items():
         if persons:
-            tell(news, election_id, persons, uow)
-    tell(CommitteeNews.TOOK_OFFICE if winners else CommitteeNews.NO_WINNERS, election_id, (), uow)
+            notify(news, election_id, persons, uow)
+    notify(CommitteeNews.TOOK_OFFICE if winners else CommitteeNews.NO_WINNERS, election_id, (), uow)
 
 
 def end_post(message: EndPost, uow: UnitOfWork) -> CommitteeReceipt:
     """登记离任: end a post before its time. Raises: Forbidden, NotFound, TextTooShort, TextTooLong."""
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
-    committee, term = uow.store(Committees).of_election(message.election_id)
-    holder = term.holder(message.person_id)
+    committee, term = uow.store(Committees).lock_by_election(message.election_id)
+    holder = term.find_holder(message.person_id)
     if holder is None or holder.ended_on is not None:
         raise NotFound
     reason = fit_text(message.reason, "reason", 2, MAX_NOTE_LENGTH)
     _end_rights([holder.account_id], committee.community, uow)
     uow.store(Committees).write(end_posts(committee, [holder], on=local_day(uow.now), reason=reason))
-    tell(CommitteeNews.RIGHTS_ENDED, term.election_id, [holder.person_id], uow)
+    notify(CommitteeNews.RIGHTS_ENDED, term.election_id, [holder.person_id], uow)
     return CommitteeReceipt(community=committee.community)
 
 
 def remove_person(person_id: UUID, uow: UnitOfWork, *, name: str) -> None:
     """End the posts of a person who is deleted, close their committee accounts and give these `name`."""
     store, today = uow.store(Committees), local_day(uow.now)
-    for found in repository.naming(uow.connection, person_id):
-        committee = store.of(found.community)
-        held = [each for term in committee.terms if (each := term.holder(person_id))]
+    for found in repository.find_committees_naming(uow.connection, person_id):
+        committee = store.lock_by_community(found.community)
+        held = [each for term in committee.terms if (each := term.find_holder(person_id))]
         for account_id in sorted({each.account_id for each in held}):
             _close_account(account_id, committee.community, uow, name=name)
         ended = end_posts(committee, [each for each in held if each.ended_on is None], on=today)
-        store.write(without_supervisors(ended, [person_id], uow))
+        store.write(remove_supervisors(ended, [person_id], uow))
 
 
 def _close_account(account_id: UUID, community: str, uow: UnitOfWork, *, name: str) -> None:
@@ -182,8 +192,8 @@ def _close_account(account_id: UUID, community: str, uow: UnitOfWork, *, name: s
         define_account(
             replace(known.value, display_name=name, closed_at=known.value.closed_at or uow.now), uow
         )
-        repository.forget_login(uow.connection, account_id)
+        repository.anonymise_login(uow.connection, account_id)
 
 
 COMMANDS: tuple[CommandRoute, ...] = (command(EndPost, end_post),)
-EVENTS: tuple[EventRoute, ...] = (on(CommitteeElected, committee_elected),)
+EVENTS: tuple[EventRoute, ...] = (on(CommitteeElected, install_committee),)

@@ -10,7 +10,7 @@ from contracts.registry.commands.committees import RecordSupervisors
 from contracts.registry.views.committees import ChoosingAssembly, CommitteeReceipt
 from contracts.vocabulary import Role
 from services.registry.committees.committee import Committee, Supervisors
-from services.registry.committees.news import with_supervisors
+from services.registry.committees.news import replace_supervisors
 from services.registry.committees.reads import Incumbents
 from services.registry.committees.repository import Committees
 
@@ -26,17 +26,17 @@ def record_supervisors(message: RecordSupervisors, uow: UnitOfWork) -> Committee
         or (principal.has(Role.COMMITTEE) and principal.scope.get("community") == assembly.community)
     ):
         raise Forbidden
-    committee = uow.store(Committees).of(assembly.community)
+    committee = uow.store(Committees).lock_by_community(assembly.community)
     if not is_district:
         _check_may_replace(committee.supervisors, message, assembly)
-    _check_members(message, {*assembly.on_committee, *_serving_persons(committee, uow)})
+    _check_members(message, {*assembly.on_committee, *_list_serving_persons(committee, uow)})
     chosen = Supervisors(
         members=message.members,
         assembly_id=message.assembly_id,
         held_at=assembly.held_at,
         recorded_by=own_account(principal),
     )
-    uow.store(Committees).write(with_supervisors(committee, chosen, uow))
+    uow.store(Committees).write(replace_supervisors(committee, chosen, uow))
     return CommitteeReceipt(community=committee.community)
 
 
@@ -53,8 +53,8 @@ def _check_may_replace(
         )
 
 
-def _serving_persons(committee: Committee, uow: UnitOfWork) -> set[UUID]:
-    return {each.person_id for _, each in Incumbents(uow.connection, [committee]).serving(committee)}
+def _list_serving_persons(committee: Committee, uow: UnitOfWork) -> set[UUID]:
+    return {each.person_id for _, each in Incumbents(uow.connection, [committee]).list_serving(committee)}
 
 
 def _check_members(message: RecordSupervisors, on_committee: set[UUID]) -> None:

@@ -13,11 +13,13 @@ _ADULT, _ELDER, _VERY_OLD = 18, 60, 80
 
 
 def count_people(people: Iterable[SelectedPerson]) -> ResidentCounts:
-    """Return the numbers of each grid, and their sums."""
+    """Count the people in each grid, and in total."""
     by_grid = defaultdict(list)
     for person in people:
         by_grid[person.grid].append(person)
-    grids = tuple(GridResidentNumbers(grid=grid, numbers=_numbers(by_grid[grid])) for grid in sorted(by_grid))
+    grids = tuple(
+        GridResidentNumbers(grid=grid, numbers=_count_groups(by_grid[grid])) for grid in sorted(by_grid)
+    )
     sums = {
         field: sum(getattr(each.numbers, field) for each in grids)
         for field in ResidentNumbers.__struct_fields__
@@ -25,7 +27,7 @@ def count_people(people: Iterable[SelectedPerson]) -> ResidentCounts:
     return ResidentCounts(total=ResidentNumbers(**sums), grids=grids)
 
 
-def _numbers(people: Sequence[SelectedPerson]) -> ResidentNumbers:
+def _count_groups(people: Sequence[SelectedPerson]) -> ResidentNumbers:
     facts = [each.facts for each in people]
     very_old = [each.facts for each in people if each.age >= _VERY_OLD]
     return ResidentNumbers(

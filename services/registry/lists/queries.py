@@ -31,12 +31,12 @@ from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.lists.counts import count_people
 from services.registry.lists.rows import read_rows
-from services.registry.residents.people.authority import may_view, served_community
+from services.registry.residents.people.authority import may_view, require_served_community
 from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.selection import SelectedPerson, has_facts, select_people
 
 # Leaves room for the reply's envelope.
-LARGEST_LIST_BYTES = MAX_MESSAGE_BYTES - 1024
+MAX_LIST_BYTES = MAX_MESSAGE_BYTES - 1024
 # The district and everybody on a list read its reason, so a typed one could give a need or a name away.
 _REASONS = {
     ListPurpose.VISITS: "名单：走访关怀 a list for visits and care",
@@ -63,7 +63,7 @@ _LOG = sa.text(
     "INSERT INTO list_reveal (revealed_to, fields, reason, person_ids) "
     "VALUES (:revealed_to, :fields, :reason, :person_ids)"
 )
-# Counts follow the filter as it is typed, so a day's repetitions are one entry.
+# The page counts again as the filter is typed, so repeats within a day are logged once.
 _LOG_COUNT = sa.text("""
 INSERT INTO list_reveal (revealed_to, fields, reason, person_ids)
 SELECT :revealed_to, CAST(:fields AS text[]), :reason, CAST(:person_ids AS uuid[]) WHERE NOT EXISTS (
@@ -80,18 +80,18 @@ def count_residents(database: Database, principal: Principal, query: CountReside
         today = local_day(connection.execute(_NOW).scalar_one())
         if not principal.has(Role.CLERK, Role.GRID_WORKER):
             return count_people(_select_community(connection, principal, wanted, today=today))
-        # A count of nobody tells something too, so what matters is among whom it counts.
+        # A count of zero reveals something too, so what matters is the size of the group without facts.
         without_facts = replace(wanted, hukou=None, tenure=None, needs=(), any_need=False)
-        group = _select_in_care(connection, principal, without_facts, today=today)
+        group = _select_own_residents(connection, principal, without_facts, today=today)
     if wanted != PeopleFilter():
         without_needs = replace(wanted, needs=())
         subgroup = [each for each in group if has_facts(each.facts, without_needs)]
-        _log_count(database, principal, _singled_out(group) + _singled_out(subgroup))
+        _log_count(database, principal, _find_identifiable(group) + _find_identifiable(subgroup))
     return count_people([each for each in group if has_facts(each.facts, wanted)])
 
 
-def _singled_out(people: list[SelectedPerson]) -> list[SelectedPerson]:
-    """Return those who are too few in their grid for its numbers to be anonymous."""
+def _find_identifiable(people: list[SelectedPerson]) -> list[SelectedPerson]:
+    """Return the people in grids with so few matches that a count could identify them."""
     sizes = Counter(each.grid for each in people)
     return [each for each in people if sizes[each.grid] < _SMALLEST_ANONYMOUS_GROUP]
 
@@ -112,7 +112,7 @@ def _log_count(database: Database, principal: Principal, people: list[SelectedPe
 def reveal_list(database: Database, context: Context, query: RevealResidentList) -> ResidentListing:
     """Return a list of residents, and log the disclosure. Raises: Forbidden, Invalid."""
     with database.writing(context) as uow:
-        people = _select_in_care(uow.connection, uow.principal, query.filter, today=local_day(uow.now))
+        people = _select_own_residents(uow.connection, uow.principal, query.filter, today=local_day(uow.now))
         return disclose(
             uow,
             people,
@@ -135,12 +135,12 @@ def disclose(
     """Return the list of the people whom a filter has selected, and log it. Raises: Invalid."""
     rows = read_rows(uow.connection, people, columns, in_chinese=in_chinese)
     listing = ResidentListing(columns=columns, rows=rows)
-    if len(msgspec.json.encode(listing)) > LARGEST_LIST_BYTES:
+    if len(msgspec.json.encode(listing)) > MAX_LIST_BYTES:
         raise Invalid("the list is too long; choose one grid or fewer columns")
     if rows:
         entry = {
             "revealed_to": uow.principal.subject,
-            "fields": _disclosed_fields(wanted, columns),
+            "fields": _list_disclosed_fields(wanted, columns),
             "reason": reason,
             "person_ids": sorted(each.person_id for each in rows),
         }
@@ -149,15 +149,15 @@ def disclose(
     return listing
 
 
-def _select_in_care(
+def _select_own_residents(
     connection: Connection, principal: Principal, wanted: PeopleFilter, *, today: date
 ) -> list[SelectedPerson]:
     """Select among the residents of a clerk's community, or of a worker's grids."""
     is_worker = principal.has(Role.GRID_WORKER) and not principal.has(Role.CLERK)
-    within = set(principal.grids) if is_worker else {served_community(principal)}
+    within = set(principal.grids) if is_worker else {require_served_community(principal)}
     if wanted.place is not None:
         place = connection.execute(_PLACE, {"place": wanted.place, "today": today}).one_or_none()
-        # The counts of a single flat would tell its residents' needs.
+        # The counts of a single flat would reveal its residents' needs.
         is_area = place is not None and place.tier in (Tier.COMMUNITY, Tier.GRID, Tier.BUILDING)
         if place is None or not is_area or within.isdisjoint((place.community, place.grid)):
             raise Invalid("choose a grid or a building that you look after today")
@@ -167,7 +167,10 @@ def _select_in_care(
 def _select_community(
     connection: Connection, principal: Principal, wanted: PeopleFilter, *, today: date
 ) -> list[SelectedPerson]:
-    """Select a whole community for somebody who may not read facts: a filter could single a person out."""
+    """Select all residents of a community, for a caller who may not read facts.
+
+    Any narrower filter is refused, because it could identify a person.
+    """
     if not may_view(principal, wanted.place):
         raise NotFound
     place = connection.execute(_PLACE, {"place": wanted.place, "today": today}).one_or_none()
@@ -178,8 +181,8 @@ def _select_community(
     return select_people(connection, wanted, within=[place.community], today=today)
 
 
-def _disclosed_fields(wanted: PeopleFilter, columns: Sequence[ListColumn]) -> list[str]:
-    """Return what a list tells about its people, by its columns and by who is on it."""
+def _list_disclosed_fields(wanted: PeopleFilter, columns: Sequence[ListColumn]) -> list[str]:
+    """Return the fields that a list discloses, through its columns or through its filter."""
     fields = [_LOGGED_AS.get(each, each.value) for each in columns]
     if wanted.min_age is not None or wanted.max_age is not None:
         fields.append("birthday")

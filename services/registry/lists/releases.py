@@ -16,7 +16,7 @@ from contracts.registry.queries.lists import RevealReleasedList
 from contracts.registry.views.lists import ListColumn, PeopleFilter, ReleasedList, ResidentListing
 from contracts.vocabulary import Role
 from services.registry.lists.queries import disclose
-from services.registry.residents.people.authority import served_community
+from services.registry.residents.people.authority import require_served_community
 from services.registry.residents.people.selection import select_people
 
 READABLE_FOR = timedelta(days=30)
@@ -34,12 +34,15 @@ _DEPARTMENT = sa.text("SELECT name_zh, name_en FROM department WHERE code = :cod
 
 
 def release_list(message: ReleaseList, uow: UnitOfWork) -> ReleasedList:
-    """提供名单: fix who is on a list, and log its release. Raises: Forbidden, Invalid."""
-    within = [served_community(uow.principal)]
+    """提供名单: store which persons are on a list, and log its release to a department.
+
+    Raises: Forbidden, Invalid.
+    """
+    within = [require_served_community(uow.principal)]
     people = select_people(uow.connection, message.filter, within=within, today=local_day(uow.now))
     if not people:
         raise Invalid("nobody in your register matches; report the task as done with its counts")
-    reason = _reason(message.department, uow)
+    reason = _describe_release(message.department, uow)
     disclose(uow, people, message.filter, message.columns, reason=reason, in_chinese=True)
     release = {
         "release_id": message.release_id,
@@ -53,13 +56,16 @@ def release_list(message: ReleaseList, uow: UnitOfWork) -> ReleasedList:
 
 
 def reveal_released(database: Database, context: Context, query: RevealReleasedList) -> ResidentListing:
-    """Return those on a released list who still live here, and log it. Raises: Forbidden, NotFound."""
+    """Return the persons on a released list who still live here, and log the disclosure.
+
+    Raises: Forbidden, NotFound.
+    """
     with database.writing(context) as uow:
         department = uow.principal.scope.get("department")
         if department is None or not uow.principal.has(Role.DEPARTMENT):
             raise Forbidden
-        given = {"release_id": query.release_id, "department": department, "oldest": uow.now - READABLE_FOR}
-        found = uow.connection.execute(_FIND, given).one_or_none()
+        params = {"release_id": query.release_id, "department": department, "oldest": uow.now - READABLE_FOR}
+        found = uow.connection.execute(_FIND, params).one_or_none()
         if found is None:
             raise NotFound("no names are open to you; ask the service centre to release them")
         released = set(found.person_ids)
@@ -74,12 +80,12 @@ def reveal_released(database: Database, context: Context, query: RevealReleasedL
             [each for each in at_home if each.person_id in released],
             query.filter,
             tuple(map(ListColumn, found.columns)),
-            reason=_reason(department, uow),
+            reason=_describe_release(department, uow),
             in_chinese=query.in_chinese,
         )
 
 
-def _reason(department: str, uow: UnitOfWork) -> str:
+def _describe_release(department: str, uow: UnitOfWork) -> str:
     zh, en = uow.connection.execute(_DEPARTMENT, {"code": department}).first() or (department, department)
     return f"名单：由服务中心提供给{zh} a list that the service centre released to {en}"
 

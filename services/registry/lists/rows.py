@@ -13,8 +13,8 @@ from chassis.yielding import iter_yielding
 from contracts.registry.views.lists import ListColumn, ReportedDeparture, ResidentListRow
 from contracts.registry.views.updates import UpdateKind
 from services.registry.residents.people.sealed import SEALED, decrypt_column
-from services.registry.residents.people.selection import SelectedPerson, sex_by_number
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.selection import SelectedPerson, read_sex_from_number
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.updates.repository import RegisterUpdates
 
 _PERSONS = sa.text("""
@@ -44,11 +44,11 @@ def read_rows(
     in_chinese: bool,
 ) -> tuple[ResidentListRow, ...]:
     """Return a row for each person, by grid and address."""
-    homes = _name_homes(connection, {each.household for each in people}, in_chinese=in_chinese)
+    homes = _load_addresses(connection, {each.household for each in people}, in_chinese=in_chinese)
     order = {code: _NUMBER.sub(lambda n: n[0].zfill(6), home["household"]) for code, home in homes.items()}
     found = connection.execute(_PERSONS, {"ids": [each.person_id for each in people]}).mappings()
     records = {row["person_id"]: row for row in iter_yielding(found)}
-    reported = _reported_departures(connection, people)
+    reported = _find_reported_departures(connection, people)
     # Somebody may have left or been deleted since the selection.
     present = (each for each in people if each.person_id in records)
     return tuple(
@@ -59,10 +59,10 @@ def read_rows(
     )
 
 
-def _reported_departures(
+def _find_reported_departures(
     connection: Connection, people: Sequence[SelectedPerson]
 ) -> dict[UUID, ReportedDeparture]:
-    """Return who is reported gone; of several reports, the gravest counts."""
+    """Return the unconfirmed departures by person. A death outranks a move, and a move a vacancy."""
     updates = RegisterUpdates.read(connection, _WAITING, {"grids": list({each.grid for each in people})})
     waiting = [each.content.details for each in updates]
     empty = {each.household for each in waiting if each.kind is UpdateKind.VACANCY}
@@ -76,7 +76,7 @@ def _reported_departures(
     return reported
 
 
-def _name_homes(
+def _load_addresses(
     connection: Connection, households: Collection[str], *, in_chinese: bool
 ) -> dict[str, dict[str, str]]:
     """Return the parts of each household's address, by column."""
@@ -106,15 +106,19 @@ def _make_row(
     values = {**record, **home, **asdict(person.facts), "age": person.age}
     for column in SEALED:
         if column in columns:
-            values[column] = decrypt_column(record[column], person.person_id, column, person_settings().vault)
+            values[column] = decrypt_column(
+                record[column], person.person_id, column, get_person_settings().vault
+            )
     if ListColumn.SEX in columns and person.facts.sex is None:
-        values["sex"] = sex_by_number(record["id_number"], person.person_id)
+        values["sex"] = read_sex_from_number(record["id_number"], person.person_id)
     return ResidentListRow(
-        person_id=person.person_id, cells=tuple(_as_text(values[each]) for each in columns), reported=reported
+        person_id=person.person_id,
+        cells=tuple(_format_cell(values[each]) for each in columns),
+        reported=reported,
     )
 
 
-def _as_text(value: object) -> str:
+def _format_cell(value: object) -> str:
     if value is None:
         return ""
     return str(value).lower() if isinstance(value, bool) else str(value)

@@ -6,7 +6,7 @@ from chassis.features import ONLY_IDS, Every, Feature, erased, kept
 from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, SIGN_OUT, EncryptedTable
 from services.registry.messaging import contact_queries, preview, sender, trial
 from services.registry.messaging.delivery.message import Channel
-from services.registry.messaging.delivery.settings import any_configured, configured
+from services.registry.messaging.delivery.settings import is_any_configured, is_configured
 from services.registry.messaging.delivery.startup import check_delivery_settings
 from services.registry.messaging.notices import handlers as notice_handlers
 
@@ -34,7 +34,7 @@ AND (channel = 'wechat' OR cause IN ('phone_changed', 'died'))
 def _declare_sender(name: str, channel: Channel, *, seconds: float) -> Every:
     """Return the timer that sends a channel's due messages, if the channel is configured."""
     send = partial(sender.send_due, channel=channel, every_s=seconds)
-    return Every(name, send, seconds=seconds, exclusive=True, only_if=partial(configured, channel))
+    return Every(name, send, seconds=seconds, exclusive=True, only_if=partial(is_configured, channel))
 
 
 MESSAGING = Feature(
@@ -51,14 +51,14 @@ MESSAGING = Feature(
             sender.mark_overdue,
             seconds=2.0,
             exclusive=True,
-            only_if=any_configured,
+            only_if=is_any_configured,
         ),
         Every(
             "measure_delivery_failures", sender.measure_failures, seconds=10.0, eager=True, first_only=True
         ),
         Every("tell_reach", notice_handlers.publish_reach_changes, seconds=20.0, eager=True),
         Every("follow_up_deliveries", sender.follow_up, seconds=sender.FOLLOW_UP_S, exclusive=True),
-        Every("forget_old_deliveries", sender.forget_old, seconds=3600.0),
+        Every("forget_old_deliveries", sender.delete_old, seconds=3600.0),
     ),
     tables=(erased("contact", "delivery"), kept("reach", why=ONLY_IDS)),
     hooks=(

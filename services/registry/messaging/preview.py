@@ -13,8 +13,8 @@ from contracts.registry.views.announcements import (
 )
 from services.quiet_hours import by_day, is_day
 from services.registry.messaging.announcements import repository
-from services.registry.messaging.announcements.allowance import allowances_on
-from services.registry.messaging.announcements.handlers import check_reach, sending_community
+from services.registry.messaging.announcements.allowance import list_allowances
+from services.registry.messaging.announcements.handlers import check_may_announce, get_sending_community
 from services.registry.messaging.delivery.message import (
     ANNOUNCED,
     WARNED,
@@ -22,59 +22,66 @@ from services.registry.messaging.delivery.message import (
     TemplateMessage,
     TextMessage,
 )
-from services.registry.messaging.delivery.settings import delivery_settings
-from services.registry.messaging.delivery.sms_variables import changes_to
-from services.registry.messaging.delivery.warning_layout import is_whole
+from services.registry.messaging.delivery.settings import get_delivery_settings
+from services.registry.messaging.delivery.sms_variables import list_applied_changes
+from services.registry.messaging.delivery.warning_layout import is_complete
 from services.registry.messaging.delivery.wechat import Wechat
-from services.registry.messaging.notices.composing import ChannelConfig, sample_announcement
-from services.registry.messaging.sender import clients, find_sms_client
+from services.registry.messaging.notices.composing import ChannelConfig, compose_sample_announcement
+from services.registry.messaging.sender import find_sms_client, get_clients
 
 
-def preview(database: Database, principal: Principal, query: PreviewAnnouncement) -> AnnouncementPreview:
+def preview_announcement(
+    database: Database, principal: Principal, query: PreviewAnnouncement
+) -> AnnouncementPreview:
     """Return how many people an announcement would reach, with which text, and when.
 
     Raises: Forbidden, UnknownPlace.
     """
-    community = sending_community(principal)
-    settings, template = delivery_settings(), WARNED if query.danger else ANNOUNCED
+    community = get_sending_community(principal)
+    settings, template = get_delivery_settings(), WARNED if query.danger else ANNOUNCED
     channels = [each for each in settings.channels if template in settings.approved.get(each, (template,))]
     with database.reading() as connection:
         now = cell_now(connection)
-        repository.place_names(connection, query.places, on=local_day(now))
-        check_reach(connection, community, query)
-        allowance = allowances_on(connection, local_day(now)).get(community) if community else None
+        repository.load_place_names(connection, query.places, on=local_day(now))
+        check_may_announce(connection, community, query)
+        allowance = list_allowances(connection, local_day(now)).get(community) if community else None
         by_sms = query.danger or not query.without_sms
         texts = (
-            repository.most_texts(connection, query.places, on=local_day(now)) if allowance and by_sms else 0
+            repository.count_max_texts(connection, query.places, on=local_day(now))
+            if allowance and by_sms
+            else 0
         )
         by_sms = by_sms and (allowance is None or texts <= allowance.left)
         channels = [each for each in channels if by_sms or each != Channel.SMS]
-        audience = repository.audience(connection, query.places, on=local_day(now), channels=channels)
-    sms, wechat = _shown(query, Channel.SMS) if by_sms else None, _shown(query, Channel.WECHAT)
+        audience = repository.count_audience(connection, query.places, on=local_day(now), channels=channels)
+    sms, wechat = (
+        _preview_fields(query, Channel.SMS) if by_sms else None,
+        _preview_fields(query, Channel.WECHAT),
+    )
     return AnnouncementPreview(
         households=audience.households,
         persons=audience.persons,
         unreached=audience.households - audience.reached,
         sms=None if sms is None else "\n".join(sms),
-        sms_changes=changes_to(query.text, sms or ()),
+        sms_changes=list_applied_changes(query.text, sms or ()),
         wechat=None if wechat is None else "\n".join(wechat),
-        wechat_shortened=bool(wechat and not is_whole(query.text, wechat)),
+        wechat_shortened=bool(wechat and not is_complete(query.text, wechat)),
         not_before=None if query.danger or is_day(now) else by_day(now),
         texts=texts,
         texts_left=allowance.left if allowance else None,
     )
 
 
-def _shown(query: PreviewAnnouncement, channel: Channel) -> list[str] | None:
+def _preview_fields(query: PreviewAnnouncement, channel: Channel) -> list[str] | None:
     """Return what the fields of a channel's template would show of the text; None without a template."""
     # Any name keeps the text out of a field for the sender.
-    config = ChannelConfig((channel,), delivery_settings().approved, {}, district="-")
-    match sample_announcement(query.text, channel, "", config, danger=query.danger):
+    config = ChannelConfig((channel,), get_delivery_settings().approved, {}, district="-")
+    match compose_sample_announcement(query.text, channel, "", config, danger=query.danger):
         case TextMessage() as message if sms := find_sms_client():
             return sms.preview(message)
-        case TemplateMessage() as message if isinstance(client := clients()[TemplateMessage], Wechat):
+        case TemplateMessage() as message if isinstance(client := get_clients()[TemplateMessage], Wechat):
             return client.preview(message)
     return None
 
 
-QUERIES = (answer(PreviewAnnouncement, preview),)
+QUERIES = (answer(PreviewAnnouncement, preview_announcement),)

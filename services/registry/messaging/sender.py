@@ -38,37 +38,37 @@ from services.registry.messaging.delivery.message import (
     TemplateMessage,
     TextMessage,
     WebhookMessage,
-    retry_delay,
-    urgent_outcome,
+    adjust_urgent_outcome,
+    compute_retry_delay,
 )
 from services.registry.messaging.delivery.repository import ClaimedDelivery, Failures, Result
 from services.registry.messaging.delivery.settings import (
     DeliverySettings,
     SmsSettings,
-    configured,
-    delivery_settings,
+    get_delivery_settings,
+    is_configured,
 )
 from services.registry.messaging.delivery.webhook import Webhook
 from services.registry.messaging.delivery.wechat import Wechat
 from services.registry.messaging.delivery.wecom import Wecom
-from services.registry.messaging.notices.handlers import delivery_ids, send_by_fallback
+from services.registry.messaging.notices.handlers import list_delivery_ids, send_by_fallback
 
 log = structlog.get_logger()
 
 KEPT = period_of("registry", "delivery")
-# Vendors take their time for an answer. A process that is killed leaves so many unknown at most.
-AT_ONCE = 50
-# A process that is told to stop finishes its turn first.
-_LONGEST_TURN_S = 3.0
+# Vendors answer slowly, so a batch is sent concurrently. A killed process leaves at most one batch unknown.
+BATCH_SIZE = 50
+# A process that is asked to stop finishes its turn first.
+_MAX_TURN_S = 3.0
 FOLLOW_UP_S = 10.0
-_FALLBACKS_AT_ONCE = 500
+_FALLBACK_BATCH_SIZE = 500
 OF_ONE_PHONE = (*alibaba_cloud.OF_ONE_PHONE, *tencent_cloud.OF_ONE_PHONE)
 _NOT_CONFIGURED = Outcome(State.WAITING, reason="not_configured")
 
 
 def send_due(database: Database, channel: Channel, *, every_s: float = 1.0) -> int:
     """Send due messages, up to the channel's rate limit for `every_s`; return the number of attempts."""
-    return _process_due(database, channel, unsent=True, every_s=every_s) if configured(channel) else 0
+    return _process_due(database, channel, unsent=True, every_s=every_s) if is_configured(channel) else 0
 
 
 def follow_up(database: Database) -> int:
@@ -78,10 +78,14 @@ def follow_up(database: Database) -> int:
     channel that is no longer configured expire here.
     """
     with database.reading() as connection:
-        channels = repository.channels_due(connection, is_day=is_day(cell_now(connection)), most=AT_ONCE)
+        channels = repository.find_due_channels(
+            connection, is_day=is_day(cell_now(connection)), limit=BATCH_SIZE
+        )
     turn = partial(_process_due, database, every_s=FOLLOW_UP_S)
-    expired = sum(turn(each, unsent=True) for each in channels if not configured(each))
-    return expired + sum(turn(each, unsent=False) for each, waiting in channels.items() if waiting < AT_ONCE)
+    expired = sum(turn(each, unsent=True) for each in channels if not is_configured(each))
+    return expired + sum(
+        turn(each, unsent=False) for each, waiting in channels.items() if waiting < BATCH_SIZE
+    )
 
 
 def mark_overdue(database: Database) -> None:
@@ -92,16 +96,16 @@ def mark_overdue(database: Database) -> None:
     """
     while True:
         with database.writing(Context.for_system()) as uow:
-            due = repository.claim_overdue(uow.connection, limit=_FALLBACKS_AT_ONCE)
+            due = repository.claim_overdue(uow.connection, limit=_FALLBACK_BATCH_SIZE)
             send_by_fallback([each for each in due if each is not None], uow)
-        if len(due) < _FALLBACKS_AT_ONCE:
+        if len(due) < _FALLBACK_BATCH_SIZE:
             return
 
 
 def measure_failures(database: Database) -> None:
     """Update the failure gauges of each channel."""
     with database.reading() as connection:
-        found = repository.failures(connection, of_one_recipient=OF_ONE_PHONE)
+        found = repository.count_failures(connection, of_one_recipient=OF_ONE_PHONE)
     for channel in Channel:
         failures = found.get(channel, Failures())
         metrics.FAILING.labels(channel.value, "waiting").set(failures.waiting)
@@ -109,7 +113,7 @@ def measure_failures(database: Database) -> None:
         metrics.URGENT_FAILING.labels(channel.value).set(failures.urgent)
 
 
-def forget_old(database: Database) -> None:
+def delete_old(database: Database) -> None:
     """Delete the records of deliveries that were finished a month ago, and addresses of closed accounts."""
     with database.writing(Context.for_system()) as uow:
         contact_repository.delete_for_closed_accounts(uow.connection)
@@ -121,13 +125,13 @@ def _process_due(database: Database, channel: Channel, *, unsent: bool, every_s:
 
     A single delivery is tried first, so that the rest are not sent to a vendor that is failing.
     """
-    most = math.ceil(delivery_settings().rates[channel] * every_s)
-    number, until = 0, time.monotonic() + _LONGEST_TURN_S
+    max_count = math.ceil(get_delivery_settings().rates[channel] * every_s)
+    number, until = 0, time.monotonic() + _MAX_TURN_S
     with database.reading() as connection:
         by_day = is_day(cell_now(connection))
-    with ThreadPoolExecutor(AT_ONCE) as threads:
-        while number < most and time.monotonic() < until:
-            limit = min(AT_ONCE, most - number) if number else 1
+    with ThreadPoolExecutor(BATCH_SIZE) as threads:
+        while number < max_count and time.monotonic() < until:
+            limit = min(BATCH_SIZE, max_count - number) if number else 1
             with database.autocommitting() as connection:
                 due = repository.claim(connection, channel, unsent=unsent, limit=limit, is_day=by_day)
             if not due:
@@ -161,7 +165,7 @@ def _send_all(due: list[ClaimedDelivery], threads: ThreadPoolExecutor) -> list[O
 def _send_one(delivery: ClaimedDelivery) -> Outcome:
     if delivery.expired:
         return Outcome(State.EXPIRED, reason=delivery.reason)
-    client = clients().get(type(delivery.content))
+    client = get_clients().get(type(delivery.content))
     return _NOT_CONFIGURED if client is None else client.send(delivery.delivery_id, delivery.content)
 
 
@@ -178,7 +182,7 @@ def _fetch_receipt(delivery: ClaimedDelivery) -> Outcome:
 def _record_outcomes(
     database: Database, channel: Channel, outcomes: Iterable[tuple[ClaimedDelivery, Outcome]]
 ) -> None:
-    results = [_result_with_retry_delay(channel, taken, outcome) for taken, outcome in outcomes]
+    results = [_build_result(channel, taken, outcome) for taken, outcome in outcomes]
     failed = [
         taken.notice
         for taken, outcome, _ in results
@@ -186,22 +190,22 @@ def _record_outcomes(
     ]
     if failed:
         with database.writing(Context.for_system()) as uow:
-            repository.record(uow.connection, results)
+            repository.record_results(uow.connection, results)
             unreached = [one.notice for one, end, _ in results if one.notice and end.reason == NOT_FOLLOWED]
             send_by_fallback(failed, uow, unreached=unreached)
     else:
         # A statement by itself takes one round trip, a unit of work four.
         with database.autocommitting() as connection:
-            repository.record(connection, results)
+            repository.record_results(connection, results)
     _limit_other_channels(database, channel, results)
     for taken, outcome, _ in results:
         _log_and_count_outcome(channel, taken, outcome)
 
 
-def _result_with_retry_delay(channel: Channel, delivery: ClaimedDelivery, outcome: Outcome) -> Result:
+def _build_result(channel: Channel, delivery: ClaimedDelivery, outcome: Outcome) -> Result:
     if delivery.is_urgent:
-        outcome = urgent_outcome(outcome, channel, attempts=delivery.attempts)
-    pause = retry_delay(
+        outcome = adjust_urgent_outcome(outcome, channel, attempts=delivery.attempts)
+    pause = compute_retry_delay(
         outcome,
         attempts=delivery.attempts,
         inquiries=delivery.inquiries,
@@ -223,7 +227,7 @@ def _limit_other_channels(database: Database, channel: Channel, results: Iterabl
         each
         for taken, outcome, _ in results
         if taken.notice and taken.is_urgent and outcome.state is arrived
-        for each in delivery_ids(taken.notice)
+        for each in list_delivery_ids(taken.notice)
     ]
     if others:
         with database.autocommitting() as connection:
@@ -249,7 +253,7 @@ class Client(Protocol):
     def send(self, delivery_id: UUID, message: Any, /) -> Outcome:
         """Send a message."""
 
-    def problem(self) -> str:
+    def find_problem(self) -> str:
         """Return why the channel cannot send, or an empty string."""
 
 
@@ -270,16 +274,16 @@ class SmsClient(Client, Protocol):
 
 def find_sms_client() -> SmsClient | None:
     """Return this process's client for text messages, or None if they are not set up."""
-    return cast("SmsClient | None", clients().get(TextMessage))
+    return cast("SmsClient | None", get_clients().get(TextMessage))
 
 
 @lru_cache(maxsize=1)
-def clients() -> Mapping[type[Content], Client]:
+def get_clients() -> Mapping[type[Content], Client]:
     """Return this process's clients by message type, for the configured channels."""
-    return clients_of(delivery_settings())
+    return build_clients(get_delivery_settings())
 
 
-def clients_of(settings: DeliverySettings) -> dict[type[Content], Client]:
+def build_clients(settings: DeliverySettings) -> dict[type[Content], Client]:
     """Return the clients of the channels that are set up."""
     found: dict[type[Content], Client] = {}
     if settings.sms is not None:

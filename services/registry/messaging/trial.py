@@ -15,11 +15,11 @@ from contracts.registry.queries.accounts import SendTestMessage
 from contracts.registry.views.accounts import VendorAnswer
 from contracts.vocabulary import Role
 from services.registry.messaging.delivery.message import NO_TEMPLATE, Channel, Content, Template, TextMessage
-from services.registry.messaging.delivery.settings import configured
-from services.registry.messaging.notices.composing import ChannelConfig, compose, sample_announcement
-from services.registry.messaging.notices.contacts import contacts_of
-from services.registry.messaging.notices.handlers import channel_config
-from services.registry.messaging.sender import clients
+from services.registry.messaging.delivery.settings import is_configured
+from services.registry.messaging.notices.composing import ChannelConfig, compose, compose_sample_announcement
+from services.registry.messaging.notices.contacts import load_contacts
+from services.registry.messaging.notices.handlers import load_channel_config
+from services.registry.messaging.sender import get_clients
 from services.registry.residents.people.caller import parse_phone
 
 log = structlog.get_logger()
@@ -33,24 +33,26 @@ def send_test_message(database: Database, context: Context, query: SendTestMessa
     principal, channel = context.required(), query.channel
     if not principal.has(Role.OPERATOR):
         raise Forbidden
-    if not configured(channel):
+    if not is_configured(channel):
         raise NotFound("this channel is not set up")
     operator = own_account(principal)
     with database.writing(context) as uow:
-        own = contacts_of(uow.connection, [operator]).get(operator, {})
-        config = channel_config(uow)
-    address = _address(channel, query.to or "", own.get(channel))
+        own = load_contacts(uow.connection, [operator]).get(operator, {})
+        config = load_channel_config(uow)
+    address = _parse_address(channel, query.to or "", own.get(channel))
     content = (
-        _warning(channel, address, config) if query.warning else _trial(channel, address, operator, config)
+        _compose_test_warning(channel, address, config)
+        if query.warning
+        else _compose_test_message(channel, address, operator, config)
     )
     if content is None:
         return VendorAnswer(state=NO_TEMPLATE.state.value, reason=NO_TEMPLATE.reason, receipt="")
-    outcome = clients()[type(content)].send(uuid4(), content)
+    outcome = get_clients()[type(content)].send(uuid4(), content)
     log.info("delivery.trial", channel=channel.value, state=outcome.state.value, reason=outcome.reason)
     return VendorAnswer(state=outcome.state.value, reason=outcome.reason, receipt=outcome.receipt)
 
 
-def _address(channel: Channel, typed: str, own: str | None) -> str:
+def _parse_address(channel: Channel, typed: str, own: str | None) -> str:
     if channel in (Channel.WECHAT, Channel.WECOM):
         if own is None:
             raise Invalid("link your own account first, at Notifications", field="channel")
@@ -63,11 +65,11 @@ def _address(channel: Channel, typed: str, own: str | None) -> str:
     return phone if channel is Channel.SMS else f"tel:{phone}"
 
 
-def _warning(channel: Channel, address: str, config: ChannelConfig) -> Content | None:
-    return sample_announcement(_WARNING, channel, address, config, danger=True)
+def _compose_test_warning(channel: Channel, address: str, config: ChannelConfig) -> Content | None:
+    return compose_sample_announcement(_WARNING, channel, address, config, danger=True)
 
 
-def _trial(channel: Channel, address: str, operator: UUID, config: ChannelConfig) -> Content:
+def _compose_test_message(channel: Channel, address: str, operator: UUID, config: ChannelConfig) -> Content:
     if channel is Channel.SMS:
         # The one template that every district has.
         return TextMessage(phone=address, template=Template.CODE, values={"code": "000000"})

@@ -15,15 +15,15 @@ from services.distance import distance_m
 from services.registry.places.organisation import repository
 from services.registry.places.organisation.place import Place
 from services.registry.places.outlines.containment import contains
-from services.registry.places.outlines.repository import grid_outlines
+from services.registry.places.outlines.repository import list_grid_outlines
 
 # Grids of the district lie about 400 m apart.
 FARTHEST_M = 300.0
 
 
-def nearest_grid(point: Point, places: Iterable[Place]) -> str | None:
+def find_nearest_grid(point: Point, places: Iterable[Place]) -> str | None:
     """Return the grid of the nearest building or grid within 300 m."""
-    near = [(distance_m(point, at), each) for each in places if (at := _position(each))]
+    near = [(distance_m(point, at), each) for each in places if (at := _get_position(each))]
     metres, nearest = min(near, key=lambda found: found[0], default=(FARTHEST_M + 1, None))
     if nearest is None or metres > FARTHEST_M:
         return None
@@ -34,28 +34,28 @@ def find_grid(database: Database, principal: Principal, query: FindGrid) -> Grid
     """Find a grid by building, or else by position, or else by the caller's home."""
     with database.reading() as connection:
         if query.building is not None:
-            return _found_by_code(connection, query.building)
-        found = next(filter(None, (_grid_at(connection, each) for each in query.points)), None)
+            return _find_by_code(connection, query.building)
+        found = next(filter(None, (_find_grid_at(connection, each) for each in query.points)), None)
         if found is None and principal.has(Role.RESIDENT):
-            found = repository.home_grid_of(connection, principal.account)
+            found = repository.find_home_grid(connection, principal.account)
         return GridFound(grid=found)
 
 
 def locate_places(database: Database, principal: Principal, query: LocatePlaces) -> tuple[PlacePath, ...]:
     """Return where places lie in the tree, or else where the caller's home does."""
     with database.reading() as connection:
-        codes = query.codes or repository.households_of(connection, principal.account)
-        return tuple(filter(None, (_path_of(connection, code) for code in codes)))
+        codes = query.codes or repository.list_own_households(connection, principal.account)
+        return tuple(filter(None, (_load_path(connection, code) for code in codes)))
 
 
 def name_places(database: Database, query: NamePlaces) -> tuple[PlacePath, ...]:
     """Return places with their full names."""
     with database.reading() as connection:
-        return tuple(filter(None, (_path_of(connection, code) for code in query.codes)))
+        return tuple(filter(None, (_load_path(connection, code) for code in query.codes)))
 
 
-def _path_of(connection: Connection, code: str) -> PlacePath | None:
-    places = repository.place_and_above(connection, code)
+def _load_path(connection: Connection, code: str) -> PlacePath | None:
+    places = repository.load_with_ancestors(connection, code)
     own = next((each for each in places if each.code == code), None)
     if own is None:
         return None
@@ -63,52 +63,54 @@ def _path_of(connection: Connection, code: str) -> PlacePath | None:
     return PlacePath(
         code=code,
         tier=own.tier.value,
-        name_zh=_full_name(by_tier) or own.name_zh,
+        name_zh=_format_full_name(by_tier) or own.name_zh,
         name_en=own.name_en,
         grid=by_tier[Tier.GRID].code if Tier.GRID in by_tier else None,
         within=tuple(sorted(each.code for each in places)),
     )
 
 
-def _found_by_code(connection: Connection, code: str) -> GridFound:
+def _find_by_code(connection: Connection, code: str) -> GridFound:
     """Return the grid of a place, and the building if the place is one or lies in one."""
-    by_tier = {each.tier: each for each in repository.place_and_above(connection, code)}
+    by_tier = {each.tier: each for each in repository.load_with_ancestors(connection, code)}
     grid, building = by_tier.get(Tier.GRID), by_tier.get(Tier.BUILDING)
     if grid is None or building is None:
         return GridFound(grid=None if grid is None else grid.code)
     place = ChosenPlace(
         grid=grid.code,
         building=Building(code=building.code, name=building.name),
-        name=_full_name(by_tier),
+        name=_format_full_name(by_tier),
         household=code if Tier.HOUSEHOLD in by_tier else None,
-        point=_position(building),
+        point=_get_position(building),
     )
     return GridFound(grid=grid.code, place=place)
 
 
-def _full_name(by_tier: Mapping[Tier, Place]) -> str:
+def _format_full_name(by_tier: Mapping[Tier, Place]) -> str:
     tiers = (Tier.BUILDING, Tier.DOORWAY, Tier.HOUSEHOLD)
-    return joined_name(by_tier[each].name_zh for each in tiers if each in by_tier)
+    return join_names(by_tier[each].name_zh for each in tiers if each in by_tier)
 
 
-def joined_name(from_top: Iterable[str]) -> str:
-    """Return the name of the lowest place, with those above it unless it names them itself."""
+def join_names(from_top: Iterable[str]) -> str:
+    """Join the names of nested places, leaving out a name that the next one already contains."""
     name = ""
     for part in from_top:
         name = part if name in part else name + part
     return name
 
 
-def _grid_at(connection: Connection, point: Point) -> str | None:
+def _find_grid_at(connection: Connection, point: Point) -> str | None:
     """Return the grid whose outline holds a point, or else that of the nearest building."""
-    nearest = nearest_grid(point, repository.places_near(connection, point, FARTHEST_M))
+    nearest = find_nearest_grid(point, repository.list_places_near(connection, point, FARTHEST_M))
     # That is usually the one, which saves reading the outlines of the whole district.
-    if nearest and any(contains(each.polygons, point) for each in grid_outlines(connection, [nearest])):
+    if nearest and any(contains(each.polygons, point) for each in list_grid_outlines(connection, [nearest])):
         return nearest
-    return next((each.code for each in grid_outlines(connection) if contains(each.polygons, point)), nearest)
+    return next(
+        (each.code for each in list_grid_outlines(connection) if contains(each.polygons, point)), nearest
+    )
 
 
-def _position(place: Place) -> Point | None:
+def _get_position(place: Place) -> Point | None:
     if place.longitude_deg is None or place.latitude_deg is None:
         return None
     return Point(longitude_deg=place.longitude_deg, latitude_deg=place.latitude_deg)

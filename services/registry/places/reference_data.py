@@ -13,7 +13,7 @@ from chassis.tables.values import normalise_number, parse_day
 from chassis.working_calendar import Year
 from contracts.registry.events import Tier
 from contracts.vocabulary import Kind, Urgency
-from services.registry.places.calendar.published import known_years
+from services.registry.places.calendar.published import list_known_years
 from services.registry.places.organisation.category import Category, check_categories
 from services.registry.places.organisation.department import Department, check_departments
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableTableError
@@ -47,25 +47,25 @@ class ReferenceData(NamedTuple):
 
 def read() -> ReferenceData:
     """Read the template with the places of the demo. Raises: ReferenceDataError."""
-    places = [*_read_data_file("places.csv", place_of), *_estate_places()]
+    places = [*_read_data_file("places.csv", parse_place), *_iter_estate_places()]
     check_tree(places)
-    return template()._replace(places=places)
+    return read_template()._replace(places=places)
 
 
-def template() -> ReferenceData:
+def read_template() -> ReferenceData:
     """Read what every district begins with: departments, categories, calendar. Raises: ReferenceDataError."""
     data = ReferenceData(
         places=[],
-        departments=_read_data_file("departments.csv", department_of),
-        categories=_read_data_file("categories.csv", category_of),
-        years=known_years(),
+        departments=_read_data_file("departments.csv", parse_department),
+        categories=_read_data_file("categories.csv", parse_category),
+        years=list_known_years(),
     )
     check_departments(data.departments)
     check_categories(data.categories, departments={each.code for each in data.departments})
     return data
 
 
-def recommended_categories() -> set[str]:
+def list_recommended_categories() -> set[str]:
     """Return the codes of the categories that a new district starts with and an existing one is offered."""
     rows = _read_data_file("categories.csv", lambda row: row)
     return {row["code"] for row in rows if row["recommended"] == "yes"}
@@ -103,7 +103,7 @@ def _parse_integer(text: str) -> int:
         raise ReferenceDataError(text or "an empty cell", "no_number") from error
 
 
-def place_of(row: Row) -> Place:
+def parse_place(row: Row) -> Place:
     """Return the place in a row of `places.csv`. Raises: ValueError."""
     return Place(
         code=row["code"],
@@ -125,14 +125,14 @@ def _parse_degrees(text: str) -> float | None:
     return float(normalise_number(text)) if text else None
 
 
-def _estate_places() -> Iterator[Place]:
+def _iter_estate_places() -> Iterator[Place]:
     """Yield the buildings of each estate 小区 with their doorways and households."""
     for row in _read_data_file("estates.csv", lambda each: each):
         for number in range(_parse_integer(row["first"]), _parse_integer(row["last"]) + 1):
-            yield from _building_places(row, number)
+            yield from _iter_building_places(row, number)
 
 
-def _building_places(row: Row, number: int) -> Iterator[Place]:
+def _iter_building_places(row: Row, number: int) -> Iterator[Place]:
     def unit(tier: Tier, parent: str, code: str, zh: str, en: str) -> Place:
         return Place(
             code=code,
@@ -166,12 +166,12 @@ def _building_places(row: Row, number: int) -> Iterator[Place]:
             )
 
 
-def department_of(row: Row) -> Department:
+def parse_department(row: Row) -> Department:
     """Return the department in a row of `departments.csv`."""
     return Department(code=row["code"], name_zh=row["zh"], name_en=row["en"], former=row["former"])
 
 
-def category_of(row: Row) -> Category:
+def parse_category(row: Row) -> Category:
     """Return the category in a row of `categories.csv`. Raises: ValueError."""
     return Category(
         code=row["code"],

@@ -16,9 +16,9 @@ from services.registry.deleted_persons import Deletion, record_deletion
 from services.registry.hooks import ERASE_MENTIONS
 from services.registry.privacy.erasures import PersonsToErase
 from services.registry.residents.people import reads
-from services.registry.residents.people.caller_repository import Callers, callers_with
-from services.registry.residents.people.repository import PersonStore, corrections_of
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.caller_repository import Callers, find_callers
+from services.registry.residents.people.repository import PersonStore, list_corrections
+from services.registry.residents.people.settings import get_person_settings
 
 log = structlog.get_logger()
 
@@ -32,7 +32,7 @@ _DELETED = sa.text(
 
 def reapply_deletions(database: Database) -> None:
     """Repeat the deletions that a restored backup has undone, and record new ones in the key file."""
-    periods = person_settings().vault.periods
+    periods = get_person_settings().vault.periods
     if periods is None:
         return
     with database.writing(Context.for_system()) as uow:
@@ -51,13 +51,13 @@ def reapply_deletions(database: Database) -> None:
 def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime, stated_name: str = "") -> None:
     """Delete all data that identifies a person or a guest, and have the other services do so too."""
     known = uow.store(PersonStore).get(person_id) or uow.store(Callers).get(person_id)
-    callers = () if known is None else callers_with(uow.connection, phone=known.phone, name=known.name)
+    callers = () if known is None else find_callers(uow.connection, phone=known.phone, name=known.name)
     wording = _collect_wording(person_id, callers, stated_name, uow)
     to_erase = DeletedPerson(
         person_id=person_id,
         deleted_at=at,
         callers=callers,
-        community=reads.community_of(uow.connection, person_id),
+        community=reads.find_person_community(uow.connection, person_id),
         wording=wording,
     )
     uow.store(PersonsToErase).put(person_id, to_erase)
@@ -73,7 +73,7 @@ def _collect_wording(
     """Return every name and number that a person has or had on record."""
     present = (uow.store(PersonStore).get(person_id), *map(uow.store(Callers).get, callers))
     values = [pair for each in present if each is not None for pair in msgspec.structs.asdict(each).items()]
-    for _, earlier in corrections_of(uow.connection, person_id, limit=_MAX_CORRECTIONS):
+    for _, earlier in list_corrections(uow.connection, person_id, limit=_MAX_CORRECTIONS):
         values += earlier.items()
     names = {stated_name, *(value for field, value in values if field == "name" and value)}
     numbers = {value for field, value in values if field in {"phone", "id_number"} and value}

@@ -13,7 +13,7 @@ from contracts.intake.erasure import DeletedPerson, DueErasures
 from contracts.intake.views.erasure import ErasureRecord
 from contracts.registry.queries.privacy import FinishDeletion, ListDueErasures, RecordErasure
 from services.registry.residents.people.sealed_store import SealedStore
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 metadata = sa.MetaData()
 
@@ -48,7 +48,7 @@ class PersonsToErase(SealedStore[UUID, DeletedPerson], table=persons_to_erase, u
 
 def list_due_erasures(database: Database, _context: Context, _query: ListDueErasures) -> DueErasures:
     """Return the deleted persons who are still to be erased, and the erasures that a restore undid."""
-    periods = person_settings().vault.periods
+    periods = get_person_settings().vault.periods
     erased = {} if periods is None else periods.erased
     with database.reading() as connection:
         undone = connection.scalars(_UNDONE, {"ids": list(erased), "limit": _BATCH_SIZE}).all()
@@ -65,7 +65,7 @@ def finish_deletion(database: Database, context: Context, query: FinishDeletion)
 
 def record_erasure(database: Database, context: Context, query: RecordErasure) -> None:
     """Record an erasure in the database and in the key file."""
-    record, periods = query.record, person_settings().vault.periods
+    record, periods = query.record, get_person_settings().vault.periods
     with database.writing(context) as uow:
         uow.connection.execute(_RECORD, {"erasure_id": record.erasure_id})
     if periods is not None and record.erasure_id not in periods.erased:

@@ -21,7 +21,7 @@ from services.registry.privacy.errors import AskedBefore, DataStillNeeded
 from services.registry.privacy.repository import DataRequests
 from services.registry.privacy.request import DataRequest, apply_answer, validate_text
 from services.registry.residents.people import reads
-from services.registry.residents.people.authority import managed_community
+from services.registry.residents.people.authority import require_managed_community
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 
 
@@ -35,7 +35,7 @@ def ask_about_own_data(command: AskAboutOwnData, uow: UnitOfWork) -> DataRequest
         raise Forbidden
     if not uow.principal.is_proven:
         raise ProofNeeded
-    return _create_request(command, person_id, reads.community_of(uow.connection, person_id), uow)
+    return _create_request(command, person_id, reads.find_person_community(uow.connection, person_id), uow)
 
 
 def note_data_request(command: NoteDataRequest, uow: UnitOfWork) -> DataRequestReceipt:
@@ -43,8 +43,8 @@ def note_data_request(command: NoteDataRequest, uow: UnitOfWork) -> DataRequestR
 
     Raises: Forbidden, UnknownPerson, AskedBefore, Invalid.
     """
-    community = managed_community(uow.principal)
-    if reads.community_of(uow.connection, command.person_id) != community:
+    community = require_managed_community(uow.principal)
+    if reads.find_person_community(uow.connection, command.person_id) != community:
         raise UnknownPerson
     return _create_request(command, command.person_id, community, uow)
 
@@ -80,7 +80,7 @@ def answer_data_request(command: AnswerDataRequest, uow: UnitOfWork) -> DataRequ
 
     Raises: Forbidden, NotFound, IllegalTransition, AnotherClerk, DataStillNeeded, Invalid.
     """
-    community = managed_community(uow.principal)
+    community = require_managed_community(uow.principal)
     known = uow.store(DataRequests).get(command.request_id)
     if known is None or (known.community, known.person_id) != (community, command.person_id):
         raise NotFound

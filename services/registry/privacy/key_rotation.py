@@ -10,7 +10,7 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from services.registry.hooks import ENCRYPTED_TABLES, EncryptedTable
 from services.registry.residents.people.repository import PersonStore
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 log = structlog.get_logger()
 BATCH_SIZE = 1_000
@@ -21,7 +21,7 @@ def reseal(database: Database) -> int:
 
     Once none is left, the keys that are no longer needed are destroyed.
     """
-    vault = person_settings().vault
+    vault = get_person_settings().vault
     with database.writing(Context.for_system()) as uow:
         period = vault.advance_period(uow.now)
         number = _reseal_batch(uow, limit=BATCH_SIZE)
@@ -43,7 +43,7 @@ _OLDER_PERSONS = (
 
 def _reseal_batch(uow: UnitOfWork, *, limit: int) -> int:
     """Re-encrypt up to `limit` persons, and as many rows of each other table; return the total."""
-    vault = person_settings().vault
+    vault = get_person_settings().vault
     store = uow.store(PersonStore)
     found = store.lock_where(_OLDER_PERSONS, {"header": vault.header, "limit": limit})
     for person in found:

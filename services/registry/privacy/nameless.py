@@ -16,7 +16,7 @@ from services.registry.accounts.repository import AccountStore
 from services.registry.deleted_persons import Deletion, record_deletion
 from services.registry.hooks import DELETE_UNREADABLE, ENCRYPTED_TABLES
 from services.registry.privacy.key_rotation import BATCH_SIZE, build_table
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 # An encrypted value begins with its period, so values of destroyed keys sort before `:oldest`.
 _PERSONS = sa.text("SELECT person_id FROM person WHERE name < :oldest LIMIT :limit")
@@ -25,7 +25,7 @@ _CALLERS = sa.text("SELECT caller_id FROM noted_caller WHERE least(phone, name) 
 
 def remove_unreadable(database: Database) -> int:
     """Remove all data whose key was destroyed; return how many persons and callers were deleted."""
-    oldest = person_settings().vault.oldest_header
+    oldest = get_person_settings().vault.oldest_header
     context = Context.for_system()
     with database.writing(context) as uow:
         for statement in DELETE_UNREADABLE.collect():
@@ -45,7 +45,7 @@ def remove_unreadable(database: Database) -> int:
 
 def _replace_texts(uow: UnitOfWork, oldest: bytes) -> None:
     """Replace the unreadable values in the rows that have to stay."""
-    vault = person_settings().vault
+    vault = get_person_settings().vault
     for encrypted in ENCRYPTED_TABLES.collect():
         table = build_table(encrypted)
         key = table.c[encrypted.key]

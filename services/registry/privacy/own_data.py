@@ -21,19 +21,19 @@ from services.registry.care.canvasses import repository as canvasses
 from services.registry.care.party import queries as party_queries
 from services.registry.care.party import repository as party
 from services.registry.care.rounds import repository as rounds
-from services.registry.care.rounds.queries import grids_in_care
-from services.registry.care.volunteers.repository import services_of
+from services.registry.care.rounds.queries import list_own_grids
+from services.registry.care.volunteers.repository import list_services
 from services.registry.privacy.queries import list_own_requests
-from services.registry.residents.electors.queries import rulings_about
+from services.registry.residents.electors.queries import list_own_rulings
 from services.registry.residents.people import reads, repository
-from services.registry.residents.people.authority import managed_community
+from services.registry.residents.people.authority import require_managed_community
 from services.registry.residents.people.correction import Earlier, mask_value
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 from services.registry.residents.people.facts import FACTS, expand_facts
 from services.registry.residents.people.person import validate_reason
-from services.registry.residents.people.sealed import person_of
-from services.registry.residents.people.settings import person_settings
-from services.registry.updates.repository import update_notes
+from services.registry.residents.people.sealed import decrypt_person
+from services.registry.residents.people.settings import get_person_settings
+from services.registry.updates.repository import list_update_notes
 
 # The field name that is logged as disclosed when somebody gets a copy of a person's whole record.
 EVERYTHING = "everything"
@@ -60,11 +60,15 @@ def get_own_record(database: Database, principal: Principal, _query: GetOwnRecor
     if not principal.is_proven:
         raise ProofNeeded
     with database.reading() as connection:
-        offers = party_queries.views(connection, party.offers_of(connection, principal.account))
+        offers = party_queries.build_offer_views(
+            connection, party.list_member_offers(connection, principal.account)
+        )
         is_confirmed = principal.unconfirmed_since is None
-        notes = rounds.notes_of(connection, principal.account, grids=None, with_canvasses=is_confirmed)
-        notes += canvasses.notes_of(connection, principal.account, grids=None) if is_confirmed else ()
-        seen_by = reads.reveals(connection, principal.account, limit=_MAX_ROWS, confidential=is_confirmed)
+        notes = rounds.list_notes(connection, principal.account, grids=None, with_canvasses=is_confirmed)
+        notes += canvasses.list_notes(connection, principal.account, grids=None) if is_confirmed else ()
+        seen_by = reads.list_reveals(
+            connection, principal.account, limit=_MAX_ROWS, confidential=is_confirmed
+        )
         record = _load_person_record(connection, principal.account, with_facts=is_confirmed)
     return msgspec.structs.replace(record, offers=offers, notes=record.notes + notes, seen_by=seen_by)
 
@@ -77,9 +81,9 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
     Raises: Forbidden, UnknownPerson, ReasonMissing.
     """
     principal, person_id = context.required(), query.person_id
-    community, why = managed_community(principal), validate_reason(query.reason)
+    community, why = require_managed_community(principal), validate_reason(query.reason)
     with database.writing(context) as uow:
-        if reads.community_of(uow.connection, person_id) != community:
+        if reads.find_person_community(uow.connection, person_id) != community:
             raise UnknownPerson
         repository.log_reveal(
             uow.connection,
@@ -90,12 +94,12 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
         )
         found = _load_person_record(uow.connection, person_id, with_facts=principal.has(Role.CLERK))
         if found.person is not None and found.person.died_on is None:
-            grids = list(grids_in_care(uow.connection, principal))
+            grids = list(list_own_grids(uow.connection, principal))
             found = msgspec.structs.replace(
                 found,
                 notes=found.notes
-                + rounds.notes_of(uow.connection, person_id, grids=grids)
-                + canvasses.notes_of(uow.connection, person_id, grids=grids),
+                + rounds.list_notes(uow.connection, person_id, grids=grids)
+                + canvasses.list_notes(uow.connection, person_id, grids=grids),
             )
     metrics.REVEALS.inc()
     return found
@@ -103,11 +107,11 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
 
 def _load_person_record(connection: Connection, person_id: UUID, *, with_facts: bool) -> PersonRecord:
     """Return the parts of a record that both the person and staff get; `with_facts` adds care needs."""
-    row = reads.person(connection, person_id)
+    row = reads.find_person(connection, person_id)
     if row is None:
         return PersonRecord(person=None)
     params = {"person_id": person_id}
-    person = person_of(row, person_settings().vault)
+    person = decrypt_person(row, get_person_settings().vault)
     return PersonRecord(
         person=msgspec.convert(person, PersonDetails, from_attributes=True),
         facts=person.facts if with_facts else msgspec.UNSET,
@@ -126,13 +130,13 @@ def _load_person_record(connection: Connection, person_id: UUID, *, with_facts: 
                 reason=each.reason,
                 earlier=_list_earlier_values(earlier, with_facts=with_facts),
             )
-            for each, earlier in repository.corrections_of(connection, person_id, limit=_MAX_ROWS)
+            for each, earlier in repository.list_corrections(connection, person_id, limit=_MAX_ROWS)
         ),
-        seen_by=reads.reveals(connection, person_id, limit=_MAX_ROWS, confidential=False),
-        notes=update_notes(connection, person_id) if with_facts and person.died_on is None else (),
-        volunteered=services_of(connection, person_id),
+        seen_by=reads.list_reveals(connection, person_id, limit=_MAX_ROWS, confidential=False),
+        notes=list_update_notes(connection, person_id) if with_facts and person.died_on is None else (),
+        volunteered=list_services(connection, person_id),
         requests=list_own_requests(connection, person_id),
-        rulings=rulings_about(connection, person_id) or msgspec.UNSET,
+        rulings=list_own_rulings(connection, person_id) or msgspec.UNSET,
     )
 
 

@@ -12,28 +12,28 @@ from contracts.registry.views.privacy import DataRequestItem, DataRequestList, D
 from services.registry.privacy import repository
 from services.registry.privacy.request import DataRequest
 from services.registry.residents.people import masking, reads
-from services.registry.residents.people.authority import managed_community
-from services.registry.residents.people.sealed import person_of
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.authority import require_managed_community
+from services.registry.residents.people.sealed import decrypt_person
+from services.registry.residents.people.settings import get_person_settings
 
 MAX_REQUESTS = 200
 
 
 def list_data_requests(database: Database, principal: Principal, _query: ListDataRequests) -> DataRequestList:
     """Return the pending data requests of the caller's community. Raises: Forbidden."""
-    community = managed_community(principal)
+    community = require_managed_community(principal)
     with database.reading() as connection:
         found = repository.list_pending(connection, community, limit=MAX_REQUESTS)
         return DataRequestList(items=tuple(_build_pending_item(connection, each) for each in found))
 
 
 def _build_pending_item(connection: Connection, request: DataRequest) -> DataRequestItem:
-    row = reads.person(connection, request.person_id)
+    row = reads.find_person(connection, request.person_id)
     is_deletion = request.kind is DataWish.DELETION
     return DataRequestItem(
         request_id=request.request_id,
         person_id=request.person_id,
-        name="" if row is None else masking.name(person_of(row, person_settings().vault).name),
+        name="" if row is None else masking.mask_name(decrypt_person(row, get_person_settings().vault).name),
         kind=request.kind,
         state=request.state,
         text=request.text or "",

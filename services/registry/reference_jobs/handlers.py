@@ -18,18 +18,18 @@ from contracts.registry.queries.reference import GetReferenceJob
 from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import ReferenceJobView
 from contracts.vocabulary import Role
-from services.registry.places.reference.tables import LARGEST_BYTES
+from services.registry.places.reference.tables import MAX_BYTES
 from services.registry.reference_jobs import repository
 from services.registry.reference_jobs.repository import KEPT_FOR, Job, Jobs
 from services.registry.residents.imports.job import MAX_UNFINISHED, TooManyImports
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 
 def start(command: StartReferenceJob, uow: UnitOfWork) -> ReferenceJobView:
     """Queue a file. Raises: Forbidden, InvalidFile, TooManyImports."""
     if not uow.principal.has(Role.OPERATOR):
         raise Forbidden
-    if len(command.content) > LARGEST_BYTES:
+    if len(command.content) > MAX_BYTES:
         raise InvalidFile("too_large")
     if repository.count_waiting(uow.connection) >= MAX_UNFINISHED:
         raise TooManyImports(at_a_time=MAX_UNFINISHED)
@@ -42,7 +42,7 @@ def start(command: StartReferenceJob, uow: UnitOfWork) -> ReferenceJobView:
         requested_at=uow.now,
         expires_at=uow.now + KEPT_FOR,
         view=ReferenceJobView(job_id=command.job_id, state=ImportState.QUEUED, dry_run=command.dry_run),
-        content=seal_for(person_settings().vault.recipient().public, msgspec.msgpack.encode(load)),
+        content=seal_for(get_person_settings().vault.recipient().public, msgspec.msgpack.encode(load)),
     )
     uow.store(Jobs).put(job.job_id, job)
     return job.view

@@ -19,11 +19,11 @@ from contracts.registry.views.reference import ReferenceJobView, ReferenceRefusa
 from services.registry.places.organisation.place import Place
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.handlers import load_file
-from services.registry.places.reference.tables import LARGEST_BYTES
+from services.registry.places.reference.tables import MAX_BYTES
 from services.registry.reference_jobs import repository
 from services.registry.reference_jobs.outcome import summarise_changes
 from services.registry.reference_jobs.repository import KEPT_FOR, Job, Jobs
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 T = TypeVar("T")
 
@@ -55,14 +55,14 @@ def _load(job: Job, uow: UnitOfWork, database: Database) -> ReferenceJobView:
         return iter_with_progress(items, save_progress)
 
     assert job.content is not None, "a finished job is never claimed"
-    content = person_settings().vault.open_file(job.content, max_bytes=2 * LARGEST_BYTES)
+    content = get_person_settings().vault.open_file(job.content, max_bytes=2 * MAX_BYTES)
     try:
         loaded, unused = load_file(msgspec.msgpack.decode(content, type=LoadReference), uow, track)
     except Refusal as error:
         refusal = ReferenceRefusal(code=error.code, detail=error.detail, fields=error.fields)
         return replace(job.view, state=ImportState.REFUSED, refusal=refusal)
     changes = loaded.items
-    places = Draft(uow, changes[0].on).definitions(Place) if changes else {}
+    places = Draft(uow, changes[0].on).list_definitions(Place) if changes else {}
     outcome = replace(summarise_changes(changes, places), unused_columns=unused)
     return replace(job.view, state=ImportState.DONE, outcome=outcome)
 

@@ -26,18 +26,18 @@ from contracts.registry.views.organisation import (
 )
 from contracts.vocabulary import Name, Role
 from services.registry.accounts import staff_reads
-from services.registry.accounts.account import Account, unit_of
+from services.registry.accounts.account import Account, find_unit
 from services.registry.care.community.listing import is_in_use
 from services.registry.care.party import repository as party
-from services.registry.committees.reads import Incumbents, supervisory_committees
-from services.registry.committees.repository import all_committees
+from services.registry.committees.reads import Incumbents, list_supervisory_committees
+from services.registry.committees.repository import list_committees
 from services.registry.places.organisation.place import Place
 from services.registry.reorganisation import repository as reorganisations
 from services.registry.reorganisation.lifecycle import WAITING
-from services.registry.reorganisation.tree import community_in, grids_in
+from services.registry.reorganisation.tree import find_community, group_grids
 
-# Fewer would tell in which building members live.
-_FEWEST_BUILDINGS = 5
+# With fewer buildings, the figure would reveal where members live.
+_MIN_BUILDINGS = 5
 
 
 class _District:
@@ -45,23 +45,23 @@ class _District:
 
     def __init__(self, connection: Connection) -> None:
         self.today = today = local_day(cell_now(connection))
-        self._all = reorganisations.district(connection)
+        self._all = reorganisations.load_district(connection)
         self.tree = {code: each for code, each in self._all.places.items() if each.exists_on(today)}
-        self._grids = grids_in(self.tree)
+        self._grids = group_grids(self.tree)
         self._buildings = Counter(
-            community_in(self.tree, code) for code, each in self.tree.items() if each.tier is Tier.BUILDING
+            find_community(self.tree, code) for code, each in self.tree.items() if each.tier is Tier.BUILDING
         )
-        self._staff = [each.on(today) for each in self._all.staff.values()]
-        self._secretaries = _secretaries(connection, self._staff, today)
-        self._branches = party.units(connection, Tier.GRID)
-        self._groups = party.units(connection, Tier.BUILDING)
+        self._staff = [each.as_of(today) for each in self._all.staff.values()]
+        self._secretaries = _list_secretaries(connection, self._staff, today)
+        self._branches = party.list_units(connection, Tier.GRID)
+        self._groups = party.list_units(connection, Tier.BUILDING)
         self._reorganisations = reorganisations.load_all(connection)
-        committees = all_committees(connection)
+        committees = list_committees(connection)
         incumbents = Incumbents(connection, committees)
-        self._officers = {each.community: incumbents.officers(each) for each in committees}
-        self._supervisors = supervisory_committees(connection, committees)
+        self._officers = {each.community: incumbents.list_officers(each) for each in committees}
+        self._supervisors = list_supervisory_committees(connection, committees)
 
-    def unit(self, place: Place) -> ChartUnit:
+    def build_unit_view(self, place: Place) -> ChartUnit:
         """Return the chart entry of a community or a street office."""
         code = place.code
         staff = [each for each in self._staff if each.community == code]
@@ -83,15 +83,15 @@ class _District:
                 each.area_hundredths_m2 for each in rooms if each.use is PremisesUse.CENTRE
             ),
             has_representatives=self._has_representatives(code),
-            closing=self._units_handing_over_to(code),
-            ends_on=self._planned_end_date(code),
+            closing=self._list_units_handing_over_to(code),
+            ends_on=self._find_planned_end_date(code),
             branches=tuple(self._branches[code]),
-            coverage=self._party_coverage(code),
+            coverage=self._compute_party_coverage(code),
             officers=self._officers.get(code, ()),
             supervisors=self._supervisors.get(code),
         )
 
-    def _party_coverage(self, code: str) -> tuple[CommunityFigure, ...]:
+    def _compute_party_coverage(self, code: str) -> tuple[CommunityFigure, ...]:
         branched, grouped = (
             sum(len(each.places) for each in units[code]) for units in (self._branches, self._groups)
         )
@@ -100,43 +100,45 @@ class _District:
             name="grids_with_branch", numerator=branched, denominator=len(self._grids[code])
         )
         groups = CommunityFigure(name="buildings_with_group", numerator=grouped, denominator=buildings)
-        return (grids, groups) if buildings >= _FEWEST_BUILDINGS else (grids,)
+        return (grids, groups) if buildings >= _MIN_BUILDINGS else (grids,)
 
     def _has_representatives(self, code: str) -> bool:
         founding = (each for each in self._reorganisations if each.done and code in each.done.event.founded)
         latest = next(founding, None)
-        return latest is None or code not in latest.without(ElectedBody.REPRESENTATIVES)
+        return latest is None or code not in latest.list_communities_without(ElectedBody.REPRESENTATIVES)
 
-    def _units_handing_over_to(self, code: str) -> tuple[Name, ...]:
+    def _list_units_handing_over_to(self, code: str) -> tuple[Name, ...]:
         handing = (each for each in self._reorganisations if each.state is ReorganisationState.IN_FORCE)
         ended = {item.place for each in handing for item in each.handover if item.heir == code}
         return tuple(self._all.places[each].name for each in sorted(ended))
 
-    def _planned_end_date(self, code: str) -> date | None:
+    def _find_planned_end_date(self, code: str) -> date | None:
         waiting = (each for each in self._reorganisations if each.state in WAITING)
         ending = (each for each in waiting if any(ended.place == code for ended in each.plan.ended))
-        return next((each.day(self.today) for each in ending), None)
+        return next((each.compute_effective_day(self.today) for each in ending), None)
 
 
-def chart(database: Database, _query: GetChart) -> Chart:
+def get_chart(database: Database, _query: GetChart) -> Chart:
     """Return today's chart of communities and street offices."""
     with database.snapshot() as connection:
         district = _District(connection)
     places = [each for _, each in sorted(district.tree.items())]
     return Chart(
         district=next((each.name for each in places if each.tier is Tier.DISTRICT), Name(zh="", en="")),
-        items=tuple(district.unit(each) for each in places if each.tier is Tier.COMMUNITY),
+        items=tuple(district.build_unit_view(each) for each in places if each.tier is Tier.COMMUNITY),
     )
 
 
-def staff_of_units(database: Database, principal: Principal, _query: ListStaffOfUnits) -> StaffList:
+def list_unit_staff(database: Database, principal: Principal, _query: ListStaffOfUnits) -> StaffList:
     """Return the staff of communities and departments. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER):
         raise Forbidden
     with database.reading() as connection:
         today = local_day(cell_now(connection))
-        staff = [each.on(today) for each in staff_reads.open_accounts(connection) if unit_of(each, today)]
-        secretaries = _secretaries(connection, staff, today)
+        staff = [
+            each.as_of(today) for each in staff_reads.list_open_accounts(connection) if find_unit(each, today)
+        ]
+        secretaries = _list_secretaries(connection, staff, today)
     return StaffList(
         items=tuple(
             MemberOfStaff(
@@ -152,10 +154,10 @@ def staff_of_units(database: Database, principal: Principal, _query: ListStaffOf
     )
 
 
-def _secretaries(connection: Connection, staff: Sequence[Account], today: date) -> set[UUID]:
+def _list_secretaries(connection: Connection, staff: Sequence[Account], today: date) -> set[UUID]:
     """Return the ids of the Party secretaries who still work for the unit that they were appointed to."""
-    named = party.secretaries(connection)
-    return {each.account_id for each in staff if named.get(unit_of(each, today) or "") == each.account_id}
+    named = party.list_secretaries(connection)
+    return {each.account_id for each in staff if named.get(find_unit(each, today) or "") == each.account_id}
 
 
-QUERIES = (answer_anyone(GetChart, chart), answer(ListStaffOfUnits, staff_of_units))
+QUERIES = (answer_anyone(GetChart, get_chart), answer(ListStaffOfUnits, list_unit_staff))

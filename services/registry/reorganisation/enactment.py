@@ -15,14 +15,14 @@ from contracts.registry.views.organisation import ElectedBody
 from services.registry.accounts.handlers import define_account
 from services.registry.accounts.history import record
 from services.registry.accounts.repository import AccountStore
-from services.registry.accounts.sessions.repository import review_absent
+from services.registry.accounts.sessions.repository import queue_reviews_of_absent
 from services.registry.care.community.repository import Listings
 from services.registry.care.party.repository import Secretaries, Secretary
 from services.registry.places.organisation.repository import DepartmentStore, lock_definitions
 from services.registry.places.reference import handlers as reference
 from services.registry.places.reference.draft import Draft
 from services.registry.reorganisation import repository, transfers
-from services.registry.reorganisation.errors import UnfitPlan
+from services.registry.reorganisation.errors import InvalidPlan
 from services.registry.reorganisation.handlers import save
 from services.registry.reorganisation.lifecycle import Actor, GuardInput, Step, transition
 from services.registry.reorganisation.outcome import Outcome
@@ -43,19 +43,19 @@ def enact_due(database: Database) -> None:
     reference.apply_due(database)
     with database.writing(Context.for_system()) as uow:
         lock_definitions(uow.connection)
-        found = _next_due(uow.store(Reorganisations).all(), local_day(uow.now))
+        found = _find_next_due(uow.store(Reorganisations).load_all(), local_day(uow.now))
         if found is None:
             return
         transfers.lock_staff_and_listings(uow.connection)
         try:
-            outcome = repository.outcome_of(uow.connection, found, today=local_day(uow.now))
-        except UnfitPlan:
+            outcome = repository.compute_outcome(uow.connection, found, today=local_day(uow.now))
+        except InvalidPlan:
             return
         _enact(found, outcome, uow)
     log.info("reorganisation.in_force", reorganisation_id=str(found.reorganisation_id))
 
 
-def _next_due(reorganisations: list[Reorganisation], today: date) -> Reorganisation | None:
+def _find_next_due(reorganisations: list[Reorganisation], today: date) -> Reorganisation | None:
     """Return the reorganisation that is due, if any.
 
     At most one reorganisation comes into force per day, because a place has one version per day.
@@ -71,10 +71,13 @@ def _next_due(reorganisations: list[Reorganisation], today: date) -> Reorganisat
 
 
 def _enact(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
-    unrepresented = found.without(ElectedBody.REPRESENTATIVES)
-    event = outcome.event(found.reorganisation_id, undoes=found.undoes, unrepresented=unrepresented)
+    unrepresented = found.list_communities_without(ElectedBody.REPRESENTATIVES)
+    event = outcome.to_event(found.reorganisation_id, undoes=found.undoes, unrepresented=unrepresented)
     done = Enactment(
-        event=event, effects=outcome.effects(), staff=outcome.staff_changes(), way_back=reverse_plan(outcome)
+        event=event,
+        effects=outcome.summarise_effects(),
+        staff=outcome.list_staff_changes(),
+        way_back=reverse_plan(outcome),
     )
     save(put_in_force(found, done), uow, event)
     Draft(uow, outcome.tree.on).save_reorganised(outcome.tree.changed.values())
@@ -85,22 +88,22 @@ def _enact(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
     for key, listed in outcome.listings.items():
         if listed != outcome.district.listings[key]:
             uow.store(Listings).put(key, listed)
-    for community, account_id in outcome.secretaries().items():
+    for community, account_id in outcome.list_new_secretaries().items():
         uow.store(Secretaries).put(community, Secretary(organisation=community, account_id=account_id))
     # The rest is found by the new tree.
     uow.keep()
     uow.flush()
     transfers.transfer_open_records(uow.connection, outcome.tree)
     _update_resident_accounts(outcome, uow)
-    for department in redraw_remits(list(uow.store(DepartmentStore).all().values()), outcome.tree):
+    for department in redraw_remits(list(uow.store(DepartmentStore).load_all().values()), outcome.tree):
         Draft(uow, outcome.tree.on).save_department(department)
 
 
 def _update_resident_accounts(outcome: Outcome, uow: UnitOfWork) -> None:
-    moved, accounts = transfers.residents_moved(uow.connection, outcome.tree), uow.store(AccountStore)
+    moved, accounts = transfers.find_moved_residents(uow.connection, outcome.tree), uow.store(AccountStore)
     accounts.prefetch(moved)
     for key, community in moved.items():
         if (known := accounts.get(key)) is not None:
             define_account(replace(known.value, community=community), uow)
     # Owners who live elsewhere follow their property.
-    review_absent(uow.connection)
+    queue_reviews_of_absent(uow.connection)

@@ -3,7 +3,7 @@
 from chassis.refusal import Refusal
 
 
-class UnfitPlan(Refusal):
+class InvalidPlan(Refusal):
     """A plan does not fit the district; `why` is a key of `contracts.plan_faults`."""
 
     code = "unfit_plan"

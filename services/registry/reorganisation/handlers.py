@@ -13,7 +13,7 @@ from contracts.envelope import Payload
 from contracts.registry.commands import organisation as asks
 from contracts.registry.events import RepresentativesElected
 from contracts.registry.views.organisation import ReorganisationPlan, ReorganisationReceipt
-from services.registry.accounts.account import unit_of
+from services.registry.accounts.account import find_unit
 from services.registry.places.organisation.repository import lock_definitions
 from services.registry.reorganisation import reorganisation as decisions
 from services.registry.reorganisation import repository
@@ -35,15 +35,15 @@ class _ReorganisationCommand(Protocol):
 
 
 def draft(command: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
-    """起草: draft a reorganisation. Raises: Forbidden, Invalid, UnfitPlan, TextTooShort, TextTooLong."""
+    """起草: draft a reorganisation. Raises: Forbidden, Invalid, InvalidPlan, TextTooShort, TextTooLong."""
     facts = authorize(None, Step.DRAFT, uow.principal, today=local_day(uow.now))
     lock_definitions(uow.connection)
-    drafted = decisions.draft(command, _plan_of(command, uow), facts)
+    drafted = decisions.draft(command, _resolve_plan(command, uow), facts)
     _compute_outcome(drafted, uow).check_names()
     return save(drafted, uow)
 
 
-def _plan_of(command: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationPlan:
+def _resolve_plan(command: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationPlan:
     """Return the plan in a command, or else the plan that reverses the reorganisation to undo."""
     if command.undoes is None and command.plan is not None:
         return command.plan
@@ -52,10 +52,12 @@ def _plan_of(command: asks.DraftReorganisation, uow: UnitOfWork) -> Reorganisati
     )
     if earlier is None or earlier.done is None:
         raise Invalid("give a plan, or a reorganisation in force to undo", field="undoes")
-    back, district = earlier.done.way_back, repository.district(uow.connection)
+    back, district = earlier.done.way_back, repository.load_district(uow.connection)
     # Some have left or become grid workers since, and some rooms were given up.
     day = command.effective_on
-    staying = {key for key, each in district.staff.items() if unit_of(each, day) and not each.on(day).grid}
+    staying = {
+        key for key, each in district.staff.items() if find_unit(each, day) and not each.as_of(day).grid
+    }
     return replace(
         back,
         staff=tuple(each for each in back.staff if each.account_id in staying),
@@ -66,7 +68,7 @@ def _plan_of(command: asks.DraftReorganisation, uow: UnitOfWork) -> Reorganisati
 def edit(command: asks.EditReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
     """修改方案: edit the plan.
 
-    Raises: Forbidden, NotFound, IllegalTransition, Invalid, UnfitPlan, TextTooShort, TextTooLong.
+    Raises: Forbidden, NotFound, IllegalTransition, Invalid, InvalidPlan, TextTooShort, TextTooLong.
     """
     found, facts = _load_for_command(command, Step.EDIT, uow)
     edited = decisions.edit(found, command, facts)
@@ -77,7 +79,7 @@ def edit(command: asks.EditReorganisation, uow: UnitOfWork) -> ReorganisationRec
 def consult(command: asks.ConsultOnReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
     """征求意见: publish the plan for comments.
 
-    Raises: Forbidden, NotFound, IllegalTransition, Invalid, UnfitPlan.
+    Raises: Forbidden, NotFound, IllegalTransition, Invalid, InvalidPlan.
     """
     found, facts = _load_for_command(command, Step.CONSULT, uow)
     published = decisions.consult(found, command.until, facts)
@@ -88,23 +90,23 @@ def consult(command: asks.ConsultOnReorganisation, uow: UnitOfWork) -> Reorganis
 def approve(command: asks.ApproveReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
     """批准: record the district's approval.
 
-    Raises: Forbidden, NotFound, IllegalTransition, TooEarly, AnotherReorganisation, UnfitPlan.
+    Raises: Forbidden, NotFound, IllegalTransition, TooEarly, AnotherReorganisation, InvalidPlan.
     """
     found, facts = _load_for_command(command, Step.APPROVE, uow)
     facts = replace(
-        facts, another_waits=any(each.state in WAITING for each in uow.store(Reorganisations).all())
+        facts, another_waits=any(each.state in WAITING for each in uow.store(Reorganisations).load_all())
     )
     # Refuse a wrong state before the plan, which fits no more once it is in force.
     decisions.approve(found, command, facts, new=())
     return save(
-        decisions.approve(found, command, facts, new=_compute_outcome(found, uow).new_communities()), uow
+        decisions.approve(found, command, facts, new=_compute_outcome(found, uow).list_new_communities()), uow
     )
 
 
 def record_election(command: asks.RecordElection, uow: UnitOfWork) -> ReorganisationReceipt:
     """登记选举: record an election in a new community.
 
-    Raises: Forbidden, NotFound, IllegalTransition, Conflict, Invalid, UnfitPlan.
+    Raises: Forbidden, NotFound, IllegalTransition, Conflict, Invalid, InvalidPlan.
     """
     found, facts = _load_for_command(command, Step.RECORD_ELECTION, uow)
     recorded = decisions.record_election(found, command, facts)
@@ -112,11 +114,11 @@ def record_election(command: asks.RecordElection, uow: UnitOfWork) -> Reorganisa
         event = RepresentativesElected(reorganisation_id=found.reorganisation_id, community=command.community)
         return save(recorded, uow, event)
     outcome = _compute_outcome(recorded, uow)
-    on, units = outcome.tree.on, outcome.tree.units()
+    on, units = outcome.tree.on, outcome.tree.list_changed_units()
     for each in command.members:
         before, after = outcome.district.staff.get(each), outcome.staff.get(each)
         if not (
-            before and after and is_affected(before, units, on) and unit_of(after, on) == command.community
+            before and after and is_affected(before, units, on) and find_unit(after, on) == command.community
         ):
             raise Invalid("choose staff whom the plan places in this community", field="members")
     return save(recorded, uow)
@@ -149,14 +151,14 @@ def withdraw(command: asks.WithdrawReorganisation, uow: UnitOfWork) -> Reorganis
 
 
 def _compute_outcome(found: Reorganisation, uow: UnitOfWork) -> Outcome:
-    return repository.outcome_of(uow.connection, found, today=local_day(uow.now))
+    return repository.compute_outcome(uow.connection, found, today=local_day(uow.now))
 
 
 def save(changed: Reorganisation, uow: UnitOfWork, event: Payload | None = None) -> ReorganisationReceipt:
     """Store a reorganisation, with its event if it has one."""
     store = uow.store(Reorganisations)
     if event is not None:
-        sequence = 1 + sum(each.emitted for each in store.all())
+        sequence = 1 + sum(each.emitted for each in store.load_all())
         uow.outbox.event(event, subject=_SUBJECT, sequence=sequence, ordering_key=_SUBJECT)
     kept = replace(changed, version=changed.version + 1, emitted=changed.emitted + (event is not None))
     store.put(kept.reorganisation_id, kept)

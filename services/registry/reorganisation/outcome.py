@@ -19,12 +19,12 @@ from contracts.registry.views.organisation import (
     UnitChange,
     UnitSize,
 )
-from services.registry.accounts.account import Account, unit_of
+from services.registry.accounts.account import Account, find_unit
 from services.registry.care.community.listing import StoredListing, is_in_use
 from services.registry.places.organisation.place import Place
-from services.registry.reorganisation.errors import UnfitPlan
+from services.registry.reorganisation.errors import InvalidPlan
 from services.registry.reorganisation.staff import check_moves, reassign
-from services.registry.reorganisation.tree import TreeChange, community_in, grids_in
+from services.registry.reorganisation.tree import TreeChange, find_community, group_grids
 
 
 class District(NamedTuple):
@@ -47,7 +47,7 @@ class Outcome:
 
     Staff who have left and premises that were given up since the plan was made are ignored.
 
-    Raises: UnfitPlan.
+    Raises: InvalidPlan.
     """
 
     def __init__(
@@ -65,43 +65,46 @@ class Outcome:
         takers = [each.community for each in plan.staff] + [each.community for each in plan.premises]
         for code in (*takers, *elected.values()):
             if code is not None and not (code in tree.after and tree.is_unit(code)):
-                raise UnfitPlan(code, "no_such_place")
+                raise InvalidPlan(code, "no_such_place")
 
     def check_names(self) -> None:
-        """Validate the staff and the premises that a new plan refers to. Raises: UnfitPlan."""
+        """Validate the staff and the premises that a new plan refers to. Raises: InvalidPlan."""
         check_moves(self.plan.staff, self.district.staff, self.tree, self.district.departments)
-        units, times = set(self.tree.units()), Counter(each.listing_id for each in self.plan.premises)
+        units, times = (
+            set(self.tree.list_changed_units()),
+            Counter(each.listing_id for each in self.plan.premises),
+        )
         for move in self.plan.premises:
             rooms = self.district.listings.get(move.listing_id)
             if rooms is None or rooms.premises is None or not units & {rooms.community, move.community}:
-                raise UnfitPlan(move.listing_id, "not_concerned")
+                raise InvalidPlan(move.listing_id, "not_concerned")
             if times[move.listing_id] > 1:
-                raise UnfitPlan(rooms.name, "named_twice")
+                raise InvalidPlan(rooms.name, "named_twice")
 
-    def new_communities(self) -> list[str]:
+    def list_new_communities(self) -> list[str]:
         """Return the codes of the new communities, which must hold elections."""
-        founded = self.tree.founded()
+        founded = self.tree.list_founded()
         return [each.code for each in founded if each.tier is Tier.COMMUNITY and not each.street_office]
 
-    def secretaries(self) -> dict[str, UUID]:
+    def list_new_secretaries(self) -> dict[str, UUID]:
         """Return the new Party secretary of each community that gets one."""
         named = (each for each in self.plan.staff if each.secretary and each.account_id in self.staff)
         return {
             each.community: each.account_id
             for each in named
-            if each.community and unit_of(self.staff[each.account_id], self.tree.on) == each.community
+            if each.community and find_unit(self.staff[each.account_id], self.tree.on) == each.community
         }
 
-    def staff_changes(self) -> tuple[StaffChange, ...]:
+    def list_staff_changes(self) -> tuple[StaffChange, ...]:
         """Return the staff who change unit or become secretary."""
-        on, secretaries = self.tree.on, self.secretaries().values()
+        on, secretaries = self.tree.on, self.list_new_secretaries().values()
         changes = (
             StaffChange(
                 account_id=key,
                 name=each.display_name,
-                grid=each.on(on).grid,
-                before=unit_of(self.district.staff[key], on) or "",
-                after=unit_of(each, on) or "",
+                grid=each.as_of(on).grid,
+                before=find_unit(self.district.staff[key], on) or "",
+                after=find_unit(each, on) or "",
                 secretary=key in secretaries,
             )
             for key, each in self.staff.items()
@@ -111,23 +114,23 @@ class Outcome:
             sorted(moving, key=lambda each: (each.after, not each.secretary, each.grid or "", each.name))
         )
 
-    def effects(self) -> Effects:
+    def summarise_effects(self) -> Effects:
         """Return the public summary of the plan's effects."""
-        staff, premises = self.staff_changes(), tuple(self._premises_changes())
+        staff, premises = self.list_staff_changes(), tuple(self._iter_premises_changes())
         named = {code for each in staff for code in (each.before, each.after)}
         named |= {code for each in premises for code in (each.before, each.after)}
-        units = sorted({*self.tree.units(), *filter(self.tree.is_unit, named)})
+        units = sorted({*self.tree.list_changed_units(), *filter(self.tree.is_unit, named)})
         departments = self.district.departments
         return Effects(
-            units=tuple(self._unit_change(code) for code in units),
-            places=tuple(self._place_moves()),
+            units=tuple(self._build_unit_change(code) for code in units),
+            places=tuple(self._iter_place_moves()),
             premises=premises,
             staff_to_district=sum(
                 (each.after in departments) - (each.before in departments) for each in staff
             ),
         )
 
-    def event(
+    def to_event(
         self, reorganisation_id: UUID, *, undoes: UUID | None, unrepresented: list[str]
     ) -> ReorganisationInForce:
         """Return the event for the other services."""
@@ -135,14 +138,14 @@ class Outcome:
         return ReorganisationInForce(
             reorganisation_id=reorganisation_id,
             on=tree.on,
-            founded=tuple(each.code for each in tree.founded() if each.tier is Tier.COMMUNITY),
+            founded=tuple(each.code for each in tree.list_founded() if each.tier is Tier.COMMUNITY),
             ended=tuple(
                 Succession(community=code, heir=heir)
                 for code, heir in tree.heirs.items()
                 if tree.is_unit(code)
             ),
-            grids=tuple(self._grid_changes()),
-            shares=tuple(self._fund_shares()),
+            grids=tuple(self._iter_grid_changes()),
+            shares=tuple(self._iter_fund_shares()),
             without_representatives=tuple(unrepresented),
             undoes=undoes,
         )
@@ -150,11 +153,11 @@ class Outcome:
     def _reassign_listing(self, listed: StoredListing) -> StoredListing:
         move = next((each for each in self.plan.premises if each.listing_id == listed.listing_id), None)
         if move is None or listed.premises is None:
-            return replace(listed, community=self.tree.heir_of(listed.community))
+            return replace(listed, community=self.tree.get_heir(listed.community))
         rooms = replace(listed.premises, use=move.use or listed.premises.use)
         return replace(listed, community=move.community, premises=rooms)
 
-    def _premises_changes(self) -> Iterator[PremisesChange]:
+    def _iter_premises_changes(self) -> Iterator[PremisesChange]:
         for key, after in self.listings.items():
             before = self.district.listings[key]
             if before != after and before.premises is not None and after.premises is not None:
@@ -168,25 +171,25 @@ class Outcome:
                     use_after=after.premises.use,
                 )
 
-    def _place_moves(self) -> Iterator[PlaceMove]:
+    def _iter_place_moves(self) -> Iterator[PlaceMove]:
         for code, each in sorted(self.tree.changed.items()):
             before, after = (tree[code].parent if code in tree else None for tree in self.tree.both)
             if each.tier is not Tier.COMMUNITY:
                 yield PlaceMove(code=code, name=each.name, before=before, after=after)
 
-    def _unit_change(self, code: str) -> UnitChange:
+    def _build_unit_change(self, code: str) -> UnitChange:
         tree, district = self.tree, self.district
         place = tree.changed.get(code) or tree.after[code]
         return UnitChange(
             code=code,
             name=place.name,
             street_office=place.street_office,
-            before=self._unit_size(code, tree.before, district.staff, district.listings),
-            after=self._unit_size(code, tree.after, self.staff, self.listings),
+            before=self._measure_unit(code, tree.before, district.staff, district.listings),
+            after=self._measure_unit(code, tree.after, self.staff, self.listings),
             successors=place.successors,
         )
 
-    def _unit_size(
+    def _measure_unit(
         self,
         code: str,
         tree: Mapping[str, Place],
@@ -199,39 +202,44 @@ class Outcome:
         own = (each for each in listings.values() if each.community == code and is_in_use(each, on))
         rooms = [each.premises for each in own if each.premises is not None]
         return UnitSize(
-            grids=len(grids_in(tree)[code]),
+            grids=len(group_grids(tree)[code]),
             households=sum(
-                many for each, many in homes.items() if each in tree and community_in(tree, each) == code
+                many for each, many in homes.items() if each in tree and find_community(tree, each) == code
             ),
-            staff=sum(unit_of(each, on) == code for each in staff.values()),
+            staff=sum(find_unit(each, on) == code for each in staff.values()),
             area_hundredths_m2=sum(each.area_hundredths_m2 for each in rooms),
             activity_hundredths_m2=sum(
                 each.area_hundredths_m2 for each in rooms if each.use is PremisesUse.ACTIVITY
             ),
         )
 
-    def _grid_changes(self) -> Iterator[GridChange]:
+    def _iter_grid_changes(self) -> Iterator[GridChange]:
         tree = self.tree
         for code, each in sorted(tree.changed.items()):
             if each.tier is Tier.GRID:
-                successor, was = tree.heir_of(code), code if code in tree.before else tree.predecessor(code)
-                after = community_in(tree.after, successor)
-                before = after if was is None else community_in(tree.before, was)
+                successor, was = (
+                    tree.get_heir(code),
+                    code if code in tree.before else tree.find_predecessor(code),
+                )
+                after = find_community(tree.after, successor)
+                before = after if was is None else find_community(tree.before, was)
                 if before != after or successor != code or was != code:
                     yield GridChange(
                         grid=code, successor=successor, community_before=before, community_after=after
                     )
 
-    def _fund_shares(self) -> Iterator[FundShare]:
+    def _iter_fund_shares(self) -> Iterator[FundShare]:
         """Yield the shares into which each affected unit's budget is split.
 
         The money follows the unit's grids or, in a pooled plan, is divided among all affected units.
         """
-        tree, had, has = self.tree, grids_in(self.tree.before), grids_in(self.tree.after)
-        concerned = [code for code in tree.units() if had[code] != has[code] or code in tree.heirs]
+        tree, had, has = self.tree, group_grids(self.tree.before), group_grids(self.tree.after)
+        concerned = [
+            code for code in tree.list_changed_units() if had[code] != has[code] or code in tree.heirs
+        ]
         pool = Counter({code: len(has[code]) for code in concerned if has[code]})
         for giver in (code for code in concerned if code in tree.before):
-            by_grids = Counter(community_in(tree.after, tree.heir_of(grid)) for grid in had[giver])
-            parts = (self.plan.pooled and pool) or by_grids or {tree.heir_of(giver): 1}
+            by_grids = Counter(find_community(tree.after, tree.get_heir(grid)) for grid in had[giver])
+            parts = (self.plan.pooled and pool) or by_grids or {tree.get_heir(giver): 1}
             if set(parts) != {giver}:
                 yield from (FundShare(giver=giver, taker=each, parts=parts[each]) for each in sorted(parts))

@@ -23,10 +23,10 @@ from services.registry.committees import repository as committees
 from services.registry.committees.committee import HANDOVER
 from services.registry.places.organisation.repository import PlaceStore
 from services.registry.reorganisation import repository
-from services.registry.reorganisation.errors import UnfitPlan
+from services.registry.reorganisation.errors import InvalidPlan
 from services.registry.reorganisation.lifecycle import REORGANISATION, Step
 from services.registry.reorganisation.outcome import Outcome
-from services.registry.reorganisation.reorganisation import Reorganisation, role_in
+from services.registry.reorganisation.reorganisation import Reorganisation, find_role
 from services.registry.reorganisation.repository import Reorganisations
 
 _DISTRICT = (Role.DISPATCHER, Role.INSPECTOR)
@@ -45,14 +45,14 @@ def list_for_staff(
     return _list_summaries(database, with_drafts=_works_for_district(principal))
 
 
-def reorganisation(database: Database, query: asks.GetReorganisation) -> views.ReorganisationView:
+def get_reorganisation(database: Database, query: asks.GetReorganisation) -> views.ReorganisationView:
     """Return the public view of a published reorganisation. Raises: NotFound."""
     with database.reading() as connection:
         found, today = _load_reorganisation(connection, query.reorganisation_id, with_drafts=False)
-        return _public_view(found, _pending_outcome(connection, found, today), today)
+        return _build_public_view(found, _compute_pending_outcome(connection, found, today), today)
 
 
-def staff_view(
+def get_staff_view(
     database: Database, principal: Principal, query: asks.GetReorganisationFile
 ) -> views.ReorganisationFile:
     """Return the staff view of a reorganisation, with staff moves and the handover.
@@ -62,16 +62,20 @@ def staff_view(
     sees_all = _works_for_district(principal)
     with database.reading() as connection:
         found, today = _load_reorganisation(connection, query.reorganisation_id, with_drafts=sees_all)
-        outcome = _pending_outcome(connection, found, today)
+        outcome = _compute_pending_outcome(connection, found, today)
     staff = (
-        found.done.staff if found.done else outcome.staff_changes() if isinstance(outcome, Outcome) else ()
+        found.done.staff
+        if found.done
+        else outcome.list_staff_changes()
+        if isinstance(outcome, Outcome)
+        else ()
     )
     own = set(principal.communities)
     return views.ReorganisationFile(
         version=found.version,
-        public=_public_view(found, outcome, today),
+        public=_build_public_view(found, outcome, today),
         plan=found.plan if sees_all else None,
-        obstacle=_obstacle_view(outcome) if isinstance(outcome, UnfitPlan) else None,
+        obstacle=_build_obstacle_view(outcome) if isinstance(outcome, InvalidPlan) else None,
         staff=tuple(each for each in staff if sees_all or own & {each.before, each.after}),
         handover=tuple(each for each in found.handover if sees_all or each.heir in own),
         handover_due_on=found.in_force_on and found.in_force_on + HANDOVER,
@@ -81,12 +85,12 @@ def staff_view(
     )
 
 
-def planned_event(
+def get_planned_event(
     database: Database, principal: Principal, query: asks.GetPlannedEvent
 ) -> views.PlannedEvent:
     """Return a reorganisation's event, or a preview of it if it is not in force yet.
 
-    Raises: Forbidden, NotFound, UnfitPlan.
+    Raises: Forbidden, NotFound, InvalidPlan.
     """
     if not _works_for_district(principal):
         raise Forbidden
@@ -94,16 +98,16 @@ def planned_event(
         found, today = _load_reorganisation(connection, query.reorganisation_id, with_drafts=True)
         if found.done is not None:
             return views.PlannedEvent(event=found.done.event)
-        outcome = repository.outcome_of(connection, found, today=today)
+        outcome = repository.compute_outcome(connection, found, today=today)
     return views.PlannedEvent(
-        event=outcome.event(found.reorganisation_id, undoes=found.undoes, unrepresented=[])
+        event=outcome.to_event(found.reorganisation_id, undoes=found.undoes, unrepresented=[])
     )
 
 
-def reorganised(database: Database, _query: asks.GetReorganised) -> views.Reorganised:
+def get_reorganised(database: Database, _query: asks.GetReorganised) -> views.Reorganised:
     """Return how often staff were reassigned, and the archives that each community has inherited."""
     with database.reading() as connection:
-        count = repository.count_in_force(connection) + committees.revision(connection)
+        count = repository.count_in_force(connection) + committees.get_revision(connection)
         clause = "WHERE tier = 'community' AND successors <> '[]' ORDER BY code"
         ended = PlaceStore.read(connection, clause, {}) if count else []
     heirs = {each.value.code: each.value.successors[0] for each in ended}
@@ -125,18 +129,18 @@ def _works_for_district(principal: Principal) -> bool:
 
 def _may_take_step(found: Reorganisation, step: Step, principal: Principal) -> bool:
     is_left = {
-        Step.RECORD_ELECTION: any(found.without(each) for each in ElectedBody)
+        Step.RECORD_ELECTION: any(found.list_communities_without(each) for each in ElectedBody)
         or (found.elections and not found.done),
         Step.SETTLE: not found.handover_open,
     }
-    return bool(is_left.get(step, True)) and role_in(found, step, principal) is not None
+    return bool(is_left.get(step, True)) and find_role(found, step, principal) is not None
 
 
 def _list_summaries(database: Database, *, with_drafts: bool) -> views.Reorganisations:
     with database.reading() as connection:
         found, today = repository.load_all(connection), local_day(cell_now(connection))
     shown = (each for each in found if with_drafts or each.consulted_until)
-    return views.Reorganisations(items=tuple(_summary_view(each, today) for each in shown))
+    return views.Reorganisations(items=tuple(_build_summary_view(each, today) for each in shown))
 
 
 def _load_reorganisation(
@@ -148,9 +152,9 @@ def _load_reorganisation(
     return found, local_day(cell_now(connection))
 
 
-def _pending_outcome(
+def _compute_pending_outcome(
     connection: Connection, found: Reorganisation, today: date
-) -> Outcome | UnfitPlan | None:
+) -> Outcome | InvalidPlan | None:
     """Return the outcome of a pending reorganisation's plan, or the refusal if the plan no longer fits.
 
     Return None if the reorganisation is not pending.
@@ -158,17 +162,17 @@ def _pending_outcome(
     if found.done is not None or found.state is State.WITHDRAWN:
         return None
     try:
-        return repository.outcome_of(connection, found, today=today)
-    except UnfitPlan as refusal:
+        return repository.compute_outcome(connection, found, today=today)
+    except InvalidPlan as refusal:
         return refusal
 
 
-def _obstacle_view(refusal: UnfitPlan) -> views.Obstacle:
+def _build_obstacle_view(refusal: InvalidPlan) -> views.Obstacle:
     why = PLAN_FAULTS[refusal.why]
     return views.Obstacle(item=refusal.item, why=Name(zh=why.zh, en=why.en))
 
 
-def _summary_view(found: Reorganisation, today: date) -> views.ReorganisationSummary:
+def _build_summary_view(found: Reorganisation, today: date) -> views.ReorganisationSummary:
     return views.ReorganisationSummary(
         reorganisation_id=found.reorganisation_id,
         title=found.title,
@@ -180,27 +184,27 @@ def _summary_view(found: Reorganisation, today: date) -> views.ReorganisationSum
     )
 
 
-def _public_view(
-    found: Reorganisation, outcome: Outcome | UnfitPlan | None, today: date
+def _build_public_view(
+    found: Reorganisation, outcome: Outcome | InvalidPlan | None, today: date
 ) -> views.ReorganisationView:
     recorded = found.done.effects if found.done else None
     return views.ReorganisationView(
-        **msgspec.structs.asdict(_summary_view(found, today)),
+        **msgspec.structs.asdict(_build_summary_view(found, today)),
         undoes=found.undoes,
         consulted_until=found.consulted_until,
         document=found.document,
         opinions=found.opinions,
         reason=found.reason,
-        effects=outcome.effects() if isinstance(outcome, Outcome) else recorded,
+        effects=outcome.summarise_effects() if isinstance(outcome, Outcome) else recorded,
         elections=found.elections,
     )
 
 
 QUERIES = (
     answer_anyone(asks.ListReorganisations, list_published),
-    answer_anyone(asks.GetReorganisation, reorganisation),
-    answer_anyone(asks.GetReorganised, reorganised),
+    answer_anyone(asks.GetReorganisation, get_reorganisation),
+    answer_anyone(asks.GetReorganised, get_reorganised),
     answer(asks.ListReorganisationFiles, list_for_staff),
-    answer(asks.GetReorganisationFile, staff_view),
-    answer(asks.GetPlannedEvent, planned_event),
+    answer(asks.GetReorganisationFile, get_staff_view),
+    answer(asks.GetPlannedEvent, get_planned_event),
 )

@@ -8,17 +8,17 @@ from msgspec.structs import replace
 from contracts.registry.events import Tier
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import Place
-from services.registry.reorganisation.tree import TreeChange, community_in
+from services.registry.reorganisation.tree import TreeChange, find_community
 
 _WIDEST_FIRST = (Tier.COMMUNITY, Tier.GRID, Tier.BUILDING)
 
 
 def redraw_remits(departments: Iterable[Department], tree: TreeChange) -> Iterator[Department]:
-    """Yield the local bodies whose buildings have to be named by other places.
+    """Yield the local departments with their remits rewritten to cover the same buildings as before.
 
-    An heir may be larger than what it replaces, and a company must not get the reports of another estate.
+    A place's heir may be larger than the place, and a company must not get the reports of another estate.
     """
-    had, has = map(_buildings_by_place, tree.both)
+    had, has = map(_group_buildings, tree.both)
     for each in departments:
         if each.remit is None:
             continue
@@ -27,19 +27,19 @@ def redraw_remits(departments: Iterable[Department], tree: TreeChange) -> Iterat
         for code in each.remit.places:
             for building in had[code]:
                 # No wider than before, since the narrowest remit wins.
-                path = _path_to(building, tree.after)[_WIDEST_FIRST.index(tree.before[code].tier) :]
+                path = _get_path(building, tree.after)[_WIDEST_FIRST.index(tree.before[code].tier) :]
                 places.add(next(place for place in path if has[place] <= own))
         if places != set(each.remit.places):
             yield replace(each, remit=replace(each.remit, places=tuple(sorted(places))))
 
 
-def _buildings_by_place(places: Mapping[str, Place]) -> defaultdict[str, set[str]]:
+def _group_buildings(places: Mapping[str, Place]) -> defaultdict[str, set[str]]:
     found = defaultdict[str, set[str]](set)
     for building in (each.code for each in places.values() if each.tier is Tier.BUILDING):
-        for code in _path_to(building, places):
+        for code in _get_path(building, places):
             found[code].add(building)
     return found
 
 
-def _path_to(building: str, places: Mapping[str, Place]) -> tuple[str, ...]:
-    return community_in(places, building), places[building].parent or "", building
+def _get_path(building: str, places: Mapping[str, Place]) -> tuple[str, ...]:
+    return find_community(places, building), places[building].parent or "", building

@@ -26,7 +26,7 @@ from services.wording import fit_text
 
 COMMENTS = timedelta(days=30)
 OVERDUE = timedelta(days=30)
-_SHORTEST, _LONGEST, _LONGEST_NAME, _LONGEST_OPINIONS = 2, 200, 64, 5_000
+_MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH, _MAX_NAME_LENGTH, _MAX_OPINIONS_LENGTH = 2, 200, 64, 5_000
 
 
 class Enactment(msgspec.Struct, frozen=True, kw_only=True):
@@ -63,11 +63,11 @@ class Reorganisation(msgspec.Struct, frozen=True, kw_only=True):
     version: int = 0
     emitted: int = 0
 
-    def without(self, body: ElectedBody) -> list[str]:
+    def list_communities_without(self, body: ElectedBody) -> list[str]:
         """Return the new communities that have not elected this body yet."""
         return [each.community for each in self.elections if each.body is body and each.elected_on is None]
 
-    def day(self, today: date) -> date:
+    def compute_effective_day(self, today: date) -> date:
         """Return the date on which the reorganisation came into force, or else the earliest possible date."""
         return self.in_force_on or max(self.effective_on, today)
 
@@ -81,7 +81,7 @@ class Reorganisation(msgspec.Struct, frozen=True, kw_only=True):
         return self.in_force_on is not None and today > self.in_force_on + OVERDUE
 
 
-def role_in(reorganisation: Reorganisation | None, step: Step, principal: Principal) -> Actor | None:
+def find_role(reorganisation: Reorganisation | None, step: Step, principal: Principal) -> Actor | None:
     """Return the role in which the caller may take a step, or None.
 
     Community staff may act only for a community that takes over from a unit that has ended.
@@ -98,7 +98,7 @@ def authorize(
     reorganisation: Reorganisation | None, step: Step, principal: Principal, *, today: date
 ) -> GuardInput:
     """Check that the caller may take a step, and return the input for its guards. Raises: Forbidden."""
-    by = role_in(reorganisation, step, principal)
+    by = find_role(reorganisation, step, principal)
     if by is None:
         raise Forbidden
     return GuardInput(by=by, today=today)
@@ -109,7 +109,7 @@ def draft(command: asks.DraftReorganisation, plan: ReorganisationPlan, facts: Gu
     return Reorganisation(
         reorganisation_id=command.reorganisation_id,
         state=transition(None, Step.DRAFT, facts).target,
-        title=fit_text(command.title, "title", _SHORTEST, _LONGEST),
+        title=fit_text(command.title, "title", _MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH),
         effective_on=_require_not_past(command.effective_on, "effective_on", facts),
         plan=plan,
         undoes=command.undoes,
@@ -129,17 +129,17 @@ def edit(
     return replace(
         reorganisation,
         undoes=reorganisation.undoes
-        if _place_changes(command.plan) == _place_changes(reorganisation.plan)
+        if _collect_place_changes(command.plan) == _collect_place_changes(reorganisation.plan)
         else None,
         state=transition(reorganisation.state, Step.EDIT, facts).target,
-        title=fit_text(command.title, "title", _SHORTEST, _LONGEST),
+        title=fit_text(command.title, "title", _MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH),
         effective_on=_require_not_past(command.effective_on, "effective_on", facts),
         plan=command.plan,
         consulted_until=None,
     )
 
 
-def _place_changes(plan: ReorganisationPlan) -> set[object]:
+def _collect_place_changes(plan: ReorganisationPlan) -> set[object]:
     """Return a plan's changes to places as a set, for comparing two plans."""
     return {*(each.code for each in plan.founded), *plan.moved, *plan.ended}
 
@@ -168,8 +168,8 @@ def approve(
     return replace(
         reorganisation,
         state=transition(reorganisation.state, Step.APPROVE, facts).target,
-        document=fit_text(command.document, "document", _SHORTEST, _LONGEST),
-        opinions=fit_text(command.opinions, "opinions", _SHORTEST, _LONGEST_OPINIONS),
+        document=fit_text(command.document, "document", _MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH),
+        opinions=fit_text(command.opinions, "opinions", _MIN_TEXT_LENGTH, _MAX_OPINIONS_LENGTH),
         elections=tuple(ElectionRecord(community=each, body=body) for each in new for body in ElectedBody),
     )
 
@@ -182,7 +182,7 @@ def record_election(
     Raises: IllegalTransition, NotFound, Conflict, Invalid, a text's length.
     """
     is_committee = command.body is ElectedBody.COMMITTEE
-    missing = set(reorganisation.without(ElectedBody.COMMITTEE)) - (
+    missing = set(reorganisation.list_communities_without(ElectedBody.COMMITTEE)) - (
         {command.community} if is_committee else set()
     )
     row = transition(
@@ -196,18 +196,18 @@ def record_election(
         raise Conflict(field="body")
     if not (reorganisation.consulted_until or date.min) <= command.elected_on <= facts.today:
         raise Invalid("choose a day between the end of the consultation and today", field="elected_on")
-    document = fit_text(command.document, "document", _SHORTEST, _LONGEST)
+    document = fit_text(command.document, "document", _MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH)
     held = replace(before, elected_on=command.elected_on, document=document)
     elections = tuple(held if each is before else each for each in reorganisation.elections)
     return replace(
         reorganisation,
         state=row.target,
         elections=elections,
-        members=_members_after_election(reorganisation, command),
+        members=_merge_elected_members(reorganisation, command),
     )
 
 
-def _members_after_election(reorganisation: Reorganisation, command: asks.RecordElection) -> dict[UUID, str]:
+def _merge_elected_members(reorganisation: Reorganisation, command: asks.RecordElection) -> dict[UUID, str]:
     if bool(command.members) != (command.body is ElectedBody.COMMITTEE):
         raise Invalid("name the members of a committee, and of no other body", field="members")
     if not command.members:
@@ -256,8 +256,8 @@ def sign_handover(
         raise Invalid("choose a day between the end of the consultation and today", field="day")
     signed = replace(
         item,
-        giver=fit_text(command.giver, "giver", _SHORTEST, _LONGEST_NAME),
-        taker=fit_text(command.taker, "taker", _SHORTEST, _LONGEST_NAME),
+        giver=fit_text(command.giver, "giver", _MIN_TEXT_LENGTH, _MAX_NAME_LENGTH),
+        taker=fit_text(command.taker, "taker", _MIN_TEXT_LENGTH, _MAX_NAME_LENGTH),
         day=command.day,
     )
     return replace(
@@ -279,7 +279,9 @@ def withdraw(reorganisation: Reorganisation, reason: str, facts: GuardInput) -> 
     Raises: IllegalTransition, TextTooShort, TextTooLong.
     """
     state = transition(reorganisation.state, Step.WITHDRAW, facts).target
-    return replace(reorganisation, state=state, reason=fit_text(reason, "reason", _SHORTEST, _LONGEST))
+    return replace(
+        reorganisation, state=state, reason=fit_text(reason, "reason", _MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH)
+    )
 
 
 def _require_not_past(day: date, field: str, facts: GuardInput) -> date:

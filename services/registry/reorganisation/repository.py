@@ -11,7 +11,7 @@ from chassis.data.table_store import TableStore
 from services.registry.accounts import staff_reads
 from services.registry.care.community.repository import Listings
 from services.registry.places.organisation.place import Place
-from services.registry.places.organisation.repository import PlaceStore, all_departments
+from services.registry.places.organisation.repository import PlaceStore, list_all_departments
 from services.registry.places.organisation.version_repository import Versions
 from services.registry.reorganisation.outcome import District, Outcome
 from services.registry.reorganisation.reorganisation import Reorganisation
@@ -54,7 +54,7 @@ WHERE home.tier = 'household' AND home.valid_to IS NULL GROUP BY 1
 class Reorganisations(TableStore[UUID, Reorganisation], table=reorganisations, upsert=True):
     """Reorganisations by id, protected by the lock on all definitions. A district has few."""
 
-    def all(self) -> list[Reorganisation]:
+    def load_all(self) -> list[Reorganisation]:
         """Return every reorganisation, including unflushed changes in this transaction."""
         stored = {each.reorganisation_id: each for each in load_all(self.connection)}
         return list((stored | self._kept | self._staged).values())
@@ -76,7 +76,7 @@ def count_in_force(connection: Connection) -> int:
     return int(connection.scalar(_COUNT_IN_FORCE))
 
 
-def district(connection: Connection) -> District:
+def load_district(connection: Connection) -> District:
     """Load the current state of the district."""
     places = PlaceStore.read(connection, "WHERE tier NOT IN ('doorway', 'household')", {})
     listed = Listings.read(connection, "WHERE removed_because IS NULL ORDER BY name, listing_id", {})
@@ -84,13 +84,13 @@ def district(connection: Connection) -> District:
     return District(
         places={each.value.code: each.value for each in places},
         households={row[0]: row[1] for row in connection.execute(_HOUSEHOLDS)},
-        staff={each.account_id: each for each in staff_reads.open_accounts(connection)},
+        staff={each.account_id: each for each in staff_reads.list_open_accounts(connection)},
         listings={each.listing_id: each for each in listed},
-        departments=frozenset(each.code for each in all_departments(connection)),
+        departments=frozenset(each.code for each in list_all_departments(connection)),
         planned=tuple(each for each in planned if isinstance(each, Place)),
     )
 
 
-def outcome_of(connection: Connection, found: Reorganisation, *, today: date) -> Outcome:
-    """Return the outcome of applying a plan to the current district. Raises: UnfitPlan."""
-    return Outcome(district(connection), found.plan, found.day(today), found.members)
+def compute_outcome(connection: Connection, found: Reorganisation, *, today: date) -> Outcome:
+    """Return the outcome of applying a plan to the current district. Raises: InvalidPlan."""
+    return Outcome(load_district(connection), found.plan, found.compute_effective_day(today), found.members)

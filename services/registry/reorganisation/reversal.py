@@ -20,7 +20,7 @@ def reverse_plan(outcome: Outcome) -> ReorganisationPlan:
     tree, departments = outcome.tree, outcome.district.departments
     kept = [(tree.before[code], each) for code, each in tree.after.items() if code in tree.before]
     return ReorganisationPlan(
-        founded=tuple(_founding_that_restores(tree.before[code]) for code in tree.heirs),
+        founded=tuple(_build_restoring_founding(tree.before[code]) for code in tree.heirs),
         moved=tuple(
             Moving(place=old.code, to=old.parent or "") for old, new in kept if old.parent != new.parent
         ),
@@ -29,24 +29,24 @@ def reverse_plan(outcome: Outcome) -> ReorganisationPlan:
             for old, new in kept
             if old.name != new.name
         ),
-        ended=tuple(Ending(place=each.code, heir=_choose_heir(each, tree)) for each in tree.founded()),
+        ended=tuple(Ending(place=each.code, heir=_choose_heir(each, tree)) for each in tree.list_founded()),
         staff=tuple(
             StaffMove(
                 account_id=each.account_id,
                 community=None if each.before in departments else each.before,
                 department=each.before if each.before in departments else None,
             )
-            for each in outcome.staff_changes()
+            for each in outcome.list_staff_changes()
             if each.grid is None and each.before != each.after
         ),
         premises=tuple(
             PremisesMove(listing_id=each.listing_id, community=each.before, use=each.use_before)
-            for each in outcome.effects().premises
+            for each in outcome.summarise_effects().premises
         ),
     )
 
 
-def _founding_that_restores(place: Place) -> Founding:
+def _build_restoring_founding(place: Place) -> Founding:
     """Return the plan item that creates an ended place again."""
     return Founding(
         code=place.code,
@@ -63,7 +63,7 @@ def _choose_heir(founded: Place, tree: TreeChange) -> str:
     That is the new place's predecessor, or else the closest place of the same tier.
     """
     alike = [each for each in tree.before.values() if each.tier is founded.tier and not each.street_office]
-    units, predecessor = tree.units(), tree.predecessor(founded.code)
+    units, predecessor = tree.list_changed_units(), tree.find_predecessor(founded.code)
     if predecessor is not None and (founded.street_office or not tree.before[predecessor].street_office):
         return predecessor
     return min(

@@ -9,34 +9,34 @@ from msgspec.structs import replace
 from contracts.appointments import Appointment
 from contracts.registry.views.organisation import StaffMove
 from contracts.vocabulary import Role
-from services.registry.accounts.account import COMMUNITY_STAFF, Account, unit_of
-from services.registry.accounts.staff import appointments_of
-from services.registry.reorganisation.errors import UnfitPlan
+from services.registry.accounts.account import COMMUNITY_STAFF, Account, find_unit
+from services.registry.accounts.staff import list_appointments
+from services.registry.reorganisation.errors import InvalidPlan
 from services.registry.reorganisation.tree import TreeChange
 
 
 def check_moves(
     moves: Sequence[StaffMove], staff: Mapping[UUID, Account], tree: TreeChange, departments: Container[str]
 ) -> None:
-    """Check that the plan moves only affected staff, and only to valid destinations. Raises: UnfitPlan."""
-    units = set(tree.units())
+    """Check that the plan moves only affected staff, and only to valid destinations. Raises: InvalidPlan."""
+    units = set(tree.list_changed_units())
     for at, move in enumerate(moves):
         account = staff.get(move.account_id)
         if account is None or not is_affected(account, units, tree.on):
-            raise UnfitPlan(move.account_id, "not_concerned")
-        if account.on(tree.on).grid is not None:
-            raise UnfitPlan(account.display_name, "goes_with_grid")
+            raise InvalidPlan(move.account_id, "not_concerned")
+        if account.as_of(tree.on).grid is not None:
+            raise InvalidPlan(account.display_name, "goes_with_grid")
         if any(each.account_id == move.account_id for each in moves[:at]):
-            raise UnfitPlan(account.display_name, "named_twice")
+            raise InvalidPlan(account.display_name, "named_twice")
         if move.secretary and any(each.secretary and each.community == move.community for each in moves[:at]):
-            raise UnfitPlan(move.community, "one_secretary")
+            raise InvalidPlan(move.community, "one_secretary")
         _check_destination(move, account, tree, departments)
 
 
 def is_affected(account: Account, units: Container[str | None], day: date) -> bool:
     """Return whether a member of staff works, or has worked, for one of these units."""
-    return unit_of(account, day) is not None and any(
-        each.community in units for each in appointments_of(account)
+    return find_unit(account, day) is not None and any(
+        each.community in units for each in list_appointments(account)
     )
 
 
@@ -44,11 +44,11 @@ def _check_destination(
     move: StaffMove, account: Account, tree: TreeChange, departments: Container[str]
 ) -> None:
     if (move.community is None) == (move.department is None) or (move.secretary and move.department):
-        raise UnfitPlan(account.display_name, "wrong_tier")
+        raise InvalidPlan(account.display_name, "wrong_tier")
     if move.department is not None and move.department not in departments:
-        raise UnfitPlan(move.department, "no_such_place")
+        raise InvalidPlan(move.department, "no_such_place")
     if move.community is not None and not (move.community in tree.after and tree.is_unit(move.community)):
-        raise UnfitPlan(move.community, "no_such_place")
+        raise InvalidPlan(move.community, "no_such_place")
 
 
 def reassign(
@@ -58,17 +58,21 @@ def reassign(
 
     A seat in a residents' committee ends with the community. Only an election gives a new seat.
     """
-    if all(set(each.roles) == {Role.RESIDENT} for each in appointments_of(account)):
+    if all(set(each.roles) == {Role.RESIDENT} for each in list_appointments(account)):
         # Residents follow their homes.
         return account
-    own = unit_of(account, tree.on)
+    own = find_unit(account, tree.on)
     terms = tuple(
         new
-        for each in appointments_of(account)
+        for each in list_appointments(account)
         for is_own in [own is not None and own in (each.community, each.department)]
         for new in _split_appointment(each, tree, move if is_own else None, elected_in if is_own else None)
     )
-    return account if terms == appointments_of(account) else replace(account, appointments=terms).on(tree.on)
+    return (
+        account
+        if terms == list_appointments(account)
+        else replace(account, appointments=terms).as_of(tree.on)
+    )
 
 
 def _split_appointment(
@@ -86,14 +90,14 @@ def _move_appointment(
     term: Appointment, tree: TreeChange, move: StaffMove | None, elected_in: str | None
 ) -> Appointment:
     others = tuple(each for each in term.roles if each not in {*COMMUNITY_STAFF, Role.DEPARTMENT})
-    grid = term.grid and tree.heir_of(term.grid)
+    grid = term.grid and tree.get_heir(term.grid)
     if grid is not None:
         community = tree.after[grid].parent if grid in tree.after else term.community
     elif elected_in is None and move is not None and move.department is not None:
         return replace(term, roles=(Role.DEPARTMENT, *others), community=None, department=move.department)
     else:
         community = (
-            elected_in or (move and move.community) or (term.community and tree.heir_of(term.community))
+            elected_in or (move and move.community) or (term.community and tree.get_heir(term.community))
         )
     if community == term.community and elected_in is None:
         return replace(term, grid=grid)

@@ -19,7 +19,7 @@ from services.registry.care.agreements.repository import agreements
 from services.registry.care.party.repository import party_offers
 from services.registry.care.rounds.repository import commitments, entries
 from services.registry.care.volunteers.repository import teams
-from services.registry.places.organisation.community import bodies_of
+from services.registry.places.organisation.community import build_bodies
 from services.registry.places.organisation.models import grouped_households, groups
 from services.registry.reorganisation.tree import TreeChange
 from services.registry.residents.electors.repository import rulings
@@ -80,20 +80,20 @@ def transfer_open_records(connection: Connection, tree: TreeChange) -> None:
         _END_BODIES,
     ):
         connection.execute(statement, params)
-    for body in bodies_of(each for code, each in tree.changed.items() if code in tree.after):
+    for body in build_bodies(each for code, each in tree.changed.items() if code in tree.after):
         connection.execute(
             _RENAME_BODY, {"code": body.code, "name_zh": body.name_zh, "name_en": body.name_en}
         )
 
 
-def residents_moved(connection: Connection, tree: TreeChange) -> dict[UUID, str]:
+def find_moved_residents(connection: Connection, tree: TreeChange) -> dict[UUID, str]:
     """Return the new community by account id, for the residents whose community has changed."""
     account = accounts.c
     moved = sa.func.coalesce(
         _select_home_community(account.account_id), _follow_heir(account.community, tree)
     )
     query = sa.select(account.account_id, moved).where(
-        equals_any(account.community, tree.units()),
+        equals_any(account.community, tree.list_changed_units()),
         account.roles == ["resident"],
         account.appointments == inline("[]"),
         moved != account.community,
@@ -114,7 +114,7 @@ def _build_grid_transfers(tree: TreeChange) -> tuple[sa.Update, ...]:
     is_open = commitment.ended_at.is_(None) | (commitment.kind == "pledge")
     return (
         sa.update(commitments)
-        .where(equals_any(commitment.community, tree.units()), is_open)
+        .where(equals_any(commitment.community, tree.list_changed_units()), is_open)
         .values(grid=grid, community=community),
         sa.update(entries)
         .where(equals_any(entries.c.grid, giving_grids), entries.c.grid != find_new_grid(entries))
@@ -127,7 +127,11 @@ def _build_community_transfers(tree: TreeChange) -> tuple[sa.Update, ...]:
 
     def transfer(table: sa.TableClause, *preferred: Expression) -> sa.Update:
         community = sa.func.coalesce(*preferred, _follow_heir(table.c.community, tree))
-        return sa.update(table).where(equals_any(table.c.community, tree.units())).values(community=community)
+        return (
+            sa.update(table)
+            .where(equals_any(table.c.community, tree.list_changed_units()))
+            .values(community=community)
+        )
 
     community_of_most_households = (
         sa.select(sa.func.mode().within_group(place_above(grouped_households.c.household, "community")))
@@ -165,5 +169,5 @@ def _select_home_community(person_id: Expression) -> sa.ColumnElement[str]:
 def _encode_predecessors(tree: TreeChange, tier: Tier) -> str:
     """Return a JSON object with the predecessor of each new place of a tier."""
     return json.dumps(
-        {each.code: tree.predecessor(each.code) for each in tree.founded() if each.tier is tier}
+        {each.code: tree.find_predecessor(each.code) for each in tree.list_founded() if each.tier is tier}
     )

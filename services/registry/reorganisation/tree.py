@@ -11,10 +11,10 @@ from contracts.registry.events import Tier
 from contracts.registry.views.organisation import Ending, Founding, Moving, Renaming, ReorganisationPlan
 from services.registry.places.organisation.errors import MisplacedError
 from services.registry.places.organisation.place import ABOVE, Place, check_tree, is_code
-from services.registry.reorganisation.errors import UnfitPlan
+from services.registry.reorganisation.errors import InvalidPlan
 from services.wording import is_words
 
-_LONGEST_NAME = 120
+_MAX_NAME_LENGTH = 120
 _UNITS = (Tier.COMMUNITY, Tier.GRID)
 
 
@@ -24,7 +24,7 @@ class TreeChange:
     `before` and `after` hold the places that exist at those times. `changed` holds the changed places,
     including those that end.
 
-    Raises: UnfitPlan.
+    Raises: InvalidPlan.
     """
 
     def __init__(self, places: Mapping[str, Place], plan: ReorganisationPlan, on: date) -> None:
@@ -43,13 +43,13 @@ class TreeChange:
         """The tree before, and the tree after."""
         return self.before, self.after
 
-    def heir_of(self, code: str) -> str:
+    def get_heir(self, code: str) -> str:
         """Return the code of a place's heir, or its own code if it does not end."""
         return self.heirs.get(code, code)
 
-    def units(self) -> list[str]:
+    def list_changed_units(self) -> list[str]:
         """Return the communities and street offices that change in any way."""
-        found = {community_in(tree, code) for tree in self.both for code in self.changed if code in tree}
+        found = {find_community(tree, code) for tree in self.both for code in self.changed if code in tree}
         return sorted(found | {heir for heir in self.heirs.values() if self.is_unit(heir)})
 
     def is_unit(self, code: str) -> bool:
@@ -57,11 +57,11 @@ class TreeChange:
         place = self.after.get(code) or self.before.get(code)
         return place is not None and place.tier is Tier.COMMUNITY
 
-    def founded(self) -> list[Place]:
+    def list_founded(self) -> list[Place]:
         """Return the new communities, street offices and grids."""
         return [each for code, each in sorted(self.changed.items()) if code not in self.before]
 
-    def predecessor(self, code: str) -> str | None:
+    def find_predecessor(self, code: str) -> str | None:
         """Return the place from which a new place takes most of its grids or buildings, or None."""
         parts = (each for each in self.after.values() if each.parent == code and each.code in self.before)
         givers = Counter(self.before[each.code].parent or "" for each in parts)
@@ -88,11 +88,11 @@ class TreeChange:
     def _create_place(self, founding: Founding) -> None:
         tier, earlier = Tier.GRID if founding.community else Tier.COMMUNITY, self._known.get(founding.code)
         if not is_code(founding.code) or (founding.street_office and tier is Tier.GRID):
-            raise UnfitPlan(founding.code, "malformed")
+            raise InvalidPlan(founding.code, "malformed")
         if earlier is not None and (earlier.tier is not tier or self.on < (earlier.valid_to or date.max)):
-            raise UnfitPlan(founding.code, "code_in_use")
+            raise InvalidPlan(founding.code, "code_in_use")
         if founding.community in self.heirs:
-            raise UnfitPlan(founding.community, "no_such_place")
+            raise InvalidPlan(founding.community, "no_such_place")
         district = next(each.code for each in self.before.values() if each.tier is Tier.DISTRICT)
         parent = self._require_parent(founding.community or district, tier)
         names = _validate_names(founding.code, founding)
@@ -111,7 +111,7 @@ class TreeChange:
     def _move_place(self, move: Moving) -> None:
         place = self._require_place(move.place, Tier.GRID, Tier.BUILDING)
         if place.parent == move.to:
-            raise UnfitPlan(move.place, "changes_nothing")
+            raise InvalidPlan(move.place, "changes_nothing")
         self.after[place.code] = self._reparent(place, self._require_parent(move.to, place.tier))
 
     def _rename_place(self, renaming: Renaming) -> None:
@@ -131,27 +131,27 @@ class TreeChange:
 
     def _check_result(self) -> None:
         if not self.changed:
-            raise UnfitPlan("-", "changes_nothing")
-        had, has = grids_in(self.before), grids_in(self.after)
-        for code in self.units():
+            raise InvalidPlan("-", "changes_nothing")
+        had, has = group_grids(self.before), group_grids(self.after)
+        for code in self.list_changed_units():
             unit = self.after.get(code)
             may_be_empty = unit is None or unit.street_office or (code in self.before and not had[code])
             if not may_be_empty and not has[code]:
-                raise UnfitPlan(code, "empty_community")
+                raise InvalidPlan(code, "empty_community")
         try:
             check_tree({**self._known, **self.changed}.values())
         except MisplacedError as error:
-            raise UnfitPlan(error.code, "conflicting_change") from error
+            raise InvalidPlan(error.code, "conflicting_change") from error
 
     def check_planned(self, planned: Iterable[Place]) -> None:
         """Check that no scheduled change of reference data affects a place that is created or ended.
 
-        Raises: UnfitPlan.
+        Raises: InvalidPlan.
         """
-        founded = {each.code for each in self.founded()}
+        founded = {each.code for each in self.list_founded()}
         for each in planned:
             if each.code in founded or self.heirs.keys() & {each.code, each.parent, each.successor}:
-                raise UnfitPlan(each.code, "conflicting_change")
+                raise InvalidPlan(each.code, "conflicting_change")
 
     def _reparent(self, place: Place, parent: str) -> Place:
         return replace(place, parent=parent, parent_since=self.on)
@@ -159,19 +159,19 @@ class TreeChange:
     def _require_parent(self, code: str, of: Tier) -> str:
         parent = self._require_place(code, *Tier)
         if parent.tier is not ABOVE[of] or parent.street_office:
-            raise UnfitPlan(code, "wrong_tier")
+            raise InvalidPlan(code, "wrong_tier")
         return code
 
     def _require_place(self, code: str, *tiers: Tier) -> Place:
         place = self.after.get(code)
         if place is None:
-            raise UnfitPlan(code, "no_such_place")
+            raise InvalidPlan(code, "no_such_place")
         if place.tier not in tiers:
-            raise UnfitPlan(code, "wrong_tier")
+            raise InvalidPlan(code, "wrong_tier")
         return place
 
 
-def community_in(tree: Mapping[str, Place], code: str) -> str:
+def find_community(tree: Mapping[str, Place], code: str) -> str:
     """Return the community that contains a place; for a community, its own code."""
     place = tree[code]
     while place.tier is not Tier.COMMUNITY:
@@ -179,7 +179,7 @@ def community_in(tree: Mapping[str, Place], code: str) -> str:
     return place.code
 
 
-def grids_in(tree: Mapping[str, Place]) -> defaultdict[str, list[str]]:
+def group_grids(tree: Mapping[str, Place]) -> defaultdict[str, list[str]]:
     """Return the grids of each community."""
     found = defaultdict[str, list[str]](list)
     for code, each in sorted(tree.items()):
@@ -189,12 +189,12 @@ def grids_in(tree: Mapping[str, Place]) -> defaultdict[str, list[str]]:
 
 
 def _validate_names(code: str, named: Founding | Renaming) -> dict[str, Any]:
-    if not all(is_words(each, _LONGEST_NAME) for each in (named.name_zh, named.name_en)):
-        raise UnfitPlan(code, "malformed")
+    if not all(is_words(each, _MAX_NAME_LENGTH) for each in (named.name_zh, named.name_en)):
+        raise InvalidPlan(code, "malformed")
     return {"name_zh": named.name_zh, "name_en": named.name_en}
 
 
 def _check_unique(codes: Iterable[str]) -> None:
     for code, times in Counter(codes).items():
         if times > 1:
-            raise UnfitPlan(code, "named_twice")
+            raise InvalidPlan(code, "named_twice")

@@ -19,69 +19,77 @@ from contracts.registry.views.setup import Setup, SetupTick
 from contracts.vocabulary import DeliveryChannel, Name, Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.staff import require_operator
-from services.registry.messaging.delivery.settings import configured
-from services.registry.places.organisation.repository import all_categories, all_departments, places_on
-from services.registry.places.outlines.repository import grid_outlines
+from services.registry.messaging.delivery.settings import is_configured
+from services.registry.places.organisation.repository import (
+    list_all_categories,
+    list_all_departments,
+    list_places_on,
+)
+from services.registry.places.outlines.repository import list_grid_outlines
 from services.registry.setup import repository
-from services.registry.setup.vacancies import has_centre, vacancies
+from services.registry.setup.vacancies import find_vacancies, has_centre
 
 
 def tick(asked: TickSetupStep, uow: UnitOfWork) -> SetupTick:
-    """Tick off a step, or take the tick back. Raises: Forbidden."""
+    """Mark a step of the checklist as done or not done. Raises: Forbidden."""
     require_operator(uow.principal)
     repository.save_tick(uow.connection, asked.step, ticked=asked.ticked)
     return SetupTick(step=asked.step, ticked=asked.ticked)
 
 
-def setup(database: Database, principal: Principal, _query: GetSetup) -> Setup:
+def get_setup(database: Database, principal: Principal, _query: GetSetup) -> Setup:
     """Return what the district has entered, and what it lacks. Raises: Forbidden."""
     require_operator(principal)
     with database.reading() as connection:
         today = local_day(cell_now(connection))
-        needed = _posts(connection, today)
-        accounts = [each for each in staff_reads.open_accounts(connection) if Role.RESIDENT not in each.roles]
-        at_work = set(staff_reads.active_account_ids(connection))
-        vacant = vacancies(accounts, needed, today)
-        households, residents = repository.inhabitants(connection, today)
+        needed = _list_required_posts(connection, today)
+        accounts = [
+            each for each in staff_reads.list_open_accounts(connection) if Role.RESIDENT not in each.roles
+        ]
+        at_work = set(staff_reads.list_active_account_ids(connection))
+        vacant = find_vacancies(accounts, needed, today)
+        households, residents = repository.count_inhabitants(connection, today)
         return Setup(
             ready=bool(needed[Role.GRID_WORKER]) and has_centre(vacant),
             communities=len(needed[Role.CLERK]),
             grids=len(needed[Role.GRID_WORKER]),
-            outlined_grids=len(grid_outlines(connection)),
+            outlined_grids=len(list_grid_outlines(connection)),
             households=households,
             residents=residents,
             staff=len(accounts),
             invited=sum(each.account_id not in at_work for each in accounts),
             vacancies=vacant,
-            channels=tuple(each for each in DeliveryChannel if configured(each)),
-            ticked=repository.ticked_steps(connection),
+            channels=tuple(each for each in DeliveryChannel if is_configured(each)),
+            ticked=repository.list_ticked_steps(connection),
         )
 
 
-def _posts(connection: Connection, today: date) -> Mapping[Role, Mapping[str, Name]]:
+def _list_required_posts(connection: Connection, today: date) -> Mapping[Role, Mapping[str, Name]]:
     """Return the communities, grids and responsible departments, by the role that each needs."""
     communities = {
         each.code: Name(zh=each.name_zh, en=each.name_en)
-        for each in places_on(connection, today, parent=None, tier=Tier.COMMUNITY, ended=False)
+        for each in list_places_on(connection, today, parent=None, tier=Tier.COMMUNITY, ended=False)
     }
     grids = {
-        each.code: _within(communities.get(each.parent or ""), Name(zh=each.name_zh, en=each.name_en))
-        for each in places_on(connection, today, parent=None, tier=Tier.GRID, ended=False)
+        each.code: _format_grid_name(
+            communities.get(each.parent or ""), Name(zh=each.name_zh, en=each.name_en)
+        )
+        for each in list_places_on(connection, today, parent=None, tier=Tier.GRID, ended=False)
     }
     responsible = {
         each.department
-        for each in all_categories(connection)
+        for each in list_all_categories(connection)
         if each.valid_to is None or today < each.valid_to
     }
     departments = {
         each.code: Name(zh=each.name_zh, en=each.name_en)
-        for each in all_departments(connection)
+        for each in list_all_departments(connection)
         if each.code in responsible - {COMMUNITY_WORK}
     }
     return {Role.CLERK: communities, Role.GRID_WORKER: grids, Role.DEPARTMENT: departments}
 
 
-def _within(community: Name | None, grid: Name) -> Name:
+def _format_grid_name(community: Name | None, grid: Name) -> Name:
     """Return a grid's name with that of its community, since every community may have a 第一网格."""
     if community is None or grid.zh.startswith(community.zh.removesuffix("社区")):
         return grid
@@ -89,4 +97,4 @@ def _within(community: Name | None, grid: Name) -> Name:
 
 
 COMMANDS = (command(TickSetupStep, tick),)
-QUERIES = (answer(GetSetup, setup),)
+QUERIES = (answer(GetSetup, get_setup),)

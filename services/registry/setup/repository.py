@@ -17,16 +17,16 @@ _INHABITANTS = sa.text(
 
 
 def save_tick(connection: Connection, step: SetupStep, *, ticked: bool) -> None:
-    """Tick off a step, or take the tick back."""
+    """Store whether a step of the checklist is done."""
     connection.execute(_TICK if ticked else _UNTICK, {"step": step.value})
 
 
-def ticked_steps(connection: Connection) -> tuple[SetupStep, ...]:
+def list_ticked_steps(connection: Connection) -> tuple[SetupStep, ...]:
     """Return the steps that are ticked off."""
     return tuple(map(SetupStep, connection.scalars(_TICKED)))
 
 
-def inhabitants(connection: Connection, day: date) -> tuple[int, int]:
+def count_inhabitants(connection: Connection, day: date) -> tuple[int, int]:
     """Return the number of households in which somebody lives on a day, and of their residents."""
     households, residents = connection.execute(_INHABITANTS, {"day": day}).one()
     return households, residents

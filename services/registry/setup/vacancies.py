@@ -1,4 +1,4 @@
-"""The posts without which a report cannot go round the loop. Pure."""
+"""Finds the unfilled posts that would keep a report from being handled. Pure."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
@@ -6,20 +6,20 @@ from datetime import date
 from contracts.registry.views.setup import Vacancy
 from contracts.vocabulary import Name, Role
 from services.registry.accounts.account import Account
-from services.registry.accounts.staff import appointments_of
+from services.registry.accounts.staff import list_appointments
 
 _OF_DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST)
 _PLACE_OF = {Role.GRID_WORKER: "grid", Role.CLERK: "community", Role.DEPARTMENT: "department"}
 
 
-def vacancies(
+def find_vacancies(
     accounts: Iterable[Account], needed: Mapping[Role, Mapping[str, Name]], today: date
 ) -> tuple[Vacancy, ...]:
-    """Return the posts that nobody holds today; `needed` names by code the places that need each role."""
+    """Return the posts that nobody holds today. `needed` lists, for each role, the places that need it."""
     held = {
         (role, getattr(term, _PLACE_OF[role]) if role in _PLACE_OF else None)
         for account in accounts
-        for term in appointments_of(account)
+        for term in list_appointments(account)
         if term.counts_on(today)
         for role in term.roles
     }

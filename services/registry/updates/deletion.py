@@ -7,7 +7,7 @@ import sqlalchemy as sa
 from chassis.data.store import Journal
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.intake.erasure import DeletedPerson, Wording
-from services.registry.updates.repository import updates_naming
+from services.registry.updates.repository import find_updates_about
 
 _DELETE = sa.text("DELETE FROM register_update WHERE update_id = ANY(:update_ids)")
 
@@ -23,6 +23,8 @@ class _DeletedUpdates(Journal[UUID]):
 def delete_updates_about(person: DeletedPerson, uow: UnitOfWork) -> None:
     """Delete the updates that match the person's present or former names and numbers."""
     wording = person.wording or Wording()
-    found = updates_naming(uow.connection, person.person_id, names=wording.passages, numbers=wording.numbers)
+    found = find_updates_about(
+        uow.connection, person.person_id, names=wording.passages, numbers=wording.numbers
+    )
     for update_id in found:
         uow.store(_DeletedUpdates).append(update_id)

@@ -1,4 +1,4 @@
-"""Enters an update in the register by the clerk's own commands, so that all their safeguards apply."""
+"""Applies an update to the register through the clerk's own commands, so that all their checks apply."""
 
 from typing import Any
 from uuid import UUID, uuid4
@@ -14,13 +14,13 @@ from contracts.registry.views.updates import UpdateDetails
 from contracts.registry.views.updates import UpdateKind as Kind
 from services.registry.residents.moves import handlers as moves
 from services.registry.residents.people import reads
-from services.registry.residents.people.authority import served_community
+from services.registry.residents.people.authority import require_served_community
 from services.registry.residents.people.correction_handlers import correct_person
 from services.registry.residents.people.fact_handlers import change_facts
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore, ResidenceStore
 from services.registry.residents.property.buildings import is_vacant, set_vacancy
-from services.registry.updates.update import ARRIVALS, Replaced, newcomer
+from services.registry.updates.update import ARRIVALS, Replaced, build_newcomer
 
 _REASON = "网格员报送 handed in by the grid worker"
 
@@ -52,24 +52,26 @@ def enter(details: UpdateDetails, uow: UnitOfWork, *, known: Person | None) -> t
         _correct(person, uow, died_on=details.on)
     else:
         _correct(person, uow, phone=details.phone)
-    return person.person_id, _replaced_of(person)
+    return person.person_id, _collect_replaced(person)
 
 
 def _enter_arrival(details: UpdateDetails, known: Person | None, uow: UnitOfWork) -> tuple[UUID, Replaced]:
     home = None if known is None else uow.store(ResidenceStore).get(known.person_id)
     replaced = replace(
-        Replaced() if known is None else _replaced_of(known),
+        Replaced() if known is None else _collect_replaced(known),
         had_home=home is not None,
         was_vacant=is_vacant(uow.connection, details.household),
-        lone_hosts=moves.lone_members(uow.connection, details.household),
+        lone_hosts=moves.list_lone_members(uow.connection, details.household),
     )
     if home is not None and home.household == details.household:
         raise Conflict("this person is on record here already; decline the update")
-    if known and reads.community_of(uow.connection, known.person_id) == served_community(uow.principal):
+    if known and reads.find_person_community(uow.connection, known.person_id) == require_served_community(
+        uow.principal
+    ):
         person_id = _move_within_community(known, details, uow)
     elif home is None:
         person_id = _register(details, uow)
-        # A name and a birthday do not claim a record that another community keeps.
+        # A matching name and birthday are not enough to take over a record of another community.
         replaced = replace(replaced, is_new_person=known is None or known.person_id != person_id)
     else:
         raise Conflict("this person is on record in another community; ask it to record the move out first")
@@ -90,7 +92,7 @@ def _move_within_community(person: Person, details: UpdateDetails, uow: UnitOfWo
 
 
 def _register(details: UpdateDetails, uow: UnitOfWork) -> UUID:
-    person = newcomer(details, uuid4())
+    person = build_newcomer(details, uuid4())
     registration = RegisterPerson(
         command_id=uuid7(),
         person_id=person.person_id,
@@ -111,7 +113,7 @@ def _correct(person: Person, uow: UnitOfWork, **changes: Any) -> None:
     )
 
 
-def _replaced_of(person: Person) -> Replaced:
+def _collect_replaced(person: Person) -> Replaced:
     return Replaced(
         phone=person.phone,
         had_id_number=person.id_number is not None,

@@ -26,19 +26,19 @@ from contracts.registry.events import RegisterUpdateChanged, UpdateNews
 from contracts.registry.views.updates import RegisterUpdateReceipt, UpdateDetails
 from contracts.registry.views.updates import UpdateState as State
 from services.registry.care.rounds import repository as rounds
-from services.registry.care.rounds.authority import worked_grids
+from services.registry.care.rounds.authority import list_worked_grids
 from services.registry.care.rounds.handlers import load_place_for_carer
-from services.registry.places.calendar.repository import all_years, district_hours
-from services.registry.residents.moves.handlers import members_of
-from services.registry.residents.people.authority import served_community
+from services.registry.places.calendar.repository import find_working_hours, list_years
+from services.registry.residents.moves.handlers import list_household_members
+from services.registry.residents.people.authority import require_served_community
 from services.registry.residents.people.errors import UnknownHousehold
-from services.registry.residents.people.settings import person_settings
-from services.registry.residents.property.buildings import building_of
+from services.registry.residents.people.settings import get_person_settings
+from services.registry.residents.property.buildings import find_building
 from services.registry.updates.entering import enter
 from services.registry.updates.matching import find_matches
 from services.registry.updates.repository import RegisterUpdates
 from services.registry.updates.undoing import undo
-from services.registry.updates.update import ARRIVALS, Content, RegisterUpdate, anonymised, validate
+from services.registry.updates.update import ARRIVALS, Content, RegisterUpdate, anonymise, validate
 from services.wording import fit_text
 
 _WORKING_DAYS = 2
@@ -47,14 +47,14 @@ _OVERDUE = "WHERE settled_at IS NULL AND reminded_at IS NULL AND due_at < %(now)
 
 def submit_update(message: SubmitRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
     """报送变动: hand in an update. Raises: Forbidden, UnknownHousehold, Invalid."""
-    details = _checked(message.details, uow)
+    details = _validate_and_link(message.details, uow)
     assert uow.principal.account is not None, "only accounts look after households"
-    hours = district_hours(uow.connection)
-    calendar = Calendar.of(all_years(uow.connection), hours=Hours.parse(hours) if hours else OFFICE_HOURS)
+    hours = find_working_hours(uow.connection)
+    calendar = Calendar.of(list_years(uow.connection), hours=Hours.parse(hours) if hours else OFFICE_HOURS)
     update = RegisterUpdate(
         update_id=message.update_id,
         state=State.WAITING,
-        building=building_of(uow.connection, details.household),
+        building=find_building(uow.connection, details.household),
         content=Content(details=details),
         submitted_by=uow.principal.account,
         submitted_at=uow.now,
@@ -70,11 +70,11 @@ def confirm_update(message: ConfirmRegisterUpdate, uow: UnitOfWork) -> RegisterU
     """确认: enter an update in the register. Raises: Forbidden, NotFound, Conflict, and as `enter`."""
     update = _load(message.update_id, State.WAITING, uow)
     content = update.content
-    details = _checked(message.details or content.details, uow)
-    update = replace(update, building=building_of(uow.connection, details.household))
+    details = _validate_and_link(message.details or content.details, uow)
+    update = replace(update, building=find_building(uow.connection, details.household))
     matches = find_matches(uow.connection, details)
     if message.details is not None:
-        reason = _fit_reason(message.reason or "")
+        reason = _validate_reason(message.reason or "")
         content = Content(details=details, original=content.original or content.details, reason=reason)
         if matches.needs_choice and not (message.same_as or message.is_another_person):
             # The clerk cannot have seen the namesakes of details that are new.
@@ -91,7 +91,9 @@ def decline_update(message: DeclineRegisterUpdate, uow: UnitOfWork) -> RegisterU
     """退回: decline an update. Raises: Forbidden, NotFound, Conflict, a text's length."""
     update = _load(message.update_id, State.WAITING, uow)
     _publish(update, UpdateNews.DECLINED, uow)
-    return _settle(update, State.DECLINED, replace(update.content, reason=_fit_reason(message.reason)), uow)
+    return _settle(
+        update, State.DECLINED, replace(update.content, reason=_validate_reason(message.reason)), uow
+    )
 
 
 def withdraw_update(message: WithdrawRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
@@ -102,37 +104,40 @@ def withdraw_update(message: WithdrawRegisterUpdate, uow: UnitOfWork) -> Registe
 
 def undo_update(message: UndoRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
     """撤销: undo a confirmation. Raises: Forbidden, NotFound, Conflict, HeadKnown, a text's length."""
-    update, reason = _load(message.update_id, State.CONFIRMED, uow), _fit_reason(message.reason)
+    update, reason = _load(message.update_id, State.CONFIRMED, uow), _validate_reason(message.reason)
     details, replaced = update.content.details, update.content.replaced
     assert replaced is not None, "it is confirmed"
     undo(details, replaced, uow)
     original = update.content.original
     if replaced.is_new_person:
-        details, original = anonymised(details), anonymised(original) if original else None
+        details, original = anonymise(details), anonymise(original) if original else None
     _publish(update, UpdateNews.UNDONE, uow)
     content = Content(details=details, original=original, reason=reason)
     return _settle(update, State.UNDONE, content, uow)
 
 
 def remind_of_overdue(database: Database) -> None:
-    """Tell the service centres once of each update that is overdue."""
+    """Notify the service centres, once, of each update that is overdue."""
     with database.writing(Context.for_system()) as uow:
         for each in uow.store(RegisterUpdates).lock_where(_OVERDUE, {"now": uow.now}):
             _publish(each, UpdateNews.OVERDUE, uow)
             _save(replace(each, reminded_at=uow.now), uow)
 
 
-def _checked(given: UpdateDetails, uow: UnitOfWork) -> UpdateDetails:
-    """Return valid details, linked to the resident if exactly one fits; otherwise the clerk chooses."""
-    home, _ = load_place_for_carer(given.household, uow)
+def _validate_and_link(submitted: UpdateDetails, uow: UnitOfWork) -> UpdateDetails:
+    """Validate an update's details, and link them to the resident if exactly one matches.
+
+    Otherwise the clerk chooses the resident later.
+    """
+    home, _ = load_place_for_carer(submitted.household, uow)
     if home.household is None:
-        raise UnknownHousehold(household=given.household)
-    details = validate(given, demo=person_settings().demo, today=local_day(uow.now))
+        raise UnknownHousehold(household=submitted.household)
+    details = validate(submitted, demo=get_person_settings().demo, today=local_day(uow.now))
     if details.kind in ARRIVALS:
         return details
     matches = [
         each
-        for each in members_of(uow.connection, home.household)
+        for each in list_household_members(uow.connection, home.household)
         if (
             each.person_id == details.person_id
             if details.person_id
@@ -145,19 +150,19 @@ def _checked(given: UpdateDetails, uow: UnitOfWork) -> UpdateDetails:
 
 
 def _load(update_id: UUID, state: State, uow: UnitOfWork, *, as_worker: bool = False) -> RegisterUpdate:
-    community = None if as_worker else served_community(uow.principal)
+    community = None if as_worker else require_served_community(uow.principal)
     update = uow.store(RegisterUpdates).get(update_id)
-    home = None if update is None else rounds.home(uow.connection, update.content.details.household)
+    home = None if update is None else rounds.find_home(uow.connection, update.content.details.household)
     if update is None or home is None:
         raise NotFound
-    if not (home.grid in worked_grids(uow.principal) if as_worker else home.community == community):
+    if not (home.grid in list_worked_grids(uow.principal) if as_worker else home.community == community):
         raise NotFound
     if update.state is not state:
         raise Conflict("somebody has dealt with this update meanwhile; reload the page")
     return update
 
 
-def _fit_reason(text: str) -> str:
+def _validate_reason(text: str) -> str:
     return fit_text(text, "reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH)
 
 
@@ -172,7 +177,7 @@ def _save(update: RegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
 
 
 def _publish(update: RegisterUpdate, news: UpdateNews, uow: UnitOfWork) -> None:
-    if home := rounds.home(uow.connection, update.content.details.household):
+    if home := rounds.find_home(uow.connection, update.content.details.household):
         subject = f"register-update:{uuid7()}"
         event = RegisterUpdateChanged(
             update_id=update.update_id, news=news, community=home.community, grid=home.grid, at=uow.now

@@ -1,4 +1,7 @@
-"""Finds a newcomer on record. A second record would be a second vote, and a namesake's is not theirs."""
+"""Finds out whether a newcomer is already on record.
+
+A duplicate record would give them a second vote, and a namesake's record must not be taken for theirs.
+"""
 
 from typing import NamedTuple
 from uuid import UUID
@@ -11,8 +14,8 @@ from chassis.tables.values import normalise_name
 from contracts.registry.views.updates import UpdateDetails
 from services.registry.residents.people.identity import DoubtfulPerson
 from services.registry.residents.people.person import Person
-from services.registry.residents.people.repository import PersonStore, register_of
-from services.registry.updates.update import newcomer
+from services.registry.residents.people.repository import PersonStore, load_register
+from services.registry.updates.update import build_newcomer
 
 _BORN_ON = sa.text("""
 WITH born AS MATERIALIZED (
@@ -24,13 +27,16 @@ SELECT person_id FROM born WHERE place_above(household, 'community') = place_abo
 
 
 class Matches(NamedTuple):
-    """The one person whom the register identifies, or else the namesakes among whom a clerk chooses."""
+    """The one person on record who matches a newcomer, or else the namesakes among whom a clerk chooses."""
 
     persons: tuple[Person, ...] = ()
     needs_choice: bool = False
 
     def choose(self, *, same_as: UUID | None, is_another_person: bool) -> Person | None:
-        """Return the newcomer's record, if any. Raises: Conflict if the choice is missing or outdated."""
+        """Return the record that the clerk has chosen for the newcomer, or None for a new person.
+
+        Raises: Conflict if the choice is missing or outdated.
+        """
         if same_as is None and is_another_person == self.needs_choice:
             return self.persons[0] if self.persons and not is_another_person else None
         chosen = next((each for each in self.persons if each.person_id == same_as), None)
@@ -40,14 +46,14 @@ class Matches(NamedTuple):
 
 
 def find_matches(connection: Connection, details: UpdateDetails) -> Matches:
-    """Return who on record may be the newcomer; nobody for other updates, which have no birthday."""
+    """Return the persons on record who may be the newcomer; empty if the update is not an arrival."""
     if details.birthday is None:
         return Matches()
-    person = newcomer(details, UUID(int=0))
+    person = build_newcomer(details, UUID(int=0))
     try:
-        known = register_of(connection, [person], [details.household]).find(person, details.household)
+        known = load_register(connection, [person], [details.household]).find(person, details.household)
     except DoubtfulPerson:
-        # Registering the person names the doubt.
+        # Registering the person will report the ambiguity.
         return Matches()
     if known is not None:
         return Matches((known.person,))

@@ -29,8 +29,8 @@ from contracts.registry.views.updates import (
 from contracts.vocabulary import Role
 from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds import residents
-from services.registry.care.rounds.authority import carer, require_carer
-from services.registry.care.rounds.queries import LARGEST_PAGE, grids_in_care
+from services.registry.care.rounds.authority import find_carer, require_carer
+from services.registry.care.rounds.queries import MAX_PAGE_SIZE, list_own_grids
 from services.registry.places.organisation.models import places
 from services.registry.residents.people import masking
 from services.registry.residents.people.facts import FACTS
@@ -44,7 +44,7 @@ _LAST_HOME = sa.text("""
 SELECT household, valid_to IS NOT NULL FROM residence WHERE person_id = :person_id
 ORDER BY valid_to DESC NULLS FIRST LIMIT 1
 """)
-_LARGEST_OFFSET = 1_000_000
+_MAX_OFFSET = 1_000_000
 
 
 class Cursor(NamedTuple):
@@ -59,13 +59,13 @@ CURSORS = Cursors(Cursor)
 def list_updates(database: Database, principal: Principal, query: ListRegisterUpdates) -> RegisterUpdatePage:
     """Return the updates of the caller's grids. Raises: Forbidden, Invalid, MalformedCursor."""
     require_carer(principal)
-    if not 1 <= query.limit <= LARGEST_PAGE:
-        raise Invalid(f"1 to {LARGEST_PAGE}", field="limit")
-    offset = min(abs((CURSORS.decode(query.cursor) or Cursor(0)).offset), _LARGEST_OFFSET)
+    if not 1 <= query.limit <= MAX_PAGE_SIZE:
+        raise Invalid(f"1 to {MAX_PAGE_SIZE}", field="limit")
+    offset = min(abs((CURSORS.decode(query.cursor) or Cursor(0)).offset), _MAX_OFFSET)
     with database.reading() as connection:
         select = (
             RegisterUpdates.select()
-            .where(_is_in_grids(grids_in_care(connection, principal)))
+            .where(_is_in_grids(list_own_grids(connection, principal)))
             .order_by(_update.settled_at.desc().nulls_first(), _update.submitted_at, _update.update_id)
         )
         found = RegisterUpdates.fetch(connection, select.limit(query.limit + 1).offset(offset))
@@ -75,7 +75,7 @@ def list_updates(database: Database, principal: Principal, query: ListRegisterUp
             for each in updates
             if each.settled_at is None and principal.has(Role.CLERK)
         }
-        items = _views(connection, principal, updates, to_decide)
+        items = _build_views(connection, principal, updates, to_decide)
     _log_access(database, principal, items)
     return RegisterUpdatePage(items=items, next_cursor=further)
 
@@ -88,7 +88,7 @@ def count_updates(
     with database.reading() as connection:
         is_late = _update.due_at < cell_now(connection)
         select = sa.select(sa.func.count(), sa.func.count().filter(is_late)).where(
-            _update.settled_at.is_(None), _is_in_grids(grids_in_care(connection, principal))
+            _update.settled_at.is_(None), _is_in_grids(list_own_grids(connection, principal))
         )
         waiting, late = connection.execute(select).one()
     return RegisterUpdateCount(waiting=waiting, late=late)
@@ -98,25 +98,27 @@ def _is_in_grids(grids: Collection[str]) -> Condition:
     return _update.building.in_(sa.select(places.c.code).where(equals_any(places.c.parent, grids)))
 
 
-def _views(
+def _build_views(
     connection: Connection,
     principal: Principal,
     updates: Sequence[RegisterUpdate],
     to_decide: Mapping[UUID, Matches],
 ) -> tuple[RegisterUpdateView, ...]:
-    addresses = rounds.addresses(connection, {each.content.details.household for each in updates})
-    names = rounds.names(
+    addresses = rounds.load_addresses(connection, {each.content.details.household for each in updates})
+    names = rounds.load_account_names(
         connection, {by for each in updates for by in (each.submitted_by, each.settled_by) if by}
     )
     return tuple(
         RegisterUpdateView(
             update_id=each.update_id,
             state=each.state,
-            details=each.content.details if each.update_id in to_decide else _masked(each.content.details),
-            original=_masked(each.content.original) if each.content.original else None,
+            details=each.content.details
+            if each.update_id in to_decide
+            else _mask_details(each.content.details),
+            original=_mask_details(each.content.original) if each.content.original else None,
             address=addresses.get(each.content.details.household),
             matches=tuple(
-                _match_view(connection, principal, person)
+                _build_match_view(connection, principal, person)
                 for person in to_decide.get(each.update_id, Matches()).persons
             ),
             needs_choice=to_decide.get(each.update_id, Matches()).needs_choice,
@@ -131,20 +133,20 @@ def _views(
     )
 
 
-def _match_view(connection: Connection, principal: Principal, person: Person) -> NewcomerMatch:
+def _build_match_view(connection: Connection, principal: Principal, person: Person) -> NewcomerMatch:
     last = connection.execute(_LAST_HOME, {"person_id": person.person_id}).first()
-    home = None if last is None else rounds.home(connection, last[0])
+    home = None if last is None else rounds.find_home(connection, last[0])
     view = NewcomerMatch(
         person_id=person.person_id, address=None, has_left=bool(last and last[1]), phone=None
     )
-    if home is None or not carer(principal, community=home.community, grid=home.grid):
+    if home is None or not find_carer(principal, community=home.community, grid=home.grid):
         return view
-    address = rounds.addresses(connection, {home.household}).get(home.household)
-    return replace(view, address=address, phone=person.phone and masking.phone(person.phone))
+    address = rounds.load_addresses(connection, {home.household}).get(home.household)
+    return replace(view, address=address, phone=person.phone and masking.mask_phone(person.phone))
 
 
 def _log_access(database: Database, principal: Principal, views: Sequence[RegisterUpdateView]) -> None:
-    """Log the look for everybody on record whom an update may be about, with the numbers shown in full."""
+    """Log the access for everybody whom the updates may be about, including any unmasked numbers."""
     seen: dict[tuple[str, ...], set[UUID]] = {}
     for view in views:
         unmasked = ("id_number", "phone") if view.settled_at is None and principal.has(Role.CLERK) else ()
@@ -156,11 +158,11 @@ def _log_access(database: Database, principal: Principal, views: Sequence[Regist
         residents.log_access(database, principal, (), persons=persons, fields=shown)
 
 
-def _masked(details: UpdateDetails) -> UpdateDetails:
+def _mask_details(details: UpdateDetails) -> UpdateDetails:
     return replace(
         details,
-        phone=details.phone and masking.phone(details.phone),
-        id_number=details.id_number and masking.id_number(details.id_number),
+        phone=details.phone and masking.mask_phone(details.phone),
+        id_number=details.id_number and masking.mask_id_number(details.id_number),
     )
 
 

@@ -65,7 +65,7 @@ class RegisterUpdates(SealedStore[UUID, RegisterUpdate], table=updates, lock="UP
     block_bytes = 1024
 
 
-def updates_naming(
+def find_updates_about(
     connection: Connection, person_id: UUID, *, names: Collection[str], numbers: Collection[str]
 ) -> tuple[UUID, ...]:
     """Return the updates about a person, linked or not, given every name and number that they have had.
@@ -98,13 +98,13 @@ def updates_naming(
     )
 
 
-def update_notes(connection: Connection, person_id: UUID) -> tuple[HomeNote, ...]:
+def list_update_notes(connection: Connection, person_id: UUID) -> tuple[HomeNote, ...]:
     """Return what was handed in about a person, for their own data."""
     found = RegisterUpdates.read(connection, _OF_PERSON, {"person_id": person_id})
-    return tuple(HomeNote(at=each.submitted_at, text=_note_text(each)) for each in found)
+    return tuple(HomeNote(at=each.submitted_at, text=_format_note(each)) for each in found)
 
 
-def _note_text(update: RegisterUpdate) -> str:
+def _format_note(update: RegisterUpdate) -> str:
     details = update.content.details
     what = (_LABELS[each] for each in (details.kind, *details.needs))
     parts = (*what, str(details.on), details.phone, details.note, _LABELS[update.state])

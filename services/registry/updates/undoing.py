@@ -17,7 +17,7 @@ from contracts.registry.views.people import Relation
 from contracts.registry.views.updates import UpdateDetails
 from contracts.registry.views.updates import UpdateKind as Kind
 from services.registry.deleted_persons import Deletion, record_deletion
-from services.registry.residents.moves.handlers import members_of
+from services.registry.residents.moves.handlers import list_household_members
 from services.registry.residents.people import repository
 from services.registry.residents.people.correction import Correction
 from services.registry.residents.people.correction_handlers import correct_person
@@ -57,8 +57,8 @@ def undo(details: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> None:
             mark_occupied(details.household, uow)
         return
     person = uow.store(repository.PersonStore).get(details.person_id)
-    homes = repository.residences_of(uow.connection, details.person_id)
-    if person is None or not homes or not _still_holds(details, person, homes[0]):
+    homes = repository.lock_residences(uow.connection, details.person_id)
+    if person is None or not homes or not _is_still_in_effect(details, person, homes[0]):
         raise Conflict("the record has changed since; correct it on the person's page")
     if details.kind is Kind.DEATH:
         _correct(person, uow, remove=(Removable.DIED_ON,))
@@ -75,7 +75,7 @@ def undo(details: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> None:
         _restore_household(details.household, replaced, uow)
 
 
-def _still_holds(details: UpdateDetails, person: Person, latest: Residence) -> bool:
+def _is_still_in_effect(details: UpdateDetails, person: Person, latest: Residence) -> bool:
     if details.kind is Kind.DEATH:
         return person.died_on == details.on
     if details.kind is Kind.PHONE:
@@ -94,9 +94,9 @@ def _still_holds(details: UpdateDetails, person: Person, latest: Residence) -> b
 def _undo_arrival(
     person: Person, homes: list[Residence], details: UpdateDetails, replaced: Replaced, uow: UnitOfWork
 ) -> None:
-    given = {"id": person.person_id}
+    params = {"id": person.person_id}
     if replaced.is_new_person:
-        if uow.connection.scalar(_IS_IN_USE, {**given, "own_corrections": 1 if details.tenure else 0}):
+        if uow.connection.scalar(_IS_IN_USE, {**params, "own_corrections": 1 if details.tenure else 0}):
             raise Conflict(
                 "this person has signed in or is in other records by now; record a move out instead"
             )
@@ -108,13 +108,13 @@ def _undo_arrival(
     if replaced.had_home:
         _check_head(homes[1], uow)
     # Without a residence, deleting the person leaves the household's diary alone.
-    uow.connection.execute(_DELETE_RESIDENCE, given)
+    uow.connection.execute(_DELETE_RESIDENCE, params)
     if replaced.had_home:
         _reopen(homes[1], replaced, uow)
 
 
 def _restore_household(household: str, replaced: Replaced, uow: UnitOfWork) -> None:
-    members = members_of(uow.connection, household)
+    members = list_household_members(uow.connection, household)
     for each in members:
         if each.person_id in replaced.lone_hosts and each.facts.lives_alone is None:
             change_facts(each.person_id, uow, lives_alone=True)
@@ -130,7 +130,7 @@ def _restore_numbers(person: Person, details: UpdateDetails, replaced: Replaced,
 
 
 def _check_head(ended: Residence, uow: UnitOfWork) -> None:
-    if ended.relation is Relation.HEAD and repository.heads(uow.connection, [ended.household]):
+    if ended.relation is Relation.HEAD and repository.find_heads(uow.connection, [ended.household]):
         raise HeadKnown
 
 

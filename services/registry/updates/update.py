@@ -13,9 +13,9 @@ from contracts.registry.views.updates import UpdateDetails, UpdateState
 from contracts.registry.views.updates import UpdateKind as Kind
 from services.registry.residents.people import id_number
 from services.registry.residents.people.caller import parse_phone
-from services.registry.residents.people.documents import number_of
-from services.registry.residents.people.errors import UnfitPerson
-from services.registry.residents.people.person import Person, check
+from services.registry.residents.people.documents import normalise_number
+from services.registry.residents.people.errors import InvalidPerson
+from services.registry.residents.people.person import Person, check_person
 
 ARRIVALS = (Kind.MOVE_IN, Kind.BIRTH)
 
@@ -35,7 +35,10 @@ class Replaced(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Content(msgspec.Struct, frozen=True, kw_only=True):
-    """The encrypted part of an update. It includes the flat, which may be empty."""
+    """The encrypted part of an update.
+
+    It includes the flat, because an update may reveal that it is empty.
+    """
 
     details: UpdateDetails
     original: UpdateDetails | None = None
@@ -69,51 +72,65 @@ class RegisterUpdate(msgspec.Struct, frozen=True, kw_only=True):
         return details.household if (self.state, details.kind) == (UpdateState.WAITING, Kind.DEATH) else None
 
 
-def validate(given: UpdateDetails, *, demo: bool, today: date) -> UpdateDetails:
-    """Return the details that their kind uses, normalised. Raises: Invalid, UnfitPerson."""
-    if given.on > today:
+def validate(submitted: UpdateDetails, *, demo: bool, today: date) -> UpdateDetails:
+    """Validate and normalise an update's details, keeping only the fields that its kind uses.
+
+    Raises: Invalid, InvalidPerson.
+    """
+    if submitted.on > today:
         raise Invalid("choose the day on which it happened, today at the latest", field="on")
-    details = UpdateDetails(kind=given.kind, household=given.household, on=given.on, note=given.note.strip())
-    if given.kind is Kind.VACANCY:
+    details = UpdateDetails(
+        kind=submitted.kind, household=submitted.household, on=submitted.on, note=submitted.note.strip()
+    )
+    if submitted.kind is Kind.VACANCY:
         return details
-    person_id = None if given.kind in ARRIVALS else given.person_id
-    details = replace(details, name=normalise_name(given.name), person_id=person_id)
+    person_id = None if submitted.kind in ARRIVALS else submitted.person_id
+    details = replace(details, name=normalise_name(submitted.name), person_id=person_id)
     if not details.name and person_id is None:
-        raise UnfitPerson({"name": "required"})
-    if given.kind is Kind.PHONE or (given.kind is Kind.MOVE_IN and given.phone):
-        details = replace(details, phone=parse_phone(given.phone, demo=demo))
-    if given.kind is Kind.CARE_NEED:
-        if not given.needs:
+        raise InvalidPerson({"name": "required"})
+    if submitted.kind is Kind.PHONE or (submitted.kind is Kind.MOVE_IN and submitted.phone):
+        details = replace(details, phone=parse_phone(submitted.phone, demo=demo))
+    if submitted.kind is Kind.CARE_NEED:
+        if not submitted.needs:
             raise Invalid("choose at least one care need", field="needs")
-        return replace(details, needs=tuple(dict.fromkeys(given.needs)))
-    return _with_newcomer(details, given, demo=demo, today=today) if given.kind in ARRIVALS else details
+        return replace(details, needs=tuple(dict.fromkeys(submitted.needs)))
+    return (
+        _add_newcomer_details(details, submitted, demo=demo, today=today)
+        if submitted.kind in ARRIVALS
+        else details
+    )
 
 
-def _with_newcomer(details: UpdateDetails, given: UpdateDetails, *, demo: bool, today: date) -> UpdateDetails:
-    number, birthday = number_of(given.id_number), given.on if given.kind is Kind.BIRTH else given.birthday
+def _add_newcomer_details(
+    details: UpdateDetails, submitted: UpdateDetails, *, demo: bool, today: date
+) -> UpdateDetails:
+    number, birthday = (
+        normalise_number(submitted.id_number),
+        submitted.on if submitted.kind is Kind.BIRTH else submitted.birthday,
+    )
     if number:
-        if fault := id_number.fault_of(number, demo=demo, today=today):
-            raise UnfitPerson({"id_number": fault})
-        birthday = birthday or id_number.birthday_of(number)
+        if fault := id_number.find_fault(number, demo=demo, today=today):
+            raise InvalidPerson({"id_number": fault})
+        birthday = birthday or id_number.extract_birthday(number)
     details = replace(
-        details, id_number=number, birthday=birthday, relation=given.relation, tenure=given.tenure
+        details, id_number=number, birthday=birthday, relation=submitted.relation, tenure=submitted.tenure
     )
     if birthday is not None:
-        check(newcomer(details, UUID(int=0)), demo=demo, today=today)
+        check_person(build_newcomer(details, UUID(int=0)), demo=demo, today=today)
         if birthday > details.on:
-            raise UnfitPerson({"birthday": "out_of_range"})
+            raise InvalidPerson({"birthday": "out_of_range"})
     return details
 
 
-def anonymised(details: UpdateDetails) -> UpdateDetails:
+def anonymise(details: UpdateDetails) -> UpdateDetails:
     """Return the details without anything about the person."""
     return UpdateDetails(kind=details.kind, household=details.household, on=details.on)
 
 
-def newcomer(details: UpdateDetails, person_id: UUID) -> Person:
-    """Return the person who moves in or is born. Raises: UnfitPerson without a birthday."""
+def build_newcomer(details: UpdateDetails, person_id: UUID) -> Person:
+    """Return the person who moves in or is born. Raises: InvalidPerson without a birthday."""
     if details.birthday is None:
-        raise UnfitPerson({"birthday": "required"})
+        raise InvalidPerson({"birthday": "required"})
     return Person(
         person_id=person_id,
         name=details.name,

@@ -21,8 +21,8 @@ from contracts.tables import TableChoice
 from gateway import emergencies
 from gateway.site import news
 from gateway.tickets import dangers, importing, plan, results, sheet
-from services.registry.places.calendar.queries import view
-from services.registry.residents.imports.sample import workbook_of
+from services.registry.places.calendar.queries import build_year_view
+from services.registry.residents.imports.sample import build_workbook
 from tests.component.gateway.test_ticket_sheets import one, read
 from tests.component.registry.test_tables import a_workbook, fault, saved, table, texts
 from tests.support.ledger import untidy_ledger
@@ -151,7 +151,7 @@ def test_working_days_are_counted_from_the_report_by_the_calendar(monkeypatch, l
         if not isinstance(query, GetCalendarYear):
             return others(query)
         holidays = (date(2026, 5, 1),) if query.year == 2026 else ()
-        return view(Year(year=query.year, holidays=holidays), hours="09:00-17:00")
+        return build_year_view(Year(year=query.year, holidays=holidays), hours="09:00-17:00")
 
     others = importing.send_query
     monkeypatch.setattr(importing, "send_query", ask)
@@ -215,7 +215,7 @@ def test_numbers_of_accounts_and_equipment_stay_in_a_ticket(text, kept):
 
 def test_characters_that_xml_forbids_break_no_workbook_and_no_feed():
     text, feed = "甲\x0b\ufffe\uffff\ud800乙", ET.Element("feed")
-    for content, at in ((results.list_of({text: ()}), "A2"), (workbook_of("表", [[text]]), "A1")):
+    for content, at in ((results.list_of({text: ()}), "A2"), (build_workbook("表", [[text]]), "A1")):
         assert load_workbook(io.BytesIO(content)).worksheets[0][at].value == "甲乙"
     news._add_text_elements(feed, title=text)
     assert feed.findtext("title") == "甲乙"

@@ -13,8 +13,8 @@ from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.place import Place
 from services.registry.places.reference import communities
 from services.registry.places.reference.adding import Tree
-from services.registry.places.reference.errors import UnfitReference
-from services.registry.places.reference.tables import table_of
+from services.registry.places.reference.errors import InvalidReference
+from services.registry.places.reference.tables import read_reference_table
 
 TODAY = date(2026, 3, 2)
 DISTRICT = Place(
@@ -81,9 +81,9 @@ VARIANTS = {
 def added(content, known=(DISTRICT,)):
     tree = Tree({each.code: each for each in known}, TODAY)
     try:
-        return list(communities.places_of(communities.entries_of(table_of(content)), tree))
+        return list(communities.build_places(communities.parse_entries(read_reference_table(content)), tree))
     except ReferenceDataError as error:
-        raise UnfitReference.because(error) from error
+        raise InvalidReference.from_error(error) from error
 
 
 def told(places):
@@ -107,7 +107,7 @@ def test_a_grid_of_any_name_is_found_again(grid):
     first = added(content)
     assert len(first) == 2
     assert added(content, [DISTRICT, *first]) == []
-    assert added(communities.text_of(first).encode(), [DISTRICT, *first]) == []
+    assert added(communities.format_csv(first).encode(), [DISTRICT, *first]) == []
 
 
 @pytest.mark.parametrize(
@@ -162,4 +162,4 @@ def test_a_refusal_does_not_quote_people_as_columns(content):
     ],
 )
 def test_columns_whose_content_is_not_kept_are_named(content, unused):
-    assert communities.unused_columns(table_of(content.encode())) == unused
+    assert communities.list_unused_columns(read_reference_table(content.encode())) == unused

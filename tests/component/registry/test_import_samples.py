@@ -17,11 +17,11 @@ from chassis.tables.reader import Table, read
 from contracts.registry.views.people import ImportKind
 from ops.commands.people import sample_
 from services.registry.residents.imports import units
-from services.registry.residents.imports.addresses.placing import Written, place
+from services.registry.residents.imports.addresses.placing import Written, resolve_homes
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import ADDRESS, LAYOUTS
 from services.registry.residents.imports.newcomer import parse_newcomer
-from services.registry.residents.imports.sample import sample
+from services.registry.residents.imports.sample import build_sample
 from tests.unit.registry.test_addresses import a_directory
 
 TODAY = date(2026, 6, 1)
@@ -34,7 +34,7 @@ def table(kind: ImportKind, content: bytes) -> Table:
 
 def filled_in(kind: ImportKind) -> bytes:
     """Return the sample with its examples where people fill it in."""
-    book = load_workbook(io.BytesIO(sample(kind)))
+    book = load_workbook(io.BytesIO(build_sample(kind)))
     empty, explained = book.worksheets
     columns = list(explained.iter_rows(min_row=2, values_only=True))
     for example in (3, 4):
@@ -47,7 +47,7 @@ def filled_in(kind: ImportKind) -> bytes:
 @KINDS
 def test_the_examples_of_a_sample_are_never_imported_by_mistake(kind: ImportKind) -> None:
     with pytest.raises(InvalidFile) as refusal:
-        table(kind, sample(kind))
+        table(kind, build_sample(kind))
     assert refusal.value.fields == {"file": "no_rows"}
 
 
@@ -57,7 +57,7 @@ def test_a_sample_is_read_column_by_column_once_it_is_filled_in(kind: ImportKind
     assert len(found.lines) == 2
     assert None not in [column.name for column in found.columns]
     rows = {line.number: Written._make(line.text(name) or "" for name in ADDRESS) for line in found.lines}
-    (home,) = set(place(rows, a_directory(), faults, community=None).values())
+    (home,) = set(resolve_homes(rows, a_directory(), faults, community=None).values())
     lines = [
         line._replace(cells={**line.cells, "code": Cell(home), "household": Cell(home)})
         for line in found.lines
@@ -73,7 +73,7 @@ def test_a_sample_is_read_column_by_column_once_it_is_filled_in(kind: ImportKind
 
 @KINDS
 def test_the_columns_of_a_sample_keep_every_digit(kind: ImportKind) -> None:
-    sheet: Worksheet = load_workbook(io.BytesIO(sample(kind))).worksheets[0]
+    sheet: Worksheet = load_workbook(io.BytesIO(build_sample(kind))).worksheets[0]
     assert {sheet.column_dimensions[cell.column_letter].number_format for cell in sheet[1]} == {"@"}
 
 
@@ -87,13 +87,13 @@ def test_a_sample_explains_columns_that_are_read() -> None:
 
 @KINDS
 def test_a_sample_names_no_place_of_the_demo(kind: ImportKind) -> None:
-    assert not re.search("c0[1-5]|阳泉|四矿|矿区|0303", str(table_of(io.BytesIO(sample(kind)))))
+    assert not re.search("c0[1-5]|阳泉|四矿|矿区|0303", str(table_of(io.BytesIO(build_sample(kind)))))
 
 
 def test_the_machine_writes_the_same_table(tmp_path: Path) -> None:
     path = tmp_path / "units.xlsx"
     done = CliRunner().invoke(sample_, [str(path), "--kind", "units"])
-    assert (done.exit_code, table_of(path)) == (0, table_of(io.BytesIO(sample(ImportKind.UNITS))))
+    assert (done.exit_code, table_of(path)) == (0, table_of(io.BytesIO(build_sample(ImportKind.UNITS))))
 
 
 def table_of(file: Path | io.BytesIO) -> list[tuple[object, ...]]:

@@ -13,10 +13,10 @@ from openpyxl import Workbook
 from chassis.tables.reader import read
 from contracts.details import detail_of
 from contracts.registry.views.people import ImportKind
-from services.registry.places.calendar.notice import notice_of
+from services.registry.places.calendar.notice import parse_notice
 from services.registry.places.organisation.errors import ReferenceDataError
-from services.registry.places.reference.errors import UnfitReference
-from services.registry.places.reference.tables import definitions_of, table_of
+from services.registry.places.reference.errors import InvalidReference
+from services.registry.places.reference.tables import parse_definitions, read_reference_table
 from services.registry.residents.imports import units
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
@@ -60,9 +60,11 @@ SAMPLES: dict[str, Rows] = {
 def imported(kind: str, content: bytes) -> Any:
     """Return what a file means, without the numbers of its rows."""
     if kind == "calendar":
-        return notice_of(content)
+        return parse_notice(content)
     if kind not in list(ImportKind):
-        return list(definitions_of(table_of(content), on=TODAY, known=lambda *_: None).values())
+        return list(
+            parse_definitions(read_reference_table(content), on=TODAY, known=lambda *_: None).values()
+        )
     faults, table = Faults(), read(content, LAYOUTS[ImportKind(kind)], max_rows=10, max_bytes=100_000)
     if kind == "units":
         found = [
@@ -143,16 +145,20 @@ def test_a_cell_of_reference_data_that_cannot_be_read_is_named_in_words(
     column: str, cell: str, english: str, chinese: str
 ) -> None:
     with pytest.raises(ReferenceDataError) as refusal:
-        definitions_of(table_of(f"code,{column}\nc01-g09,{cell}\n".encode()), on=TODAY, known=lambda *_: None)
-    told = UnfitReference.because(refusal.value)
+        parse_definitions(
+            read_reference_table(f"code,{column}\nc01-g09,{cell}\n".encode()), on=TODAY, known=lambda *_: None
+        )
+    told = InvalidReference.from_error(refusal.value)
     assert f"row 2, {english}" in detail_of(told.code, str(told), told.fields, chinese=False)
     assert chinese in detail_of(told.code, str(told), told.fields, chinese=True)
 
 
 def test_a_row_of_reference_data_is_named_in_both_languages() -> None:
     with pytest.raises(ReferenceDataError) as refusal:
-        definitions_of(table_of("code,zh\nc01-g09,九\n".encode()), on=TODAY, known=lambda *_: None)
-    told = UnfitReference.because(refusal.value)
+        parse_definitions(
+            read_reference_table("code,zh\nc01-g09,九\n".encode()), on=TODAY, known=lambda *_: None
+        )
+    told = InvalidReference.from_error(refusal.value)
     assert detail_of(told.code, str(told), told.fields, chinese=True).startswith(
         "第2行：还没有编码为 c01-g09 的地点"
     )

@@ -28,7 +28,7 @@ from services.intake import service as intake_service
 from services.intake.case import seal
 from services.registry import service as registry_service
 from services.registry.privacy.erasures import PersonsToErase
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,
@@ -96,14 +96,14 @@ def services(intake, database, monkeypatch, tmp_path):
     monkeypatch.setenv("QIAOTOU_PERIOD_KEYS", str(tmp_path / "keys.json"))
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"1:{'1' * 64}")
     monkeypatch.setenv("QIAOTOU_INDEX_KEY", "a" * 64)
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
     intake.commands = intake_service.COMMANDS
     with (
         closing(patient_database(database("registry"), source="registry")) as registry,
         closing(patient_database(database("dispatch"), source="dispatch")) as dispatch,
     ):
         yield Services(intake=intake.database, registry=registry, dispatch=dispatch)
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
 
 
 def do(intake, command, by, **fields):
@@ -297,7 +297,7 @@ def test_an_interrupted_erasure_is_finished_and_a_restore_repeats_it(intake, ser
     change(intake, ";".join(map(restoring.format, tables)))
     services.in_registry("DELETE FROM recorded_erasure")
     services.files.clear()
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
     assert view(intake, case).text == TEXT
     services.erase()
     assert (view(intake, case), services.read(ListErasures(case_id=case.case_id))) == erased

@@ -16,8 +16,8 @@ from ops.admin import accounts
 from ops.admin.accounts import AccountAdmin
 from ops.commands.account import commands
 from services.registry import demo
-from services.registry.accounts.passwords import passwords
-from services.registry.residents.people.settings import person_settings
+from services.registry.accounts.passwords import get_password_hasher
+from services.registry.residents.people.settings import get_person_settings
 from tests.integration.registry.staffing import accept, sign_in
 from tests.support.patience import patient_database
 
@@ -56,7 +56,7 @@ class District:
 
     def session_of(self, login: str) -> Session:
         account = Account(
-            account_id=str(demo.account_id_of(login)),
+            account_id=str(demo.derive_account_id(login)),
             display_name=login,
             roles=("clerk",),
             community=None,
@@ -75,14 +75,14 @@ def district(database: Callable[[str], str], monkeypatch: pytest.MonkeyPatch) ->
     monkeypatch.setattr(accounts, "CACHED_S", 0)
     for name, value in ENVIRONMENT.items():
         monkeypatch.setenv(name, value)
-    for cached in (passwords, person_settings):
+    for cached in (get_password_hasher, get_person_settings):
         cached.cache_clear()
     made = District({service: database(service) for service in ("registry", "gateway")})
     seed_demo(made.registry, mode="test", district="140303")
     yield made
     made.registry.close()
     made.gateway.close()
-    for cached in (passwords, person_settings):
+    for cached in (get_password_hasher, get_person_settings):
         cached.cache_clear()
 
 

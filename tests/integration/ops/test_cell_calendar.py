@@ -20,7 +20,7 @@ from ops.commands.calendar import load, show
 from ops.errors import OperatorError
 from services.dispatch.responsibility.handlers import EVENTS as DISPATCH
 from services.intake.reference.handlers import EVENTS as INTAKE
-from services.registry.places.calendar.published import known_years
+from services.registry.places.calendar.published import list_known_years
 from tests.support.messages import an_event
 from tests.support.patience import patient_database
 
@@ -142,7 +142,7 @@ def test_a_cell_that_is_away_is_named_in_one_sentence() -> None:
 
 def test_the_doctor_says_which_years_are_published_and_whether_they_have_arrived(district: District) -> None:
     district.move_clock(datetime(2026, 11, 30, 15, 59, tzinfo=UTC))
-    years = known_years()
+    years = list_known_years()
     district.calendar.load(years)
     district.tell("intake", *years)
     district.tell("dispatch", *years[:-3])
@@ -164,7 +164,7 @@ def test_the_doctor_misses_a_year_that_is_needed_and_not_published(
     district: District, now: datetime, needed: str
 ) -> None:
     district.move_clock(now)
-    district.calendar.load(known_years())
+    district.calendar.load(list_known_years())
     finding = doctor.check_calendar(district.calendar, mode="production")
     assert finding.verdict == doctor.WARN
     assert f"{needed} is needed now" in finding.text

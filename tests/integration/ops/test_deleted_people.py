@@ -28,7 +28,7 @@ from ops.servers.servers import Servers
 from services.registry.privacy.deletion import delete_person, reapply_deletions
 from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import reads
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.service import COMMANDS
 from tests.integration.ops.test_recovery import databases_of, tell
 from tests.integration.ops.test_recovery import rows as rows_of
@@ -51,11 +51,11 @@ def registry_of(cell: Cell, servers: Servers) -> Iterator[Database]:
     with pytest.MonkeyPatch.context() as patch:
         for name, value in (build_person_key_variables(cell) | {"QIAOTOU_MODE": "test"}).items():
             patch.setitem(os.environ, name, value)
-        person_settings.cache_clear()
+        get_person_settings.cache_clear()
         database = patient_database(servers.databases.url("registry"), source="registry")
         yield database
         database.close()
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
 
 
 def let_pass(database: Database, time: timedelta) -> None:
@@ -67,8 +67,8 @@ def let_pass(database: Database, time: timedelta) -> None:
 
 def holders(database: Database) -> list[UUID]:
     with database.reading() as connection:
-        indexes = person_settings().vault.list_person_indexes(PHONE, column="phone")
-        return list(reads.with_number(connection, indexes))
+        indexes = get_person_settings().vault.list_person_indexes(PHONE, column="phone")
+        return list(reads.find_by_number(connection, indexes))
 
 
 @pytest.fixture
@@ -120,7 +120,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
     Restore(third, QUIET).run(out, copy)
     with databases_of(third) as theirs, registry_of(third, theirs) as restored:
         ((name, phone_index),) = rows(restored, "SELECT name, phone_index FROM person")
-        vault = person_settings().vault
+        vault = get_person_settings().vault
         with pytest.raises(UnsealableError, match="destroyed"):
             vault.open(bytes(name), ColumnRef("person", asked.person_id, "name"))
         known = {*vault.list_person_indexes(PHONE, column="phone"), vault.index(PHONE, column="phone")}
@@ -156,7 +156,7 @@ def test_a_backup_whose_key_is_gone_brings_people_back_nameless(cells: tuple[Cel
         left = "SELECT FROM person UNION SELECT FROM residence UNION SELECT FROM noted_caller"
         assert rows(restored, left) == []
         [(agreement, contact)] = rows(restored, "SELECT agreement_id, contact FROM agreement")
-        vault = person_settings().vault
+        vault = get_person_settings().vault
         assert vault.open(bytes(contact), ColumnRef("agreement", agreement, "contact")) == "—"
         # Nothing unreadable is left, and a younger backup would not lose these people.
         assert reseal(restored) == 0
@@ -170,7 +170,7 @@ def test_a_backup_whose_key_is_gone_brings_people_back_nameless(cells: tuple[Cel
 
 def write_sealed_rows(registry: Database) -> None:
     """Write a caller, who is personal data, and an agreement, which only names a contact."""
-    row, seal = uuid4(), person_settings().vault.seal
+    row, seal = uuid4(), get_person_settings().vault.seal
     with registry.engine.begin() as connection:
         connection.exec_driver_sql(
             "INSERT INTO agreement (agreement_id, community, state, unit, contact, starts_on, ends_on, "

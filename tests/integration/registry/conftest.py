@@ -5,8 +5,8 @@ import pytest
 from chassis.data.engine import Database
 from demo.district.seed import seed as seed_demo
 from ops.servers.databases import Databases
-from services.registry.accounts.passwords import passwords
-from services.registry.residents.people.settings import person_settings
+from services.registry.accounts.passwords import get_password_hasher
+from services.registry.residents.people.settings import get_person_settings
 from tests.integration.registry.delivering import box  # noqa: F401 - a fixture is found by its name here
 from tests.support.patience import patient_database
 from tests.support.places import seed_with_places
@@ -28,9 +28,9 @@ def _cheap_passwords() -> Iterator[None]:
     """Let a hash cost next to nothing."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("QIAOTOU_ARGON2", "1,8,1")
-        passwords.cache_clear()
+        get_password_hasher.cache_clear()
         yield
-    passwords.cache_clear()
+    get_password_hasher.cache_clear()
 
 
 @pytest.fixture(autouse=True, scope="session")
@@ -40,9 +40,9 @@ def _keys() -> Iterator[None]:
         patch.setenv("QIAOTOU_SEALING_KEYS", f"1:{'1' * 64}")
         patch.setenv("QIAOTOU_INDEX_KEY", "a" * 64)
         patch.setenv("QIAOTOU_MODE", "test")
-        person_settings.cache_clear()
+        get_person_settings.cache_clear()
         yield
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
 
 
 @pytest.fixture(scope="session")

@@ -5,15 +5,15 @@ from pathlib import Path
 
 import pytest
 
-from services.registry.accounts.codes.sink import sink
+from services.registry.accounts.codes.sink import get_sink
 from services.registry.messaging import sender
-from services.registry.messaging.delivery.settings import delivery_settings
+from services.registry.messaging.delivery.settings import get_delivery_settings
 from tests.support.mailbox import Mailbox, mailbox
 from tests.support.tls import certificate
 
 
 def forget_settings() -> None:
-    for cached in (delivery_settings, sender.clients, sink):
+    for cached in (get_delivery_settings, sender.get_clients, get_sink):
         cached.cache_clear()
 
 

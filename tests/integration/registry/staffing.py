@@ -24,7 +24,9 @@ from services.registry.accounts import invitations, queries, staff_queries
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, answer_of, data_of, sent
 
-OPERATOR = Principal(subject=str(demo.account_id_of("operator")), roles=frozenset({Role.OPERATOR}), scope={})
+OPERATOR = Principal(
+    subject=str(demo.derive_account_id("operator")), roles=frozenset({Role.OPERATOR}), scope={}
+)
 BY_OPERATOR = Context(principal=OPERATOR, correlation_id="t")
 NOBODY = Context(correlation_id="t")
 SITE = "https://qiaotou.district.example/"
@@ -93,7 +95,7 @@ def today(database: Database) -> date:
 
 
 def history(database: Database, account_id: UUID) -> list[str]:
-    found = staff_queries.account_history(database, OPERATOR, GetAccountHistory(account_id=account_id))
+    found = staff_queries.get_account_history(database, OPERATOR, GetAccountHistory(account_id=account_id))
     return [each.action.value for each in found.items]
 
 

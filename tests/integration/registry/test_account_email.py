@@ -7,7 +7,7 @@ from chassis.data.engine import Database
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.registry.queries.accounts import GetAccountEmail, SetAccountEmail
 from contracts.registry.views.accounts import AccountEmail
-from services.registry.accounts.email_addresses import account_email, set_account_email
+from services.registry.accounts.email_addresses import get_account_email, set_account_email
 from services.registry.messaging import sender
 from services.registry.messaging.delivery.message import Channel
 from tests.integration.registry.staffing import BY_OPERATOR, employ, history, sign_in
@@ -25,7 +25,7 @@ def put(database: Database, account_id: UUID, email: str | None, by: Context = B
 
 
 def get(database: Database, account_id: UUID, by: Context = BY_OPERATOR) -> AccountEmail:
-    return account_email(database, by, GetAccountEmail(account_id=account_id))
+    return get_account_email(database, by, GetAccountEmail(account_id=account_id))
 
 
 def test_messages_go_to_the_corrected_address_until_it_is_removed(staffed: Database, box: Mailbox) -> None:

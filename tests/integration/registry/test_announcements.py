@@ -19,8 +19,8 @@ from contracts.registry.queries.announcements import (
 from contracts.vocabulary import CourtyardNews
 from services.registry.messaging import sender as delivery
 from services.registry.messaging.announcements import handlers, queries
-from services.registry.messaging.announcements.allowance import allowances_on
-from services.registry.messaging.preview import preview
+from services.registry.messaging.announcements.allowance import list_allowances
+from services.registry.messaging.preview import preview_announcement
 from services.registry.service import EVENTS
 from tests.contract.samples.incidents import TOLD
 from tests.integration.registry.delivering import configure
@@ -73,7 +73,7 @@ def recipients(town, *, over):
 
 
 def test_places_that_overlap_tell_each_person_once_and_the_text_stays_off_the_bus(town, monkeypatch):
-    monkeypatch.setattr(handlers, "AT_ONCE", 3)
+    monkeypatch.setattr(handlers, "BATCH_SIZE", 3)
     assert announce(town, DOORWAY, "c02-g01")["persons"] == 4
     assert recipients(town, over=False) == [MOTHER, SON, NEIGHBOUR, FAR]
     assert "停水".encode() not in b"".join(bytes(body) for (body,) in rows(town, "SELECT body FROM outbox"))
@@ -125,7 +125,7 @@ def test_a_community_announces_within_its_own_places_and_ends_only_its_own(town)
     assert do(town, warning)[0]["code"] == "forbidden"
     assert announce(town, DOORWAY, "c02", by=CLERK)["persons"] == 4
     listed = [
-        queries.announcements(town, by, ListAnnouncements()) for by in (COMMITTEE, DISPATCHER, FOREIGNER)
+        queries.list_announcements(town, by, ListAnnouncements()) for by in (COMMITTEE, DISPATCHER, FOREIGNER)
     ]
     assert [len(each.items) for each in listed] == [1, 1, 0]
     assert end(town, FOREIGNER)["code"] == "not_found"
@@ -153,10 +153,10 @@ def test_beyond_the_months_allowance_an_announcement_goes_without_text_messages(
         )
     delivery.send_due(town, SMS)
     assert [json.loads(each["TemplateParam"]) for each in provider.sent] == [{"text": "停水"}]
-    shown = preview(town, CLERK, PreviewAnnouncement(places=(DOORWAY,), text=TEXT))
+    shown = preview_announcement(town, CLERK, PreviewAnnouncement(places=(DOORWAY,), text=TEXT))
     assert (shown.texts, shown.texts_left, shown.sms, shown.unreached) == (4, 3, None, 2)
     with town.reading() as connection:
-        assert allowances_on(connection, date(2099, 1, 1))["c02"].left == 7
+        assert list_allowances(connection, date(2099, 1, 1))["c02"].left == 7
 
 
 def test_an_announcement_goes_only_to_known_places(town):
@@ -168,13 +168,13 @@ def test_a_resident_reads_what_they_were_told_and_nothing_else(town):
     for person_id, texts in ((SON, [TEXT]), (FAR, [])):
         resident = Principal(subject=str(person_id), roles=frozenset({"resident"}))
         assert [
-            each.text for each in queries.announcements(town, resident, ListAnnouncements()).items
+            each.text for each in queries.list_announcements(town, resident, ListAnnouncements()).items
         ] == texts
 
 
 def test_a_shared_phone_gets_once_what_the_preview_has_shown(town, provider):
     told(town)
-    shown = preview(town, DISPATCHER, PreviewAnnouncement(places=(DOORWAY,), text=TEXT))
+    shown = preview_announcement(town, DISPATCHER, PreviewAnnouncement(places=(DOORWAY,), text=TEXT))
     assert (shown.households, shown.persons, shown.unreached, len(shown.sms)) == (2, 3, 1, 35)
     announce(town, DOORWAY)
     hear(
@@ -240,7 +240,7 @@ def test_a_warning_that_still_waits_for_the_vendor_does_not_follow_its_end(town,
 
 
 def in_public(town, place=None):
-    found = queries.public_announcements(town, ListPublicAnnouncements(place=place))
+    found = queries.list_public_announcements(town, ListPublicAnnouncements(place=place))
     return [each.text for each in found.items]
 
 
@@ -277,5 +277,7 @@ def test_the_preview_of_a_warning_follows_the_vendors_templates(
             "QIAOTOU_SMS_TEMPLATES": "announcement.danger=20",
         }
         configure(monkeypatch, wechat.variables | sms.variables | templates)
-        shown = preview(town, DISPATCHER, PreviewAnnouncement(places=(DOORWAY,), text=GAS, danger=True))
+        shown = preview_announcement(
+            town, DISPATCHER, PreviewAnnouncement(places=(DOORWAY,), text=GAS, danger=True)
+        )
     assert (shown.wechat, shown.wechat_shortened, shown.sms) == (lines, is_shortened, "")

@@ -13,8 +13,8 @@ from contracts.registry.queries.reference import GetCalendarYear
 from services.registry import metrics, seed
 from services.registry.places.calendar import repository
 from services.registry.places.calendar.handlers import load_years, measure_unpublished
-from services.registry.places.calendar.published import known_years, published_year
-from services.registry.places.calendar.queries import calendar_year
+from services.registry.places.calendar.published import list_known_years, load_published_year
+from services.registry.places.calendar.queries import get_calendar_year
 from tests.support.messages import rows, sent
 
 pytestmark = pytest.mark.usefixtures("published_until_2026")
@@ -45,7 +45,7 @@ def test_a_cell_begins_with_every_year_that_the_package_knows(founded: Database)
 
 def test_what_is_told_of_a_year_is_what_differs_from_monday_to_friday(founded: Database) -> None:
     (event,) = (each for each in sent(founded) if each.subject == "calendar:2012")
-    year, published = decode_data(event.data, CalendarPublished), published_year(2012)
+    year, published = decode_data(event.data, CalendarPublished), load_published_year(2012)
     assert (year.holidays, year.working_weekends) == (published.holidays, published.working_weekends)
     assert (year.version, event.orderingkey) == (published.version, "calendar:2012")
     assert rows(founded, "SELECT version FROM calendar_year WHERE year = 2012") == [(year.version,)]
@@ -63,28 +63,30 @@ def test_seeding_again_leaves_what_was_loaded_by_hand(founded: Database) -> None
     corrected = Year(year=2012, holidays=(date(2012, 6, 22),))
     load_years(founded, [corrected])
     seeded(founded)
-    assert calendar_year(founded, GetCalendarYear(year=2027)).holidays == NOTICE.holidays
-    assert calendar_year(founded, GetCalendarYear(year=2012)).holidays == corrected.holidays
+    assert get_calendar_year(founded, GetCalendarYear(year=2027)).holidays == NOTICE.holidays
+    assert get_calendar_year(founded, GetCalendarYear(year=2012)).holidays == corrected.holidays
 
 
 def test_seeding_settles_a_year_that_was_provisional(database: Database) -> None:
     load_years(database, [Year(year=2026, provisional=True)])
     seeded(database)
-    assert calendar_year(database, GetCalendarYear(year=2026)).holidays == published_year(2026).holidays
+    assert (
+        get_calendar_year(database, GetCalendarYear(year=2026)).holidays == load_published_year(2026).holidays
+    )
 
 
 def test_seeding_gives_the_statutory_holidays_to_a_provisional_year_without_any(database: Database) -> None:
     load_years(database, [Year(year=2027, provisional=True)])
     seeded(database)
     seeded(database)
-    assert date(2027, 1, 1) in calendar_year(database, GetCalendarYear(year=2027)).holidays
+    assert date(2027, 1, 1) in get_calendar_year(database, GetCalendarYear(year=2027)).holidays
     assert told(database, [2027]) == [(1, 2027, True), (2, 2027, True)]
 
 
 def test_loading_all_years_replaces_what_differs_and_no_notice_by_a_guess(founded: Database) -> None:
     load_years(founded, [NOTICE, Year(year=2012)])
-    assert [each.year for each in load_years(founded, known_years())] == [2012]
-    assert not calendar_year(founded, GetCalendarYear(year=2027)).provisional
+    assert [each.year for each in load_years(founded, list_known_years())] == [2012]
+    assert not get_calendar_year(founded, GetCalendarYear(year=2027)).provisional
 
 
 def test_loads_at_once_tell_once(database: Database) -> None:
@@ -96,8 +98,8 @@ def test_loads_at_once_tell_once(database: Database) -> None:
 
 def test_a_year_is_shown_and_one_that_nobody_has_loaded_is_provisional(founded: Database) -> None:
     of_2012, of_2099 = (
-        calendar_year(founded, GetCalendarYear(year=2012)),
-        calendar_year(founded, GetCalendarYear(year=2099)),
+        get_calendar_year(founded, GetCalendarYear(year=2012)),
+        get_calendar_year(founded, GetCalendarYear(year=2099)),
     )
     assert (of_2012.provisional, of_2012.working_days) == (False, 249)
     assert (of_2099.provisional, of_2099.holidays[0], of_2099.working_weekends) == (
@@ -110,7 +112,7 @@ def test_a_year_is_shown_and_one_that_nobody_has_loaded_is_provisional(founded: 
 @pytest.mark.parametrize("year", [0, -1, 1948, 2200, 10**30])
 def test_a_year_that_is_none_is_not_found(database: Database, year: int) -> None:
     with pytest.raises(NotFound):
-        calendar_year(database, GetCalendarYear(year=year))
+        get_calendar_year(database, GetCalendarYear(year=year))
 
 
 def test_operators_are_reminded_of_the_next_year_from_december_on(founded, monkeypatch) -> None:

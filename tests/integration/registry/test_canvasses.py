@@ -32,7 +32,7 @@ from services.registry.care.canvasses.repository import Targets
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.own_data import get_own_record
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from tests.integration.registry.test_imports import NEXT_DOOR
 from tests.integration.registry.test_people import CLERK, FOREIGNER, do, everything, flower, refused
 from tests.integration.registry.test_rounds import GRID, NEIGHBOUR, WORKER, a_worker, planned
@@ -242,12 +242,12 @@ class TestRunningCanvass:
         try:
             for keys in (f"1:{'1' * 64},2:{'2' * 64}", f"2:{'2' * 64}"):
                 monkeypatch.setenv("QIAOTOU_SEALING_KEYS", keys)
-                person_settings.cache_clear()
+                get_person_settings.cache_clear()
                 reseal(estate)
             assert running(estate) == (before,)
         finally:
             monkeypatch.undo()
-            person_settings.cache_clear()
+            get_person_settings.cache_clear()
 
     def test_its_retention_rule_takes_the_targets_along(self, estate: Database) -> None:
         assert [each.since for each in RETENTION if each.table == "canvass"] == ["started_at"]

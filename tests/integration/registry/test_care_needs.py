@@ -24,8 +24,12 @@ from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.own_data import get_own_record, hand_out_record
 from services.registry.residents.people.correction_handlers import list_corrections
 from services.registry.residents.people.fact_handlers import reveal_facts
-from services.registry.residents.people.settings import person_settings
-from services.registry.residents.property.buildings import BuildingRecords, blank_record, building_facts
+from services.registry.residents.people.settings import get_person_settings
+from services.registry.residents.property.buildings import (
+    BuildingRecords,
+    get_building_facts,
+    make_blank_record,
+)
 from tests.integration.registry.test_people import (
     CLERK,
     COMMITTEE,
@@ -56,7 +60,7 @@ def facts_of(database: Database, person_id: UUID) -> PersonFacts:
 
 
 def building(database: Database, by: Principal = CLERK) -> BuildingFacts:
-    return building_facts(database, by, GetBuildingFacts(place=BUILDING))
+    return get_building_facts(database, by, GetBuildingFacts(place=BUILDING))
 
 
 def test_facts_survive_corrections_a_return_and_empty_cells(estate: Database) -> None:
@@ -107,12 +111,12 @@ def test_rotation_fills_older_rows_and_keeps_all_facts(
     try:
         for keys in (f"1:{'1' * 64},2:{'2' * 64}", f"2:{'2' * 64}"):
             monkeypatch.setenv("QIAOTOU_SEALING_KEYS", keys)
-            person_settings.cache_clear()
+            get_person_settings.cache_clear()
             reseal(estate)
         assert (facts_of(estate, person).lives_alone, building(estate).vacant) == (True, (HOME,))
     finally:
         monkeypatch.undo()
-        person_settings.cache_clear()
+        get_person_settings.cache_clear()
 
 
 def test_only_the_own_service_centre_keeps_premises(estate: Database) -> None:
@@ -127,7 +131,7 @@ def test_only_the_own_service_centre_keeps_premises(estate: Database) -> None:
 
 
 def test_a_flat_is_empty_until_somebody_moves_in_or_the_mark_is_removed(estate: Database) -> None:
-    record = replace(blank_record(BUILDING), vacant=dict.fromkeys((HOME, NEXT_DOOR), date(2020, 1, 1)))
+    record = replace(make_blank_record(BUILDING), vacant=dict.fromkeys((HOME, NEXT_DOOR), date(2020, 1, 1)))
     with estate.writing(AS_CLERK) as uow:
         uow.store(BuildingRecords).put(record.record_id, record)
     flower(estate, since=date(2021, 1, 1))

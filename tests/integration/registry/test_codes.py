@@ -22,10 +22,10 @@ from contracts.vocabulary import Role, RollKind
 from demo.district.people import derive_person_id
 from services.registry.accounts import queries as accounts
 from services.registry.accounts.codes import queries
-from services.registry.accounts.codes.sink import sink
+from services.registry.accounts.codes.sink import get_sink
 from services.registry.messaging.delivery.message import Channel
 from services.registry.messaging.delivery.settings import read
-from services.registry.messaging.notices.contacts import contacts_of, record_reach_changes
+from services.registry.messaging.notices.contacts import load_contacts, record_reach_changes
 from services.registry.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, data_of, rows, sent
 from tests.unit.registry.neighbours import an_id_number, moving, registering
@@ -42,10 +42,10 @@ CHILDS_NUMBER = an_id_number(date(2004, 3, 2), 17)
 @pytest.fixture
 def codes_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     monkeypatch.setenv("QIAOTOU_CODES_FILE", str(tmp_path / "codes.jsonl"))
-    sink.cache_clear()
+    get_sink.cache_clear()
     yield tmp_path / "codes.jsonl"
     monkeypatch.undo()
-    sink.cache_clear()
+    get_sink.cache_clear()
 
 
 @pytest.fixture
@@ -98,7 +98,7 @@ def test_a_resident_signs_in_by_the_code_that_was_sent_and_has_an_account_from_t
     (event,) = sent(district)[told:]
     assert (event.type, event.subject) == ("registry.account.opened.v1", str(HEAD))
     assert data_of(event)["community"] == "c02"
-    own = accounts.account(district, Principal(subject=str(HEAD)), GetAccount(account_id=HEAD))
+    own = accounts.get_account(district, Principal(subject=str(HEAD)), GetAccount(account_id=HEAD))
     assert own == view
 
 
@@ -144,7 +144,7 @@ def test_a_guest_gets_text_messages_only_after_showing_that_the_phone_is_theirs(
     guest = signed_in(district, codes_file, UNKNOWN).account_id
     noted = [row[0] for row in rows(district, "SELECT caller_id FROM noted_caller")]
     with district.engine.begin() as connection:
-        assert {key: each[Channel.SMS] for key, each in contacts_of(connection, noted).items()} == {
+        assert {key: each[Channel.SMS] for key, each in load_contacts(connection, noted).items()} == {
             guest: UNKNOWN
         }
         reached = {each.person_id for each in record_reach_changes(connection, [Channel.SMS], limit=99)}
@@ -173,7 +173,7 @@ def test_an_unknown_landline_is_sent_nothing(district: Database, codes_file: Pat
 def test_guests_cannot_use_up_the_codes_of_residents(
     district: Database, codes_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(queries, "delivery_settings", lambda: read({"QIAOTOU_CODES_A_DAY": "10"}))
+    monkeypatch.setattr(queries, "get_delivery_settings", lambda: read({"QIAOTOU_CODES_A_DAY": "10"}))
     answers = [
         queries.request_code(district, NOBODY, RequestCode(phone=each))
         for each in (UNKNOWN, "12099999998", PHONE)
@@ -232,7 +232,7 @@ def test_a_phone_asks_for_ten_codes_a_day_whether_it_is_known_or_not(district: D
     ask(district, PHONES[NEXT_DOOR])
     with district.engine.begin() as connection:
         connection.execute(sa.text("UPDATE login_code SET requested_at = requested_at - interval '1 day'"))
-    queries.forget_old_codes(district)
+    queries.delete_old_codes(district)
     assert rows(district, "SELECT 1 FROM login_code") == []
     ask(district, phone)
 
@@ -277,7 +277,7 @@ def test_who_shares_a_phone_chooses_who_signs_in(district: Database, codes_file:
     asked = ask(district)
     code = sent_codes(codes_file)[asked]
     assert sign_in(district, asked, code) == "several_persons"
-    listed = queries.phone_holders(district, NOBODY, ListPhoneHolders(request_id=asked, code=code)).items
+    listed = queries.list_phone_holders(district, NOBODY, ListPhoneHolders(request_id=asked, code=code)).items
     assert [(each.person_id, each.name, each.born_in) for each in listed] == [
         (HEAD, "王*", 1970),
         (family, "王*", 2004),
@@ -288,7 +288,7 @@ def test_who_shares_a_phone_chooses_who_signs_in(district: Database, codes_file:
     assert (view.account_id, view.shared_phone) == (family, True)
     assert sign_in_as(district, codes_file, derive_person_id(NEXT_DOOR, Relation.HEAD)) == "wrong_code"
     with pytest.raises(Refusal, match="wrong_code"):
-        queries.phone_holders(district, NOBODY, ListPhoneHolders(request_id=asked, code=code))
+        queries.list_phone_holders(district, NOBODY, ListPhoneHolders(request_id=asked, code=code))
 
 
 def test_the_end_of_the_identity_number_proves_who_signs_in(
@@ -358,7 +358,7 @@ def test_only_a_demo_shows_a_code_and_only_for_an_invented_number(
     district, codes_file, monkeypatch, mode, phone, *, is_shown
 ):
     monkeypatch.setenv("QIAOTOU_MODE", mode)
-    sink.cache_clear()
+    get_sink.cache_clear()
     requested = queries.request_code(district, NOBODY, RequestCode(phone=phone))
     code = sent_codes(codes_file)[requested.request_id]
     assert (requested.demo_code == code) is is_shown
@@ -368,7 +368,7 @@ def test_a_production_cell_sends_no_code_into_a_file(
     district: Database, codes_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("QIAOTOU_MODE", "production")
-    sink.cache_clear()
+    get_sink.cache_clear()
     with pytest.raises(Refusal) as refusal:
         ask(district)
     assert refusal.value.code == "unavailable"

@@ -17,7 +17,7 @@ from tests.integration.registry.staffing import OPERATOR, WORKER, close, employ,
 
 def at(database: Database, place: str, by: Principal = OPERATOR) -> set[UUID]:
     query = ListColleagues(community=place[:3], grid=place)
-    return {each.account_id for each in colleagues.colleagues(database, by, query).items}
+    return {each.account_id for each in colleagues.list_colleagues(database, by, query).items}
 
 
 def test_colleagues_are_those_who_work_for_the_district_or_at_the_place_today(staffed: Database) -> None:
@@ -39,7 +39,9 @@ def test_somebody_who_has_left_keeps_a_name_but_gets_no_more_cases(staffed: Data
     gone = employ(staffed, WORKER, login="gone")
     close(staffed, gone)
     assert gone not in at(staffed, "c01-g01")
-    named = colleagues.name_colleagues(staffed, OPERATOR, NameColleagues(account_ids=(gone, uuid4()))).items
+    named = colleagues.get_colleague_names(
+        staffed, OPERATOR, NameColleagues(account_ids=(gone, uuid4()))
+    ).items
     assert [(each.account_id, each.name) for each in named] == [(gone, "张三")]
 
 
@@ -48,17 +50,17 @@ def test_a_resident_learns_no_names(staffed: Database) -> None:
     with pytest.raises(Forbidden):
         at(staffed, "c01-g01", by=resident)
     with pytest.raises(Forbidden):
-        colleagues.name_colleagues(staffed, resident, NameColleagues(account_ids=()))
+        colleagues.get_colleague_names(staffed, resident, NameColleagues(account_ids=()))
 
 
 def test_a_grid_names_who_is_in_charge_of_it_to_staff_alone(staffed: Database) -> None:
     worker = employ(staffed, WORKER, login="in-charge")
-    found = {each.code: each for each in grids.grids(staffed, OPERATOR, ListGrids()).items}
+    found = {each.code: each for each in grids.list_grids(staffed, OPERATOR, ListGrids()).items}
     assert (found["c01-g01"].community, found["c01-g01"].name_zh) == ("c01", "桥头第一网格")
     assert worker in {each.account_id for each in found["c01-g01"].in_charge}
     assert worker not in {each.account_id for each in found["c01-g02"].in_charge}
-    of_another = grids.grids(staffed, OPERATOR, ListGrids(community="c02")).items
+    of_another = grids.list_grids(staffed, OPERATOR, ListGrids(community="c02")).items
     assert {each.community for each in of_another} == {"c02"}
     resident = Principal(subject=str(uuid4()), roles=frozenset({Role.RESIDENT}), scope={})
     with pytest.raises(Forbidden):
-        grids.grids(staffed, resident, ListGrids())
+        grids.list_grids(staffed, resident, ListGrids())

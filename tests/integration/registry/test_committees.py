@@ -23,10 +23,10 @@ from contracts.vocabulary import Post, Role
 from services.registry.accounts import invitations, repository
 from services.registry.accounts.sign_in import verify_password
 from services.registry.committees import handover, queries
-from services.registry.committees.committee import last_day_of_term
+from services.registry.committees.committee import compute_last_day
 from services.registry.privacy.deletion import delete_person
-from services.registry.reorganisation.chart import chart
-from services.registry.reorganisation.queries import reorganised
+from services.registry.reorganisation.chart import get_chart
+from services.registry.reorganisation.queries import get_reorganised
 from services.registry.service import EVENTS
 from tests.integration.registry.staffing import today
 from tests.integration.registry.test_people import (
@@ -96,10 +96,10 @@ class Community:
         handover.remind(self.database)
 
     def term(self, by=DISPATCHER):
-        return queries.term(self.database, by, asks.GetTerm(election_id=self.event.election_id))
+        return queries.get_term(self.database, by, asks.GetTerm(election_id=self.event.election_id))
 
     def unit(self):
-        return next(each for each in chart(self.database, GetChart()).items if each.code == "c02")
+        return next(each for each in get_chart(self.database, GetChart()).items if each.code == "c02")
 
     def invite(self, at, by=None):
         asked = asks.IssueOfficeInvitation(
@@ -170,7 +170,7 @@ def c02(founded):
     [("2027-01-01", "2031-12-31"), ("2027-03-01", "2032-02-29"), ("2028-02-29", "2033-02-28")],
 )
 def test_a_term_lasts_five_years(first, last):
-    assert last_day_of_term(date.fromisoformat(first)) == date.fromisoformat(last)
+    assert compute_last_day(date.fromisoformat(first)) == date.fromisoformat(last)
 
 
 def test_winners_stand_on_the_chart_once_with_accounts_of_their_own(c02):
@@ -182,7 +182,7 @@ def test_winners_stand_on_the_chart_once_with_accounts_of_their_own(c02):
         ("王伟", "1962年生）"),
         ("王伟", "1963年生）"),
     ]
-    assert {each.last_day for each in officers} == {last_day_of_term(c02.event.first_day)}
+    assert {each.last_day for each in officers} == {compute_last_day(c02.event.first_day)}
     assert [c02.invite(each).login for each in (2, 3)] == ["wangwei", "wangwei2"]
     assert [set(each) for each in c02.told("elected")] == [set(c02.people[:4])]
 
@@ -191,10 +191,10 @@ def test_the_old_members_lose_only_their_seats_and_open_sessions_follow(c02):
     plain, clerk = c02.appoint(Role.COMMITTEE), c02.appoint(Role.COMMITTEE, Role.CLERK)
     later = c02.appoint(Role.COMMITTEE, first_day=today(c02.database) + timedelta(days=5))
     elsewhere = c02.appoint(Role.COMMITTEE, community="c01")
-    before = reorganised(c02.database, GetReorganised()).count
+    before = get_reorganised(c02.database, GetReorganised()).count
     c02.elect(director=[0])
     assert [c02.roles(each) for each in (plain, clerk, elsewhere)] == [(), ("clerk",), ("committee",)]
-    assert reorganised(c02.database, GetReorganised()).count > before
+    assert get_reorganised(c02.database, GetReorganised()).count > before
     c02.wait(6)
     assert c02.unit().committee_members == 1
     assert set(c02.told("rights_ended")[0]) == {plain, clerk, later}
@@ -284,12 +284,16 @@ def test_a_term_is_shown_to_those_whom_it_concerns(c02):
     c02.elect(director=[0])
     for stranger in (FOREIGNER, resident(c02.people[5])):
         assert refused(lambda by=stranger: c02.term(by)) == "forbidden"
-    lists = [queries.terms(c02.database, each, asks.ListTerms()) for each in (CLERK, DISPATCHER, FOREIGNER)]
+    lists = [
+        queries.list_terms(c02.database, each, asks.ListTerms()) for each in (CLERK, DISPATCHER, FOREIGNER)
+    ]
     assert [len(each.items) for each in lists] == [1, 1, 0]
 
     def waiting():
         asked = (resident(c02.people[0]), c02.chair, resident(c02.people[5]))
-        return [len(queries.own_offices(c02.database, each, asks.GetOwnOffices()).terms) for each in asked]
+        return [
+            len(queries.list_own_offices(c02.database, each, asks.GetOwnOffices()).terms) for each in asked
+        ]
 
     assert waiting() == [1, 1, 0]
     c02.accept(c02.invite(0))
@@ -352,9 +356,9 @@ def test_supervisors_are_electors_outside_the_committee_whom_an_assembly_chose(c
     assert c02.supervise(4, 5, 6, on_committee=(c02.people[4],)) == "members"
     assert c02.supervise(4, 5, 6) is None
     assert c02.unit().supervisors.names == NAMES[4:7]
-    assert queries.own_offices(c02.database, resident(c02.people[4]), asks.GetOwnOffices()).supervised == (
-        "c02",
-    )
+    assert queries.list_own_offices(
+        c02.database, resident(c02.people[4]), asks.GetOwnOffices()
+    ).supervised == ("c02",)
 
 
 def test_a_committee_cannot_dismiss_its_supervisors_without_a_later_assembly(c02):

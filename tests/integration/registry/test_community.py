@@ -15,7 +15,7 @@ from contracts.registry.queries.rounds import (
 from contracts.registry.views.community import Facility, FacilityKind, Premises, Provider
 from contracts.vocabulary import Point
 from services.registry.care.community import offices, queries
-from services.registry.care.community.coverage import Building, coverage
+from services.registry.care.community.coverage import Building, compute_coverage
 from services.registry.care.rounds import cards
 from tests.integration.registry.test_people import (
     CLERK,
@@ -43,7 +43,7 @@ def a_shop(north_m=0):
 
 
 def community(database, by=CLERK):
-    return queries.community(database, by, GetCommunityLife(code="c02"))
+    return queries.get_community(database, by, GetCommunityLife(code="c02"))
 
 
 def figure(database, name):
@@ -54,7 +54,7 @@ def figure(database, name):
 
 @pytest.mark.parametrize(("north_m", "households"), [(384, 50), (386, 0)])
 def test_ten_minutes_are_385_metres_in_a_straight_line(north_m, households):
-    shops, *others = coverage([Building("a", HERE, 50), Building("b", None, 7)], [a_shop(north_m)])
+    shops, *others = compute_coverage([Building("a", HERE, 50), Building("b", None, 7)], [a_shop(north_m)])
     assert (shops.households, {each.households for each in others}) == (households, {0})
 
 
@@ -73,14 +73,14 @@ def test_rooms_that_are_planned_shared_or_given_back_are_no_space_for_activities
     for changes in ({}, {"planned": True}, {"use": "shared"}, {"until": date(2020, 1, 1)}):
         enter(estate, premises=Premises(**room | changes))
     assert figure(estate, "activity_area") == (12_000, 3050)
-    assert len(queries.directory(estate, GetDirectory()).items) == 2
+    assert len(queries.get_directory(estate, GetDirectory()).items) == 2
 
 
 def test_a_provider_needs_a_credit_code_without_a_typing_error(estate):
     for code in (CREDIT_CODE.lower(), CREDIT_CODE.replace("35", "53")):
         answer = enter(estate, provider=Provider(credit_code=code, services="保洁", phone="12000000000"))
     assert answer["code"] == enter(estate)["code"] == "invalid"
-    assert [each.provider.credit_code for each in queries.directory(estate, GetDirectory()).items] == [
+    assert [each.provider.credit_code for each in queries.get_directory(estate, GetDirectory()).items] == [
         CREDIT_CODE
     ]
 
@@ -93,12 +93,12 @@ def test_what_is_settled_at_the_first_contact_is_counted_for_the_community(estat
 
 
 def test_a_card_keeps_its_code_and_names_the_worker(staffed):
-    first, again = (cards.cards(staffed, WORKER, ListServiceCards()).items for _ in range(2))
+    first, again = (cards.list_cards(staffed, WORKER, ListServiceCards()).items for _ in range(2))
     assert first == again
     assert len({each.code for each in first}) == 50
-    card = cards.card(staffed, GetServiceCard(code=first[0].code))
+    card = cards.get_card(staffed, GetServiceCard(code=first[0].code))
     assert (card.building, len(card.workers)) == ("c02-g01-s01", 1)
-    assert refused(lambda: cards.card(staffed, GetServiceCard(code="c02-g01-s01-d1"))) == "not_found"
+    assert refused(lambda: cards.get_card(staffed, GetServiceCard(code="c02-g01-s01-d1"))) == "not_found"
     assert figure(staffed, "grid_days_staffed") == (140, 140)
 
 
@@ -110,19 +110,19 @@ def test_a_building_is_told_the_numbers_of_its_grid_and_its_centre_as_last_saved
     save_office(estate, "c02", number="010-1111", location="3号楼")
     save_office(estate, "c02", number="０１０-2222", hours=" 8:30-17:30 ")
     save_office(estate, "c02-g01", number="010-3333")
-    found = offices.offices(estate, GetOffices(code="c02-g01-s01"))
+    found = offices.list_offices(estate, GetOffices(code="c02-g01-s01"))
     assert (found.centre.number, found.centre.hours, found.centre.location) == ("010-2222", "8:30-17:30", "")
     assert [(each.code, each.number) for each in found.grids] == [("c02-g01", "010-3333")]
-    assert len(offices.offices(estate, GetOffices(code="c02")).grids) == 10
+    assert len(offices.list_offices(estate, GetOffices(code="c02")).grids) == 10
 
 
 def test_an_office_is_saved_by_its_own_centre_with_a_number_that_can_be_dialled(estate):
     assert save_office(estate, "c02", FOREIGNER, number="010-1111")["code"] == "not_found"
     assert save_office(estate, "c02-g01", WORKER, number="010-1111")["code"] == "forbidden"
     assert save_office(estate, "c02", number="问小王")["code"] == Invalid.code
-    assert offices.offices(estate, GetOffices(code="c02")).centre.number == ""
+    assert offices.list_offices(estate, GetOffices(code="c02")).centre.number == ""
 
 
 @pytest.mark.parametrize("code", ["nowhere", "c02-g01-s01-d1-h101"])
 def test_offices_do_not_tell_which_flats_exist(estate, code):
-    assert refused(lambda: offices.offices(estate, GetOffices(code=code))) == "not_found"
+    assert refused(lambda: offices.list_offices(estate, GetOffices(code=code))) == "not_found"

@@ -205,8 +205,8 @@ def test_earlier_texts_are_kept_no_longer_than_their_entry(town: Database) -> No
 
 def test_a_worker_has_the_masked_people_of_their_own_grids_at_hand(town: Database) -> None:
     dies(town, DAUGHTER)
-    households = queries.grid_ledger(town, WORKER, GetGridLedger()).households
+    households = queries.get_grid_ledger(town, WORKER, GetGridLedger()).households
     assert [(each.person_id, each.name, each.relation) for each in households[HOME]] == [
         (ELDER, "王*", "other")
     ]
-    assert queries.grid_ledger(town, NEIGHBOUR, GetGridLedger()).households == {}
+    assert queries.get_grid_ledger(town, NEIGHBOUR, GetGridLedger()).households == {}

@@ -23,7 +23,7 @@ from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import case_persons, queries
 from services.registry.residents.people.correction_handlers import list_corrections
 from services.registry.residents.people.errors import UnknownPerson
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, answer_of, rows
 from tests.unit.registry.neighbours import an_id_number, correcting, moving, registering
@@ -141,17 +141,17 @@ def test_corrections_are_sealed_again_under_a_new_key(
 ) -> None:
     do(estate, correcting(flower, phone="19900000000"))
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"1:{'1' * 64},2:{'2' * 64}")
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
     resealed = [reseal(estate), reseal(estate)]
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"2:{'2' * 64}")
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
     try:
         # The person, the correction, and the old number that is still to be told.
         assert resealed == [3, 0]
         assert earlier(estate, flower) == [{"phone": "199****5678"}]
     finally:
         monkeypatch.undo()
-        person_settings.cache_clear()
+        get_person_settings.cache_clear()
 
 
 def by_file(database: Database, *lines: str, correct: bool = True) -> dict[str, Any]:
@@ -189,7 +189,9 @@ def test_ringing_about_a_confidential_danger_is_on_record_for_inspectors_alone(
     asked = RevealPhone(person_id=flower, number="140303-1", danger=True, confidential=True)
     told = queries.reveal_phone(estate, Context(principal=dispatcher, correlation_id="t"), asked)
     assert (told.phone, told.name) == ("19912345678", UNSET)
-    logs = (queries.reveals(estate, each, ListReveals(person_id=flower)).items for each in (inspector, CLERK))
+    logs = (
+        queries.list_reveals(estate, each, ListReveals(person_id=flower)).items for each in (inspector, CLERK)
+    )
     assert [[each.reason for each in log] for log in logs] == [["生命危险案件 140303-1"], []]
 
 
@@ -198,16 +200,18 @@ def test_a_case_names_a_resident_on_record_and_never_to_another_community(
 ) -> None:
     def revealed(**allowed: Any) -> Any:
         query = RevealCasePersons(person_ids=(flower,), number="1", **allowed)
-        return case_persons.reveal(estate, Context(principal=CLERK, correlation_id="t"), query).items
+        return case_persons.reveal_case_persons(
+            estate, Context(principal=CLERK, correlation_id="t"), query
+        ).items
 
     (found,) = revealed(community="c02", with_contact=True)
     assert (found.name, found.id_number, "101" in found.address) == ("王小花", None, True)
     assert revealed(community="c01") == ()
-    (entry,) = queries.reveals(estate, CLERK, ListReveals(person_id=flower)).items
+    (entry,) = queries.list_reveals(estate, CLERK, ListReveals(person_id=flower)).items
     assert entry.fields == ("address", "name", "phone")
     check = CheckCasePersons(person_ids=(flower,))
-    assert case_persons.check(estate, CLERK, check)
+    assert case_persons.check_case_persons(estate, CLERK, check)
     with pytest.raises(UnknownPerson):
-        case_persons.check(
+        case_persons.check_case_persons(
             estate, Principal(subject="x", roles=CLERK.roles, scope={"community": "c01"}), check
         )

@@ -54,7 +54,7 @@ def residences(database: Database) -> list[tuple[Any, ...]]:
 def earlier(database: Database) -> dict[str, str | None]:
     ((person_id,),) = rows(database, "SELECT DISTINCT person_id FROM person_correction")
     with database.reading() as connection:
-        return repository.corrections_of(connection, person_id, limit=1)[0][1]
+        return repository.list_corrections(connection, person_id, limit=1)[0][1]
 
 
 def test_a_name_is_put_right(couple: Database) -> None:

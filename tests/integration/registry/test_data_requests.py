@@ -25,7 +25,7 @@ from services.registry.privacy.deletion import reapply_deletions
 from services.registry.privacy.erasures import PersonsToErase
 from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.queries import list_data_requests
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, answer_of, rows
 from tests.unit.registry.neighbours import an_id_number, asking_for_deletion, correcting, registering
@@ -163,10 +163,10 @@ def period_keys(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Pat
     path = tmp_path / "period-keys.json"
     replace(path, generate_file())
     monkeypatch.setenv("QIAOTOU_PERIOD_KEYS", str(path))
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
     yield path
     monkeypatch.undo()
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
 
 
 def test_what_an_earlier_version_stored_is_found_and_encrypted_with_keys_that_are_destroyed(
@@ -179,7 +179,7 @@ def test_what_an_earlier_version_stored_is_found_and_encrypted_with_keys_that_ar
     assert read(period_keys).settled == compute_period(datetime.now(UTC))
     for column, table in (("name", "person"), ("earlier", "person_correction"), ("text", "data_request")):
         ((sealed,),) = rows(estate, f"SELECT {column} FROM {table}")  # noqa: S608
-        assert bytes(sealed).startswith(person_settings().vault.header)
+        assert bytes(sealed).startswith(get_person_settings().vault.header)
     found = own(estate, flower)
     assert found.person is not None
     assert (found.person.phone, found.requests[0].text) == (PHONE, "我叫欧阳小花")
@@ -190,7 +190,7 @@ def test_a_restored_backup_brings_nobody_back_who_was_deleted(
     estate: Database, flower: Principal, period_keys: Path
 ) -> None:
     replace(period_keys, read(period_keys).with_deleted({UUID(flower.subject): DELETED}, now=DELETED))
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
     reapply_deletions(estate)
     assert own(estate, flower).person is None
     assert rows(estate, "SELECT person_id, deleted_at FROM person_deletion") == [

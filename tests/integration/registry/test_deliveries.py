@@ -267,9 +267,9 @@ def test_no_password_is_sent_to_a_mail_server_with_an_unknown_certificate(
 def test_records_are_deleted_after_a_month(database: Database, box: Mailbox) -> None:
     write_to(database, uuid4())
     sender.send_due(database, Channel.EMAIL)
-    sender.forget_old(database)
+    sender.delete_old(database)
     assert len(rows(database, "SELECT 1 FROM delivery")) == len(box.letters) == 1
     with database.engine.begin() as connection:
         connection.execute(sa.text("UPDATE delivery SET changed_at = changed_at - interval '30 days'"))
-    sender.forget_old(database)
+    sender.delete_old(database)
     assert rows(database, "SELECT 1 FROM delivery") == []

@@ -27,9 +27,9 @@ from contracts.registry.views.district import DistrictPhone, DistrictView, Impri
 from contracts.vocabulary import Role
 from demo.district.seed import seed as seed_demo
 from services.registry import seed
-from services.registry.places.district.queries import district, emblem
-from services.registry.places.organisation.queries import places
-from services.registry.places.reference.errors import UnfitReference
+from services.registry.places.district.queries import get_district, get_emblem
+from services.registry.places.organisation.queries import list_places
+from services.registry.places.reference.errors import InvalidReference
 from tests.integration.registry.test_reference_changes import change
 from tests.support.messages import data_of, rows, sent
 from tests.support.places import a_few_places
@@ -53,7 +53,7 @@ def load(database: Database, content: str) -> None:
 
 
 def parents(database: Database, on: date | None = None) -> dict[str, str | None]:
-    found = places(database, ListPlaces(ended=True, on=on))
+    found = list_places(database, ListPlaces(ended=True, on=on))
     return {each.code: each.parent for each in found if each.tier in (Tier.DISTRICT, Tier.COMMUNITY)}
 
 
@@ -64,7 +64,7 @@ def a_picture(side: int = 64, kind: str = "PNG") -> bytes:
 
 
 def test_a_new_cell_has_no_name_and_no_places(empty: Database) -> None:
-    assert district(empty, GetDistrict()) == DistrictView(
+    assert get_district(empty, GetDistrict()) == DistrictView(
         code=None, name_zh="", name_en="", phones=(), emblem=None
     )
     assert rows(empty, "SELECT (SELECT count(*) FROM place), (SELECT count(*) FROM place_outline)") == [
@@ -73,7 +73,7 @@ def test_a_new_cell_has_no_name_and_no_places(empty: Database) -> None:
 
 
 def test_places_wait_for_the_name_of_the_district(empty: Database) -> None:
-    with pytest.raises(UnfitReference) as refused:
+    with pytest.raises(InvalidReference) as refused:
         load(empty, a_few_places("330106"))
     assert "请先在“本区信息”填写区名" in detail_of("unfit_reference", "", refused.value.fields, chinese=True)
 
@@ -85,14 +85,14 @@ def test_a_named_district_takes_places_and_keeps_them_at_the_next_start(empty: D
     )
     load(empty, a_few_places("330106"))
     seed.seed(empty, mode="production")
-    assert district(empty, GetDistrict()) == named
+    assert get_district(empty, GetDistrict()) == named
     assert parents(empty) == {"330106": None, "c02": "330106"}
 
 
 def test_a_misspelt_name_is_corrected_and_the_phones_stay(empty: Database) -> None:
     name(empty, name_zh="西胡区", phones=(DUTY,))
     name(empty)
-    found = district(empty, GetDistrict())
+    found = get_district(empty, GetDistrict())
     assert (found.name_zh, found.phones) == ("西湖区", (SHOWN,))
 
 
@@ -117,7 +117,7 @@ def test_the_events_of_a_code_that_comes_back_count_on(empty: Database) -> None:
 
 def test_a_file_cannot_add_a_second_district(empty: Database) -> None:
     name(empty)
-    with pytest.raises(UnfitReference, match="second district"):
+    with pytest.raises(InvalidReference, match="second district"):
         load(empty, "code,tier,zh,en\n330108,district,滨江区,Binjiang")
 
 
@@ -163,11 +163,11 @@ def test_only_operators_say_who_the_district_is(database: Database, asked: Any) 
 def test_an_emblem_is_set_kept_and_removed(database: Database) -> None:
     digest = change(database, SetEmblem(command_id=uuid4(), content=a_picture())).emblem
     assert digest is not None
-    assert name(database).emblem == district(database, GetDistrict()).emblem == digest
-    assert emblem(database, GetEmblem()).content == a_picture()
+    assert name(database).emblem == get_district(database, GetDistrict()).emblem == digest
+    assert get_emblem(database, GetEmblem()).content == a_picture()
     assert change(database, RemoveEmblem(command_id=uuid4())).emblem is None
     with pytest.raises(NotFound):
-        emblem(database, GetEmblem())
+        get_emblem(database, GetEmblem())
 
 
 @pytest.mark.parametrize(
@@ -190,7 +190,7 @@ def test_an_imprint_is_tidied_and_stays_until_another_is_given(empty: Database) 
     for field in ("icp_filing", "police_filing"):
         with pytest.raises(Invalid, match="filing number"):
             name(empty, imprint=ImprintEntry(**{field: "12345678"}))
-    assert district(empty, GetDistrict()).imprint == Imprint(
+    assert get_district(empty, GetDistrict()).imprint == Imprint(
         icp_filing="浙ICP备12345678号-1", police_filing="浙公网安备33010602000001号"
     )
     assert name(empty, imprint=ImprintEntry()).imprint == Imprint()

@@ -18,13 +18,13 @@ from contracts.registry.queries.people import ListRollChanges, ListRollEntries, 
 from contracts.registry.views.electors import FoundElector
 from contracts.vocabulary import Role, RollKind
 from services.registry.residents.roll.elector_queries import (
-    MOST_FOUND,
+    MAX_RESULTS,
     describe_electors,
     find_entitlements_at,
     reveal_signing_list,
     search_electors,
 )
-from services.registry.residents.roll.queries import reveal_roll, roll_changes, roll_entries
+from services.registry.residents.roll.queries import list_roll_changes, list_roll_entries, reveal_roll
 from tests.integration.registry.electing import DISTRICT, Election, by, resident
 from tests.integration.registry.test_rolls import (
     CLERK,
@@ -61,11 +61,11 @@ def test_electors_are_found_by_name_by_address_or_by_both(estate: Database) -> N
 
 
 def test_a_search_logs_those_shown_in_one_entry_once_a_day(estate: Database) -> None:
-    settle(estate, *[HOME] * (MOST_FOUND + 1))
+    settle(estate, *[HOME] * (MAX_RESULTS + 1))
     for _ in range(2):
         assert search_electors(estate, by(CLERK), SearchElectors(community="c02", q="王小")).more
     assert rows(estate, "SELECT revealed_to, cardinality(person_ids) FROM list_reveal") == [
-        (CLERK.subject, MOST_FOUND)
+        (CLERK.subject, MAX_RESULTS)
     ]
 
 
@@ -92,13 +92,13 @@ def test_members_read_their_communitys_roll_as_its_staff_do(estate: Database) ->
     roll_id, elsewhere = election.compile(), ask(estate, RollKind.ADULTS, place="c01")
     page = reveal_roll(estate, by(election.chair), RevealRoll(roll_id=roll_id))
     assert page == reveal_roll(estate, by(CLERK), RevealRoll(roll_id=roll_id))
-    assert len(roll_entries(estate, election.chair, ListRollEntries(roll_id=roll_id)).items) == 2
-    assert roll_changes(estate, election.chair, ListRollChanges(roll_id=roll_id)).before is None
+    assert len(list_roll_entries(estate, election.chair, ListRollEntries(roll_id=roll_id)).items) == 2
+    assert list_roll_changes(estate, election.chair, ListRollChanges(roll_id=roll_id)).before is None
     for who, asked in ((resident(neighbour), roll_id), (election.chair, elsewhere)):
         with pytest.raises(Forbidden):
             reveal_roll(estate, by(who), RevealRoll(roll_id=asked))
         with pytest.raises(Forbidden):
-            roll_changes(estate, who, ListRollChanges(roll_id=asked))
+            list_roll_changes(estate, who, ListRollChanges(roll_id=asked))
     with pytest.raises(NotFound):
         search(estate, "欧阳", election.chair, elsewhere)
 

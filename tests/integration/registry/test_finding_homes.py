@@ -5,7 +5,7 @@ import pytest
 from chassis.data.engine import Database
 from chassis.principal import SHARED_PHONE, Principal
 from contracts.registry.queries.people import FindHomes, GetOwnHome, ListHomes
-from services.registry.residents.people.homes import find_homes, list_homes, own_home
+from services.registry.residents.people.homes import find_homes, get_own_home, list_homes
 from tests.integration.registry.test_people import CLERK, DISPATCHER, FOREIGNER, HOME, do, refused
 from tests.unit.registry.neighbours import registering
 
@@ -69,4 +69,4 @@ def test_a_resident_is_told_their_home_but_not_on_a_shared_phone(estate: Databas
     do(estate, person, registering(HOME))
     for scope, codes in (({}, [BUILDING, HOME]), (dict(SHARED_PHONE), [])):
         resident = Principal(subject=str(person.person_id), roles=frozenset({"resident"}), scope=scope)
-        assert [each.code for each in own_home(estate, resident, GetOwnHome()).items] == codes
+        assert [each.code for each in get_own_home(estate, resident, GetOwnHome()).items] == codes

@@ -59,7 +59,7 @@ def test_one_thing_must_be_known(estate: Database, known: dict[str, str]) -> Non
 def test_an_address_reaches_a_namesake_beyond_those_that_one_answer_holds(
     estate: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("services.registry.residents.people.search.MOST", 1)
+    monkeypatch.setattr("services.registry.residents.people.search.MAX_RESULTS", 1)
     flower(estate)
     (other,) = do(estate, registering(HOME.replace("h101", "h102"), name=NAME))
     assert found(estate, name=NAME, address="1号楼102") == [other["person_id"]]

@@ -10,7 +10,7 @@ from contracts.registry.queries.accounts import CheckPassword
 from services.registry import demo
 from services.registry.accounts.first_administrator import (
     AdministratorExists,
-    administrator,
+    build_open_command,
     has_administrator,
     open_first_administrator,
 )
@@ -22,7 +22,9 @@ PASSWORD = "正确 horse battery"
 
 def test_the_first_administrator_signs_in_and_opens_accounts(database: Database) -> None:
     assert not has_administrator(database)
-    open_first_administrator(database, administrator(login="wang", display_name="王芳", password=PASSWORD))
+    open_first_administrator(
+        database, build_open_command(login="wang", display_name="王芳", password=PASSWORD)
+    )
     assert has_administrator(database)
     found = check_password(
         database, Context(correlation_id="t"), CheckPassword(login="wang", password=PASSWORD)
@@ -32,10 +34,12 @@ def test_the_first_administrator_signs_in_and_opens_accounts(database: Database)
 
 
 def test_there_is_no_second_first_administrator(database: Database) -> None:
-    open_first_administrator(database, administrator(login="wang", display_name="王芳", password=PASSWORD))
+    open_first_administrator(
+        database, build_open_command(login="wang", display_name="王芳", password=PASSWORD)
+    )
     with pytest.raises(AdministratorExists):
         open_first_administrator(
-            database, administrator(login="li.qiang", display_name="李强", password=PASSWORD)
+            database, build_open_command(login="li.qiang", display_name="李强", password=PASSWORD)
         )
     assert len(sent(database)) == 1
 
@@ -48,5 +52,5 @@ def test_an_unfit_login_or_password_is_refused_before_anything_starts(
     login: str, password: str, field: str
 ) -> None:
     with pytest.raises(Invalid) as refused:
-        administrator(login=login, display_name="王芳", password=password)
+        build_open_command(login=login, display_name="王芳", password=password)
     assert refused.value.fields["field"] == field

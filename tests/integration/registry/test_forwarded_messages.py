@@ -12,7 +12,7 @@ from contracts.vocabulary import DeliveryChannel
 from services.registry.messaging import sender as delivery
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.settings import WrongDeliverySettingsError, read
-from services.registry.places.district.repository import district_of
+from services.registry.places.district.repository import load_district
 from tests.integration.registry.delivering import configure, forget_settings
 from tests.integration.registry.test_codes import PHONE, ask, sign_in
 from tests.integration.registry.test_notices import PERSON, a_notice, district, hear, told
@@ -113,6 +113,6 @@ def test_news_and_codes_name_the_district(district, receiver):
     ask(district)
     delivery.send_due(district, WEBHOOK)
     with district.reading() as connection:
-        name = district_of(connection).name_zh
+        name = load_district(connection).name_zh
     assert name
     assert [json.loads(body)["data"]["district"] for _, _, body in receiver.received] == [name, name]

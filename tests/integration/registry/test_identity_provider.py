@@ -79,7 +79,7 @@ def test_who_is_invited_can_sign_in_without_a_password(staffed: Database) -> Non
     account_id = invite(staffed)
     assert sign_in(staffed) == "zhang.san"
     query = GetStaffAccount(account_id=account_id)
-    assert staff_queries.staff_account(staffed, staffing.OPERATOR, query).state == "active"
+    assert staff_queries.get_staff_account(staffed, staffing.OPERATOR, query).state == "active"
 
 
 def test_a_closed_account_is_refused_and_its_successor_can_be_linked(staffed: Database) -> None:

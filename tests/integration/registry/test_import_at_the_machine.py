@@ -10,7 +10,7 @@ from ops.admin import people
 from ops.cell import Cell
 from ops.cli import main
 from services.registry.residents.imports.runner import IMPORTS
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from tests.integration.registry.test_import_jobs import WRONG
 from tests.integration.registry.test_imports import COUPLE, PERSONS, a_csv, counts
 
@@ -42,7 +42,7 @@ def run(estate: Database, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> It
         return CliRunner().invoke(main, ["people", "--cell", str(tmp_path), "import", *arguments])
 
     yield run
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
 
 
 def test_an_operator_imports_a_file_and_gets_the_rows_with_errors(

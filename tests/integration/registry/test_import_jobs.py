@@ -19,7 +19,7 @@ from services.registry.residents.imports import background, job, job_repository,
 from services.registry.residents.imports.errors import NotFinished
 from services.registry.residents.imports.job import MAX_ROWS, MAX_UNFINISHED
 from services.registry.residents.imports.runner import IMPORTS
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.service import COMMANDS
 from tests.integration.registry.test_imports import CLERK, COUPLE, HOME, PERSONS, a_csv, counts, taken
 from tests.support.messages import a_command, answer_of, rows
@@ -32,7 +32,7 @@ WRONG = (HOME, "子女", "李小明", MISTYPED, "", "", "")
 def started(database: Database, content: bytes, by: Principal = CLERK, **terms: Any) -> dict[str, Any]:
     command = StartImport(
         **{"command_id": uuid4(), "import_id": uuid4(), "kind": ImportKind.PERSONS} | terms,
-        content=seal_for(person_settings().vault.recipient().public, content),
+        content=seal_for(get_person_settings().vault.recipient().public, content),
     )
     (body,) = COMMANDS.process(database, [a_command(command, by)])
     return answer_of(body)

@@ -8,7 +8,7 @@ from chassis.refusal import Invalid
 from contracts.registry.queries.accounts import GetStaffAccount, IssueInvitation
 from contracts.registry.views.accounts import InvitationIssued, MailState, StaffAccount
 from services.registry.accounts import invitations
-from services.registry.accounts.staff_queries import staff_account
+from services.registry.accounts.staff_queries import get_staff_account
 from services.registry.messaging import sender
 from services.registry.messaging.delivery.message import Channel
 from tests.integration.registry.staffing import BY_OPERATOR, OPERATOR, SITE, accept, invite, sign_in
@@ -69,7 +69,7 @@ def test_a_wrong_address_ends_no_password(staffed: Database) -> None:
 
 
 def seen(database: Database, account_id: UUID) -> StaffAccount:
-    return staff_account(database, OPERATOR, GetStaffAccount(account_id=account_id))
+    return get_staff_account(database, OPERATOR, GetStaffAccount(account_id=account_id))
 
 
 def test_an_operator_sees_what_became_of_the_letter_and_who_has_signed_in(

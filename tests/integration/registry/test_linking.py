@@ -47,7 +47,7 @@ def test_who_comes_back_from_wechat_or_wecom_is_reached_there_until_the_link_is_
     database: Database, principal: Principal, channel: DeliveryChannel
 ) -> None:
     assert accept(database, principal, state(database, principal, channel), channel) == [channel]
-    found = contact_queries.own_contacts(database, principal, ListOwnContacts())
+    found = contact_queries.list_own_contacts(database, principal, ListOwnContacts())
     assert found.items == (ContactView(channel=channel, address=None),)
     assert channel in found.connected
     assert DeliveryChannel.EMAIL not in found.connected

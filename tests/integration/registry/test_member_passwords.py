@@ -17,7 +17,7 @@ from services.registry.accounts import invitations, staff_reads
 from services.registry.accounts.election_members import invite_member
 from services.registry.accounts.errors import WrongCredentials, WrongInvitation
 from services.registry.accounts.queries import check_password
-from services.registry.accounts.sessions.queries import session_status
+from services.registry.accounts.sessions.queries import get_session_status
 from services.registry.privacy.deletion import delete_person
 from tests.integration.registry.electing import DISTRICT, Election, by, resident
 from tests.integration.registry.test_rolls import CLERK, HOME, NEXT_DOOR, settle
@@ -43,7 +43,7 @@ def sign_in(database: Database, login: str) -> AccountView:
 
 def is_signed_in(database: Database, account: AccountView) -> bool:
     query = GetSessionStatus(last_sign_out=account.last_sign_out)
-    return session_status(database, resident(account.account_id), query).end is None
+    return get_session_status(database, resident(account.account_id), query).end is None
 
 
 def test_a_member_signs_in_to_their_own_account_by_password_until_they_leave(estate: Database) -> None:
@@ -96,6 +96,9 @@ def test_a_members_login_is_no_staff_account_and_is_deleted_with_the_person(esta
     with pytest.raises(NotFound):
         invitations.issue(estate, by(operator), IssueInvitation(account_id=chair, site=SITE))
     with estate.writing(ANYBODY) as uow:
-        assert [*staff_reads.members(uow.connection), *staff_reads.open_accounts(uow.connection)] == []
+        assert [
+            *staff_reads.list_members(uow.connection),
+            *staff_reads.list_open_accounts(uow.connection),
+        ] == []
         delete_person(uow, chair, at=uow.now)
     assert rows(estate, "SELECT account_id FROM credential UNION SELECT account_id FROM invitation") == []

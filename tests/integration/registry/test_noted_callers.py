@@ -19,9 +19,9 @@ from contracts.registry.views.people import PersonRevealed, Revealable
 from contracts.vocabulary import Role
 from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import case_persons, queries
-from services.registry.residents.people.caller_handlers import forget_old_callers
+from services.registry.residents.people.caller_handlers import delete_expired_callers
 from services.registry.residents.people.errors import UnknownPerson
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.service import COMMANDS
 from tests.integration.registry.test_imports import CLERK
 from tests.support.messages import a_command, answer_of, rows
@@ -49,7 +49,7 @@ def test_a_clerk_learns_whom_to_call_and_that_stays_on_record(estate: Database) 
     caller = noting(estate)["caller"]
     found = told(estate, caller)
     assert (found.name, found.phone) == ("王女士", "13903530001")
-    (entry,) = queries.reveals(estate, INSPECTOR, ListReveals(person_id=UUID(caller))).items
+    (entry,) = queries.list_reveals(estate, INSPECTOR, ListReveals(person_id=UUID(caller))).items
     assert (entry.revealed_to, entry.fields, entry.reason) == (CLERK.subject, ("name", "phone"), REASON)
 
 
@@ -68,13 +68,13 @@ def test_a_caller_is_encrypted_and_forgotten_in_time(estate: Database) -> None:
     caller = noting(estate, name=None)["caller"]
     ((phone,),) = rows(estate, "SELECT phone FROM noted_caller")
     assert b"13903530001" not in bytes(phone)
-    forget_old_callers(estate)
+    delete_expired_callers(estate)
     assert told(estate, caller).phone == "13903530001"
     with estate.engine.begin() as connection:
         connection.exec_driver_sql("UPDATE noted_caller SET expires_at = now() - interval '1 second'")
     with pytest.raises(UnknownPerson):
         told(estate, caller)
-    forget_old_callers(estate)
+    delete_expired_callers(estate)
     assert rows(estate, "SELECT 1 FROM noted_caller") == []
     assert len(rows(estate, "SELECT 1 FROM caller_reveal")) == 1
 
@@ -101,17 +101,19 @@ def test_callers_are_sealed_again_under_a_new_key(estate: Database, monkeypatch:
     caller = noting(estate)["caller"]
     for keys, resealed in ((f"1:{'1' * 64},2:{'2' * 64}", [1, 0]), (f"2:{'2' * 64}", [0, 0])):
         monkeypatch.setenv("QIAOTOU_SEALING_KEYS", keys)
-        person_settings.cache_clear()
+        get_person_settings.cache_clear()
         assert [reseal(estate), reseal(estate)] == resealed
     assert told(estate, caller).phone == "13903530001"
     monkeypatch.undo()
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
 
 
 def test_somebody_without_a_phone_can_be_named_in_a_case(estate: Database) -> None:
     assert noting(estate, phone=None, name=None)["code"] == "invalid"
     ids = (UUID(noting(estate, phone=None)["caller"]),)
-    assert case_persons.check(estate, CLERK, CheckCasePersons(person_ids=ids))
+    assert case_persons.check_case_persons(estate, CLERK, CheckCasePersons(person_ids=ids))
     query = RevealCasePersons(person_ids=ids, number="1", with_contact=True)
-    (found,) = case_persons.reveal(estate, Context(principal=CLERK, correlation_id="t"), query).items
+    (found,) = case_persons.reveal_case_persons(
+        estate, Context(principal=CLERK, correlation_id="t"), query
+    ).items
     assert (found.name, found.phone) == ("王女士", None)

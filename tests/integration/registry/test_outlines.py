@@ -24,7 +24,7 @@ from contracts.registry.views.reference import ReferenceChange, ReferenceChanges
 from contracts.vocabulary import Point, Role
 from demo.district.seed import seed as seed_demo
 from services.registry.places.locating import find_grid
-from services.registry.places.outlines.queries import outlines
+from services.registry.places.outlines.queries import list_outlines
 from services.registry.places.reference import outline_files, queries
 from services.registry.service import COMMANDS
 from tests.support.outlines import middle_of, projected, zipped, zipped_shapefile
@@ -58,7 +58,7 @@ def drawn(database: Database) -> dict[str, tuple[bool, float]]:
     """Return whether each outline is fictional, and the longitude at which it begins."""
     return {
         each.properties.code: (each.properties.fictional, each.geometry.coordinates[0][0][0][0])
-        for each in outlines(database, ListOutlines()).features
+        for each in list_outlines(database, ListOutlines()).features
     }
 
 
@@ -104,7 +104,9 @@ def test_an_outline_belongs_to_a_community_or_grid_of_today(
 
 
 def test_a_position_near_a_corner_belongs_to_the_grid_whose_outline_holds_it(staffed: Database) -> None:
-    grids = [each for each in outlines(staffed, ListOutlines()).features if each.properties.tier == "grid"]
+    grids = [
+        each for each in list_outlines(staffed, ListOutlines()).features if each.properties.tier == "grid"
+    ]
     assert grids
     for grid in grids[::20]:
         corners = grid.geometry.coordinates[0][0][:-1]

@@ -84,7 +84,7 @@ def test_the_community_does_not_learn_whom_a_dispatcher_called_about_a_confident
         with pytest.raises(Forbidden):
             queries.reveal(estate, dispatcher, msgspec.structs.replace(query, **more))
     assert [each.reason for each in own(estate, flower).seen_by] == ["回访案件 1"]
-    assert queries.reveals(estate, CLERK, ListReveals(person_id=person_id)).items == ()
+    assert queries.list_reveals(estate, CLERK, ListReveals(person_id=person_id)).items == ()
     handing = HandOutRecord(person_id=person_id, reason=REASON)
     handed = own_data.hand_out_record(estate, Context(principal=CLERK, correlation_id="t"), handing)
     assert [each.reason for each in handed.seen_by] == [REASON]

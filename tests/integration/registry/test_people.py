@@ -21,7 +21,7 @@ from services.registry.privacy import key_rotation
 from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import queries
 from services.registry.residents.people.sealed import SEALED
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, answer_of, rows, sent
 from tests.unit.registry.neighbours import an_id_number, moving, registering
@@ -78,7 +78,7 @@ def everything(database: Database) -> bytes:
 
 def test_a_person_is_shown_behind_masks(estate: Database) -> None:
     person_id = flower(estate, relation=Relation.HEAD)
-    view = queries.person(estate, CLERK, GetPerson(person_id=person_id))
+    view = queries.get_person(estate, CLERK, GetPerson(person_id=person_id))
     assert (view.name, view.id_number, view.phone, view.address) == (
         "欧*",
         f"990303********{NUMBER[-4:]}",
@@ -120,7 +120,7 @@ def test_what_is_revealed_is_put_on_record_with_its_reason(estate: Database) -> 
             ),
             account,
         )
-    second, first = queries.reveals(estate, DISPATCHER, ListReveals(person_id=person_id)).items
+    second, first = queries.list_reveals(estate, DISPATCHER, ListReveals(person_id=person_id)).items
     assert (first.name, second.name) == (None, "王芳")
     assert (first.revealed_to, first.fields, first.reason) == (COMMITTEE.subject, ("phone",), REASON)
     assert (second.revealed_to, second.fields) == (CLERK.subject, tuple(sorted(Revealable)))
@@ -144,9 +144,12 @@ def test_nothing_is_revealed_without_a_reason_or_a_field(
 
 def test_the_persons_of_another_community_do_not_exist(estate: Database) -> None:
     person_id = flower(estate)
-    assert refused(lambda: queries.person(estate, FOREIGNER, GetPerson(person_id=person_id))) == "not_found"
     assert (
-        refused(lambda: queries.reveals(estate, FOREIGNER, ListReveals(person_id=person_id))) == "not_found"
+        refused(lambda: queries.get_person(estate, FOREIGNER, GetPerson(person_id=person_id))) == "not_found"
+    )
+    assert (
+        refused(lambda: queries.list_reveals(estate, FOREIGNER, ListReveals(person_id=person_id)))
+        == "not_found"
     )
     assert refused(lambda: reveal(estate, FOREIGNER, person_id, "name")) == "not_found"
     listing = {"place": "c02", "cursor": None, "limit": 20}
@@ -169,7 +172,7 @@ def test_who_does_not_keep_persons_changes_and_reveals_nothing(
         sees = principal.has(Role.DISPATCHER, Role.INSPECTOR)
         assert (
             sees
-            or refused(lambda: queries.person(estate, principal, GetPerson(person_id=person_id)))
+            or refused(lambda: queries.get_person(estate, principal, GetPerson(person_id=person_id)))
             == "forbidden"
         )
 
@@ -222,18 +225,18 @@ def test_everybody_is_sealed_again_under_a_new_key(estate: Database, monkeypatch
     person_id = flower(estate)
     do(estate, registering(NEXT_DOOR))
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"1:{'1' * 64},2:{'2' * 64}")
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
     with estate.writing(Context(correlation_id="t")) as uow:
         assert key_rotation._reseal_batch(uow, limit=1) == 1
     assert [reseal(estate), reseal(estate)] == [1, 0]
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"2:{'2' * 64}")
-    person_settings.cache_clear()
+    get_person_settings.cache_clear()
     try:
         assert reveal(estate, CLERK, person_id, *Revealable).phone == PHONE
         assert do(estate, registering(NEXT_DOOR, name=NAME, id_number=NUMBER))[0]["code"] == "conflict"
     finally:
         monkeypatch.undo()
-        person_settings.cache_clear()
+        get_person_settings.cache_clear()
 
 
 def test_every_encrypted_column_is_sealed_again_since_its_key_is_destroyed(estate: Database) -> None:

@@ -14,7 +14,7 @@ from contracts.registry.queries.sessions import ListPhoneChanges, ListSharedPhon
 from contracts.registry.views.people import Relation
 from contracts.registry.views.phones import PhoneCheck
 from services.registry.accounts.codes.queries import refresh_account
-from services.registry.accounts.sessions.phone_handlers import tell_old_numbers
+from services.registry.accounts.sessions.phone_handlers import notify_old_numbers
 from services.registry.accounts.sessions.phone_queries import list_changes, list_shared
 from services.registry.privacy.deletion import delete_person
 from services.registry.residents.people.repository import PersonStore
@@ -88,7 +88,7 @@ def test_a_second_change_does_not_stop_the_message_to_the_old_number(estate, res
     notices.configure(monkeypatch, {"QIAOTOU_SMS_TEMPLATES": "phone.changed=SMS_1"})
     resident.after(correcting(PERSON, phone=OTHER_PHONE))
     assert PHONE not in repr(rows(estate, "SELECT * FROM phone_change"))
-    tell_old_numbers(estate)
+    notify_old_numbers(estate)
     resident.after(correcting(PERSON, phone=PHONE))
     notices.delivery.send_due(estate, notices.SMS)
     assert [(each["PhoneNumbers"], each.get("TemplateParam", "{}")) for each in provider.sent] == [

@@ -49,7 +49,7 @@ def empty(database):
     names = {"name_zh": "河东区", "name_en": "Hedong", "fictional": False}
     district = Place(code="410102", tier=Tier.DISTRICT, parent=None, valid_from=date(2012, 6, 1), **names)
     with database.writing(Context.for_system()) as uow:
-        uow.store(PlaceStore).define(district.code, district, district.event(), subject="place")
+        uow.store(PlaceStore).define(district.code, district, district.to_event(), subject="place")
     return database
 
 
@@ -64,20 +64,20 @@ def run(database, content, **how):
 
 
 def names(database):
-    found = organisation.places(database, ListPlaces())
+    found = organisation.list_places(database, ListPlaces())
     return {each.code: each.name_zh for each in found if each.tier != Tier.DISTRICT}
 
 
 def test_more_places_than_fit_an_answer_are_asked_for_by_tier(empty, monkeypatch):
     run(empty, LIST)
-    monkeypatch.setattr(organisation, "MOST_PLACES", len(organisation.places(empty, ListPlaces())) - 1)
+    monkeypatch.setattr(organisation, "MAX_PLACES", len(organisation.list_places(empty, ListPlaces())) - 1)
     with pytest.raises(Refusal) as refusal:
-        organisation.places(empty, ListPlaces())
+        organisation.list_places(empty, ListPlaces())
     assert (refusal.value.code, refusal.value.fields) == (
         "invalid",
         {"field": "parent", "reason": "required"},
     )
-    assert organisation.places(empty, ListPlaces(tier=Tier.GRID))
+    assert organisation.list_places(empty, ListPlaces(tier=Tier.GRID))
 
 
 def test_a_list_is_checked_then_loaded_and_changes_nothing_a_second_time(empty):
@@ -99,7 +99,7 @@ def test_a_list_is_checked_then_loaded_and_changes_nothing_a_second_time(empty):
         ("c01-g02", None),
         ("c02-g01", None),
     ]
-    assert len(organisation.community(empty, GetCommunity(code="c02")).bodies) == 3
+    assert len(organisation.get_community(empty, GetCommunity(code="c02")).bodies) == 3
     template = queries.export_communities(empty, OPERATOR, ExportCommunities()).content.encode()
     assert [run(empty, each).outcome.changed for each in (LIST, template)] == [0, 0]
     assert len(sent(empty)) == 1 + len(told)
@@ -155,11 +155,11 @@ def test_a_job_tells_its_progress_and_is_given_up_if_it_always_breaks_off(empty,
 def test_a_misspelt_community_is_renamed_with_its_grids_and_bodies(empty):
     run(empty, LIST)
     do(empty, DefinePlace, code="c01", on=TODAY, name_zh="东风社区", street="")
-    found = {each.code: each for each in organisation.places(empty, ListPlaces())}
+    found = {each.code: each for each in organisation.list_places(empty, ListPlaces())}
     assert (found["c01"].name_en, found["c01-g02"].name_en) == ("东风社区", "东风社区第二网格")
     assert not found["c01"].street
     assert "东风社区党委" in [
-        each.name_zh for each in organisation.community(empty, GetCommunity(code="c01")).bodies
+        each.name_zh for each in organisation.get_community(empty, GetCommunity(code="c01")).bodies
     ]
 
 

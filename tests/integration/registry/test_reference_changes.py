@@ -40,11 +40,11 @@ from contracts.registry.queries.reference import (
 from contracts.registry.views.reference import CalendarView, EarlierName, ReferenceChanges, ReferenceKind
 from contracts.vocabulary import Kind, Role, Urgency
 from services.registry import seed
-from services.registry.places.calendar.queries import calendar_year
+from services.registry.places.calendar.queries import get_calendar_year
 from services.registry.places.organisation import queries as organisation
-from services.registry.places.organisation.repository import all_categories
+from services.registry.places.organisation.repository import list_all_categories
 from services.registry.places.reference import handlers, queries
-from services.registry.places.reference.tables import text_of
+from services.registry.places.reference.tables import format_csv
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, data_of, rows, sent
 
@@ -89,7 +89,7 @@ def told_since(database: Database, number: int) -> list[tuple[str, str]]:
 
 
 def names(database: Database) -> dict[str, str]:
-    return {each.code: each.name_zh for each in organisation.categories(database, ListCategories())}
+    return {each.code: each.name_zh for each in organisation.list_categories(database, ListCategories())}
 
 
 def test_a_renamed_category_has_its_new_name_from_the_day_on_and_the_old_one_stays_on_record(
@@ -111,7 +111,9 @@ def test_a_renamed_category_has_its_new_name_from_the_day_on_and_the_old_one_sta
     assert data_of(event)["name_zh"] == "垃圾暴露"
     # The department's task has not changed, so it has been the same since the beginning.
     assert data_of(event)["valid_from"] == "2012-06-01"
-    (renamed,) = [each for each in organisation.categories(district, ListCategories()) if each.earlier_names]
+    (renamed,) = [
+        each for each in organisation.list_categories(district, ListCategories()) if each.earlier_names
+    ]
     (earlier,) = renamed.earlier_names
     assert isinstance(earlier, EarlierName)
     assert (renamed.code, earlier.name_zh, earlier.until) == ("0101", "暴露垃圾渣土", TODAY + DAY)
@@ -134,12 +136,12 @@ def test_a_new_responsible_department_is_told_with_the_day_from_which_it_counts(
 def test_a_closed_category_keeps_its_name_and_can_be_opened_again(district: Database) -> None:
     change(district, DefineCategory(command_id=uuid4(), code="0101", on=TODAY, closed=True))
     assert data_of(sent(district)[-1])["valid_to"] == TODAY.isoformat()
-    (closed,) = [each for each in organisation.categories(district, ListCategories()) if each.valid_to]
+    (closed,) = [each for each in organisation.list_categories(district, ListCategories()) if each.valid_to]
     assert (closed.code, closed.name_zh) == ("0101", "暴露垃圾渣土")
     be_on(district, TODAY + DAY)
     change(district, DefineCategory(command_id=uuid4(), code="0101", on=TODAY + DAY, closed=False))
     assert data_of(sent(district)[-1])["valid_to"] is None
-    assert not any(each.valid_to for each in organisation.categories(district, ListCategories()))
+    assert not any(each.valid_to for each in organisation.list_categories(district, ListCategories()))
 
 
 def test_a_new_category_and_its_first_level_can_begin_on_the_same_day(district: Database) -> None:
@@ -183,8 +185,8 @@ def test_a_new_community_has_its_bodies_and_a_grid(district: Database) -> None:
     for asked in (community, grid):
         assert change(district, asked).version
     assert told_since(district, before) == [("place", "place:c99"), ("place", "place:c99-g01")]
-    assert len(organisation.community(district, GetCommunity(code="c99")).bodies) == 3
-    found = organisation.places(district, ListPlaces(parent="c99"))
+    assert len(organisation.get_community(district, GetCommunity(code="c99")).bodies) == 3
+    found = organisation.list_places(district, ListPlaces(parent="c99"))
     assert [each.name_zh for each in found] == ["第一网格"]
 
 
@@ -194,14 +196,14 @@ def test_the_buildings_of_a_closed_grid_belong_to_its_successor(district: Databa
         change(district, closing)
     assert refusal.value.code == "unfit_reference"
     grids = ("c02-g01", "c02-g02")
-    buildings = sum(len(organisation.places(district, ListPlaces(parent=each))) for each in grids)
+    buildings = sum(len(organisation.list_places(district, ListPlaces(parent=each))) for each in grids)
     moved = msgspec.structs.replace(closing, command_id=uuid4(), successor="c02-g02")
     change(district, moved)
-    grids = [each.code for each in organisation.places(district, ListPlaces(parent="c02"))]
+    grids = [each.code for each in organisation.list_places(district, ListPlaces(parent="c02"))]
     assert "c02-g01" not in grids
-    assert "c02-g01" in [each.code for each in organisation.places(district, ListPlaces(ended=True))]
-    assert len(organisation.places(district, ListPlaces(parent="c02-g02"))) == buildings
-    assert "c02-g01" in [each.code for each in organisation.places(district, ListPlaces(on=TODAY - DAY))]
+    assert "c02-g01" in [each.code for each in organisation.list_places(district, ListPlaces(ended=True))]
+    assert len(organisation.list_places(district, ListPlaces(parent="c02-g02"))) == buildings
+    assert "c02-g01" in [each.code for each in organisation.list_places(district, ListPlaces(on=TODAY - DAY))]
 
 
 def test_a_renamed_department_keeps_its_former_name_and_only_the_command_line_adds_one(
@@ -218,10 +220,10 @@ def test_a_renamed_department_keeps_its_former_name_and_only_the_command_line_ad
 def test_working_hours_change_on_a_day_and_are_told(district: Database) -> None:
     summer = "08:30-12:00,14:30-18:00"
     change(district, SetWorkingHours(command_id=uuid4(), on=TODAY + DAY, hours=summer))
-    assert calendar_year(district, GetCalendarYear(year=2026)).working_hours == "08:30-12:00,14:00-18:00"
+    assert get_calendar_year(district, GetCalendarYear(year=2026)).working_hours == "08:30-12:00,14:00-18:00"
     be_on(district, TODAY + DAY)
     handlers.apply_due(district)
-    assert calendar_year(district, GetCalendarYear(year=2026)).working_hours == summer
+    assert get_calendar_year(district, GetCalendarYear(year=2026)).working_hours == summer
     assert data_of(sent(district)[-1]) == {"hours": summer}
 
 
@@ -252,7 +254,7 @@ def test_a_file_is_loaded_as_a_spreadsheet_saves_it_and_only_what_differs_is_cha
     district: Database,
 ) -> None:
     with district.reading() as connection:
-        text = text_of(ReferenceKind.CATEGORY, all_categories(connection))
+        text = format_csv(ReferenceKind.CATEGORY, list_all_categories(connection))
     assert check(district, text.encode("utf-8-sig")).items == ()
     # Spreadsheets drop the first zero of codes, and write dates in their own way.
     edited = text.replace("暴露垃圾渣土", "垃圾暴露").replace("2012-06-01", "2012/6/1").replace("\n0", "\n")
@@ -282,7 +284,7 @@ def test_a_file_with_two_columns_gives_tasks_to_another_department(district: Dat
 def test_capitals_make_no_difference_in_codes_and_limits(district: Database) -> None:
     load(district, "code,dept,kind,urgency,limit\n0101,zjj,e,n,3WD\n")
     with district.reading() as connection:
-        found = next(each for each in all_categories(connection) if each.code == "0101")
+        found = next(each for each in list_all_categories(connection) if each.code == "0101")
     assert (found.department, found.kind, found.urgency, str(found.limit)) == (
         "ZJJ",
         Kind.EVENT,
@@ -298,10 +300,10 @@ def test_a_file_divides_a_grid_whose_buildings_follow(district: Database) -> Non
         "c02-g01,网格,c02,第一网格,Grid 1,2026-03-03,c02-g98\n"
     )
     load(district, text, on=TODAY + DAY)
-    buildings = len(organisation.places(district, ListPlaces(parent="c02-g01")))
+    buildings = len(organisation.list_places(district, ListPlaces(parent="c02-g01")))
     be_on(district, TODAY + DAY)
     handlers.apply_due(district)
-    assert len(organisation.places(district, ListPlaces(parent="c02-g98"))) == buildings > 0
+    assert len(organisation.list_places(district, ListPlaces(parent="c02-g98"))) == buildings > 0
 
 
 def test_what_is_planned_is_not_taken_back_by_what_was_planned_before_it(district: Database) -> None:
@@ -335,9 +337,9 @@ def test_a_year_is_read_from_a_file_and_counts_once_it_is_loaded(district: Datab
     read = queries.check_year(district, context, CheckYear(content=content))
     assert [(each.day, each.works) for each in read.changes] == [(date(2027, 2, 20), True)]
     assert (date(2027, 10, 1) in read.holidays, read.is_partial) == (True, True)
-    assert calendar_year(district, GetCalendarYear(year=2027)).provisional
+    assert get_calendar_year(district, GetCalendarYear(year=2027)).provisional
     assert change(district, LoadYear(command_id=uuid4(), content=content)) == read
-    assert calendar_year(district, GetCalendarYear(year=2027)).version == read.version
+    assert get_calendar_year(district, GetCalendarYear(year=2027)).version == read.version
     with pytest.raises(Refusal) as refused:
         change(district, LoadYear(command_id=uuid4(), content="日期,是否上班\n2027-13-01,否\n".encode()))
     assert (refused.value.code, refused.value.fields) == (

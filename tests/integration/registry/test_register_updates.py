@@ -30,8 +30,8 @@ from services.registry.lists.queries import reveal_list
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.own_data import get_own_record
-from services.registry.residents.people.phone_changes import unconfirmed_since
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.phone_changes import find_unconfirmed
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.updates.handlers import remind_of_overdue
 from services.registry.updates.queries import count_updates, list_updates
 from tests.integration.registry.test_care_needs import AS_CLERK, change, facts_of
@@ -238,7 +238,7 @@ def test_a_misspelt_name_is_corrected_and_the_new_number_still_awaits_the_distri
     (view,) = listed(estate)
     assert (view.details.name, view.original.name, NEW_PHONE in repr(view)) == (NAME, "写错了", False)
     with estate.reading() as connection:
-        assert person in unconfirmed_since(connection, [person])
+        assert person in find_unconfirmed(connection, [person])
 
 
 def test_somebody_from_next_door_is_moved_and_no_stale_fact_stays(estate):
@@ -367,13 +367,13 @@ def test_an_update_follows_its_building_and_survives_a_new_key(estate, monkeypat
     try:
         for keys in (f"1:{'1' * 64},2:{'2' * 64}", f"2:{'2' * 64}"):
             monkeypatch.setenv("QIAOTOU_SEALING_KEYS", keys)
-            person_settings.cache_clear()
+            get_person_settings.cache_clear()
             reseal(estate)
         assert [len(listed(estate, each)) for each in (WORKER, NEIGHBOUR, FOREIGNER)] == [0, 1, 0]
     finally:
         execute(estate, "UPDATE place SET parent = 'c02-g01' WHERE code = 'c02-g01-s01'")
         monkeypatch.undo()
-        person_settings.cache_clear()
+        get_person_settings.cache_clear()
 
 
 def test_a_community_arranges_and_ends_cover_among_its_own_workers(estate):

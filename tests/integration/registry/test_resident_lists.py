@@ -157,7 +157,7 @@ def test_a_count_among_five_people_is_not_logged(estate: Database, elder: UUID) 
 
 
 def test_a_list_that_is_too_long_is_not_logged(estate: Database, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(queries, "LARGEST_LIST_BYTES", 100)
+    monkeypatch.setattr(queries, "MAX_LIST_BYTES", 100)
     assert refused(lambda: names(estate)) == "invalid"
     assert rows(estate, "SELECT 1 FROM list_reveal") == []
 

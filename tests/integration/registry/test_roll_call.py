@@ -13,9 +13,9 @@ from contracts.registry.roll_calls import GetRollCall, ListUnfinishedRollCalls, 
 from contracts.registry.views.canvasses import CanvassResult as Result
 from contracts.registry.views.lists import CareNeed
 from contracts.vocabulary import Role
-from services.registry.care.canvasses.at_risk import by_risk
+from services.registry.care.canvasses.at_risk import sort_by_risk
 from services.registry.care.canvasses.roll_call import get_roll_call, list_unfinished, reveal_unreached
-from services.registry.residents.people.queries import reveals
+from services.registry.residents.people.queries import list_reveals
 from tests.integration.registry.test_canvasses import BUILDING, draft, give, running, start
 from tests.integration.registry.test_care_needs import AS_CLERK, change
 from tests.integration.registry.test_people import CLERK, FOREIGNER, do, flower, refused
@@ -71,7 +71,7 @@ def test_it_stays_open_until_she_is_reached_and_a_repeat_keeps_her_answer(estate
 
 def test_names_are_shown_on_record_and_only_of_a_roll_call(estate: Database, elder: UUID) -> None:
     assert len(unreached(estate)) == 1
-    assert "未联系上" in str(reveals(estate, CLERK, ListReveals(person_id=elder)))
+    assert "未联系上" in str(list_reveals(estate, CLERK, ListReveals(person_id=elder)))
     assert not counts(estate, FOREIGNER)
     assert refused(lambda: unreached(estate, FOREIGNER)) == "not_found"
     assert refused(lambda: unreached(estate, of=UUID(start(estate)["canvass_id"]))) == "not_found"
@@ -96,7 +96,7 @@ def test_the_worker_sees_why_and_whom_to_visit_first(estate: Database) -> None:
     poor, on_oxygen = (
         replace(alone, needs=(each,)) for each in (CareNeed.ON_ALLOWANCE, CareNeed.NEEDS_POWER)
     )
-    assert by_risk([poor, alone, on_oxygen], {}) == (on_oxygen, alone, poor)
+    assert sort_by_risk([poor, alone, on_oxygen], {}) == (on_oxygen, alone, poor)
 
 
 @pytest.mark.usefixtures("elder")

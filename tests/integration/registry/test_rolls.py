@@ -19,7 +19,12 @@ from contracts.registry.events import RollAnswered, RollEntry
 from contracts.registry.queries.people import ListRollChanges, ListRollEntries, PreviewRoll, RevealRoll
 from contracts.registry.views.people import RollChanges
 from contracts.vocabulary import Role, RollKind
-from services.registry.residents.roll.queries import preview_roll, reveal_roll, roll_changes, roll_entries
+from services.registry.residents.roll.queries import (
+    list_roll_changes,
+    list_roll_entries,
+    preview_roll,
+    reveal_roll,
+)
 from services.registry.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, answer_of, rows, sent
 from tests.unit.registry.neighbours import correcting, moving, registering
@@ -179,7 +184,7 @@ def test_an_organisation_is_a_head_that_nobody_signs_in_for(estate: Database) ->
     (entry,) = entries_of(answered(estate, roll_id))
     assert (entry.electors, entry.area_hundredths_m2) == ((), 20_000)
     # The window finds it by the flat, and takes its paper.
-    (listed,) = roll_entries(estate, CLERK, ListRollEntries(roll_id=roll_id, place=HOME)).items
+    (listed,) = list_roll_entries(estate, CLERK, ListRollEntries(roll_id=roll_id, place=HOME)).items
     assert (listed.entitlement_id, listed.electors) == (entry.entitlement_id, ())
     assert (listed.organisations, listed.places) == (("矿务局",), (HOME,))
 
@@ -187,25 +192,27 @@ def test_an_organisation_is_a_head_that_nobody_signs_in_for(estate: Database) ->
 def test_staff_read_a_whole_roll_and_electors_what_is_theirs(estate: Database) -> None:
     first, second, _ = settle(estate, HOME, HOME, NEXT_DOOR)
     roll_id = ask(estate, RollKind.HOUSEHOLDS)
-    whole = roll_entries(estate, CLERK, ListRollEntries(roll_id=roll_id, limit=1))
+    whole = list_roll_entries(estate, CLERK, ListRollEntries(roll_id=roll_id, limit=1))
     assert (whole.items[0].places, len(whole.items[0].electors)) == ((HOME,), 2)
-    rest = roll_entries(estate, CLERK, ListRollEntries(roll_id=roll_id, limit=1, cursor=whole.next_cursor))
+    rest = list_roll_entries(
+        estate, CLERK, ListRollEntries(roll_id=roll_id, limit=1, cursor=whole.next_cursor)
+    )
     assert (rest.items[0].places, rest.next_cursor) == ((NEXT_DOOR,), None)
     for elector in (first, second):
         resident = Principal(
             subject=str(elector), roles=frozenset({Role.RESIDENT}), scope={"community": "c02"}
         )
-        assert roll_entries(estate, resident, ListRollEntries(roll_id=roll_id)).items == whole.items
+        assert list_roll_entries(estate, resident, ListRollEntries(roll_id=roll_id)).items == whole.items
     for stranger in ({Role.RESIDENT}, {Role.COMMITTEE}):
         elsewhere = Principal(subject=str(uuid4()), roles=frozenset(stranger), scope={"community": "c01"})
-        assert roll_entries(estate, elsewhere, ListRollEntries(roll_id=roll_id)).items == ()
+        assert list_roll_entries(estate, elsewhere, ListRollEntries(roll_id=roll_id)).items == ()
     heir = Principal(subject=str(uuid4()), roles=CLERK.roles, scope={"community": "c01", INHERITED: "c02"})
-    assert len(roll_entries(estate, heir, ListRollEntries(roll_id=roll_id)).items) == 2
+    assert len(list_roll_entries(estate, heir, ListRollEntries(roll_id=roll_id)).items) == 2
     for cursor in ("x", f"{HOME}~x", f"\0~{uuid4()}"):
         with pytest.raises(MalformedCursor):
-            roll_entries(estate, CLERK, ListRollEntries(roll_id=roll_id, cursor=cursor))
+            list_roll_entries(estate, CLERK, ListRollEntries(roll_id=roll_id, cursor=cursor))
     with pytest.raises(NotFound):
-        roll_entries(estate, CLERK, ListRollEntries(roll_id=uuid4()))
+        list_roll_entries(estate, CLERK, ListRollEntries(roll_id=uuid4()))
 
 
 def test_its_own_staff_read_a_roll_by_name_and_the_look_is_logged_once_a_day(estate: Database) -> None:
@@ -224,7 +231,7 @@ def test_its_own_staff_read_a_roll_by_name_and_the_look_is_logged_once_a_day(est
         assert entry.electors == ("欧阳春花",)
     logged = rows(estate, "SELECT person_id, revealed_to, fields FROM reveal")
     assert logged == [(shown, CLERK.subject, ["name"])]
-    assert "欧阳春花" not in str(roll_entries(estate, CLERK, ListRollEntries(roll_id=query.roll_id)))
+    assert "欧阳春花" not in str(list_roll_entries(estate, CLERK, ListRollEntries(roll_id=query.roll_id)))
 
 
 def test_a_roll_that_nobody_is_on_is_one_chunk_without_entries(estate: Database) -> None:
@@ -295,14 +302,14 @@ def test_a_roll_says_what_has_changed_since_the_last_one_and_why(estate: Databas
         estate, HOME, birthday=date(2008, 3, 20)
     )
     first = ask(estate, RollKind.ADULTS)
-    assert roll_changes(estate, CLERK, ListRollChanges(roll_id=first)) == RollChanges(
+    assert list_roll_changes(estate, CLERK, ListRollChanges(roll_id=first)) == RollChanges(
         before=None, joined=0, left=0, items=()
     )
     today = rows(estate, "SELECT (answered_at AT TIME ZONE 'Asia/Shanghai')::date FROM roll")[0][0]
     do(estate, moving(left, None, today), correcting(died, died_on=today))
     (new,) = settle(estate, NEXT_DOOR, since=today)
     (forgotten,) = settle(estate, NEXT_DOOR)
-    found = roll_changes(
+    found = list_roll_changes(
         estate, CLERK, ListRollChanges(roll_id=ask(estate, RollKind.ADULTS, as_of=today + timedelta(days=60)))
     )
     assert (found.before, found.joined, found.left) == (first, 3, 2)

@@ -24,8 +24,8 @@ from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.imports.runner import IMPORTS
 from services.registry.residents.people.homes import find_homes
 from services.registry.residents.people.queries import list_persons
-from services.registry.residents.people.settings import person_settings
-from services.registry.residents.property.buildings import building_facts
+from services.registry.residents.people.settings import get_person_settings
+from services.registry.residents.property.buildings import get_building_facts
 from services.registry.service import COMMANDS
 from tests.integration.registry.test_canvasses import today
 from tests.integration.registry.test_import_jobs import seen, started
@@ -154,10 +154,10 @@ def test_a_flat_is_marked_as_empty_only_while_nobody_lives_there(estate: Databas
     assert imported(estate, a_csv(("住址", "姓名"), (AT_HOME, "")), CLERK).vacant == 0
     empty = a_csv(("住址", "姓名", "备注"), (AT_HOME, "", "空置"))
     assert [imported(estate, empty, CLERK).vacant for _ in range(2)] == [1, 0]
-    assert building_facts(estate, CLERK, GetBuildingFacts(place=HOME)).vacant == (HOME,)
+    assert get_building_facts(estate, CLERK, GetBuildingFacts(place=HOME)).vacant == (HOME,)
     imported(estate, a_csv(("住址", "姓名", "身份证号"), (AT_HOME, "王小花", WIFE)), CLERK)
     assert [each.code for each in imported(estate, empty, CLERK).warnings] == ["vacancy_left_out"]
-    assert building_facts(estate, CLERK, GetBuildingFacts(place=HOME)).vacant == ()
+    assert get_building_facts(estate, CLERK, GetBuildingFacts(place=HOME)).vacant == ()
 
 
 def test_a_community_adds_missing_facts_and_overwrites_none(estate: Database) -> None:
@@ -239,7 +239,7 @@ def test_names_in_questions_survive_a_new_key_and_go_with_deletion(
     try:
         for keys in (f"1:{'1' * 64},2:{'2' * 64}", f"2:{'2' * 64}"):
             monkeypatch.setenv("QIAOTOU_SEALING_KEYS", keys)
-            person_settings.cache_clear()
+            get_person_settings.cache_clear()
             reseal(estate)
         assert len(seen(estate, receipt, CLERK).mentions) == 2
         with estate.writing(Context(principal=CLERK, correlation_id="t")) as uow:
@@ -247,7 +247,7 @@ def test_names_in_questions_survive_a_new_key_and_go_with_deletion(
         assert [each.name for each in seen(estate, receipt, CLERK).mentions] == ["李建国"]
     finally:
         monkeypatch.undo()
-        person_settings.cache_clear()
+        get_person_settings.cache_clear()
 
 
 class TestAPredecessorsLedger:

@@ -119,7 +119,7 @@ def test_nobody_is_visited_who_has_moved_away(estate: Database) -> None:
         connection.exec_driver_sql("UPDATE commitment SET made_at = made_at - interval '1 day'")
     do(estate, registering(HOME, since=today(estate)))
     assert the_round(estate).items == ()
-    handlers.forget_left_homes(estate)
+    handlers.delete_commitments_of_departed(estate)
     assert rows(estate, "SELECT 1 FROM commitment") == []
 
 

@@ -17,8 +17,8 @@ from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.own_data import get_own_record
 from services.registry.residents.electors.queries import reveal_rulings
 from services.registry.residents.people import reads
-from services.registry.residents.people.phone_changes import unconfirmed_since
-from services.registry.residents.roll.queries import roll_entries
+from services.registry.residents.people.phone_changes import find_unconfirmed
+from services.registry.residents.roll.queries import list_roll_entries
 from services.retention import delete_old
 from tests.integration.registry.electing import DISTRICT, Election, by, resident
 from tests.integration.registry.test_rolls import (
@@ -147,11 +147,11 @@ def test_households_and_representatives_follow_the_rulings(election: Election) -
 def test_a_new_person_has_an_address_a_community_and_an_unconfirmed_phone(election: Election) -> None:
     added = UUID(election.add("李晓明", NUMBER, phone="120 0000 0079")["person_id"])
     query = ListRollEntries(roll_id=election.compile())
-    (entry,) = roll_entries(election.database, resident(added), query).items
+    (entry,) = list_roll_entries(election.database, resident(added), query).items
     assert [each.zh for each in entry.addresses or ()] == ["不在本社区居住"]
     with election.database.reading() as connection:
-        assert reads.community_of(connection, added) == "c02"
-        assert added in unconfirmed_since(connection, [added])
+        assert reads.find_person_community(connection, added) == "c02"
+        assert added in find_unconfirmed(connection, [added])
 
 
 def test_grounds_are_encrypted_shown_to_their_person_and_not_kept_for_ever(election: Election) -> None:

@@ -179,5 +179,5 @@ def test_who_is_closed_while_a_password_is_checked_does_not_get_in(
             close(staffed, account_id, unattended=True)
             return bool(hasher.matches(kept, password))
 
-    monkeypatch.setattr("services.registry.accounts.sign_in.passwords", Slow)
+    monkeypatch.setattr("services.registry.accounts.sign_in.get_password_hasher", Slow)
     assert sign_in(staffed) == "wrong_credentials"

@@ -24,7 +24,7 @@ from ops.errors import OperatorError
 from ops.program import run_module
 from services.registry import demo, seed
 from services.registry.accounts.codes.repository import metadata as code_tables
-from services.registry.accounts.first_administrator import administrator, open_first_administrator
+from services.registry.accounts.first_administrator import build_open_command, open_first_administrator
 from services.registry.accounts.repository import metadata as account_tables
 from services.registry.amendments import Amendments
 from services.registry.messaging.delivery.repository import metadata as delivery_tables
@@ -60,7 +60,7 @@ def test_a_cells_own_department_is_told_and_has_an_officer(staffed: Database) ->
     assert (defined.departments, defined.accounts, sum(defined)) == (1, 1, 2)
     told = {event.subject: event for event in sent(staffed)[before:]}
     assert decode_data(told["department:LYJ"].data, DepartmentDefined).name_zh == "林业局"
-    assert str(demo.account_id_of("officer-lyj")) in told
+    assert str(demo.derive_account_id("officer-lyj")) in told
     assert rows(staffed, "SELECT count(*) FROM credential WHERE login = 'officer-lyj'") == [(1,)]
 
 
@@ -90,7 +90,7 @@ def test_a_production_cell_ends_the_sign_ins_of_a_removed_department_too(founded
 
 
 def test_a_real_district_never_gets_the_accounts_of_a_demo(founded: Database) -> None:
-    found = administrator(login="wang", display_name="王芳", password="horse battery")
+    found = build_open_command(login="wang", display_name="王芳", password="horse battery")
     open_first_administrator(founded, found)
     with pytest.raises(WrongCellError, match="a demo would open them to everybody"):
         seeded(founded, "demo")
@@ -156,7 +156,7 @@ def test_everything_is_told_once_under_a_subject_of_its_own(staffed: Database) -
     assert len(set(subjects)) == len(subjects) == 497 + 31 + 91 + 33 + 437
     assert {event.sequence for event in told} == {1}
     assert all(event.orderingkey == event.subject and event.source == "registry" for event in told)
-    worker = str(demo.account_id_of("worker-c01-g01"))
+    worker = str(demo.derive_account_id("worker-c01-g01"))
     assert {"place:c01", "place:c01-g01-b03", "department:CGJ", "category:0202", worker} <= set(subjects)
 
 
@@ -206,7 +206,7 @@ def test_a_running_cell_takes_new_names_of_known_codes_at_its_next_start(databas
 
 
 def test_an_upgrade_neither_adds_a_recommended_category_nor_reroutes_one(database: Database) -> None:
-    data = reference_data.template()
+    data = reference_data.read_template()
     older = [
         msgspec.structs.replace(each, department="SFJ") if each.code == "0602" else each
         for each in data.categories
@@ -261,7 +261,7 @@ def test_the_tree_is_read_as_it_stood_on_a_day(database: Database) -> None:
     def buildings(on: date | None) -> list[str]:
         return [
             each.code
-            for each in queries.places(database, ListPlaces(on=on, parent="c05-g10", tier=Tier.BUILDING))
+            for each in queries.list_places(database, ListPlaces(on=on, parent="c05-g10", tier=Tier.BUILDING))
         ]
 
     assert buildings(date(2012, 5, 31)) == []
@@ -275,18 +275,18 @@ def test_today_is_the_cells(founded: Database) -> None:
     with founded.engine.begin() as connection:
         set_offset(connection, before_the_reform, mode="test")
     try:
-        assert queries.places(founded, ListPlaces(on=None, parent=None, tier=None)) == ()
+        assert queries.list_places(founded, ListPlaces(on=None, parent=None, tier=None)) == ()
     finally:
         with founded.engine.begin() as connection:
             set_offset(connection, before_the_reform * 0, mode="test")
 
 
 def test_categories_and_departments_are_listed(founded: Database) -> None:
-    categories = queries.categories(founded, ListCategories())
+    categories = queries.list_categories(founded, ListCategories())
     assert [each.code for each in categories[:2]] == ["01", "0101"]
     lamp = next(each for each in categories if each.code == "0202")
     assert (lamp.name_zh, lamp.kind, lamp.department, lamp.limit) == ("路灯故障", "C", "CGJ", "3wd")
-    departments = queries.departments(founded, ListDepartments())
+    departments = queries.list_departments(founded, ListDepartments())
     assert len(departments) == 30
     assert next(each for each in departments if each.code == "YJJ").former == "安监局 AJJ (to 2019)"
 
@@ -356,7 +356,7 @@ def test_the_people_of_a_demo_cell_move_in_once_and_whoever_moved_stays_away(dat
 
 
 def test_a_demo_cell_of_an_earlier_release_gives_its_resident_a_home(staffed: Database) -> None:
-    resident = {"id": demo.account_id_of("resident")}
+    resident = {"id": demo.derive_account_id("resident")}
     with staffed.engine.begin() as connection:
         connection.execute(sa.text("DELETE FROM residence WHERE person_id = :id"), resident)
         connection.execute(sa.text("DELETE FROM person WHERE person_id = :id"), resident)
@@ -370,7 +370,7 @@ def test_a_production_cell_has_no_invented_people(founded: Database) -> None:
 
 def test_a_community_has_one_body_of_each_kind_and_its_resident_groups(founded: Database) -> None:
     seeded(founded)
-    found = queries.community(founded, GetCommunity(code="c02"))
+    found = queries.get_community(founded, GetCommunity(code="c02"))
     assert [each.kind for each in found.bodies] == [
         "party_committee",
         "residents_committee",
@@ -380,10 +380,10 @@ def test_a_community_has_one_body_of_each_kind_and_its_resident_groups(founded: 
     assert len(found.groups) == 60
     assert sum(each.households for each in found.groups) == 3050
     assert (found.groups[0].code, found.groups[0].households) == ("c02-rg01", 50)
-    assert len(queries.community(founded, GetCommunity(code="c01")).bodies) == 3
+    assert len(queries.get_community(founded, GetCommunity(code="c01")).bodies) == 3
     for code in ("c99", "c02-g01", "%"):
         with pytest.raises(NotFound):
-            queries.community(founded, GetCommunity(code=code))
+            queries.get_community(founded, GetCommunity(code=code))
 
 
 def test_a_second_body_of_a_kind_is_kept_out_by_the_database(founded: Database) -> None:
@@ -395,4 +395,4 @@ def test_a_second_body_of_a_kind_is_kept_out_by_the_database(founded: Database) 
             sa.text("UPDATE community_body SET valid_to = '2020-01-01' WHERE code = 'c02-service-centre'")
         )
         connection.execute(sa.text(second))
-    assert "x" in [each.code for each in queries.community(founded, GetCommunity(code="c02")).bodies]
+    assert "x" in [each.code for each in queries.get_community(founded, GetCommunity(code="c02")).bodies]

@@ -61,10 +61,10 @@ class Resident:
 
     def status(self, session: AccountView) -> SessionStatus | None:
         """What the gateway learns of a session; None if it has no reason to ask."""
-        if queries.account_revision(self.database, GetAccountRevision()) == session.revision:
+        if queries.get_account_revision(self.database, GetAccountRevision()) == session.revision:
             return None
         query = GetSessionStatus(last_sign_out=session.last_sign_out)
-        return queries.session_status(self.database, Principal(subject=str(PERSON)), query)
+        return queries.get_session_status(self.database, Principal(subject=str(PERSON)), query)
 
     def end(self, session: AccountView) -> SessionEnd | None:
         status = self.status(session)

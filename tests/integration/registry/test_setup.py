@@ -18,7 +18,7 @@ from tests.integration.registry.staffing import OPERATOR, WORKER, close, do, emp
 
 
 def setup(database, by=OPERATOR):
-    return handlers.setup(database, by, GetSetup())
+    return handlers.get_setup(database, by, GetSetup())
 
 
 def lacking(database, role):
@@ -27,7 +27,7 @@ def lacking(database, role):
 
 def test_a_grid_is_vacant_until_somebody_is_appointed_for_today(staffed):
     assert "桥头第一网格" not in lacking(staffed, Role.GRID_WORKER)
-    close(staffed, demo.account_id_of("worker-c01-g01"), unattended=True)
+    close(staffed, demo.derive_account_id("worker-c01-g01"), unattended=True)
     later = Appointment(
         roles=WORKER.roles, community="c01", grid="c01-g01", first_day=today(staffed) + timedelta(days=1)
     )
@@ -42,7 +42,7 @@ def test_a_grid_is_vacant_until_somebody_is_appointed_for_today(staffed):
 
 def test_a_district_without_an_archivist_is_not_ready(staffed):
     assert setup(staffed).ready
-    close(staffed, demo.account_id_of("archivist"), unattended=True)
+    close(staffed, demo.derive_account_id("archivist"), unattended=True)
     found = setup(staffed)
     assert not found.ready
     assert [each.role for each in found.vacancies if not each.places] == [Role.ARCHIVIST]

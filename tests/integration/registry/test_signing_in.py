@@ -22,7 +22,9 @@ from services.registry.service import COMMANDS
 from tests.support.messages import a_command, answer_of, data_of, rows, sent
 from tests.unit.registry.builders import PASSWORD, asking
 
-OPERATOR = Principal(subject=str(demo.account_id_of("operator")), roles=frozenset({Role.OPERATOR}), scope={})
+OPERATOR = Principal(
+    subject=str(demo.derive_account_id("operator")), roles=frozenset({Role.OPERATOR}), scope={}
+)
 NOBODY = Context(correlation_id="t")
 
 
@@ -149,7 +151,7 @@ def test_every_demo_login_has_the_demo_password(district: Database) -> None:
     for login in ("resident", "worker-c05-g10", "officer-cgj", "clerk-c03", "operator"):
         view = sign_in(district, login, demo.PASSWORD)
         assert isinstance(view, AccountView)
-        assert view.account_id == demo.account_id_of(login)
+        assert view.account_id == demo.derive_account_id(login)
 
 
 def test_a_phone_that_begins_with_a_capital_still_signs_in(district: Database) -> None:
@@ -203,18 +205,18 @@ def test_old_failures_are_dropped(district: Database) -> None:
     sign_in(district, "resident", "not the password")
     age(district, "15 minutes")
     sign_in(district, "operator", "not the password")
-    queries.forget_old_failures(district)
+    queries.delete_old_failures(district)
     assert rows(district, "SELECT count(*) FROM failed_sign_in") == [(1,)]
 
 
 def test_an_account_is_shown_to_its_owner_and_to_an_operator(district: Database) -> None:
-    clerk = demo.account_id_of("clerk-c01")
+    clerk = demo.derive_account_id("clerk-c01")
     owner = Principal(subject=str(clerk), roles=frozenset({Role.CLERK}), scope={"community": "c01"})
-    assert queries.account(district, owner, GetAccount(account_id=clerk)).login == "clerk-c01"
-    assert queries.account(district, OPERATOR, GetAccount(account_id=clerk)).login == "clerk-c01"
-    for principal, account_id in ((owner, demo.account_id_of("resident")), (OPERATOR, UUID(int=0))):
+    assert queries.get_account(district, owner, GetAccount(account_id=clerk)).login == "clerk-c01"
+    assert queries.get_account(district, OPERATOR, GetAccount(account_id=clerk)).login == "clerk-c01"
+    for principal, account_id in ((owner, demo.derive_account_id("resident")), (OPERATOR, UUID(int=0))):
         with pytest.raises(NotFound):
-            queries.account(district, principal, GetAccount(account_id=account_id))
+            queries.get_account(district, principal, GetAccount(account_id=account_id))
 
 
 def age(database: Database, by: str) -> None:
@@ -241,18 +243,20 @@ def test_an_error_of_the_database_names_no_login(district: Database) -> None:
 
 
 def test_a_demo_offers_an_account_for_each_role(district: Database) -> None:
-    offered = queries.demo_logins(district, ListDemoLogins()).items
+    offered = queries.list_demo_logins(district, ListDemoLogins()).items
     # The second department is the property company.
     assert sorted(each.role for each in offered) == sorted([*Role, Role.DEPARTMENT])
     assert all(isinstance(sign_in(district, each.login, each.password), AccountView) for each in offered)
 
 
 def test_a_demo_offers_nobody_whose_account_was_closed(district: Database) -> None:
-    command = CloseAccount(command_id=uuid4(), account_id=demo.account_id_of("archivist"), unattended=True)
+    command = CloseAccount(
+        command_id=uuid4(), account_id=demo.derive_account_id("archivist"), unattended=True
+    )
     do(district, command)
-    offered = [each.login for each in queries.demo_logins(district, ListDemoLogins()).items]
+    offered = [each.login for each in queries.list_demo_logins(district, ListDemoLogins()).items]
     assert offered == [login for login in demo.OFFERED if login != "archivist"]
 
 
 def test_a_real_district_offers_no_account(founded: Database) -> None:
-    assert queries.demo_logins(founded, ListDemoLogins()).items == ()
+    assert queries.list_demo_logins(founded, ListDemoLogins()).items == ()

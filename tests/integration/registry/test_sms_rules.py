@@ -37,7 +37,7 @@ def test_doctor_names_a_template_that_is_not_approved(provider, review, said):
     provider.review = review
     assert (
         f"SMS_123456789 for code {'is still' if review == '0' else 'was'} {said}"
-        in client_of(provider).problem()
+        in client_of(provider).find_problem()
     )
 
 

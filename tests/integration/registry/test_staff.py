@@ -195,7 +195,7 @@ def test_a_closed_account_stays_closed(staffed: Database) -> None:
     assert change(staffed, leaver, appointments=(WORKER,))["code"] == "account_closed"
     with pytest.raises(Refusal, match="account_closed"):
         token_for(staffed, leaver)
-    assert close(staffed, demo.account_id_of("archivist"), successor=leaver)["code"] == "account_closed"
+    assert close(staffed, demo.derive_account_id("archivist"), successor=leaver)["code"] == "account_closed"
 
 
 def test_an_invitation_ends_with_the_account(staffed: Database) -> None:
@@ -206,7 +206,7 @@ def test_an_invitation_ends_with_the_account(staffed: Database) -> None:
 
 
 def test_a_place_is_not_left_alone_by_accident(staffed: Database) -> None:
-    alone = demo.account_id_of("worker-c01-g01")
+    alone = demo.derive_account_id("worker-c01-g01")
     refused = close(staffed, alone)
     assert (refused["code"], refused["fields"]) == (
         "place_unattended",
@@ -214,12 +214,12 @@ def test_a_place_is_not_left_alone_by_accident(staffed: Database) -> None:
     )
     employ(staffed)
     assert close(staffed, alone)["state"] == "closed"
-    last = demo.account_id_of("committee-c01")
+    last = demo.derive_account_id("committee-c01")
     assert close(staffed, last, unattended=True)["state"] == "closed"
 
 
 def test_nobody_can_remove_the_last_operator(staffed: Database) -> None:
-    first = demo.account_id_of("operator")
+    first = demo.derive_account_id("operator")
     until_tomorrow = Appointment(roles=(Role.OPERATOR,), last_day=today(staffed) + timedelta(days=1))
     invite(staffed, Appointment(roles=(Role.OPERATOR,)), login="not.yet")
     employ(staffed, until_tomorrow, login="for.a.day")
@@ -241,7 +241,7 @@ def test_nobody_becomes_an_operator_because_another_has_left(staffed: Database) 
 @pytest.mark.parametrize("role", [role for role in Role if role is not Role.OPERATOR])
 def test_only_operators_administer_accounts(staffed: Database, role: Role) -> None:
     somebody = Principal(subject=str(uuid4()), roles=frozenset({role}))
-    account_id = demo.account_id_of("resident")
+    account_id = demo.derive_account_id("resident")
     for asked in (
         InviteAccount(
             command_id=uuid4(), account_id=uuid4(), login="x.y", display_name="x", appointments=(WORKER,)
@@ -252,7 +252,9 @@ def test_only_operators_administer_accounts(staffed: Database, role: Role) -> No
         assert do(staffed, asked, by=somebody)["code"] == "forbidden"
     for ask in (
         lambda: staff_queries.list_accounts(staffed, somebody, ListAccounts()),
-        lambda: staff_queries.account_history(staffed, somebody, GetAccountHistory(account_id=account_id)),
+        lambda: staff_queries.get_account_history(
+            staffed, somebody, GetAccountHistory(account_id=account_id)
+        ),
         lambda: invitations.issue(
             staffed,
             Context(principal=somebody, correlation_id="t"),
@@ -297,7 +299,7 @@ def test_what_was_done_to_accounts_cannot_be_changed(staffed: Database) -> None:
 
 
 def test_the_next_start_of_a_demo_cell_keeps_what_an_operator_has_changed(staffed: Database) -> None:
-    moved, closed = demo.account_id_of("worker-c01-g01"), demo.account_id_of("worker-c01-g02")
+    moved, closed = demo.derive_account_id("worker-c01-g01"), demo.derive_account_id("worker-c01-g02")
     change(staffed, moved, appointments=(Appointment(roles=(Role.CLERK,), community="c02"),))
     close(staffed, closed, unattended=True)
     seed_demo(staffed, mode="test", district="140303")

@@ -14,7 +14,7 @@ from contracts.registry.views.accounts import Invitee
 from contracts.registry.views.staffing import ListedStaff
 from contracts.tables import TableChoice
 from contracts.vocabulary import Role
-from services.registry.accounts.invitations import invitee
+from services.registry.accounts.invitations import get_invitee
 from services.registry.accounts.staffing.handlers import issue_slips, load_staff
 from services.registry.messaging import sender
 from services.registry.messaging.delivery.message import Channel
@@ -87,12 +87,12 @@ def test_a_corrected_list_ends_the_wrong_grid_only_if_that_is_chosen(staffed):
 
 def test_an_invitation_says_whose_it_is_until_it_is_used(staffed):
     token = tokens_for(staffed, load(staffed).people)["lisi"]
-    assert invitee(staffed, NOBODY, GetInvitee(token=token)) == Invitee(login="lisi", display_name="李四")
+    assert get_invitee(staffed, NOBODY, GetInvitee(token=token)) == Invitee(login="lisi", display_name="李四")
     with pytest.raises(NotFound):
-        invitee(staffed, NOBODY, GetInvitee(token=token[::-1]))
+        get_invitee(staffed, NOBODY, GetInvitee(token=token[::-1]))
     assert accept(staffed, token) == "lisi"
     with pytest.raises(NotFound):
-        invitee(staffed, NOBODY, GetInvitee(token=token))
+        get_invitee(staffed, NOBODY, GetInvitee(token=token))
 
 
 def test_new_slips_replace_lost_ones_and_leave_alone_whoever_has_a_password(staffed):

@@ -6,12 +6,12 @@ from uuid import uuid4
 import pytest
 
 from contracts.registry.queries.sessions import GetCodeDelivery
-from services.registry.accounts.codes.queries import code_delivery
+from services.registry.accounts.codes.queries import get_code_delivery
 from services.registry.messaging import sender
 from services.registry.messaging.delivery.message import Channel, TextMessage
 from services.registry.messaging.delivery.settings import SmsSettings, WrongDeliverySettingsError, read
-from services.registry.messaging.delivery.tencent_cloud import authorization
-from services.registry.messaging.notices.composing import ChannelConfig, sample_announcement
+from services.registry.messaging.delivery.tencent_cloud import build_authorization
+from services.registry.messaging.notices.composing import ChannelConfig, compose_sample_announcement
 from tests.integration.registry.delivering import configure, forget_settings
 from tests.integration.registry.test_codes import HEAD, PHONE, ask, sign_in
 from tests.integration.registry.test_deliveries import district, state_of
@@ -24,7 +24,7 @@ __all__ = ["district"]
 @pytest.fixture
 def provider(monkeypatch):
     configure(monkeypatch, {"QIAOTOU_MODE": "production"})
-    assert not code_delivery(None, GetCodeDelivery()).by_phone
+    assert not get_code_delivery(None, GetCodeDelivery()).by_phone
     with tencent_cloud_sms() as server:
         configure(monkeypatch, server.variables)
         yield server
@@ -33,7 +33,7 @@ def provider(monkeypatch):
 
 
 def test_a_resident_signs_in_by_the_code_that_tencent_cloud_was_given(district, provider):
-    assert code_delivery(district, GetCodeDelivery()).by_phone
+    assert get_code_delivery(district, GetCodeDelivery()).by_phone
     asked = ask(district)
     sender.send_due(district, Channel.SMS)
     (message,) = provider.sent
@@ -64,7 +64,7 @@ def test_only_what_was_surely_not_sent_is_sent_again(district, provider, status,
     ],
 )
 def test_the_settings_are_checked_without_sending(provider, changed, problem):
-    assert sender.clients_of(read(provider.variables | changed))[TextMessage].problem() == problem
+    assert sender.build_clients(read(provider.variables | changed))[TextMessage].find_problem() == problem
 
 
 @pytest.mark.parametrize(
@@ -84,7 +84,7 @@ def test_a_wrong_setting_is_named(provider, name):
 def test_the_signature_is_that_of_the_example_in_the_providers_documents():
     settings = SmsSettings("", "Gu5t9xGARNpq86cd98joQYCN3EXAMPLE", "", {}, "https://cvm.tencentcloudapi.com")
     body = rb'{"Limit": 1, "Filters": [{"Values": ["\u672a\u547d\u540d"], "Name": "instance-name"}]}'
-    signed = authorization(settings, body, now=datetime.fromtimestamp(1551113065, UTC), service="cvm")
+    signed = build_authorization(settings, body, now=datetime.fromtimestamp(1551113065, UTC), service="cvm")
     assert signed.endswith("=72e494ea809ad7a8c8f7a4507b9bddcbaa8e581f516e8da2f66e2c5a96525168")
 
 
@@ -107,14 +107,16 @@ def test_a_warning_fits_the_template_and_doctor_says_if_little_of_it_does(
         "QIAOTOU_SMS_TEMPLATES": f"announcement.danger={template}",
         "QIAOTOU_SMS_VARIABLE_LENGTH": length,
     }
-    client = sender.clients_of(read(provider.variables | given))[TextMessage]
-    client.send(uuid4(), sample_announcement(GAS, Channel.SMS, PHONE, ChannelConfig((), {}, {}), danger=True))
+    client = sender.build_clients(read(provider.variables | given))[TextMessage]
+    client.send(
+        uuid4(), compose_sample_announcement(GAS, Channel.SMS, PHONE, ChannelConfig((), {}, {}), danger=True)
+    )
     assert [each["TemplateParamSet"] for each in provider.sent] == [values]
-    assert problem in client.problem() if problem else not client.problem()
+    assert problem in client.find_problem() if problem else not client.find_problem()
 
 
 def test_a_short_variable_holds_the_end_of_a_case_number(provider):
-    client = sender.clients_of(read(provider.variables | {"QIAOTOU_SMS_TEMPLATES": "case.closed=21"}))[
+    client = sender.build_clients(read(provider.variables | {"QIAOTOU_SMS_TEMPLATES": "case.closed=21"}))[
         TextMessage
     ]
     client.send(

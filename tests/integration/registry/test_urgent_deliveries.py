@@ -123,7 +123,7 @@ def test_retries_without_an_answer_end_before_wechat_forgets_the_message(databas
 def test_wecom_drops_a_retry_and_not_a_second_alarm_in_the_same_words(vendors):
     alarm, first = StaffMessage(user_id="zhangsan", text="请马上上门", link=""), uuid4()
     for delivery_id in (first, first, uuid4()):
-        delivery.clients()[StaffMessage].send(delivery_id, alarm)
+        delivery.get_clients()[StaffMessage].send(delivery_id, alarm)
     assert len(vendors[WECOM].sent) == 2
 
 

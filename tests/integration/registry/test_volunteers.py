@@ -60,7 +60,7 @@ def offered(town):
 def tasks(town, principal):
     return [
         (each.about, bool(each.address))
-        for each in queries.volunteering(town, principal, GetVolunteering()).tasks
+        for each in queries.get_volunteering(town, principal, GetVolunteering()).tasks
     ]
 
 
@@ -74,14 +74,14 @@ def decide(town, kind, by, person_id, **given):
 
 
 def team(town, principal):
-    return queries.volunteering(town, principal, GetVolunteering()).teams[0]
+    return queries.get_volunteering(town, principal, GetVolunteering()).teams[0]
 
 
 def test_a_volunteer_sees_the_address_only_after_the_leader_has_accepted_them(offered):
     step(offered, JoinTask, resident(LEFT))
     assert decide(offered, NameLeader, CLERK, RIGHT) == "done"
     assert tasks(offered, resident(LEFT)) == [("上门理发", False)]
-    assert queries.volunteering(offered, WORKER, GetVolunteering()).tasks[0].unaccepted == (LEFT,)
+    assert queries.get_volunteering(offered, WORKER, GetVolunteering()).tasks[0].unaccepted == (LEFT,)
     roster = team(offered, resident(RIGHT)).roster
     assert [(each.person.person_id, each.accepted) for each in roster] == [(LEFT, False), (RIGHT, True)]
     assert decide(offered, AcceptMember, resident(RIGHT), LEFT) == "done"
@@ -144,9 +144,9 @@ def test_whoever_organised_records_the_hours_and_the_certificate_follows_a_corre
     assert record(offered, resident(LEFT), 600) == record(offered, a_worker(GRID), 600) == "forbidden"
     assert record(offered, WORKER, 60, RIGHT) == "invalid"
     assert record(offered, WORKER, 60) == "kept"
-    first = queries.certificate(offered, resident(LEFT), GetCertificate())
+    first = queries.get_certificate(offered, resident(LEFT), GetCertificate())
     record(offered, CLERK, 90)
-    second = queries.certificate(offered, CLERK, GetCertificate(person_id=LEFT))
+    second = queries.get_certificate(offered, CLERK, GetCertificate(person_id=LEFT))
     assert [(each.task, each.minutes, each.issuer.zh) for each in second.lines] == [
         ("上门理发", 90, "段南沟社区")
     ]
@@ -155,11 +155,11 @@ def test_whoever_organised_records_the_hours_and_the_certificate_follows_a_corre
     own = get_own_record(offered, resident(LEFT), GetOwnRecord())
     assert (own.volunteered, [each.revealed_to for each in own.seen_by]) == (second.lines, [CLERK.subject])
     assert (
-        refused(lambda: queries.certificate(offered, FOREIGNER, GetCertificate(person_id=LEFT)))
+        refused(lambda: queries.get_certificate(offered, FOREIGNER, GetCertificate(person_id=LEFT)))
         == "not_found"
     )
     assert (
-        refused(lambda: queries.certificate(offered, resident(RIGHT), GetCertificate(person_id=LEFT)))
+        refused(lambda: queries.get_certificate(offered, resident(RIGHT), GetCertificate(person_id=LEFT)))
         == "forbidden"
     )
 

@@ -12,8 +12,8 @@ from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAw
 from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.queries.rounds import GetHomeLedger, ListEntries, ListWatches, RevealWatchContacts
 from ops.runtime.delivery import find_problems
-from services.registry.care.rounds.handlers import forget_left_homes
-from services.registry.care.rounds.queries import ledger, list_entries
+from services.registry.care.rounds.handlers import delete_commitments_of_departed
+from services.registry.care.rounds.queries import get_ledger, list_entries
 from services.registry.care.watches import contacts, handlers, queries
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.own_data import get_own_record
@@ -75,11 +75,11 @@ def agree(town, by=WORKER, **changes):
 
 
 def seen_by(town, principal, **asked):
-    return queries.watches(town, principal, ListWatches(**asked)).items
+    return queries.list_watches(town, principal, ListWatches(**asked)).items
 
 
 def ended_for(town, principal):
-    return [(each.ending, each.reason) for each in queries.watches(town, principal, ListWatches()).ended]
+    return [(each.ending, each.reason) for each in queries.list_watches(town, principal, ListWatches()).ended]
 
 
 def changes(town):
@@ -220,7 +220,7 @@ def test_the_end_of_a_watch_is_reported_and_listed_for_a_week_with_its_cause_for
     agree(town)
     at(town, "02T08:00")
     end(town)
-    forget_left_homes(town)
+    delete_commitments_of_departed(town)
     at(town, "09T07:00")
     assert changes(town) == [("ended", [LEFT, RIGHT, DAUGHTER])]
     assert (ended_for(town, WORKER), ended_for(town, resident(LEFT))) == ([cause], [(None, None)])
@@ -336,7 +336,7 @@ def test_a_watch_needs_consent_two_neighbours_and_days(town, changes, code):
     [
         the_round,
         lambda town: list_entries(town, WORKER, ListEntries()),
-        lambda town: ledger(town, WORKER, GetHomeLedger(household=HOME)),
+        lambda town: get_ledger(town, WORKER, GetHomeLedger(household=HOME)),
         lambda town: seen_by(town, WORKER, household=HOME),
     ],
 )

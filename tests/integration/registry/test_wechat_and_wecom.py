@@ -167,7 +167,7 @@ def test_what_fails_in_the_evening_is_not_tried_again_at_night(
 
 
 def test_requests_under_way_share_one_new_token(tencent):
-    client = delivery.clients()[TemplateMessage]
+    client = delivery.get_clients()[TemplateMessage]
     message = TemplateMessage(open_id="oABC", template="case.answered", number=NUMBER, link="", at="12:00")
     with ThreadPoolExecutor(16) as threads:
         found = set(threads.map(lambda _: client.send(uuid4(), message).state, range(16)))
@@ -193,12 +193,12 @@ def test_operators_see_the_vendors_reason_how_often_and_the_latest_case(
     hear(database, a_notice(person_id=SOMEBODY, channels=(WECOM,), template="daily", number="3"))
     delivery.send_due(database, WECOM)
     query = ListUndelivered()
-    found, daily = contact_queries.undelivered(database, OPERATOR, query).items
+    found, daily = contact_queries.list_undelivered(database, OPERATOR, query).items
     assert (daily.channel, daily.case_number) == (WECOM, None)
     assert (found.channel, found.state, found.reason, found.count) == (WECHAT, "failed", "errcode_43004", 2)
     assert found.case_number == NUMBER
     with pytest.raises(Forbidden):
-        contact_queries.undelivered(database, NOBODY, query)
+        contact_queries.list_undelivered(database, NOBODY, query)
 
 
 def test_whoever_does_not_follow_the_account_gets_even_optional_news_by_the_next_channel(database, tencent):
@@ -211,7 +211,7 @@ def test_whoever_does_not_follow_the_account_gets_even_optional_news_by_the_next
 
 
 def wechat_with(tencent, templates):
-    return delivery.clients_of(read(tencent.variables | {"QIAOTOU_WECHAT_TEMPLATES": templates}))[
+    return delivery.build_clients(read(tencent.variables | {"QIAOTOU_WECHAT_TEMPLATES": templates}))[
         TemplateMessage
     ]
 
@@ -220,15 +220,15 @@ def test_doctor_does_not_end_the_token_with_which_registry_sends(database, tence
     """WeChat, api_getstableaccesstoken: unlike `token`, `stable_token` leaves the present one valid."""
     link(database, WECHAT, "oABC")
     tell(database, WECHAT)
-    assert wechat_with(tencent, "case.answered=ANSWERED:character_string1").problem() == ""
+    assert wechat_with(tencent, "case.answered=ANSWERED:character_string1").find_problem() == ""
     tell(database, WECHAT)
     assert (len(tencent.sent), tencent.token_requests) == (2, 2)
 
 
 def test_doctor_names_the_fields_that_stay_empty_and_the_templates_that_do_not_exist(tencent):
     """WeChat, api_getalltemplates."""
-    found = wechat_with(tencent, "case.answered=WITH_CHOICE:thing1,daily=GONE:thing1").problem()
+    found = wechat_with(tencent, "case.answered=WITH_CHOICE:thing1,daily=GONE:thing1").find_problem()
     assert "cannot fill: const2, time3" in found
     assert "no template GONE for daily" in found
     client = wechat_with(tencent, "case.answered=WITH_CHOICE:const2=已处理")
-    assert "cannot fill: time3" in client.problem()
+    assert "cannot fill: time3" in client.find_problem()

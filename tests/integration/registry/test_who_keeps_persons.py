@@ -87,10 +87,10 @@ ROUTES: dict[tuple[str, str], Ask] = {
     ("GET", "/units"): lambda database, by, _: list_units(
         database, by, ListUnits(place=OWN, cursor=None, limit=20)
     ),
-    ("GET", "/people/<uuid:person_id>"): lambda database, by, person_id: queries.person(
+    ("GET", "/people/<uuid:person_id>"): lambda database, by, person_id: queries.get_person(
         database, by, GetPerson(person_id=person_id)
     ),
-    ("GET", "/people/<uuid:person_id>/reveals"): lambda database, by, person_id: queries.reveals(
+    ("GET", "/people/<uuid:person_id>/reveals"): lambda database, by, person_id: queries.list_reveals(
         database, by, ListReveals(person_id=person_id)
     ),
     ("GET", "/people/<uuid:person_id>/corrections"): lambda database, by, person_id: list_corrections(
@@ -103,7 +103,7 @@ ROUTES: dict[tuple[str, str], Ask] = {
     ("GET", "/people/<uuid:person_id>/sign-outs"): lambda database, by, person_id: list_sign_outs(
         database, by, ListSignOuts(person_id=person_id)
     ),
-    ("POST", "/people/<uuid:person_id>/window-codes"): lambda database, by, person_id: window.hand_out(
+    ("POST", "/people/<uuid:person_id>/window-codes"): lambda database, by, person_id: window.issue_code(
         database, Context(principal=by, correlation_id="t"), HandOutWindowCode(person_id=person_id)
     ),
     ("POST", "/people/<uuid:person_id>/reveal"): revealed,

@@ -27,7 +27,7 @@ def district(estate):
 
 def hand_out(database):
     context = Context(principal=CLERK, correlation_id="t")
-    return window.hand_out(database, context, HandOutWindowCode(person_id=HEAD)).code
+    return window.issue_code(database, context, HandOutWindowCode(person_id=HEAD)).code
 
 
 def sign_in(database, code):

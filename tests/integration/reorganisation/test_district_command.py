@@ -35,7 +35,7 @@ def run(town, tmp_path, monkeypatch):
     """Give the command on the town, which has three bundled communities beside its own."""
     data = reference_data.read()
     bundled = [each for each in data.places if each.code.startswith(("c01", "c03", "c04"))]
-    with seed.seeding(town.databases["registry"], seed.AS_REVIEWED) as uow:
+    with seed.begin_seeding(town.databases["registry"], seed.AS_REVIEWED) as uow:
         seed.define(data._replace(places=bundled, departments=[], categories=[], years=[]), uow)
     town.deliver()
     urls = {

@@ -22,8 +22,8 @@ from contracts.registry.queries.organisation import (
 from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
 from contracts.registry.queries.rounds import GetCertificate
 from services import retention
-from services.registry.care.party.handlers import end_left_offers
-from services.registry.demo import account_id_of
+from services.registry.care.party.handlers import end_offers_of_departed
+from services.registry.demo import derive_account_id
 from services.registry.privacy.deletion import delete_person
 from tests.integration.registry.test_people import everything
 from tests.integration.reorganisation.town import grid, plan
@@ -103,7 +103,7 @@ def test_a_renewal_replaces_an_agreement_once_it_is_signed_and_both_go_to_the_he
 @pytest.fixture
 def led(town):
     for login in (SECRETARY, "clerk2-west", "officer-sfj", "officer-cgj"):
-        town.does("dispatcher", party.NameSecretary, account_id=account_id_of(login))
+        town.does("dispatcher", party.NameSecretary, account_id=derive_account_id(login))
     return town
 
 
@@ -169,7 +169,7 @@ def test_a_death_deletes_a_new_offer_and_ends_an_accepted_one(led):
     died = sa.text("UPDATE person SET died_on = current_date WHERE person_id = ANY(:ids)")
     with led.databases["registry"].engine.begin() as connection:
         connection.execute(died, {"ids": [each.account for each in members[:2]]})
-    end_left_offers(led.databases["registry"])
+    end_offers_of_departed(led.databases["registry"])
     found = led.rows("registry", "SELECT offer_id, state FROM party_offer ORDER BY state")
     assert found == [(accepted, "ended"), (untouched, "offered")]
 

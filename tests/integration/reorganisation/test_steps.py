@@ -32,12 +32,12 @@ from contracts.registry.views.community import PremisesUse
 from contracts.registry.views.organisation import HandoverKind, PremisesMove, StaffMove
 from services.governance.service import EVENTS
 from services.intake.figures.projection import project_all
-from services.registry.demo import account_id_of
+from services.registry.demo import derive_account_id
 from tests.integration.reorganisation.town import MERGER, community, grid, plan
 from tests.support.messages import an_event
 from tests.unit.governance.neighbours import raising
 
-CHAIR = account_id_of("committee-east")
+CHAIR = derive_account_id("committee-east")
 
 
 def chart(town):
@@ -45,7 +45,7 @@ def chart(town):
 
 
 def sent_to(login, **to):
-    return (StaffMove(account_id=account_id_of(login), **to),)
+    return (StaffMove(account_id=derive_account_id(login), **to),)
 
 
 @pytest.mark.parametrize(
@@ -68,7 +68,7 @@ def sent_to(login, **to):
         (replace(MERGER, staff=sent_to("clerk-east", community="west")), "west", "no_such_place"),
         (
             replace(MERGER, staff=sent_to("officer-cgj", community="new")),
-            str(account_id_of("officer-cgj")),
+            str(derive_account_id("officer-cgj")),
             "not_concerned",
         ),
     ],
@@ -114,7 +114,7 @@ def test_old_committees_go_on_until_the_new_one_is_elected(town):
         "east",
         town.today,
     )
-    assert town.election(key, "new", "committee", account_id_of("clerk-north"))["code"] == "invalid"
+    assert town.election(key, "new", "committee", derive_account_id("clerk-north"))["code"] == "invalid"
     assert town.election(key, "new", "committee", CHAIR)["state"] == "elected"
     town.wait(0)
     assert town.file(key).public.in_force_on == town.today

@@ -36,7 +36,7 @@ from demo.district.accounts import iter_demo_accounts
 from demo.district.seed import define_accounts
 from services.intake.case.reorganisation_handlers import move_all
 from services.registry import seed
-from services.registry.demo import account_id_of
+from services.registry.demo import derive_account_id
 from services.registry.places import reference_data
 from services.registry.places.organisation.place import Place
 from services.registry.reorganisation.enactment import enact_due
@@ -155,7 +155,7 @@ class Town:
         """Return somebody of the staff at today's post, as the gateway would."""
         if not isinstance(login, str):
             return login
-        key = account_id_of(login)
+        key = derive_account_id(login)
         account = self.ask(GetAccount(account_id=key), Principal(subject=str(key)))
         scope = {
             name: code for name in ("community", "grid", "department") if (code := getattr(account, name))

@@ -11,7 +11,7 @@ from contracts.reference_faults import REASONS
 from ops.cell import REPOSITORY
 
 ERRORS = re.compile(
-    "(ReferenceData|Misplaced|Unclassifiable|UnfitDepartment|UnpublishedYear|UnreadableYear)Error"
+    "(ReferenceData|Misplaced|Unclassifiable|InvalidDepartment|UnpublishedYear|UnreadableYear)Error"
 )
 
 
@@ -25,7 +25,9 @@ def calls():
 def test_every_error_names_a_reason_and_gives_the_values_of_its_texts():
     used = set()
     for name, call in calls():
-        assert name != "UnfitReference" or any(each.arg == "row" for each in call.keywords), ast.unparse(call)
+        assert name != "InvalidReference" or any(each.arg == "row" for each in call.keywords), ast.unparse(
+            call
+        )
         if ERRORS.fullmatch(name):
             why = call.args[1].value
             needed = {field for _, field, _, _ in Formatter().parse("".join(REASONS[why])) if field}

@@ -13,9 +13,9 @@ WORDED_FROM_FIELDS = {
     "BrokenRows",
     "IllegalTransition",
     "InvalidFile",
-    "UnfitPerson",
-    "UnfitPlan",
-    "UnfitReference",
+    "InvalidPerson",
+    "InvalidPlan",
+    "InvalidReference",
 }
 
 

@@ -2,9 +2,9 @@ from datetime import date, time
 
 from chassis.working_calendar import Calendar
 from demo.plans.slots import BEGIN, END, Slots
-from services.registry.places.calendar.published import known_years
+from services.registry.places.calendar.published import list_known_years
 
-CALENDAR = Calendar.of(known_years())
+CALENDAR = Calendar.of(list_known_years())
 SLOTS = Slots.of(CALENDAR)
 
 

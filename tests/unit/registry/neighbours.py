@@ -9,14 +9,14 @@ from contracts.registry.commands.people import CorrectPerson, MovePerson, Regist
 from contracts.registry.commands.privacy import NoteDataRequest
 from contracts.registry.views.people import Relation
 from contracts.registry.views.privacy import DataWish
-from services.registry.residents.people.id_number import check_digit
+from services.registry.residents.people.id_number import compute_check_digit
 
 _numbers = count(1)
 
 
 def an_id_number(birthday: date, order: int = 1, region: str = "990303") -> str:
     first = f"{region}{birthday:%Y%m%d}{order:03d}"
-    return first + check_digit(first)
+    return first + compute_check_digit(first)
 
 
 def registering(household: str, **changes: Any) -> RegisterPerson:

@@ -19,11 +19,11 @@ from services.registry.accounts.account import (
     GRID,
     MAY_NAME,
     PLACE_OF,
-    check,
+    check_account,
     is_login,
     open_account,
 )
-from services.registry.accounts.errors import UnfitPlace, UnfitRoles
+from services.registry.accounts.errors import InvalidPlace, InvalidRoles
 from tests.unit.registry.builders import OPERATOR, a_place, a_posting, an_account, asking
 
 EVERY_PLACE = {COMMUNITY: "c01", GRID: "c01-g01", DEPARTMENT: "CGJ"}
@@ -45,14 +45,14 @@ def test_a_role_goes_with_its_own_place_and_with_no_other(role: Role) -> None:
     for named in SUBSETS:
         account = an_account(role, **{name: EVERY_PLACE[name] for name in named})
         if PLACE_OF[role] <= named <= PLACE_OF[role] | MAY_NAME.get(role, frozenset()):
-            check(account, a_posting())
+            check_account(account, a_posting())
         else:
-            with pytest.raises(UnfitPlace):
-                check(account, a_posting())
+            with pytest.raises(InvalidPlace):
+                check_account(account, a_posting())
 
 
 def test_a_committee_member_may_be_the_grid_worker_too() -> None:
-    check(an_account(Role.COMMITTEE, Role.GRID_WORKER, community="c01", grid="c01-g01"), a_posting())
+    check_account(an_account(Role.COMMITTEE, Role.GRID_WORKER, community="c01", grid="c01-g01"), a_posting())
 
 
 def test_an_operator_opens_an_account() -> None:
@@ -103,7 +103,7 @@ def test_a_name_can_be_shown(name: str) -> None:
 
 @pytest.mark.parametrize("roles", [(), ("mayor",), ("clerk", "clerk")])
 def test_an_account_has_roles_of_ours_each_once(roles: tuple[str, ...]) -> None:
-    assert isinstance(refusal(asking(roles=roles)), UnfitRoles)
+    assert isinstance(refusal(asking(roles=roles)), InvalidRoles)
 
 
 @pytest.mark.parametrize(
@@ -125,7 +125,7 @@ def test_a_grid_must_exist_today(grid: Any) -> None:
 
 def test_a_grid_must_be_of_the_community_that_is_named() -> None:
     found = refusal(asking(), grid=a_place(Tier.GRID, parent="c02"))
-    assert isinstance(found, UnfitPlace)
+    assert isinstance(found, InvalidPlace)
     assert found.fields == {"field": "grid"}
 
 
@@ -141,7 +141,7 @@ def test_a_department_must_exist() -> None:
 
 
 def test_the_others_are_told_neither_name_nor_login_nor_password() -> None:
-    told = open_account(asking(), OPERATOR, a_posting()).event()
+    told = open_account(asking(), OPERATOR, a_posting()).to_event()
     assert msgspec.structs.asdict(told) == {
         "account_id": asking().account_id,
         "roles": (Role.GRID_WORKER,),

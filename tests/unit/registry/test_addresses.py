@@ -15,11 +15,11 @@ from contracts.row_faults import REASONS
 from services.registry.places.organisation.place import Place, check_tree
 from services.registry.residents.imports.addresses.areas import Areas
 from services.registry.residents.imports.addresses.directory import Directory, Site
-from services.registry.residents.imports.addresses.placing import Written, place
-from services.registry.residents.imports.addresses.preview import preview
+from services.registry.residents.imports.addresses.placing import Written, resolve_homes
+from services.registry.residents.imports.addresses.preview import preview_new_places
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import ADDRESS, LAYOUTS
-from services.registry.residents.imports.plan import lines_of
+from services.registry.residents.imports.plan import fill_lines
 
 TODAY = date(2026, 6, 1)
 HOME = "幸福小区3号楼2单元101"
@@ -68,9 +68,9 @@ def placed(text: str, directory: Directory | None = None, community: str | None 
     table = read(content, LAYOUTS[ImportKind.PERSONS], max_rows=100, max_bytes=10**6)
     written = {
         line.number: Written._make(line.text(name) or "" for name in ADDRESS)
-        for line in lines_of(table, ImportKind.PERSONS)
+        for line in fill_lines(table, ImportKind.PERSONS)
     }
-    homes = place(written, directory, faults, community=community)
+    homes = resolve_homes(written, directory, faults, community=community)
     assert all(each.code in REASONS for each in faults.found)
     said = {each.row: f"{each.column}.{each.code}" for each in faults.found}
     return [said.get(row) or directory.sites[homes[row]].name_zh for row in written]
@@ -235,7 +235,7 @@ def test_a_misspelt_estate_resembles_the_one_that_differs_in_one_character() -> 
     directory, estates = a_directory(), ("镜湖小区", "镜湖小区", "镜湖公馆", "镜湖公馆", "镜湖工馆")
     rows = [f"1,{estate}{number}-1-101" for number, estate in enumerate(estates, start=1)]
     placed("\n".join(["网格,住址", *rows]), directory, "c2")
-    found = preview(directory)
+    found = preview_new_places(directory)
     assert found is not None
     assert {each.name: each.resembles for each in found.items}["镜湖工馆5号楼"] == "镜湖公馆"
 
@@ -256,7 +256,7 @@ def test_a_misspelt_estate_resembles_the_one_that_differs_in_one_character() -> 
 def test_one_wrong_character_is_noticed_in_any_name(right: str, written: str, *, is_similar: bool) -> None:
     directory = a_directory()
     placed(f"网格,住址\n1,{written}1-1-101\n1,{right}1-1-102\n1,{right}1-1-103", directory, "c2")
-    found = preview(directory)
+    found = preview_new_places(directory)
     assert found is not None
     assert [each.resembles for each in found.items] == [right if is_similar else None, None]
 
@@ -266,7 +266,7 @@ def test_the_preview_points_out_names_that_may_be_misspelt() -> None:
     estates = ("阳光花园", "阳光花园", "阳光花圆", "幸福花园", "和平东区", "和平西区")
     rows = [f"1,{estate}{number}-1-101" for number, estate in enumerate(estates, start=1)]
     placed("\n".join(["网格,住址", *rows, "1,幸福小区3-2-102"]), directory, "c2")
-    found = preview(directory)
+    found = preview_new_places(directory)
     assert found is not None
     assert (found.buildings, found.doorways, found.homes) == (6, 6, 7)
     assert [(each.name, each.is_new, each.resembles) for each in found.items[:3]] == [

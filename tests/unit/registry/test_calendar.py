@@ -6,22 +6,22 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from chassis.working_calendar import Calendar, Year
-from services.registry.places.calendar.notice import notice_of, years_after
+from services.registry.places.calendar.notice import apply_notice, parse_notice
 from services.registry.places.calendar.published import (
     UnpublishedYearError,
-    known_years,
-    provisional_year,
-    published_year,
+    build_provisional_year,
+    list_known_years,
+    load_published_year,
 )
 from services.registry.places.organisation.errors import ReferenceDataError
 
-CALENDAR = Calendar.of(known_years())
+CALENDAR = Calendar.of(list_known_years())
 pytestmark = pytest.mark.usefixtures("published_until_2026")
 FIRST, LAST = date(2004, 1, 1), date(2026, 12, 31)
 
 
 def test_the_years_from_2004_are_settled_and_the_next_ten_are_provisional() -> None:
-    known = {each.year: each.provisional for each in known_years()}
+    known = {each.year: each.provisional for each in list_known_years()}
     assert [year for year, provisional in known.items() if not provisional] == list(range(2004, 2027))
     assert [year for year, provisional in known.items() if provisional] == list(range(2027, 2037))
 
@@ -43,13 +43,13 @@ def test_no_provisional_year_works_on_a_statutory_holiday_with_a_fixed_date(year
     ],
 )
 def test_a_provisional_year_has_the_holidays_that_move(days: tuple[str, ...]) -> None:
-    calendar = Calendar.of(known_years())
+    calendar = Calendar.of(list_known_years())
     assert [day for day in days if calendar.is_working_day(date.fromisoformat(day))] == []
 
 
 @pytest.mark.parametrize("year", range(2006, LAST.year + 1))
 def test_the_source_of_provisional_years_agrees_with_the_published_ones(year: int) -> None:
-    provisional, published = provisional_year(year), published_year(year)
+    provisional, published = build_provisional_year(year), load_published_year(year)
     assert provisional.holidays == published.holidays
     assert provisional.working_weekends == published.working_weekends
 
@@ -60,14 +60,14 @@ def test_a_day_is_worked_where_the_package_says_so(day: date) -> None:
 
 
 def test_the_national_day_of_2012_is_taken_with_a_saturday_worked_before_it() -> None:
-    year = published_year(2012)
+    year = load_published_year(2012)
     assert date(2012, 9, 29) in year.working_weekends
     assert [day.day for day in year.holidays if day.month == 10] == [1, 2, 3, 4, 5]
 
 
 def test_a_year_that_nobody_has_published_is_refused() -> None:
     with pytest.raises(UnpublishedYearError, match="2030 is not in the installed chinesecalendar"):
-        published_year(2030)
+        load_published_year(2030)
 
 
 def test_a_file_names_a_holiday_with_the_weekends_in_it() -> None:
@@ -77,8 +77,9 @@ def test_a_file_names_a_holiday_with_the_weekends_in_it() -> None:
 2027-02-08,no,春节
 2027-02-20,yes,春节调休
 """
-    (year,) = years_after(
-        notice_of(text.encode("gb18030")), lambda number: Year(year=number, holidays=(), working_weekends=())
+    (year,) = apply_notice(
+        parse_notice(text.encode("gb18030")),
+        lambda number: Year(year=number, holidays=(), working_weekends=()),
     )
     assert year == Year(
         year=2027,
@@ -103,7 +104,7 @@ def test_a_file_names_a_holiday_with_the_weekends_in_it() -> None:
 )
 def test_a_file_that_is_not_one_year_is_refused_with_the_reason(text: str, reason: str) -> None:
     with pytest.raises(ReferenceDataError, match=reason):
-        notice_of(text.encode())
+        parse_notice(text.encode())
 
 
 @pytest.mark.parametrize(
@@ -117,4 +118,4 @@ def test_a_file_that_is_not_one_year_is_refused_with_the_reason(text: str, reaso
 )
 def test_a_day_that_cannot_be_read_is_named_with_its_cause(day: str, reason: str) -> None:
     with pytest.raises(ReferenceDataError, match=f"row 3.*{reason}"):
-        notice_of(f"date,works\n2027-01-01,no\n{day},no\n".encode())
+        parse_notice(f"date,works\n2027-01-01,no\n{day},no\n".encode())

@@ -56,8 +56,8 @@ def test_a_category_is_defined_once() -> None:
 
 
 def test_the_others_are_told_of_the_second_level_alone() -> None:
-    assert a_heading().event() is None
-    told = a_category(small=True, photos=True).event()
+    assert a_heading().to_event() is None
+    told = a_category(small=True, photos=True).to_event()
     assert told is not None
     assert (told.code, told.parent, told.department, told.limit, told.small, told.photos) == (
         "0202",

@@ -29,14 +29,16 @@ def visits(every_days: int = 30) -> Commitment:
     [(Met.SPOKE, 30, TODAY), (Met.PHONED, 30, TODAY), (Met.NOT_HOME, 1, None), (Met.DECLINED, 182, None)],
 )
 def test_the_next_visit_is_due_by_what_came_of_this_one(met: Met, days: int, seen_on: date | None) -> None:
-    seen = commitment.visit(visits(), met, by=Role.GRID_WORKER, on=TODAY)
+    seen = commitment.record_visit(visits(), met, by=Role.GRID_WORKER, on=TODAY)
     assert (seen.state, seen.due_on) == (CommitmentState.OPEN, TODAY + timedelta(days=days))
     assert seen.seen_on == seen_on
 
 
 def test_a_visit_that_arrives_late_does_not_set_the_next_one_back() -> None:
-    seen = commitment.visit(visits(), Met.SPOKE, by=Role.GRID_WORKER, on=TODAY)
-    assert commitment.visit(seen, Met.NOT_HOME, by=Role.GRID_WORKER, on=TODAY - timedelta(days=1)) == seen
+    seen = commitment.record_visit(visits(), Met.SPOKE, by=Role.GRID_WORKER, on=TODAY)
+    assert (
+        commitment.record_visit(seen, Met.NOT_HOME, by=Role.GRID_WORKER, on=TODAY - timedelta(days=1)) == seen
+    )
 
 
 def test_visits_are_not_kept_as_promises_are() -> None:
@@ -48,7 +50,7 @@ def test_what_has_ended_stays_ended_and_says_why() -> None:
     ended = commitment.end(visits(), reason=" 已搬走 ", by=Role.CLERK, at=AT)
     assert (ended.state, ended.reason, ended.ended_at) == (CommitmentState.ENDED, "已搬走", AT)
     with pytest.raises(IllegalTransition):
-        commitment.visit(ended, Met.SPOKE, by=Role.GRID_WORKER, on=TODAY)
+        commitment.record_visit(ended, Met.SPOKE, by=Role.GRID_WORKER, on=TODAY)
 
 
 def test_only_those_who_look_after_households_owe_them_anything() -> None:
@@ -64,7 +66,7 @@ def test_visits_come_between_every_day_and_twice_a_year(days: int) -> None:
 
 def test_a_promise_has_words_and_a_day_that_is_still_to_come() -> None:
     def promised(about: str, due_on: date) -> Commitment:
-        return commitment.promise(
+        return commitment.make_promise(
             UUID(int=1), HOME, about=about, due_on=due_on, entry_id=ORDER, by=BY, now=AT
         )
 

@@ -5,8 +5,8 @@ import pytest
 from contracts.notify.events import Notice
 from services.registry.messaging.delivery.message import Channel
 from services.registry.messaging.delivery.settings import read
-from services.registry.messaging.delivery.sms_variables import as_variable, changes_to
-from services.registry.messaging.delivery.wechat_fields import fields_of, filled
+from services.registry.messaging.delivery.sms_variables import fit_to_variable, list_applied_changes
+from services.registry.messaging.delivery.wechat_fields import fill_fields, parse_fields
 from services.registry.messaging.notices.composing import ChannelConfig, compose
 from tests.unit.registry.test_delivery_settings import SMS
 
@@ -54,11 +54,11 @@ def test_an_approved_template_names_a_case_as_it_was_approved(template, subject,
 
 @pytest.mark.parametrize(("subject", "named"), [(LAMP, LAMP), ("", "已结案。"), ("长" * 30, "长" * 19 + "…")])
 def test_the_fields_of_a_wechat_template_are_filled_by_type_and_label(subject, named):
-    fields = fields_of(
+    fields = parse_fields(
         "工单状态：{{thing1.DATA}}\n工单名称：{{thing2.DATA}}\n说明：{{thing3.DATA}}\n处理单位：{{thing4.DATA}}\n"
         "编号：{{character_string5.DATA}}\n金额：{{amount6.DATA}}\n类型：{{const7.DATA}}"
     )
-    assert filled(fields, content(Channel.WECHAT, "case.closed", subject), {"const7": "报修"}) == {
+    assert fill_fields(fields, content(Channel.WECHAT, "case.closed", subject), {"const7": "报修"}) == {
         "thing1": "已结案",
         "thing2": named,
         "thing3": "已结案。",
@@ -80,7 +80,10 @@ def test_the_fields_of_a_wechat_template_are_filled_by_type_and_label(subject, n
     ],
 )
 def test_an_announcement_is_made_fit_for_a_variable_and_the_preview_says_how(text, value, changes):
-    assert (as_variable(text), changes_to(text, [as_variable(text)])) == (value or text, changes)
+    assert (fit_to_variable(text), list_applied_changes(text, [fit_to_variable(text)])) == (
+        value or text,
+        changes,
+    )
 
 
 def test_a_text_in_wecom_names_the_district():

@@ -4,8 +4,8 @@ import pytest
 
 from chassis.mail import is_address
 from services.registry.messaging.delivery import settings
-from services.registry.messaging.delivery.alibaba_cloud import canonical_query, signed_headers
-from services.registry.messaging.delivery.message import Outcome, State, Template, retry_delay
+from services.registry.messaging.delivery.alibaba_cloud import build_canonical_query, build_signed_headers
+from services.registry.messaging.delivery.message import Outcome, State, Template, compute_retry_delay
 from services.registry.messaging.delivery.settings import SmsSettings, WrongDeliverySettingsError, read
 
 SMS = {
@@ -69,11 +69,11 @@ def test_a_wrong_setting_is_named_without_its_value(changed: dict[str, str], nam
 def test_the_signature_is_that_of_the_providers_own_example() -> None:
     given = SmsSettings("YourAccessKeyId", "YourAccessKeySecret", "", {Template.CODE: ""})
     image = "win2019_1809_x64_dtc_zh-cn_40G_alibase_20230811.vhd"
-    headers = signed_headers(
+    headers = build_signed_headers(
         given,
         host="ecs.cn-shanghai.aliyuncs.com",
         action="RunInstances",
-        query=canonical_query({"RegionId": "cn-shanghai", "ImageId": image}),
+        query=build_canonical_query({"RegionId": "cn-shanghai", "ImageId": image}),
         now=datetime(2023, 10, 26, 10, 22, 32, tzinfo=UTC),
         nonce="3156853299f313e23d1673dc12e1703d",
         version="2014-05-26",
@@ -104,7 +104,9 @@ def test_an_address_is_one_address(text: str, *, valid: bool) -> None:
 
 def test_attempts_become_rarer_and_an_unknown_one_is_never_repeated() -> None:
     def pause(state: State, *, attempts: int = 1, inquiries: int = 0, confirmed: bool = True) -> float | None:
-        found = retry_delay(Outcome(state), attempts=attempts, inquiries=inquiries, confirmed=confirmed)
+        found = compute_retry_delay(
+            Outcome(state), attempts=attempts, inquiries=inquiries, confirmed=confirmed
+        )
         return None if found is None else found / timedelta(seconds=1)
 
     assert [pause(State.WAITING, attempts=number) for number in (1, 2, 5, 90)] == [5, 10, 80, 900]

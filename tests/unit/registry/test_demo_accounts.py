@@ -6,7 +6,7 @@ import pytest
 from contracts.vocabulary import Role
 from demo.district.accounts import DemoAccount, iter_demo_accounts
 from services.registry import demo
-from services.registry.accounts.account import SHORTEST_PASSWORD, check, is_login
+from services.registry.accounts.account import MIN_PASSWORD_LENGTH, check_account, is_login
 from services.registry.places import reference_data
 from services.registry.places.organisation.place import Place
 from tests.unit.registry.builders import TODAY, a_posting
@@ -72,8 +72,8 @@ def test_the_demo_accounts_keep_the_rules_of_all_accounts(
     for login, (_, account) in accounts.items():
         assert is_login(login)
         posting = a_posting(day=TODAY, community=places.get(account.community), grid=places.get(account.grid))
-        check(account, posting)
-    assert len(demo.PASSWORD) >= SHORTEST_PASSWORD
+        check_account(account, posting)
+    assert len(demo.PASSWORD) >= MIN_PASSWORD_LENGTH
 
 
 def test_a_production_cell_has_no_demo_accounts() -> None:

@@ -7,7 +7,7 @@ from contracts.registry.views.people import Relation
 from demo.district import people as demo_people
 from demo.district.people import Home
 from services.registry.places import reference_data
-from services.registry.residents.people.person import faults_of
+from services.registry.residents.people.person import find_faults
 
 TODAY = date(2012, 6, 18)
 
@@ -28,16 +28,18 @@ def test_every_household_has_one_head_and_nobody_else_of_the_same_relation(homes
 
 def test_nobody_bears_their_numbers_and_each_is_one_persons(homes: list[Home]) -> None:
     people = [each.person for home in homes for each in home.residents]
-    assert all(faults_of(person, demo=True, today=TODAY) == {} for person in people)
+    assert all(find_faults(person, demo=True, today=TODAY) == {} for person in people)
     for field in ("id_number", "phone", "person_id"):
         assert len({getattr(person, field) for person in people}) == len(people) == 6791
-    assert all(set(faults_of(person, demo=False, today=TODAY)) == {"id_number", "phone"} for person in people)
+    assert all(
+        set(find_faults(person, demo=False, today=TODAY)) == {"id_number", "phone"} for person in people
+    )
 
 
 def test_whoever_tries_the_demo_is_nobody_else_and_has_a_home(homes: list[Home]) -> None:
     places = [each for each in reference_data.read().places if each.tier is Tier.HOUSEHOLD]
     visitor = demo_people.find_visitor(places)
-    assert faults_of(visitor.person, demo=True, today=TODAY) == {}
+    assert find_faults(visitor.person, demo=True, today=TODAY) == {}
     assert visitor.person.id_number not in {
         each.person.id_number for home in homes for each in home.residents
     }

@@ -1,8 +1,8 @@
 import pytest
 
-from services.registry.places.departments.names import department_like
+from services.registry.places.departments.names import find_similar_department
 from services.registry.places.organisation.department import Department, check_departments
-from services.registry.places.organisation.errors import UnfitDepartmentError
+from services.registry.places.organisation.errors import InvalidDepartmentError
 
 
 def a_department(**changes: str) -> Department:
@@ -19,21 +19,21 @@ def test_a_code_is_three_to_eight_capital_letters(code: str) -> None:
 )
 def test_nothing_else_is_a_code(code: str) -> None:
     """It becomes a queue, a broker user, a routing key and part of regular expressions."""
-    with pytest.raises(UnfitDepartmentError, match="no code"):
+    with pytest.raises(InvalidDepartmentError, match="no code"):
         check_departments([a_department(code=code)])
 
 
 @pytest.mark.parametrize("name", ["", " ", "a\nb", " 林业局", "林" * 61])
 @pytest.mark.parametrize("language", ["name_zh", "name_en"])
 def test_a_name_is_one_line_that_can_be_shown(language: str, name: str) -> None:
-    with pytest.raises(UnfitDepartmentError, match="names"):
+    with pytest.raises(InvalidDepartmentError, match="names"):
         check_departments([a_department(**{language: name})])
 
 
 def test_a_code_is_taken_once() -> None:
-    with pytest.raises(UnfitDepartmentError, match="already"):
+    with pytest.raises(InvalidDepartmentError, match="already"):
         check_departments([a_department(), a_department(name_en="Forests")])
-    with pytest.raises(UnfitDepartmentError, match="already"):
+    with pytest.raises(InvalidDepartmentError, match="already"):
         check_departments([a_department()], known={"LYJ"})
 
 
@@ -49,4 +49,7 @@ def test_a_code_is_taken_once() -> None:
 )
 def test_a_second_spelling_is_recognised_whichever_came_first(one, other, is_alike):
     for new, known in ((one, other), (other, one)):
-        assert bool(department_like(new, [Department(code="ABC", name_zh=known, name_en=known)])) is is_alike
+        assert (
+            bool(find_similar_department(new, [Department(code="ABC", name_zh=known, name_en=known)]))
+            is is_alike
+        )

@@ -13,8 +13,8 @@ from contracts.row_faults import REASONS
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.newcomer import parse_newcomer
 from services.registry.residents.people import masking
-from services.registry.residents.people.errors import UnfitPerson
-from services.registry.residents.people.person import Person, Resident, check, merge_details, move
+from services.registry.residents.people.errors import InvalidPerson
+from services.registry.residents.people.person import Person, Resident, check_person, merge_details, move
 
 TODAY = date(2026, 3, 2)
 OWNER = Person(
@@ -68,7 +68,7 @@ def test_a_hidden_row_is_a_faulty_row():
 
 
 def test_a_mask_hides_most_of_a_short_number():
-    assert masking.id_number("H12345678") == "H******78"
+    assert masking.mask_id_number("H12345678") == "H******78"
 
 
 def test_a_row_without_a_number_leaves_the_kind_of_document():
@@ -77,8 +77,8 @@ def test_a_row_without_a_number_leaves_the_kind_of_document():
 
 
 def test_an_owner_without_a_birthday_can_be_corrected_but_not_move_in():
-    check(replace(OWNER, phone="13800000001"), demo=False, today=TODAY, before=OWNER)
-    with pytest.raises(UnfitPerson):
-        check(OWNER, demo=False, today=TODAY)
-    with pytest.raises(UnfitPerson):
+    check_person(replace(OWNER, phone="13800000001"), demo=False, today=TODAY, before=OWNER)
+    with pytest.raises(InvalidPerson):
+        check_person(OWNER, demo=False, today=TODAY)
+    with pytest.raises(InvalidPerson):
         move(Resident(person=OWNER), to="h101", relation=Relation.HEAD, on=TODAY, today=TODAY)

@@ -15,7 +15,7 @@ from services.registry.residents.people.facts import (
     NO_FACTS,
     decode_facts,
     encode_facts,
-    known_facts,
+    get_known_facts,
 )
 
 CONTACT = {"emergency_name": "李强", "emergency_phone": "12000000002"}
@@ -25,7 +25,9 @@ def parsed(heading: str, cells: str) -> tuple[dict[str, Any], Faults]:
     content = f"户编码,姓名,出生日期,电话,{heading}\nh1,王小花,1940-01-01,12000000001,{cells}\n".encode()
     table, faults = read(content, LAYOUTS[ImportKind.PERSONS], max_rows=9, max_bytes=999), Faults()
     (line,) = screen_residents(table.lines, table.columns, faults, present_rows=(), demo=True)
-    return known_facts(parse_newcomer(line, faults, demo=True, today=date(2026, 1, 1)).person.facts), faults
+    return get_known_facts(
+        parse_newcomer(line, faults, demo=True, today=date(2026, 1, 1)).person.facts
+    ), faults
 
 
 @pytest.mark.parametrize(
@@ -57,7 +59,7 @@ def test_known_facts_are_read_and_the_rest_only_warns(
     heading: str, cells: str, expected: dict[str, Any], *, warns: bool
 ) -> None:
     facts, faults = parsed(heading, cells)
-    assert (facts, bool(faults.warnings()), faults.found) == (expected, warns, [])
+    assert (facts, bool(faults.list_warnings()), faults.found) == (expected, warns, [])
 
 
 def test_a_death_among_the_categories_is_still_noticed() -> None:

@@ -6,7 +6,7 @@ from uuid import uuid4
 from contracts.appointments import Appointment
 from contracts.vocabulary import Role
 from services.registry.accounts.account import Account
-from services.registry.accounts.grids import in_charge
+from services.registry.accounts.grids import group_workers_by_grid
 
 OWN, OTHER = "c01-g01", "c01-g02"
 TODAY, FIRST, LAST = date(2026, 7, 1), date(2026, 7, 10), date(2026, 7, 20)
@@ -22,7 +22,7 @@ def a_worker(name: str, *terms: Appointment) -> Account:
 
 def test_whoever_has_a_grid_of_their_own_stands_in_for_a_colleague_who_is_away() -> None:
     colleague = a_worker("李秀英", term(OTHER), term(OWN, FIRST, LAST))
-    charged = in_charge([colleague, a_worker("张三", term(OWN))], TODAY)
+    charged = group_workers_by_grid([colleague, a_worker("张三", term(OWN))], TODAY)
     own, absent = charged[OWN]
     assert (own.name, own.stands_in) == ("张三", False)
     assert (absent.name, absent.first_day, absent.last_day, absent.stands_in) == ("李秀英", FIRST, LAST, True)
@@ -31,16 +31,16 @@ def test_whoever_has_a_grid_of_their_own_stands_in_for_a_colleague_who_is_away()
 
 def test_whoever_moves_to_another_grid_stands_in_for_nobody() -> None:
     moving = a_worker("李秀英", term(OTHER, None, date(2026, 7, 9)), term(OWN, FIRST))
-    assert [each.stands_in for each in in_charge([moving], TODAY)[OWN]] == [False]
+    assert [each.stands_in for each in group_workers_by_grid([moving], TODAY)[OWN]] == [False]
 
 
 def test_a_grid_that_somebody_has_left_has_nobody() -> None:
-    assert in_charge([a_worker("张三", term(OWN, None, date(2026, 6, 30)))], TODAY) == {}
+    assert group_workers_by_grid([a_worker("张三", term(OWN, None, date(2026, 6, 30)))], TODAY) == {}
 
 
 def test_an_account_without_appointments_has_its_grid_for_good() -> None:
     account = Account(
         account_id=uuid4(), display_name="网格员", roles=(Role.GRID_WORKER,), community="c01", grid=OWN
     )
-    (charge,) = in_charge([account], TODAY)[OWN]
+    (charge,) = group_workers_by_grid([account], TODAY)[OWN]
     assert (charge.first_day, charge.last_day, charge.stands_in) == (None, None, False)

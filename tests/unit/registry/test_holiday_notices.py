@@ -6,8 +6,8 @@ from datetime import date
 
 import pytest
 
-from services.registry.places.calendar.notice import changed_days, notice_of, years_after
-from services.registry.places.calendar.published import provisional_year, published_year
+from services.registry.places.calendar.notice import apply_notice, list_changed_days, parse_notice
+from services.registry.places.calendar.published import build_provisional_year, load_published_year
 from services.registry.places.organisation.errors import ReferenceDataError
 
 NOTICES = {
@@ -55,15 +55,15 @@ PARADE = "关于2015年9月放假的通知 9月3日至5日放假调休，共3天
 def loaded(*texts):
     years = {}
     for text in texts:
-        notice = notice_of(text if isinstance(text, bytes) else text.encode())
-        found = years_after(notice, lambda number: years.get(number) or provisional_year(number))
+        notice = parse_notice(text if isinstance(text, bytes) else text.encode())
+        found = apply_notice(notice, lambda number: years.get(number) or build_provisional_year(number))
         years.update({each.year: each for each in found})
     return years
 
 
 @pytest.mark.parametrize(("year", "later"), [(2015, [PARADE]), (2019, [MAY_DAY]), (2024, []), (2025, [])])
 def test_a_notice_and_a_later_partial_one_give_the_published_year(year, later):
-    assert loaded(NOTICES[year], *later)[year] == published_year(year)
+    assert loaded(NOTICES[year], *later)[year] == load_published_year(year)
 
 
 def test_days_of_december_go_into_the_year_before_and_outlast_its_own_notice():
@@ -75,9 +75,11 @@ def test_days_of_december_go_into_the_year_before_and_outlast_its_own_notice():
 
 
 def test_a_partial_table_changes_its_own_day_alone():
-    notice = notice_of(b"date,works\n2025-03-03,no\n")
+    notice = parse_notice(b"date,works\n2025-03-03,no\n")
     assert not notice.is_whole
-    assert changed_days(years_after(notice, published_year), published_year) == {date(2025, 3, 3): False}
+    assert list_changed_days(apply_notice(notice, load_published_year), load_published_year) == {
+        date(2025, 3, 3): False
+    }
 
 
 def as_word(text):
@@ -99,7 +101,7 @@ def as_word(text):
     ids=["Word", "GB 18030", "UTF-16", "web page", "copied from a PDF"],
 )
 def test_a_notice_is_read_however_it_was_saved(saved):
-    assert loaded(saved(NOTICES[2025]))[2025] == published_year(2025)
+    assert loaded(saved(NOTICES[2025]))[2025] == load_published_year(2025)
 
 
 @pytest.mark.parametrize(
@@ -115,4 +117,4 @@ def test_a_notice_is_read_however_it_was_saved(saved):
 )
 def test_a_notice_that_is_not_understood_whole_is_refused(text, reason):
     with pytest.raises(ReferenceDataError, match=reason):
-        notice_of(text.encode())
+        parse_notice(text.encode())

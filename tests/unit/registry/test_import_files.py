@@ -22,7 +22,7 @@ from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
 from services.registry.residents.imports.merged import fill_households
 from services.registry.residents.imports.newcomer import parse_newcomer
-from services.registry.residents.imports.relations import relation_of
+from services.registry.residents.imports.relations import parse_relation
 from tests.unit.registry.neighbours import an_id_number
 
 SERVICE = Path(__file__).parents[3] / "services" / "registry"
@@ -150,14 +150,14 @@ def test_numbers_codes_and_names_are_read_as_typed() -> None:
 def test_relations_are_known_by_the_words_and_codes_of_household_registers(
     words: str, relation: Relation
 ) -> None:
-    assert {relation_of(word) for word in words.split()} == {relation}
+    assert {parse_relation(word) for word in words.split()} == {relation}
 
 
 def test_a_relation_with_several_meanings_is_asked_about_and_an_unknown_one_is_none() -> None:
     with pytest.raises(Unreadable):
-        relation_of("媳妇")
-    assert relation_of("邻居") is None
-    assert relation_of("55号") is None
+        parse_relation("媳妇")
+    assert parse_relation("邻居") is None
+    assert parse_relation("55号") is None
 
 
 def test_no_word_names_two_relations() -> None:

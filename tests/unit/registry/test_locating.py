@@ -6,7 +6,7 @@ from contracts.registry.events import Tier
 from contracts.vocabulary import Point
 from demo.plans.locations import draw_location, list_grids
 from services.registry.places import reference_data
-from services.registry.places.locating import nearest_grid
+from services.registry.places.locating import find_nearest_grid
 from services.registry.places.organisation.place import Place
 from services.registry.places.outlines.containment import contains
 from tests.support.examples import examples
@@ -16,20 +16,20 @@ LAMP = Point(longitude_deg=113.57, latitude_deg=37.87)
 
 
 def test_a_position_leads_to_the_grid_of_the_nearest_building() -> None:
-    assert nearest_grid(LAMP, PLACES) == "c01-g01"
+    assert find_nearest_grid(LAMP, PLACES) == "c01-g01"
     beside = next(each for each in PLACES if each.code == "c02-g06-s60")
     assert beside.longitude_deg is not None
     assert beside.latitude_deg is not None
     point = Point(longitude_deg=beside.longitude_deg, latitude_deg=beside.latitude_deg)
-    assert nearest_grid(point, PLACES) == "c02-g06"
+    assert find_nearest_grid(point, PLACES) == "c02-g06"
 
 
 @pytest.mark.parametrize(("metres", "grid"), [(290, "c01-g01"), (310, None)])
 def test_a_position_far_from_everything_leads_to_no_grid(metres: int, grid: str | None) -> None:
     only = [each for each in PLACES if each.code == "c01-g01"]
     point = Point(longitude_deg=LAMP.longitude_deg, latitude_deg=LAMP.latitude_deg + metres / 111_195)
-    assert nearest_grid(point, only) == grid
-    assert nearest_grid(point, ()) is None
+    assert find_nearest_grid(point, only) == grid
+    assert find_nearest_grid(point, ()) is None
 
 
 def test_every_grid_and_building_has_a_position_of_its_own() -> None:
@@ -44,7 +44,7 @@ def test_the_demos_reports_lie_in_the_grids_that_they_name() -> None:
     for grid in list_grids(PLACES):
         for _ in range(examples(1)):
             location = draw_location(grid, rng)
-            assert nearest_grid(Point(**location.point), PLACES) == grid.grid
+            assert find_nearest_grid(Point(**location.point), PLACES) == grid.grid
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from uuid import UUID
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.registry.residents.electors.namesakes import NamedAdult, published_names
+from services.registry.residents.electors.namesakes import NamedAdult, make_unique_names
 
 
 def an_adult(number: int, building: str, flat: str, year: int, name: str = "张伟") -> NamedAdult:
@@ -21,7 +21,7 @@ def test_a_name_gets_no_more_than_tells_it_apart() -> None:
         an_adult(6, "2号楼", "103", 1980): "张伟（2号楼103，1980年生，2）",
         an_adult(7, "", "", 1980): "张伟（不在本社区居住）",
     }
-    assert published_names(expected) == {each.person_id: name for each, name in expected.items()}
+    assert make_unique_names(expected) == {each.person_id: name for each, name in expected.items()}
 
 
 @given(
@@ -32,6 +32,6 @@ def test_a_name_gets_no_more_than_tells_it_apart() -> None:
 )
 def test_published_names_differ_and_do_not_depend_on_the_order(traits: list[tuple[str, str, int]]) -> None:
     adults = [an_adult(number, *each) for number, each in enumerate(traits)]
-    names = published_names(adults)
+    names = make_unique_names(adults)
     assert len(set(names.values())) == len(adults)
-    assert names == published_names(reversed(adults))
+    assert names == make_unique_names(reversed(adults))

@@ -13,7 +13,7 @@ from chassis.tables.cells import Cell
 from chassis.tables.reader import Line
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.newcomer import parse_newcomer
-from services.registry.residents.imports.persons import ExistingRecords, check
+from services.registry.residents.imports.persons import ExistingRecords, compare_with_register
 from services.registry.residents.people.identity import Register, RegisteredPerson
 from services.registry.residents.people.person import Household
 from tests.unit.registry.neighbours import an_id_number
@@ -71,10 +71,10 @@ def imported(known: dict[UUID, RegisteredPerson], lines: Iterable[Line], *, corr
         faults = Faults()
         rows = [parse_newcomer(line, faults, demo=True, today=TODAY) for line in wanted]
         on_record = ExistingRecords(households=HOMES, heads={}, register=Register(known.values()))
-        found = check(rows, on_record, faults, community="c02", today=TODAY, correct=correct)
+        found = compare_with_register(rows, on_record, faults, community="c02", today=TODAY, correct=correct)
         if not faults.found:
             break
-        wanted = [line for line in wanted if not faults.of(line.number)]
+        wanted = [line for line in wanted if not faults.has_fault(line.number)]
     for each in found.newcomers:
         homes = each.homes | (known[each.person.person_id].homes if each.person.person_id in known else set())
         known[each.person.person_id] = each._replace(homes=frozenset(homes))

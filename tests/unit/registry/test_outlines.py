@@ -18,7 +18,7 @@ from services.registry.places.outlines.formats import has_outlines
 from services.registry.places.outlines.gcj02 import to_wgs84
 from services.registry.places.outlines.jobs import ReadOutlines
 from services.registry.places.outlines.outline import Outline
-from services.registry.places.outlines.reading.program import carry_out
+from services.registry.places.outlines.reading.program import run_job
 from tests.support.outlines import CHENGDU, ZONE_35, box, layer, projected, zipped, zipped_shapefile
 
 NAMES = {
@@ -49,7 +49,7 @@ UNZONED, ZONE_18, WEB_MERCATOR, XIAN_1980 = 4544, 4496, 3857, 2359
 
 
 def read(content, **how):
-    return carry_out(ReadOutlines(content=content, places=PLACES, **how))
+    return run_job(ReadOutlines(content=content, places=PLACES, **how))
 
 
 def area(*rings):

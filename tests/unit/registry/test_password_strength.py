@@ -1,7 +1,7 @@
 import pytest
 
 from chassis.refusal import Invalid
-from services.registry.accounts.first_administrator import administrator
+from services.registry.accounts.first_administrator import build_open_command
 
 
 @pytest.mark.parametrize(
@@ -25,9 +25,9 @@ from services.registry.accounts.first_administrator import administrator
 )
 def test_a_trivial_password_is_refused(password: str) -> None:
     with pytest.raises(Invalid, match="too easy to guess"):
-        administrator(login="zhang.san", display_name="张三", password=password)
+        build_open_command(login="zhang.san", display_name="张三", password=password)
 
 
 @pytest.mark.parametrize("password", ["x#K%p2!v@Q&z", "liushu fayale hebian", "河边的柳树今年发芽比往年早"])
 def test_a_sentence_or_a_random_password_is_accepted(password: str) -> None:
-    assert administrator(login="zhang.san", display_name="张三", password=password).password == password
+    assert build_open_command(login="zhang.san", display_name="张三", password=password).password == password

@@ -90,6 +90,6 @@ def test_an_invitation_does_not_wait_for_a_hash(monkeypatch: pytest.MonkeyPatch)
     passwords = Passwords(CHEAP)
     with monkeypatch.context() as patch:
         patch.setattr("argon2.PasswordHasher.hash", lambda *_: pytest.fail("a password was hashed"))
-        unknown = passwords.unknown()
+        unknown = passwords.get_unknown_hash()
     assert extract_parameters(unknown) == extract_parameters(passwords.hash(RIGHT))
     assert not passwords.matches(unknown, "")

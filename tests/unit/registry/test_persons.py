@@ -12,11 +12,11 @@ from services.registry.residents.people.person import (
     Person,
     Residence,
     Resident,
-    faults_of,
+    find_faults,
     move,
     validate_reason,
 )
-from services.registry.residents.property.unit import area_of
+from services.registry.residents.property.unit import parse_area
 from tests.unit.registry.neighbours import an_id_number
 
 TODAY = date(2026, 3, 1)
@@ -28,8 +28,8 @@ HOME = Residence(person_id=UUID(int=1), household="h1", relation=Relation.HEAD, 
 @pytest.mark.parametrize("published", ["11010519491231002X", "440524188001010014"])
 def test_the_numbers_of_the_standard_have_the_right_check_digit(published: str) -> None:
     """Source: the examples of GB 11643-1999."""
-    assert id_number.check_digit(published[:17]) == published[17]
-    assert id_number.fault_of(published, demo=False, today=TODAY) is None
+    assert id_number.compute_check_digit(published[:17]) == published[17]
+    assert id_number.find_fault(published, demo=False, today=TODAY) is None
 
 
 @pytest.mark.parametrize(
@@ -39,17 +39,17 @@ def test_the_numbers_of_the_standard_have_the_right_check_digit(published: str) 
         ("11010519491231002x", "not_an_id_number"),
         ("1101051949123100", "not_an_id_number"),
         ("１１０１０５19491231002X", "not_an_id_number"),
-        ("11010519490231002" + id_number.check_digit("11010519490231002"), "no_such_birthday"),
-        ("11010520490101002" + id_number.check_digit("11010520490101002"), "no_such_birthday"),
+        ("11010519490231002" + id_number.compute_check_digit("11010519490231002"), "no_such_birthday"),
+        ("11010520490101002" + id_number.compute_check_digit("11010520490101002"), "no_such_birthday"),
         (an_id_number(BORN), "demo_id_number"),
     ],
 )
 def test_what_is_no_identity_number_is_told_by_a_word(number: str, fault: str) -> None:
-    assert id_number.fault_of(number, demo=False, today=TODAY) == fault
+    assert id_number.find_fault(number, demo=False, today=TODAY) == fault
 
 
 def test_a_number_that_nobody_bears_is_taken_in_a_demonstration() -> None:
-    assert id_number.fault_of(an_id_number(BORN), demo=True, today=TODAY) is None
+    assert id_number.find_fault(an_id_number(BORN), demo=True, today=TODAY) is None
 
 
 def test_every_single_wrong_digit_and_every_swap_is_noticed() -> None:
@@ -57,7 +57,7 @@ def test_every_single_wrong_digit_and_every_swap_is_noticed() -> None:
     for place in range(17):
         for digit in "0123456789":
             changed = number[:place] + digit + number[place + 1 :]
-            assert changed == number or id_number.check_digit(changed[:17]) != number[17]
+            assert changed == number or id_number.compute_check_digit(changed[:17]) != number[17]
 
 
 @pytest.mark.parametrize(
@@ -80,15 +80,19 @@ def test_every_single_wrong_digit_and_every_swap_is_noticed() -> None:
 )
 def test_every_part_that_is_not_right_is_named(changes: dict[str, Any], faults: dict[str, str]) -> None:
     person = msgspec.structs.replace(WOMAN, **changes)
-    assert faults_of(person, demo=True, today=TODAY) == faults
+    assert find_faults(person, demo=True, today=TODAY) == faults
 
 
 def test_a_mask_shows_what_the_rules_say_and_no_more() -> None:
-    assert masking.name("欧阳小花") == "欧*"
-    assert masking.id_number("14030319491231123X") == "140303********123X"
-    assert masking.phone("13800000001") == "138****0001"
-    assert masking.address("四矿小区1号楼") == "****"
-    assert (masking.id_number(None), masking.phone(None), masking.address(None)) == (None, None, None)
+    assert masking.mask_name("欧阳小花") == "欧*"
+    assert masking.mask_id_number("14030319491231123X") == "140303********123X"
+    assert masking.mask_phone("13800000001") == "138****0001"
+    assert masking.mask_address("四矿小区1号楼") == "****"
+    assert (masking.mask_id_number(None), masking.mask_phone(None), masking.mask_address(None)) == (
+        None,
+        None,
+        None,
+    )
 
 
 def test_a_move_ends_one_residence_and_begins_another() -> None:
@@ -132,4 +136,4 @@ def test_a_reason_is_a_line_of_five_to_two_hundred_characters(reason: str) -> No
     ],
 )
 def test_an_area_is_read_exactly_or_not_at_all(text: str, area: int | None) -> None:
-    assert area_of(text) == area
+    assert parse_area(text) == area

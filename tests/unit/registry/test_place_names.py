@@ -50,7 +50,7 @@ def codes(found):
 
 @pytest.mark.parametrize("typed", ["东风社区", "东风", "东 风", "东风社区居委会", "城关街道东风社区", "C01"])
 def test_a_community_is_found_in_any_spelling(typed):
-    assert codes(NAMES.communities(typed)) == codes(NAMES.find(typed)) == ["c01"]
+    assert codes(NAMES.find_communities(typed)) == codes(NAMES.find(typed)) == ["c01"]
 
 
 @pytest.mark.parametrize(
@@ -70,8 +70,8 @@ def test_a_community_is_found_in_any_spelling(typed):
     ],
 )
 def test_a_grid_is_found_in_its_community_in_any_spelling(typed):
-    assert codes(NAMES.grids(typed, community="c01")) == ["c01-g02"]
-    assert NAMES.grids(typed, community="c02") == []
+    assert codes(NAMES.find_grids(typed, community="c01")) == ["c01-g02"]
+    assert NAMES.find_grids(typed, community="c02") == []
 
 
 @pytest.mark.parametrize(
@@ -106,5 +106,5 @@ def test_a_remark_in_brackets_may_be_left_out(typed, found):
 
 
 def test_a_number_names_a_grid_of_a_community_with_a_remark():
-    assert codes(NAMES.grids("2", community="c04")) == ["c04-g01"]
-    assert codes(NAMES.grids("3", community="c04")) == ["c04-g02"]
+    assert codes(NAMES.find_grids("2", community="c04")) == ["c04-g01"]
+    assert codes(NAMES.find_grids("3", community="c04")) == ["c04-g02"]

@@ -22,7 +22,7 @@ def test_every_tier_but_the_district_stands_below_another() -> None:
 
 @pytest.mark.parametrize("tier", list(Tier))
 def test_only_doorways_and_households_are_kept_from_the_other_services(tier: Tier) -> None:
-    assert (a_place(tier).event() is None) is (tier in {Tier.DOORWAY, Tier.HOUSEHOLD})
+    assert (a_place(tier).to_event() is None) is (tier in {Tier.DOORWAY, Tier.HOUSEHOLD})
 
 
 @pytest.mark.parametrize("tier", [tier for tier in Tier if tier is not Tier.DISTRICT])
@@ -102,6 +102,6 @@ def test_what_cannot_be_a_code_never_reaches_the_database(text: str) -> None:
 
 def test_what_the_others_are_told_of_a_place_is_public() -> None:
     place: Place = a_place(Tier.GRID, valid_to=END)
-    told = place.event()
+    told = place.to_event()
     assert (told.code, told.tier, told.parent) == ("c01-g01", Tier.GRID, "c01")
     assert (told.valid_from, told.valid_to, told.fictional) == (SINCE, END, False)

@@ -1,7 +1,7 @@
 import pytest
 
 from contracts.registry.views.community import Premises, PremisesUse, Tenure
-from services.registry.care.community.premises import premises_warnings
+from services.registry.care.community.premises import find_premises_warnings
 
 
 @pytest.mark.parametrize(
@@ -18,4 +18,4 @@ def test_rooms_are_added_up_by_use_and_shared_ones_count_for_nothing(rooms, warn
         Premises(use=PremisesUse(use), area_hundredths_m2=100 * m2, tenure=Tenure.OWNED, step_free=True)
         for use, m2 in rooms
     ]
-    assert premises_warnings(found) == warnings
+    assert find_premises_warnings(found) == warnings

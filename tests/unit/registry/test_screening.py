@@ -20,7 +20,7 @@ def table_of(cells, kind):
 def screened(cells, *present_rows):
     table, faults = table_of(cells, ImportKind.PERSONS), Faults()
     [line] = screen_residents(table.lines, table.columns, faults, present_rows=present_rows, demo=False)
-    return line, [each.code for each in faults.found], [each.code for each in faults.warnings()]
+    return line, [each.code for each in faults.found], [each.code for each in faults.list_warnings()]
 
 
 @pytest.mark.parametrize(

@@ -18,12 +18,12 @@ from services.registry.accounts.account import Account
 from services.registry.accounts.staff_reads import Member
 from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import REASONS
-from services.registry.accounts.staffing.logins import login_for
-from services.registry.accounts.staffing.plan import plan_of
-from services.registry.accounts.staffing.posts import roles_of
+from services.registry.accounts.staffing.logins import make_login
+from services.registry.accounts.staffing.plan import build_plan
+from services.registry.accounts.staffing.posts import parse_roles
 from services.registry.accounts.staffing.rows import LAYOUT
-from services.registry.accounts.staffing.sample import staff_sample
-from services.registry.accounts.staffing.unlisted import unlisted_posts, without
+from services.registry.accounts.staffing.sample import get_staff_sample
+from services.registry.accounts.staffing.unlisted import find_unlisted_posts, remove_posts
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import Place
 
@@ -74,7 +74,7 @@ EXPECTED = [
 
 def planned(file, *members, **answers):
     content = file if isinstance(file, bytes) else file.encode()
-    return plan_of(read(content, LAYOUT, max_rows=100, max_bytes=2**20), DIRECTORY, members, **answers)
+    return build_plan(read(content, LAYOUT, max_rows=100, max_bytes=2**20), DIRECTORY, members, **answers)
 
 
 def member(login, name, *appointments, closed=False):
@@ -220,7 +220,7 @@ def test_a_trade_makes_an_officer_of_a_department_and_nothing_elsewhere(column, 
 
 
 def unlisted(account, *named, ending=()):
-    return list(unlisted_posts(account, named, ending=ending, today=date(2026, 1, 1)))
+    return list(find_unlisted_posts(account, named, ending=ending, today=date(2026, 1, 1)))
 
 
 def test_one_role_of_an_appointment_is_ended_with_its_place_and_the_past_stays():
@@ -228,7 +228,7 @@ def test_one_role_of_an_appointment_is_ended_with_its_place_and_the_past_stays()
     past = replace(SECOND, last_day=date(2021, 1, 1))
     account = member("wangwu", "王五", past, replace(FIRST, roles=(Role.GRID_WORKER, Role.COMMITTEE))).account
     assert [each.appointment for each in unlisted(account, committee)] == [FIRST]
-    assert list(without(account.appointments, {FIRST})) == [past, committee]
+    assert list(remove_posts(account.appointments, {FIRST})) == [past, committee]
 
 
 def test_a_key_ends_one_post_of_one_person():
@@ -279,15 +279,18 @@ def test_an_appointment_that_has_ended_is_not_revived():
     ("name", "login"), [("曾小明", "zengxiaoming"), ("吕布", "lvbu"), ("李", "li2"), ("\ue000", "user")]
 )
 def test_a_login_is_the_pinyin_of_the_name(name, login):
-    assert login_for(name, ()) == login
+    assert make_login(name, ()) == login
 
 
 def test_somebody_with_two_posts_in_one_cell_has_both():
-    assert roles_of("社区副主任兼网格长（兼职）", in_department=False) == (Role.COMMITTEE, Role.GRID_WORKER)
+    assert parse_roles("社区副主任兼网格长（兼职）", in_department=False) == (
+        Role.COMMITTEE,
+        Role.GRID_WORKER,
+    )
 
 
 def test_the_examples_of_the_template_are_right():
-    book = load_workbook(io.BytesIO(staff_sample(None, None, GetStaffSample()).content))
+    book = load_workbook(io.BytesIO(get_staff_sample(None, None, GetStaffSample()).content))
     for example in list(book.worksheets[1].iter_cols(min_row=2, values_only=True))[3:]:
         book.worksheets[0].append(example)
     book.save(stream := io.BytesIO())

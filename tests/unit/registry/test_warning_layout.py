@@ -3,8 +3,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.registry.messaging.delivery.message import Channel
-from services.registry.messaging.delivery.warning_layout import is_whole, lay_out
-from services.registry.messaging.notices.composing import ChannelConfig, sample_announcement
+from services.registry.messaging.delivery.warning_layout import is_complete, lay_out
+from services.registry.messaging.notices.composing import ChannelConfig, compose_sample_announcement
 
 GAS = "四矿小区3号楼2单元发生燃气泄漏，请不要开灯，立即撤到东门广场"
 
@@ -22,24 +22,27 @@ GAS = "四矿小区3号楼2单元发生燃气泄漏，请不要开灯，立即�
     ],
 )
 def test_a_shortened_warning_keeps_its_instruction_with_negation_and_condition(text, longest, shown):
-    assert lay_out(text, fields=1, longest=longest) == (shown,)
+    assert lay_out(text, fields=1, max_length=longest) == (shown,)
 
 
 @given(st.text("请不撤火灾如的水，。 ", max_size=80), st.integers(1, 4), st.integers(6, 35))
 def test_a_warning_always_fits_and_is_whole_if_there_is_room(rest, fields, longest):
     text = f"楼{rest}"
-    parts = lay_out(text, fields=fields, longest=longest)
+    parts = lay_out(text, fields=fields, max_length=longest)
     assert 0 < len(parts) <= fields
     assert all(0 < len(each) <= longest for each in parts)
-    assert is_whole(text, parts) or len(text) > (longest if "不" in text else fields * longest)
+    assert is_complete(text, parts) or len(text) > (longest if "不" in text else fields * longest)
 
 
 def test_a_long_warning_keeps_its_end_in_a_text_message():
     text = f"今天凌晨两点接到燃气公司报告，{GAS}"
-    message = sample_announcement(text, Channel.SMS, "", ChannelConfig((), {}, {}), danger=True)
+    message = compose_sample_announcement(text, Channel.SMS, "", ChannelConfig((), {}, {}), danger=True)
     assert message.values == {"text": GAS}
 
 
 def test_no_field_begins_with_what_is_forbidden():
     text = GAS.replace("立即", "不要乘坐电梯，立即")
-    assert lay_out(text, fields=2, longest=20) == ("燃气泄漏，请不要开灯，不要乘坐电梯", "立即撤到东门广场")
+    assert lay_out(text, fields=2, max_length=20) == (
+        "燃气泄漏，请不要开灯，不要乘坐电梯",
+        "立即撤到东门广场",
+    )

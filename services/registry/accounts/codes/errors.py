@@ -19,7 +19,7 @@ class WrongProof(Refusal):
 
 
 class NoGuestReports(Refusal):
-    """No guest is known to have signed in with this registered phone."""
+    """The caller asked for a guest's reports, but no guest has signed in with this registered phone."""
 
     code = "no_guest_reports"
 
@@ -31,7 +31,7 @@ class TooManyCodes(Refusal):
 
 
 class NoMoreCodes(Refusal):
-    """The district has sent all the codes that it pays for in a day."""
+    """The district has reached its daily limit of sign-in codes."""
 
     code = "no_more_codes"
 

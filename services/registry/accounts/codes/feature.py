@@ -15,7 +15,7 @@ UPDATE login_code SET used_at = clock_timestamp() WHERE request_id IN (
 
 CODES = Feature(
     queries=(*queries.QUERIES, *window.QUERIES, *wechat.QUERIES),
-    timers=(Every("forget_old_codes", queries.forget_old_codes, seconds=60.0),),
+    timers=(Every("forget_old_codes", queries.delete_old_codes, seconds=60.0),),
     tables=(erased("login_code"),),
     hooks=(
         DELETE_ROWS.attach("DELETE FROM login_code WHERE person_id = ANY(:ids)"),

@@ -21,7 +21,7 @@ from contracts.registry.views.people import CodeRequested, PhoneHolder, PhoneHol
 from contracts.registry.views.sessions import CodeDelivery
 from contracts.retention import period_of
 from services.registry import metrics
-from services.registry.accounts.account import check
+from services.registry.accounts.account import check_account
 from services.registry.accounts.codes import guests, repository
 from services.registry.accounts.codes.errors import (
     NoGuestReports,
@@ -30,11 +30,11 @@ from services.registry.accounts.codes.errors import (
     WrongCode,
     WrongProof,
 )
-from services.registry.accounts.codes.sink import sink
-from services.registry.accounts.handlers import define_account, posting_of
+from services.registry.accounts.codes.sink import get_sink
+from services.registry.accounts.handlers import define_account, load_posting
 from services.registry.accounts.repository import AccountStore
 from services.registry.accounts.sessions import repository as sessions
-from services.registry.accounts.sessions.handlers import account_for
+from services.registry.accounts.sessions.handlers import build_account
 from services.registry.messaging.delivery.message import (
     Channel,
     Content,
@@ -44,19 +44,19 @@ from services.registry.messaging.delivery.message import (
     WebhookMessage,
 )
 from services.registry.messaging.delivery.repository import Deliveries
-from services.registry.messaging.delivery.settings import configured, delivery_settings
-from services.registry.places.district.repository import district_of
+from services.registry.messaging.delivery.settings import get_delivery_settings, is_configured
+from services.registry.places.district.repository import load_district
 from services.registry.residents.people import masking
 from services.registry.residents.people import reads as reads_people
 from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.errors import ProofNeeded, SeveralPersons
 from services.registry.residents.people.person import Person
-from services.registry.residents.people.phone_changes import unconfirmed_since
+from services.registry.residents.people.phone_changes import find_unconfirmed
 from services.registry.residents.people.repository import PersonStore
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 DIGITS, TRIES, CODES_A_DAY = 6, 5, 10
-# Strangers cannot use up the codes that residents need, nor one address those of all guests.
+# Guests may use only a share of the daily codes, and one client address only a few.
 GUESTS_SHARE, GUEST_CODES_OF_ADDRESS = 0.1, 50
 # The characters at the end of an identity number that prove who signs in.
 PROOF = 4
@@ -69,33 +69,35 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
     Raises: Invalid, TooManyCodes, NoMoreCodes, Unavailable.
     """
     phone = parse_phone(query.phone, demo=True)
-    channel, outlet = _channel(), sink()
+    channel, outlet = _find_code_channel(), get_sink()
     if channel is None and outlet is None:
         raise Unavailable("codes cannot be sent here; please go to the community service centre")
     request_id, code = uuid4(), f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
-    phone_index = b"".join(person_settings().vault.list_person_indexes(phone, column="phone"))
-    address_index = person_settings().vault.index(query.address, column="address")
+    phone_index = b"".join(get_person_settings().vault.list_person_indexes(phone, column="phone"))
+    address_index = get_person_settings().vault.index(query.address, column="address")
     with database.writing(context) as uow:
         repository.lock(uow.connection, phone_index)
-        asked = repository.recent_requests(uow.connection, phone_index, window=DAY)
+        asked = repository.count_recent_requests(uow.connection, phone_index, window=DAY)
         if asked.number >= CODES_A_DAY:
             raise TooManyCodes(retry_after_s=max(1, ceil(asked.oldest_counts_for_s)))
-        takes_guests = _takes_guests(repository.sent(uow.connection, address_index, window=DAY))
-        holders = reads_people.phone_holders(uow.connection, phone_index, on=local_day(uow.now))
+        takes_guests = _can_send_to_guest(repository.count_sent(uow.connection, address_index, window=DAY))
+        holders = reads_people.find_phone_holders(uow.connection, phone_index, on=local_day(uow.now))
         is_guest = not holders and takes_guests and _is_mobile(phone)
         made = repository.add(
             uow.connection,
             request_id,
             phone_index=phone_index,
-            # Read by the release before this one alone, which cannot ask who of several signs in.
+            # Only the previous release reads this. It cannot ask which of several people is signing in.
             person_id=next(iter(holders)) if len(holders) == 1 else None,
             code_hash=_hash_code(request_id, code),
         )
         if is_sent := bool(holders) or is_guest:
-            guest_id = guests.invite(phone, uow) if is_guest else None
+            guest_id = guests.find_or_create_guest(phone, uow) if is_guest else None
             repository.mark_sent(uow.connection, request_id, guest_id, address_index)
         if channel is not None and is_sent:
-            uow.store(Deliveries).append(_code_delivery(request_id, channel, uow, phone=phone, code=code))
+            uow.store(Deliveries).append(
+                _build_code_delivery(request_id, channel, uow, phone=phone, code=code)
+            )
     requested = CodeRequested(
         request_id=request_id, expires_at=made + LIFETIME, registered_only=not takes_guests
     )
@@ -107,29 +109,29 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
     return msgspec.structs.replace(requested, demo_code=code) if is_shown else requested
 
 
-def _takes_guests(sent: repository.SentCodes) -> bool:
-    """Return whether a guest still gets a code today. Raises: NoMoreCodes if nobody does."""
-    most = delivery_settings().codes_a_day
-    if sent.total >= most:
+def _can_send_to_guest(sent: repository.SentCodes) -> bool:
+    """Return whether today's limits allow another code to a guest. Raises: NoMoreCodes if nobody does."""
+    limit = get_delivery_settings().codes_a_day
+    if sent.total >= limit:
         raise NoMoreCodes
-    return sent.to_guests < most * GUESTS_SHARE and sent.for_address < GUEST_CODES_OF_ADDRESS
+    return sent.to_guests < limit * GUESTS_SHARE and sent.for_address < GUEST_CODES_OF_ADDRESS
 
 
 def _is_mobile(phone: str) -> bool:
-    return phone.startswith("1") and is_phone(phone, demo=person_settings().demo)
+    return phone.startswith("1") and is_phone(phone, demo=get_person_settings().demo)
 
 
-def code_delivery(_database: Database, _query: GetCodeDelivery) -> CodeDelivery:
+def get_code_delivery(_database: Database, _query: GetCodeDelivery) -> CodeDelivery:
     """Return whether codes can be sent to phones."""
-    wechat = delivery_settings().wechat
+    wechat = get_delivery_settings().wechat
     return CodeDelivery(
-        by_phone=_channel() is not None or sink() is not None,
+        by_phone=_find_code_channel() is not None or get_sink() is not None,
         wechat_app_id=None if wechat is None else wechat.app_id,
     )
 
 
-def _channel() -> Channel | None:
-    return next(filter(configured, (Channel.SMS, Channel.WEBHOOK)), None)
+def _find_code_channel() -> Channel | None:
+    return next(filter(is_configured, (Channel.SMS, Channel.WEBHOOK)), None)
 
 
 def sign_in(database: Database, context: Context, query: SignInByCode) -> AccountView:
@@ -139,7 +141,7 @@ def sign_in(database: Database, context: Context, query: SignInByCode) -> Accoun
     """
     with database.writing(context) as uow:
         found = _sign_in(query, uow)
-    # Every try counts, also one that is refused: nothing is raised before it is committed.
+    # A refused attempt must count too, so the refusal is raised only after the commit.
     metrics.SIGN_INS.labels(found.code if isinstance(found, Refusal) else "ok").inc()
     if isinstance(found, Refusal):
         raise found
@@ -148,10 +150,10 @@ def sign_in(database: Database, context: Context, query: SignInByCode) -> Accoun
 
 def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
     tried = _try_code(query.request_id, query.code, uow)
-    holders = _holders_of(tried, uow)
+    holders = _find_holders(tried, uow)
     if not holders and tried is not None and tried.guest_id is not None:
-        repository.use(uow.connection, query.request_id)
-        return guests.admit(tried.guest_id, uow) or WrongCode()
+        repository.mark_used(uow.connection, query.request_id)
+        return guests.sign_in_guest(tried.guest_id, uow) or WrongCode()
     if holders and query.as_guest:
         return _sign_in_former_guest(query.request_id, next(iter(holders)), uow)
     return _sign_in_holder(query, holders, uow)
@@ -161,11 +163,11 @@ def _sign_in_former_guest(request_id: UUID, holder_id: UUID, uow: UnitOfWork) ->
     holder = uow.store(PersonStore).get(holder_id)
     if holder is None or holder.phone is None or not _still_has_phone(holder, request_id, uow):
         return WrongCode()
-    guest_id = guests.find(holder.phone, uow)
+    guest_id = guests.find_guest(holder.phone, uow)
     if guest_id is None:
         return NoGuestReports()
-    repository.use(uow.connection, request_id)
-    return guests.admit(guest_id, uow) or WrongCode()
+    repository.mark_used(uow.connection, request_id)
+    return guests.sign_in_guest(guest_id, uow) or WrongCode()
 
 
 def _sign_in_holder(
@@ -182,7 +184,7 @@ def _sign_in_holder(
     if not end and len(set(holders.values())) > 1:
         # The number may have been passed on to a stranger.
         return ProofNeeded()
-    repository.use(uow.connection, query.request_id)
+    repository.mark_used(uow.connection, query.request_id)
     if len(holders) == 1:
         return refresh_account(person, uow)
     if end and (len(end) != PROOF or not (person.id_number or "").endswith(end)):
@@ -191,20 +193,26 @@ def _sign_in_holder(
 
 
 def _still_has_phone(person: Person, request_id: UUID, uow: UnitOfWork) -> bool:
-    phone_index = repository.phone_of(uow.connection, request_id)
-    return person.person_id in reads_people.phone_holders(uow.connection, phone_index, on=local_day(uow.now))
+    phone_index = repository.find_phone_index(uow.connection, request_id)
+    return person.person_id in reads_people.find_phone_holders(
+        uow.connection, phone_index, on=local_day(uow.now)
+    )
 
 
-def phone_holders(database: Database, context: Context, query: ListPhoneHolders) -> PhoneHolders:
+def list_phone_holders(database: Database, context: Context, query: ListPhoneHolders) -> PhoneHolders:
     """Return the residents who share the phone that a code was sent to. Raises: WrongCode."""
     with database.writing(context) as uow:
         persons = uow.store(PersonStore)
-        found = [persons.get(each) for each in _holders_of(_try_code(query.request_id, query.code, uow), uow)]
+        found = [
+            persons.get(each) for each in _find_holders(_try_code(query.request_id, query.code, uow), uow)
+        ]
     if not found:
         raise WrongCode
     return PhoneHolders(
         items=tuple(
-            PhoneHolder(person_id=each.person_id, name=masking.name(each.name), born_in=each.birthday.year)
+            PhoneHolder(
+                person_id=each.person_id, name=masking.mask_name(each.name), born_in=each.birthday.year
+            )
             for each in found
             if each is not None
         )
@@ -218,20 +226,22 @@ def _try_code(request_id: UUID, code: str, uow: UnitOfWork) -> repository.Stored
     return tried if is_right else None
 
 
-def _holders_of(tried: repository.StoredCode | None, uow: UnitOfWork) -> dict[UUID, str | None]:
-    """Return the household of each person who has the phone of a right code, by person id."""
+def _find_holders(tried: repository.StoredCode | None, uow: UnitOfWork) -> dict[UUID, str | None]:
+    """Return the household by person id for everybody who has the phone that a code was sent to."""
     if tried is None:
         return {}
-    return reads_people.phone_holders(uow.connection, tried.phone_index, on=local_day(uow.now))
+    return reads_people.find_phone_holders(uow.connection, tried.phone_index, on=local_day(uow.now))
 
 
-def forget_old_codes(database: Database) -> None:
+def delete_old_codes(database: Database) -> None:
     """Delete the codes that are past their retention period."""
     with database.writing(Context.for_system()) as uow:
         repository.delete_old(uow.connection, window=period_of("registry", "login_code"))
 
 
-def _code_delivery(request_id: UUID, channel: Channel, uow: UnitOfWork, *, phone: str, code: str) -> Delivery:
+def _build_code_delivery(
+    request_id: UUID, channel: Channel, uow: UnitOfWork, *, phone: str, code: str
+) -> Delivery:
     """Build the delivery that sends a code by text message, or to the district's webhook."""
     content: Content = TextMessage(phone=phone, template=Template.CODE, values={"code": code})
     if channel is Channel.WEBHOOK:
@@ -242,34 +252,34 @@ def _code_delivery(request_id: UUID, channel: Channel, uow: UnitOfWork, *, phone
             text_en=f"Your code to sign in is {code}. It is valid for ten minutes; tell it to nobody.",
             link="",
             urgent=False,
-            district=district_of(uow.connection).name_zh,
+            district=load_district(uow.connection).name_zh,
         )
     return Delivery(delivery_id=request_id, content=content, lifetime=LIFETIME)
 
 
 def refresh_account(person: Person, uow: UnitOfWork) -> AccountView:
     """Create or update a resident's account, in the community where they live or own property."""
-    revision = sessions.revision(uow.connection)
+    revision = sessions.get_revision(uow.connection)
     known = uow.store(AccountStore).get(person.person_id)
-    (standing,) = sessions.eligibilities(uow.connection, [person.person_id], on=local_day(uow.now))
-    account = account_for(person, standing)
-    check(account, posting_of(account, uow))
+    (standing,) = sessions.list_eligibilities(uow.connection, [person.person_id], on=local_day(uow.now))
+    account = build_account(person, standing)
+    check_account(account, load_posting(account, uow))
     if define_account(account, uow) and known is not None:
         uow.store(sessions.ChangedAccounts).append(account.account_id)
-    last_sign_out = sessions.last_sign_out(uow.connection, person.person_id)
-    since = unconfirmed_since(uow.connection, [person.person_id]).get(person.person_id)
+    last_sign_out = sessions.get_last_sign_out(uow.connection, person.person_id)
+    since = find_unconfirmed(uow.connection, [person.person_id]).get(person.person_id)
     return msgspec.structs.replace(
-        account.view(""), revision=revision, last_sign_out=last_sign_out, phone_unconfirmed_since=since
+        account.to_view(""), revision=revision, last_sign_out=last_sign_out, phone_unconfirmed_since=since
     )
 
 
 def _hash_code(request_id: UUID, code: str) -> bytes:
-    return person_settings().vault.index(code, column=f"login_code {request_id}")
+    return get_person_settings().vault.index(code, column=f"login_code {request_id}")
 
 
 QUERIES = (
-    answer_anyone(GetCodeDelivery, code_delivery),
+    answer_anyone(GetCodeDelivery, get_code_delivery),
     answer_in_context(RequestCode, request_code),
     answer_in_context(SignInByCode, sign_in),
-    answer_in_context(ListPhoneHolders, phone_holders),
+    answer_in_context(ListPhoneHolders, list_phone_holders),
 )

@@ -60,7 +60,7 @@ _TAKE = sa.text(
     "UPDATE login_code SET used_at = clock_timestamp() WHERE request_id = :request_id AND used_at IS NULL "
     "AND requested_at > clock_timestamp() - :lifetime RETURNING person_id, code_hash"
 )
-_FORGET = sa.text("DELETE FROM login_code WHERE requested_at <= clock_timestamp() - :window")
+_DELETE_OLD = sa.text("DELETE FROM login_code WHERE requested_at <= clock_timestamp() - :window")
 
 
 class RecentRequests(NamedTuple):
@@ -91,7 +91,7 @@ def lock(connection: Connection, phone_index: bytes) -> None:
     connection.execute(_LOCK, {"key": int.from_bytes(phone_index[:8], signed=True)})
 
 
-def recent_requests(connection: Connection, phone_index: bytes, *, window: timedelta) -> RecentRequests:
+def count_recent_requests(connection: Connection, phone_index: bytes, *, window: timedelta) -> RecentRequests:
     """Return how many codes a phone has requested within `window`."""
     row = connection.execute(_ASKED, {"phone_index": phone_index, "window": window}).one()
     return RecentRequests(int(row[0]), float(row[1]))
@@ -106,57 +106,62 @@ def add(
     code_hash: bytes,
 ) -> datetime:
     """Store a code; return when it was created."""
-    given = {
+    params = {
         "request_id": request_id,
         "phone_index": phone_index,
         "person_id": person_id,
         "code_hash": code_hash,
     }
-    made: datetime = connection.execute(_ADD, given).scalar_one()
+    made: datetime = connection.execute(_ADD, params).scalar_one()
     return made
 
 
-def sent(connection: Connection, address_index: bytes, *, window: timedelta) -> SentCodes:
+def count_sent(connection: Connection, address_index: bytes, *, window: timedelta) -> SentCodes:
     """Return how many codes were sent to phones within `window`."""
     return SentCodes(*connection.execute(_SENT, {"address_index": address_index, "window": window}).one())
 
 
 def mark_sent(connection: Connection, request_id: UUID, guest_id: UUID | None, address_index: bytes) -> None:
-    """Record that a code is sent; the hash of the address is kept for a guest's alone."""
-    given = {"guest_id": guest_id, "address_index": None if guest_id is None else address_index}
-    connection.execute(_MARK_SENT, {"request_id": request_id, **given})
+    """Record that a code was sent. The hash of the client's address is stored only for guests."""
+    params = {"guest_id": guest_id, "address_index": None if guest_id is None else address_index}
+    connection.execute(_MARK_SENT, {"request_id": request_id, **params})
 
 
 def try_code(
     connection: Connection, request_id: UUID, *, tries: int, lifetime: timedelta
 ) -> StoredCode | None:
     """Count an attempt and return the locked code; None if it is used, expired or out of attempts."""
-    given = {"request_id": request_id, "tries": tries, "lifetime": lifetime}
-    row = connection.execute(_TRY, given).one_or_none()
+    params = {"request_id": request_id, "tries": tries, "lifetime": lifetime}
+    row = connection.execute(_TRY, params).one_or_none()
     return None if row is None else StoredCode(bytes(row[0]), bytes(row[1]), row[2])
 
 
-def phone_of(connection: Connection, request_id: UUID) -> bytes:
+def find_phone_index(connection: Connection, request_id: UUID) -> bytes:
     """Return the keyed hashes of the phone number that a code was sent to."""
     return bytes(connection.execute(_PHONE, {"request_id": request_id}).scalar_one())
 
 
-def use(connection: Connection, request_id: UUID) -> None:
+def mark_used(connection: Connection, request_id: UUID) -> None:
     """Mark a code as used; it is valid only once."""
     connection.execute(_USE, {"request_id": request_id})
 
 
-def end_all(connection: Connection, phone_index: bytes) -> None:
+def mark_all_used(connection: Connection, phone_index: bytes) -> None:
     """Mark all codes that are stored under a hash as used."""
     connection.execute(_END, {"phone_index": phone_index})
 
 
-def take(connection: Connection, request_id: UUID, *, lifetime: timedelta) -> tuple[UUID, bytes] | None:
-    """Use a window code up, and return its person and its hash; None if it is unknown, used or expired."""
+def consume_window_code(
+    connection: Connection, request_id: UUID, *, lifetime: timedelta
+) -> tuple[UUID, bytes] | None:
+    """Mark a window code as used, and return its person and its hash.
+
+    Return None if the code is unknown, used or expired.
+    """
     row = connection.execute(_TAKE, {"request_id": request_id, "lifetime": lifetime}).one_or_none()
     return None if row is None else (row[0], bytes(row[1]))
 
 
 def delete_old(connection: Connection, *, window: timedelta) -> None:
     """Delete the codes that are older than `window`."""
-    connection.execute(_FORGET, {"window": window})
+    connection.execute(_DELETE_OLD, {"window": window})

@@ -29,7 +29,7 @@ class Sink:
 
 
 @lru_cache(maxsize=1)
-def sink() -> Sink | None:
+def get_sink() -> Sink | None:
     """Return this process's file sink for codes, or None if it has none."""
     settings = Settings.from_env()
     if not (settings.codes_file and settings.mode in MODES):

@@ -14,7 +14,7 @@ from services.registry.accounts.sessions import repository as sessions
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.message import Outcome, TemplateMessage
 from services.registry.messaging.delivery.wechat import Wechat
-from services.registry.messaging.sender import clients
+from services.registry.messaging.sender import get_clients
 from services.registry.residents.people.repository import PersonStore
 
 
@@ -23,14 +23,14 @@ def sign_in(database: Database, context: Context, query: SignInByWechat) -> Acco
 
     Raises: NotLinked, Unavailable.
     """
-    client = clients().get(TemplateMessage)
+    client = get_clients().get(TemplateMessage)
     open_id = client.identify(query.authorization_code) if isinstance(client, Wechat) else ""
     if isinstance(open_id, Outcome):
         raise Unavailable(open_id.reason)
-    with metrics.counting_sign_ins():
+    with metrics.count_sign_in():
         with database.writing(context) as uow:
-            linked = contact_repository.linked_to(uow.connection, open_id) if open_id else []
-            found = sessions.eligibilities(uow.connection, linked, on=local_day(uow.now))
+            linked = contact_repository.find_linked_accounts(uow.connection, open_id) if open_id else []
+            found = sessions.list_eligibilities(uow.connection, linked, on=local_day(uow.now))
             persons = [uow.store(PersonStore).get(each.person_id) for each in found if each.may_sign_in]
             if len(persons) == 1 and persons[0] is not None:
                 return refresh_account(persons[0], uow)

@@ -23,28 +23,35 @@ from services.registry.accounts.codes.errors import WrongCode
 from services.registry.accounts.codes.queries import refresh_account
 from services.registry.accounts.sessions import repository as sessions
 from services.registry.residents.people import reads
-from services.registry.residents.people.authority import managed_community
+from services.registry.residents.people.authority import require_managed_community
 from services.registry.residents.people.errors import UnknownPerson
 from services.registry.residents.people.repository import PersonStore, log_reveal
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 DIGITS, VALID_MINUTES = 12, 30
-# What the log of disclosures says, which the person reads in their own data.
+# The reason in the log of disclosures, which the person can read in their own data.
 WINDOW_CODE, _REASON = "window_code", "在窗口发放 handed out at the window"
 
 
-def hand_out(database: Database, context: Context, query: HandOutWindowCode) -> WindowCode:
-    """Make a person's code, which ends their earlier one. Raises: Forbidden, UnknownPerson."""
+def issue_code(database: Database, context: Context, query: HandOutWindowCode) -> WindowCode:
+    """Create a window code for a person, and invalidate their earlier one.
+
+    Raises: Forbidden, UnknownPerson.
+    """
     principal, person_id = context.required(), query.person_id
-    community, code = managed_community(principal), f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
+    community, code = require_managed_community(principal), f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
     index = _hash(str(person_id))
     with database.writing(context) as uow:
-        if reads.community_of(uow.connection, person_id) != community or not _may_sign_in(person_id, uow):
+        if reads.find_person_community(uow.connection, person_id) != community or not _may_sign_in(
+            person_id, uow
+        ):
             raise UnknownPerson
         repository.lock(uow.connection, index)
-        repository.end_all(uow.connection, index)
-        bound = _bound_to_sign_outs(code, person_id, uow)
-        repository.add(uow.connection, _id_of(code), phone_index=index, person_id=person_id, code_hash=bound)
+        repository.mark_all_used(uow.connection, index)
+        bound = _hash_with_last_sign_out(code, person_id, uow)
+        repository.add(
+            uow.connection, _derive_request_id(code), phone_index=index, person_id=person_id, code_hash=bound
+        )
         log_reveal(
             uow.connection,
             person_id=person_id,
@@ -56,35 +63,37 @@ def hand_out(database: Database, context: Context, query: HandOutWindowCode) -> 
 
 
 def sign_in(database: Database, context: Context, query: SignInByWindowCode) -> AccountView:
-    """Use a code up and return its resident's account. Raises: WrongCode."""
-    with metrics.counting_sign_ins(), database.writing(context) as uow:
-        taken = repository.take(uow.connection, _id_of(query.code), lifetime=timedelta(minutes=VALID_MINUTES))
+    """Consume a window code and return the resident's account. Raises: WrongCode."""
+    with metrics.count_sign_in(), database.writing(context) as uow:
+        taken = repository.consume_window_code(
+            uow.connection, _derive_request_id(query.code), lifetime=timedelta(minutes=VALID_MINUTES)
+        )
         if taken is None:
             raise WrongCode
         person_id, bound = taken
         person = uow.store(PersonStore).get(person_id)
-        is_valid = hmac.compare_digest(bound, _bound_to_sign_outs(query.code, person_id, uow))
+        is_valid = hmac.compare_digest(bound, _hash_with_last_sign_out(query.code, person_id, uow))
         if person is None or not is_valid or not _may_sign_in(person_id, uow):
             raise WrongCode
         return refresh_account(person, uow)
 
 
 def _may_sign_in(person_id: UUID, uow: UnitOfWork) -> bool:
-    found = sessions.eligibilities(uow.connection, [person_id], on=local_day(uow.now))
+    found = sessions.list_eligibilities(uow.connection, [person_id], on=local_day(uow.now))
     return any(each.may_sign_in for each in found)
 
 
-def _bound_to_sign_outs(code: str, person_id: UUID, uow: UnitOfWork) -> bytes:
-    """Return a hash of a code that no longer fits once its person is signed out everywhere."""
-    return _hash(f"{code} {sessions.last_sign_out(uow.connection, person_id)}")
+def _hash_with_last_sign_out(code: str, person_id: UUID, uow: UnitOfWork) -> bytes:
+    """Hash a code together with the person's last sign-out, so that a later sign-out invalidates it."""
+    return _hash(f"{code} {sessions.get_last_sign_out(uow.connection, person_id)}")
 
 
-def _id_of(code: str) -> UUID:
+def _derive_request_id(code: str) -> UUID:
     return UUID(bytes=_hash(code)[:16])
 
 
 def _hash(text: str) -> bytes:
-    return person_settings().vault.index(text, column=WINDOW_CODE)
+    return get_person_settings().vault.index(text, column=WINDOW_CODE)
 
 
-QUERIES = (answer_in_context(HandOutWindowCode, hand_out), answer_in_context(SignInByWindowCode, sign_in))
+QUERIES = (answer_in_context(HandOutWindowCode, issue_code), answer_in_context(SignInByWindowCode, sign_in))

@@ -20,32 +20,32 @@ from services.registry.accounts.sessions.repository import ChangedAccounts, Revi
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.message import Channel
 from services.registry.residents.people import masking, reads
-from services.registry.residents.people.authority import managed_community
+from services.registry.residents.people.authority import require_managed_community
 from services.registry.residents.people.errors import UnknownPerson
 from services.registry.residents.people.persistence import queue_account_review
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.register_change import RegisterChange
-from services.registry.residents.people.repository import PersonStore, RegisterChanges, corrections_of
+from services.registry.residents.people.repository import PersonStore, RegisterChanges, list_corrections
 
-REVIEWS_AT_ONCE = 200
-_MOST_CORRECTIONS = 100
+REVIEW_BATCH_SIZE = 200
+_MAX_CORRECTIONS = 100
 
 
 def sign_out_person(message: SignOutPerson, uow: UnitOfWork) -> SignedOut:
     """Sign a resident out on every device. Raises: Forbidden, UnknownPerson."""
-    community = managed_community(uow.principal)
+    community = require_managed_community(uow.principal)
     person = uow.store(PersonStore).get(message.person_id)
-    if person is None or reads.community_of(uow.connection, message.person_id) != community:
+    if person is None or reads.find_person_community(uow.connection, message.person_id) != community:
         raise UnknownPerson
     queue_account_review(message.person_id, uow, cause=SignOutCause.REQUESTED)
     return SignedOut(person_id=message.person_id)
 
 
-def account_for(person: Person, standing: SignInEligibility) -> Account:
+def build_account(person: Person, standing: SignInEligibility) -> Account:
     """Build a person's account; it has no role while they are not allowed to sign in."""
     return Account(
         account_id=person.person_id,
-        display_name=masking.name(person.name),
+        display_name=masking.mask_name(person.name),
         roles=(Role.RESIDENT,) if standing.may_sign_in else (),
         community=standing.community if standing.may_sign_in else None,
     )
@@ -55,7 +55,7 @@ def review_accounts(database: Database) -> None:
     """Update the accounts of all persons who are queued for review."""
     while True:
         with database.writing(Context.for_system()) as uow:
-            reviews = repository.take_reviews(uow.connection, limit=REVIEWS_AT_ONCE)
+            reviews = repository.take_reviews(uow.connection, limit=REVIEW_BATCH_SIZE)
             if not reviews:
                 return
             _review_batch(reviews, uow)
@@ -67,7 +67,7 @@ def review_absent(database: Database) -> None:
     Being on a roll lets such a person sign in, but only for a limited time.
     """
     with database.writing(Context.for_system()) as uow:
-        repository.review_absent(uow.connection)
+        repository.queue_reviews_of_absent(uow.connection)
 
 
 def _review_batch(reviews: dict[UUID, Review], uow: UnitOfWork) -> None:
@@ -77,8 +77,8 @@ def _review_batch(reviews: dict[UUID, Review], uow: UnitOfWork) -> None:
     accounts.prefetch(reviews)
     known = [key for key in reviews if accounts.get(key) is not None]
     persons = PersonStore.find(uow.connection, known)
-    for standing in repository.eligibilities(uow.connection, list(persons), on=local_day(uow.now)):
-        _save_account(account_for(persons[standing.person_id], standing), uow)
+    for standing in repository.list_eligibilities(uow.connection, list(persons), on=local_day(uow.now)):
+        _save_account(build_account(persons[standing.person_id], standing), uow)
         if reviews[standing.person_id].is_first:
             _sign_out_if_corrected(standing.person_id, uow)
         if reviews[standing.person_id].signed_out:
@@ -89,7 +89,7 @@ def _review_batch(reviews: dict[UUID, Review], uow: UnitOfWork) -> None:
 
 def _sign_out_if_corrected(person_id: UUID, uow: UnitOfWork) -> None:
     """Sign out a person whose phone was corrected under version 0.2.0, which left sessions open."""
-    found = corrections_of(uow.connection, person_id, limit=_MOST_CORRECTIONS)
+    found = list_corrections(uow.connection, person_id, limit=_MAX_CORRECTIONS)
     if corrected_by := next((row.corrected_by for row, earlier in found if earlier.get("phone")), None):
         uow.store(RegisterChanges).append(RegisterChange(person_id, SignOutCause.PHONE_CHANGED, corrected_by))
 

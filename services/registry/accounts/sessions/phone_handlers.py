@@ -1,4 +1,4 @@
-"""Confirms the numbers that staff have entered, and tells the old ones."""
+"""Confirms the phone numbers that staff have entered, and notifies the old numbers."""
 
 from msgspec.structs import replace
 
@@ -15,28 +15,31 @@ from services.registry.accounts.sessions.repository import ChangedAccounts
 from services.registry.messaging.delivery.message import Channel, Delivery, Template
 from services.registry.messaging.delivery.repository import Deliveries
 from services.registry.messaging.notices.composing import ChannelConfig, compose
-from services.registry.messaging.notices.handlers import LIFETIME, channel_config
+from services.registry.messaging.notices.handlers import LIFETIME, load_channel_config
 from services.registry.residents.people import reads
 from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.errors import UnknownPerson
 from services.registry.residents.people.phone_changes import PhoneChange, PhoneChangeStore
 from services.registry.residents.people.repository import PersonStore
 
-_TO_TELL = "WHERE old_number IS NOT NULL ORDER BY position LIMIT 200 FOR UPDATE SKIP LOCKED"
+_TO_NOTIFY = "WHERE old_number IS NOT NULL ORDER BY position LIMIT 200 FOR UPDATE SKIP LOCKED"
 
 
 def confirm_phone(message: ConfirmPhone, uow: UnitOfWork) -> PhoneConfirmed:
-    """核实号码. Raises: Forbidden, UnknownPerson, Conflict, Invalid."""
+    """核实号码: confirm that a phone number entered by staff belongs to the person.
+
+    Raises: Forbidden, UnknownPerson, Conflict, Invalid.
+    """
     principal, changes = uow.principal, uow.store(PhoneChangeStore)
     if not principal.has(*CENTRE):
         raise Forbidden
     person = uow.store(PersonStore).get(message.person_id)
     if person is None:
         raise UnknownPerson
-    change = changes.latest_of(person.person_id)
+    change = changes.lock_latest(person.person_id)
     if change is None or change.is_removal or change.confirmed_at is not None:
         raise Conflict("this person has no number that awaits confirmation; reload the page")
-    is_local = reads.community_of(uow.connection, person.person_id) in principal.communities
+    is_local = reads.find_person_community(uow.connection, person.person_id) in principal.communities
     if is_local or principal.account == change.changed_by:
         raise Forbidden("ask an inspector or dispatcher who has no part in this change or this community")
     if parse_phone(message.phone, demo=True) != person.phone:
@@ -49,27 +52,30 @@ def confirm_phone(message: ConfirmPhone, uow: UnitOfWork) -> PhoneConfirmed:
     return PhoneConfirmed(person_id=person.person_id)
 
 
-def tell_old_numbers(database: Database) -> None:
-    """Queue a message to each number that was replaced or removed, and forget the number."""
+def notify_old_numbers(database: Database) -> None:
+    """Queue a message to each number that was replaced or removed, then delete the number."""
     while True:
         with database.writing(Context.for_system()) as uow:
             changes = uow.store(PhoneChangeStore)
-            found = changes.lock_where(_TO_TELL, {})
+            found = changes.lock_where(_TO_NOTIFY, {})
             if not found:
                 return
-            config = channel_config(uow)
+            config = load_channel_config(uow)
             for each in found:
-                if delivery := _delivery_for(each, config):
+                if delivery := _build_delivery(each, config):
                     uow.store(Deliveries).append(delivery)
                 changes.put(each.change_id, replace(each, old_number=None, old_number_told=bool(delivery)))
 
 
-def _delivery_for(change: PhoneChange, config: ChannelConfig) -> Delivery | None:
-    """Return the message to the old number, which may be a stranger's by now; None without a channel."""
+def _build_delivery(change: PhoneChange, config: ChannelConfig) -> Delivery | None:
+    """Build the message to the old number, or return None if no channel can send it.
+
+    The number may belong to a stranger by now.
+    """
     contacts = {Channel.SMS: change.old_number or "", Channel.WEBHOOK: f"tel:{change.old_number}"}
     notice = Notice(
         notice_id=change.change_id,
-        # Under the person's id, a second change or the new holder's preferences would cancel it.
+        # Not the person's id: a second change or the new holder's preferences would cancel it.
         person_id=change.change_id,
         template=Template.PHONE_CHANGED,
         channels=tuple(contacts),

@@ -35,7 +35,7 @@ from services.registry.residents.people.errors import UnknownPerson
 from services.registry.residents.people.models import phone_changes
 from services.registry.residents.people.phone_changes import IS_PENDING
 from services.registry.residents.people.sealed import decrypt_column
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.residents.roll.repository import electors, rolls
 
 _LAST = 2**63 - 1
@@ -87,16 +87,21 @@ _CHANGE_CURSORS, _SHARED_CURSORS = Cursors(_ChangeCursor), Cursors(_SharedCursor
 
 
 def list_changes(database: Database, principal: Principal, query: ListPhoneChanges) -> PhoneChanges:
-    """Return a page of changes. Raises: Forbidden, UnknownPerson, MalformedCursor."""
+    """Return a page of phone number changes, newest first.
+
+    Raises: Forbidden, UnknownPerson, MalformedCursor.
+    """
     if query.person_id is None and not principal.has(*CENTRE):
         raise Forbidden
     (below,) = _CHANGE_CURSORS.decode(query.cursor) or (_LAST,)
     with database.reading() as connection:
-        if query.person_id and not may_view(principal, reads.community_of(connection, query.person_id)):
+        if query.person_id and not may_view(
+            principal, reads.find_person_community(connection, query.person_id)
+        ):
             raise UnknownPerson
         found = connection.execute(_select_changes(query, below=below)).mappings().all()
         rows, further = _CHANGE_CURSORS.page(found, query.limit, lambda last: _ChangeCursor(last["position"]))
-        persons = _holders(connection, {each["person_id"] for each in rows})
+        persons = _load_holder_views(connection, {each["person_id"] for each in rows})
     items = (
         _build_change_view(each, persons[each["person_id"]]) for each in rows if each["person_id"] in persons
     )
@@ -137,7 +142,10 @@ def _select_display_name(account_id: Expression) -> Query:
 
 
 def list_shared(database: Database, principal: Principal, query: ListSharedPhones) -> SharedPhones:
-    """Return a page of the numbers of several households. Raises: Forbidden, MalformedCursor."""
+    """Return a page of the phone numbers that several households share.
+
+    Raises: Forbidden, MalformedCursor.
+    """
     if not principal.has(*CENTRE):
         raise Forbidden
     below = _SHARED_CURSORS.decode(query.cursor) or _SharedCursor(_LAST, UUID(int=0))
@@ -146,11 +154,11 @@ def list_shared(database: Database, principal: Principal, query: ListSharedPhone
         rows, further = _SHARED_CURSORS.page(
             found, query.limit, lambda last: _SharedCursor(last.households, last.person_id)
         )
-        persons = _holders(connection, {each for row in rows for each in row.holders})
-    vault = person_settings().vault
+        persons = _load_holder_views(connection, {each for row in rows for each in row.holders})
+    vault = get_person_settings().vault
     items = (
         SharedPhone(
-            phone=masking.phone(decrypt_column(row.phone, row.person_id, "phone", vault)) or "",
+            phone=masking.mask_phone(decrypt_column(row.phone, row.person_id, "phone", vault)) or "",
             households=row.households,
             holders=tuple(persons[each] for each in row.holders if each in persons),
         )
@@ -159,11 +167,13 @@ def list_shared(database: Database, principal: Principal, query: ListSharedPhone
     return SharedPhones(items=tuple(items), next_cursor=further)
 
 
-def _holders(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, PhoneHolderView]:
+def _load_holder_views(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, PhoneHolderView]:
     return {
         row.person_id: PhoneHolderView(
             person_id=row.person_id,
-            name=masking.name(decrypt_column(row.name, row.person_id, "name", person_settings().vault)),
+            name=masking.mask_name(
+                decrypt_column(row.name, row.person_id, "name", get_person_settings().vault)
+            ),
             home=None if row.name_zh is None else Name(zh=row.name_zh, en=row.name_en),
         )
         for row in connection.execute(_HOLDERS, {"ids": list(person_ids)})

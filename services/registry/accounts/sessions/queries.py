@@ -13,18 +13,18 @@ from services.registry.accounts.sessions import repository
 from services.registry.residents.people import reads
 from services.registry.residents.people.authority import may_view
 from services.registry.residents.people.errors import UnknownPerson
-from services.registry.residents.people.phone_changes import unconfirmed_since
+from services.registry.residents.people.phone_changes import find_unconfirmed
 
-MOST = 100
+MAX_SIGN_OUTS = 100
 
 
-def account_revision(database: Database, _query: GetAccountRevision) -> int:
+def get_account_revision(database: Database, _query: GetAccountRevision) -> int:
     """Return the revision of residents' accounts."""
     with database.reading() as connection:
-        return repository.revision(connection)
+        return repository.get_revision(connection)
 
 
-def session_status(database: Database, principal: Principal, query: GetSessionStatus) -> SessionStatus:
+def get_session_status(database: Database, principal: Principal, query: GetSessionStatus) -> SessionStatus:
     """Return whether the caller's session is still valid, and if so its current account.
 
     Raises: Forbidden.
@@ -33,10 +33,10 @@ def session_status(database: Database, principal: Principal, query: GetSessionSt
         raise Forbidden
     with database.reading() as connection:
         # Read first: the rest is then at least as new as the revision.
-        revision = repository.revision(connection)
+        revision = repository.get_revision(connection)
         # Before the sign-outs, so that the removal of a number cannot pass for its confirmation.
-        since = unconfirmed_since(connection, [principal.account]).get(principal.account)
-        is_signed_out = repository.last_sign_out(connection, principal.account) > query.last_sign_out
+        since = find_unconfirmed(connection, [principal.account]).get(principal.account)
+        is_signed_out = repository.get_last_sign_out(connection, principal.account) > query.last_sign_out
         found = find_by_id(connection, principal.account)
     if found is not None and found.account.closed_at is not None:
         return SessionStatus(revision=revision, end=SessionEnd.CLOSED)
@@ -44,20 +44,22 @@ def session_status(database: Database, principal: Principal, query: GetSessionSt
         return SessionStatus(revision=revision, end=SessionEnd.SIGNED_OUT)
     if found is None:
         return SessionStatus(revision=revision)
-    account = replace(found.account.view(found.login), phone_unconfirmed_since=since)
+    account = replace(found.account.to_view(found.login), phone_unconfirmed_since=since)
     return SessionStatus(revision=revision, account=account)
 
 
 def list_sign_outs(database: Database, principal: Principal, query: ListSignOuts) -> SignOuts:
     """Return when and why a person was signed out. Raises: Forbidden, UnknownPerson."""
     with database.reading() as connection:
-        if not may_view(principal, reads.community_of(connection, query.person_id)):
+        if not may_view(principal, reads.find_person_community(connection, query.person_id)):
             raise UnknownPerson
-        return SignOuts(items=tuple(repository.sign_outs(connection, query.person_id, limit=MOST)))
+        return SignOuts(
+            items=tuple(repository.list_sign_outs(connection, query.person_id, limit=MAX_SIGN_OUTS))
+        )
 
 
 QUERIES = (
-    answer_anyone(GetAccountRevision, account_revision),
-    answer(GetSessionStatus, session_status),
+    answer_anyone(GetAccountRevision, get_account_revision),
+    answer(GetSessionStatus, get_session_status),
     answer(ListSignOuts, list_sign_outs),
 )

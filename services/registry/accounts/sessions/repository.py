@@ -82,17 +82,17 @@ class ChangedAccounts(Journal[UUID]):
         advance_revision(self.connection)
 
 
-def revision(connection: Connection) -> int:
+def get_revision(connection: Connection) -> int:
     """Return a counter that increases whenever any resident's session must be updated or ended."""
     return int(connection.scalar(_REVISION))
 
 
-def last_sign_out(connection: Connection, person_id: UUID) -> int:
+def get_last_sign_out(connection: Connection, person_id: UUID) -> int:
     """Return the sequence number of a person's last sign-out, or 0 if they were never signed out."""
     return int(connection.scalar(_LAST, {"person_id": person_id}))
 
 
-def sign_outs(connection: Connection, person_id: UUID, *, limit: int) -> list[SignOutView]:
+def list_sign_outs(connection: Connection, person_id: UUID, *, limit: int) -> list[SignOutView]:
     """Return the sign-outs of a person, newest first."""
     return fetch_values(connection, SignOutView, _SIGN_OUTS, {"person_id": person_id, "limit": limit})
 
@@ -102,12 +102,14 @@ def take_reviews(connection: Connection, *, limit: int) -> dict[UUID, Review]:
     return {each.person_id: each for each in fetch_values(connection, Review, _TAKE, {"limit": limit})}
 
 
-def review_absent(connection: Connection) -> None:
+def queue_reviews_of_absent(connection: Connection) -> None:
     """Queue a review for the account of everyone who does not live in the district."""
     connection.execute(_REVIEW_ABSENT)
 
 
-def eligibilities(connection: Connection, person_ids: list[UUID], *, on: date) -> list[SignInEligibility]:
+def list_eligibilities(
+    connection: Connection, person_ids: list[UUID], *, on: date
+) -> list[SignInEligibility]:
     """Return the sign-in eligibility of each of these persons who is on record."""
     return fetch_values(
         connection, SignInEligibility, _STANDINGS, {"ids": person_ids, "voted_after": on - VOTE_LASTS}

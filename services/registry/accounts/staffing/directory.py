@@ -7,7 +7,7 @@ from difflib import get_close_matches
 from chassis.tables.cells import compact
 from contracts.registry.events import Tier
 from services.registry.accounts.staffing.faults import RowError
-from services.registry.places.departments.names import department_called
+from services.registry.places.departments.names import find_department
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.names import PlaceNames
 from services.registry.places.organisation.place import Place
@@ -23,48 +23,52 @@ class Directory:
         self._places, self._departments = list(places), list(departments)
         self._names = PlaceNames(self._places)
 
-    def community(self, text: str) -> Place:
+    def get_community(self, text: str) -> Place:
         """Return the community of this name. Raises: RowError."""
-        found = self._names.communities(text) or self._names.communities(_OF_THE_SERVICE_CENTRE.sub("", text))
+        found = self._names.find_communities(text) or self._names.find_communities(
+            _OF_THE_SERVICE_CENTRE.sub("", text)
+        )
         known = [each for each in self._places if each.tier is Tier.COMMUNITY]
-        return _only(found, text, known, unknown="unknown_community")
+        return _require_one(found, text, known, unknown="unknown_community")
 
-    def grid(self, text: str, community: Place | None) -> Place:
+    def get_grid(self, text: str, community: Place | None) -> Place:
         """Return the grid of this name, in a community or in the whole district. Raises: RowError."""
         code = None if community is None else community.code
         known = [each for each in self._places if each.tier is Tier.GRID and code in {None, each.parent}]
-        return _only(self._names.grids(text, community=code), text, known, unknown="unknown_grid")
+        return _require_one(self._names.find_grids(text, community=code), text, known, unknown="unknown_grid")
 
-    def department(self, text: str) -> Department:
+    def get_department(self, text: str) -> Department:
         """Return the department of this name, also as `区城管局`. Raises: RowError."""
         if found := self.find_department(text):
             return found
-        raise RowError("unknown_department", given=text, like=_nearest(text, self._departments))
+        raise RowError("unknown_department", given=text, like=_suggest_name(text, self._departments))
 
     def is_centre(self, text: str) -> bool:
-        """Return whether a name is that of the district's centre, and of no department."""
+        """Return whether a name means the district's centre rather than a department."""
         return bool(_CENTRE.search(compact(text))) and not self.find_department(text)
 
-    def unknown_unit(self, text: str) -> RowError:
-        """Return the fault of a name that may mean a department or a community, and is neither."""
+    def make_unknown_unit_error(self, text: str) -> RowError:
+        """Build the error for a name that matches neither a department nor a community."""
         communities = [each for each in self._places if each.tier is Tier.COMMUNITY]
-        return RowError("unknown_unit", given=text, like=_nearest(text, [*self._departments, *communities]))
+        return RowError(
+            "unknown_unit", given=text, like=_suggest_name(text, [*self._departments, *communities])
+        )
 
     def find_department(self, text: str) -> Department | None:
         """Return the department of this name, if there is one."""
-        return department_called(text, self._departments)
+        return find_department(text, self._departments)
 
 
-def _only(found: Sequence[Place], text: str, known: Sequence[Place], *, unknown: str) -> Place:
+def _require_one(found: Sequence[Place], text: str, known: Sequence[Place], *, unknown: str) -> Place:
     if len(found) == 1:
         return found[0]
     if found:
         raise RowError("several_places", given=text)
     if not known:
         raise RowError("no_places")
-    raise RowError(unknown, given=text, like=_nearest(text, known))
+    raise RowError(unknown, given=text, like=_suggest_name(text, known))
 
 
-def _nearest(text: str, known: Sequence[Place | Department]) -> str:
+def _suggest_name(text: str, known: Sequence[Place | Department]) -> str:
     names = [each.name_zh for each in known]
     return f"“{next(iter(get_close_matches(text, names, n=1) or names), '')}”"

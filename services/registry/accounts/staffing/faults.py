@@ -1,9 +1,9 @@
-"""Why a row of a list of staff changes nothing, in words for people. Pure."""
+"""The reasons for which a row of a staff list is rejected, with their messages. Pure."""
 
 from contracts.registry.views.staffing import FaultyStaffRow
 from contracts.text import Text
 
-_LONGEST_WORD = 80
+_MAX_VALUE_LENGTH = 80
 REASONS = {
     "hidden_row": Text(
         "The row is hidden or filtered out; show it to import it, or delete it.",
@@ -121,14 +121,14 @@ REASONS = {
 
 
 class RowError(ValueError):
-    """A row changes nothing; `code` is a key of `REASONS`, and `words` fill in its text."""
+    """A row is rejected. `code` is a key of `REASONS`, and `words` are the values for its message."""
 
     def __init__(self, code: str, **words: str) -> None:
         super().__init__(code)
         self.code, self.words = code, words
 
-    def view(self, row: int, name: str) -> FaultyStaffRow:
+    def to_view(self, row: int, name: str) -> FaultyStaffRow:
         """Return the fault as it is shown for a row."""
-        words = {key: text[:_LONGEST_WORD] for key, text in self.words.items()}
+        words = {key: text[:_MAX_VALUE_LENGTH] for key, text in self.words.items()}
         en, zh = (text.format_map(words) for text in REASONS[self.code])
-        return FaultyStaffRow(row=row, display_name=name[:_LONGEST_WORD], code=self.code, zh=zh, en=en)
+        return FaultyStaffRow(row=row, display_name=name[:_MAX_VALUE_LENGTH], code=self.code, zh=zh, en=en)

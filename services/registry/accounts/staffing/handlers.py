@@ -34,106 +34,115 @@ from services.registry.accounts.account import Account
 from services.registry.accounts.handlers import define_account
 from services.registry.accounts.history import record
 from services.registry.accounts.invitations import replace_invitation
-from services.registry.accounts.passwords import passwords
-from services.registry.accounts.qr import picture_of
+from services.registry.accounts.passwords import get_password_hasher
+from services.registry.accounts.qr import render_qr_code
 from services.registry.accounts.repository import AccountStore, CredentialStore
-from services.registry.accounts.staff import appointments_of, require_operator
+from services.registry.accounts.staff import list_appointments, require_operator
 from services.registry.accounts.staff_handlers import open_invited
 from services.registry.accounts.staffing.directory import Directory
-from services.registry.accounts.staffing.plan import Person, Plan, plan_of
+from services.registry.accounts.staffing.plan import Person, Plan, build_plan
 from services.registry.accounts.staffing.rows import LAYOUT
-from services.registry.accounts.staffing.sample import staff_sample
-from services.registry.accounts.staffing.unlisted import unlisted_posts, without
+from services.registry.accounts.staffing.sample import get_staff_sample
+from services.registry.accounts.staffing.unlisted import find_unlisted_posts, remove_posts
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.contact_repository import Contact
 from services.registry.messaging.delivery.message import Channel
-from services.registry.messaging.delivery.settings import configured
-from services.registry.places.organisation.repository import all_departments, lock_definitions, places_on
+from services.registry.messaging.delivery.settings import is_configured
+from services.registry.places.organisation.repository import (
+    list_all_departments,
+    list_places_on,
+    lock_definitions,
+)
 from services.registry.residents.imports import mappings
-from services.registry.residents.imports.presence import read_as
+from services.registry.residents.imports.presence import get_column_role
 
-MOST_ROWS = 1000
+MAX_ROWS = 1000
 _KIND = "staff"
 
 
 def load_staff(database: Database, context: Context, query: LoadStaff) -> ListedStaff:
-    """Open the accounts and add the appointments that a file lists, and end the chosen ones that it does not.
+    """Import a staff list: open accounts, add appointments, and end the unlisted posts chosen by the caller.
 
     Raises: Forbidden, InvalidFile.
     """
     require_operator(context.required())
-    match = _match_list(database, query)
+    match = _match_columns(database, query)
     if query.choice.ask and not match.is_settled:
-        return ListedStaff(people=(), faults=(), match=match.view(read_as))
-    table = build_aligned_table(match, max_rows=MOST_ROWS)
-    # One for all: nobody knows its password, and a hash for each would take seconds.
-    unknown_hash = "" if query.dry_run else passwords().unknown()
+        return ListedStaff(people=(), faults=(), match=match.view(get_column_role))
+    table = build_aligned_table(match, max_rows=MAX_ROWS)
+    # All new accounts share one hash of an unknown password: hashing for each would take seconds.
+    unknown_hash = "" if query.dry_run else get_password_hasher().get_unknown_hash()
     opened: dict[str, Account] = {}
     with database.writing(context) as uow:
         if not query.dry_run:
             # The same file may be sent twice at once.
             lock_definitions(uow.connection)
-            mappings.remember(uow.connection, match, query.choice, kind=_KIND)
-        members = staff_reads.members(uow.connection)
-        plan = plan_of(
+            mappings.save_column_mapping(uow.connection, match, query.choice, kind=_KIND)
+        members = staff_reads.list_members(uow.connection)
+        plan = build_plan(
             table,
-            _directory(uow),
+            _load_directory(uow),
             members,
             present_rows=frozenset(query.present_rows),
             separate_rows=frozenset(query.separate_rows),
         )
-        unlisted = _unlisted(plan, query, today=local_day(uow.now))
+        unlisted = _find_unlisted_posts(plan, query, today=local_day(uow.now))
         if not query.dry_run:
-            opened = _open(
+            opened = _open_accounts(
                 [each for each in plan.people if each.member is None], uow, unknown_hash=unknown_hash
             )
             for each in plan.people:
-                _change(each, unlisted.get(each.login, ()), uow)
+                _update_appointments(each, unlisted.get(each.login, ()), uow)
     _send_invitations(
         [each for each in plan.people if each.login in opened], opened, database, context, query
     )
-    people = (_view_of(each, opened.get(each.login), unlisted.get(each.login, ())) for each in plan.people)
+    people = (
+        _build_person_view(each, opened.get(each.login), unlisted.get(each.login, ())) for each in plan.people
+    )
     return ListedStaff(
-        people=tuple(people), faults=tuple(plan.faults), warnings=plan.warnings, match=match.view(read_as)
+        people=tuple(people),
+        faults=tuple(plan.faults),
+        warnings=plan.warnings,
+        match=match.view(get_column_role),
     )
 
 
-def _match_list(database: Database, query: LoadStaff) -> Match:
+def _match_columns(database: Database, query: LoadStaff) -> Match:
     if len(query.content) > MAX_STAFF_FILE_BYTES:
         raise InvalidFile("too_large")
     with database.reading() as connection:
-        remembered = mappings.remembered(connection, query.choice, kind=_KIND)
-    return match_file(
-        query.content, LAYOUT, query.choice, remembered={}, forms=remembered, max_rows=MOST_ROWS
-    )
+        remembered = mappings.load_column_mappings(connection, query.choice, kind=_KIND)
+    return match_file(query.content, LAYOUT, query.choice, remembered={}, forms=remembered, max_rows=MAX_ROWS)
 
 
-def _directory(uow: UnitOfWork) -> Directory:
+def _load_directory(uow: UnitOfWork) -> Directory:
     places = [
         place
         for tier in (Tier.COMMUNITY, Tier.GRID)
-        for place in places_on(uow.connection, None, parent=None, tier=tier, ended=False)
+        for place in list_places_on(uow.connection, None, parent=None, tier=tier, ended=False)
     ]
-    return Directory(places, (each for each in all_departments(uow.connection) if not each.removed))
+    return Directory(places, (each for each in list_all_departments(uow.connection) if not each.removed))
 
 
-def _unlisted(plan: Plan, query: LoadStaff, *, today: date) -> dict[str, tuple[UnlistedPost, ...]]:
-    """Return by login the posts that the file does not name, for those whose rows could all be read."""
+def _find_unlisted_posts(plan: Plan, query: LoadStaff, *, today: date) -> dict[str, tuple[UnlistedPost, ...]]:
+    """Return, by login, the posts that the file does not list. People with a faulty row are skipped."""
     faulty = {each.display_name for each in plan.faults}
     ending = frozenset(() if query.dry_run else query.ending)
     return {
-        each.login: tuple(unlisted_posts(each.member.account, each.appointments, ending=ending, today=today))
+        each.login: tuple(
+            find_unlisted_posts(each.member.account, each.appointments, ending=ending, today=today)
+        )
         for each in plan.people
         if each.member is not None and each.name not in faulty
     }
 
 
-def _open(people: list[Person], uow: UnitOfWork, *, unknown_hash: str) -> dict[str, Account]:
+def _open_accounts(people: list[Person], uow: UnitOfWork, *, unknown_hash: str) -> dict[str, Account]:
     """Open an account for each person, and return them by login."""
     accounts = {
         each.login: Account(
             account_id=uuid4(), display_name=each.name, roles=(), appointments=each.appointments
-        ).on(local_day(uow.now))
+        ).as_of(local_day(uow.now))
         for each in people
     }
     uow.store(CredentialStore).prefetch(accounts)
@@ -143,15 +152,15 @@ def _open(people: list[Person], uow: UnitOfWork, *, unknown_hash: str) -> dict[s
     return accounts
 
 
-def _change(person: Person, unlisted: tuple[UnlistedPost, ...], uow: UnitOfWork) -> None:
-    """Add to an existing account the appointments that it lacks, and take away the posts that are ended."""
+def _update_appointments(person: Person, unlisted: tuple[UnlistedPost, ...], uow: UnitOfWork) -> None:
+    """Add the missing appointments to an existing account, and remove the posts that are to end."""
     ended = {each.appointment for each in unlisted if each.ended}
     if person.member is None or not (person.added or ended):
         return
     known = uow.store(AccountStore).get(person.member.account.account_id)
     assert known is not None, "accounts are never deleted"
-    appointments = (*without(appointments_of(known.value), ended), *person.added)
-    account = msgspec.structs.replace(known.value, appointments=appointments).on(local_day(uow.now))
+    appointments = (*remove_posts(list_appointments(known.value), ended), *person.added)
+    account = msgspec.structs.replace(known.value, appointments=appointments).as_of(local_day(uow.now))
     define_account(account, uow)
     record(uow, account.account_id, AccountAction.CHANGED, appointments=appointments)
 
@@ -165,7 +174,7 @@ def _send_invitations(
     with database.writing(context) as uow:
         for each in (each for each in people if each.email):
             account = opened[each.login]
-            if configured(Channel.EMAIL):
+            if is_configured(Channel.EMAIL):
                 replace_invitation(account, uow, login=each.login, site=query.site, email=each.email)
             else:
                 contact_repository.save(
@@ -173,7 +182,9 @@ def _send_invitations(
                 )
 
 
-def _view_of(person: Person, opened: Account | None, unlisted: tuple[UnlistedPost, ...]) -> ListedPerson:
+def _build_person_view(
+    person: Person, opened: Account | None, unlisted: tuple[UnlistedPost, ...]
+) -> ListedPerson:
     account = opened if person.member is None else person.member.account
     return ListedPerson(
         rows=tuple(row.number for row in person.rows),
@@ -182,22 +193,22 @@ def _view_of(person: Person, opened: Account | None, unlisted: tuple[UnlistedPos
         appointments=person.appointments,
         outcome=person.outcome,
         account_id=None if account is None else account.account_id,
-        mailed=person.member is None and bool(person.email) and configured(Channel.EMAIL),
+        mailed=person.member is None and bool(person.email) and is_configured(Channel.EMAIL),
         unlisted=unlisted,
     )
 
 
 def issue_slips(database: Database, context: Context, query: IssueSlips) -> InvitationSlips:
-    """Return new invitations for those of the accounts that wait for a password. Raises: Forbidden."""
+    """Issue new invitations for the requested accounts that have no password yet. Raises: Forbidden."""
     require_operator(context.required())
     with database.writing(context) as uow:
         invitation_repository.lock(uow.connection, query.account_ids)
-        slips = [_slip(each, uow, site=query.site) for each in dict.fromkeys(query.account_ids)]
-    return InvitationSlips(items=tuple(_with_picture(each) for each in slips if each is not None))
+        slips = [_issue_slip(each, uow, site=query.site) for each in dict.fromkeys(query.account_ids)]
+    return InvitationSlips(items=tuple(_add_qr_code(each) for each in slips if each is not None))
 
 
-def _slip(account_id: UUID, uow: UnitOfWork, *, site: str) -> InvitationSlip | None:
-    member = staff_reads.member(uow.connection, account_id)
+def _issue_slip(account_id: UUID, uow: UnitOfWork, *, site: str) -> InvitationSlip | None:
+    member = staff_reads.find_member(uow.connection, account_id)
     if member is None or member.state is not AccountState.INVITED:
         return None
     link, expires_at = replace_invitation(member.account, uow, login=member.login, site=site)
@@ -205,21 +216,21 @@ def _slip(account_id: UUID, uow: UnitOfWork, *, site: str) -> InvitationSlip | N
         account_id=account_id,
         display_name=member.account.display_name,
         login=member.login,
-        appointments=appointments_of(member.account),
+        appointments=list_appointments(member.account),
         link=link or "",
         qr="",
         expires_at=expires_at,
     )
 
 
-def _with_picture(slip: InvitationSlip) -> InvitationSlip:
+def _add_qr_code(slip: InvitationSlip) -> InvitationSlip:
     # Each takes a hundredth of a second, and sign-ins go on between them.
     time.sleep(0)
-    return msgspec.structs.replace(slip, qr=picture_of(slip.link))
+    return msgspec.structs.replace(slip, qr=render_qr_code(slip.link))
 
 
 QUERIES = (
-    answer(GetStaffSample, staff_sample),
+    answer(GetStaffSample, get_staff_sample),
     answer_in_context(LoadStaff, load_staff),
     answer_in_context(IssueSlips, issue_slips),
 )

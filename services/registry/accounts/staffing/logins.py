@@ -5,7 +5,7 @@ from collections.abc import Container
 from itertools import chain, count
 
 from services.registry.accounts.account import is_login
-from services.registry.pinyin import pinyin_of
+from services.registry.pinyin import to_pinyin
 
 # Characters that are read otherwise as a surname; ü is typed as v.
 _SURNAMES = dict(
@@ -30,12 +30,12 @@ _SURNAMES = dict(
         strict=True,
     )
 )
-_LONGEST = 40
+_MAX_LENGTH = 40
 
 
-def login_for(name: str, taken: Container[str]) -> str:
-    """Return the pinyin of a name as a login that is free: `zhangsan`, else `zhangsan2`."""
-    spelt = pinyin_of(_SURNAMES.get(name[:1], name[:1]) + name[1:])
-    stem = re.sub(r"[^a-z0-9]", "", spelt)[:_LONGEST] or "user"
+def make_login(name: str, taken: Container[str]) -> str:
+    """Make an unused login from the pinyin of a name: `zhangsan`, else `zhangsan2`."""
+    spelt = to_pinyin(_SURNAMES.get(name[:1], name[:1]) + name[1:])
+    stem = re.sub(r"[^a-z0-9]", "", spelt)[:_MAX_LENGTH] or "user"
     logins = chain([stem], (f"{stem}{number}" for number in count(2)))
     return next(each for each in logins if is_login(each) and each not in taken)

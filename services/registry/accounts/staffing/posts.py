@@ -50,35 +50,38 @@ _BESIDE = re.compile(r"\([^)]*\)|[专兼]职|副|12345|_")
 _OF_THE_CENTRE = re.compile(r"^区?(指挥中心|指导中心|中心)|^区|^社区")
 
 
-def roles_of(text: str, *, in_department: bool) -> tuple[Role, ...]:
+def parse_roles(text: str, *, in_department: bool) -> tuple[Role, ...]:
     """Return the roles in a cell such as `社区副主任兼网格长`. Raises: RowError."""
-    return tuple(dict.fromkeys(_role_of(post, in_department=in_department) for post in _posts(text)))
+    return tuple(dict.fromkeys(_parse_role(post, in_department=in_department) for post in _split_posts(text)))
 
 
-def roles_at_centre(text: str) -> tuple[Role, ...]:
-    """Return the roles of somebody at the district's centre, where a title gives none. Raises: RowError."""
-    posts = _posts(text)
+def parse_centre_roles(text: str) -> tuple[Role, ...]:
+    """Parse the roles of somebody at the district's centre, where a job title implies no role.
+
+    Raises: RowError.
+    """
+    posts = _split_posts(text)
     if plain := [post for post in posts if post not in _LEADERS | _STAFF]:
-        return tuple(dict.fromkeys(_role_of(post, in_department=False) for post in plain))
+        return tuple(dict.fromkeys(_parse_role(post, in_department=False) for post in plain))
     raise RowError("title_at_centre", given=posts[0], posts=_CENTRE_POSTS)
 
 
-def roles_without_unit(text: str) -> tuple[Role, ...]:
+def parse_roles_without_unit(text: str) -> tuple[Role, ...]:
     """Return the roles in a row that does not say where somebody works. Raises: RowError."""
-    posts = _posts(text)
-    if any(_named_role(post) in _AT_THE_CENTRE for post in posts):
-        return roles_at_centre(text)
+    posts = _split_posts(text)
+    if any(_find_named_role(post) in _AT_THE_CENTRE for post in posts):
+        return parse_centre_roles(text)
     if all(post in _LEADERS | _STAFF for post in posts):
         raise RowError("title_without_unit", given=posts[0], posts=_CENTRE_POSTS)
-    return roles_of(text, in_department=False)
+    return parse_roles(text, in_department=False)
 
 
 def has_title(text: str) -> bool:
     """Return whether a cell has a post whose role depends on the unit, such as `科长`. Raises: RowError."""
-    return any(_is_title(post) and not _named_role(post) for post in _posts(text))
+    return any(_is_title(post) and not _find_named_role(post) for post in _split_posts(text))
 
 
-def _posts(text: str) -> list[str]:
+def _split_posts(text: str) -> list[str]:
     posts = [post for each in _BETWEEN.split(_BESIDE.sub("", to_half_width(text))) if (post := compact(each))]
     if not posts:
         raise RowError("post_missing", posts=RECOMMENDED)
@@ -89,12 +92,12 @@ def _is_title(post: str) -> bool:
     return post in _LEADERS | _STAFF or _TRADE.fullmatch(post) is not None
 
 
-def _named_role(post: str) -> Role | None:
+def _find_named_role(post: str) -> Role | None:
     return _ROLES.get(post.lower()) or _ROLES.get(_OF_THE_CENTRE.sub("", post))
 
 
-def _role_of(post: str, *, in_department: bool) -> Role:
-    if role := _named_role(post):
+def _parse_role(post: str, *, in_department: bool) -> Role:
+    if role := _find_named_role(post):
         return role
     if in_department and _is_title(post):
         return Role.DEPARTMENT

@@ -12,10 +12,15 @@ from chassis.tables.reader import Line
 from chassis.tables.values import normalise_name
 from contracts.appointments import Appointment
 from contracts.vocabulary import Role
-from services.registry.accounts.account import LONGEST_NAME, is_login
+from services.registry.accounts.account import MAX_NAME_LENGTH, is_login
 from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import RowError
-from services.registry.accounts.staffing.posts import has_title, roles_at_centre, roles_of, roles_without_unit
+from services.registry.accounts.staffing.posts import (
+    has_title,
+    parse_centre_roles,
+    parse_roles,
+    parse_roles_without_unit,
+)
 from services.registry.residents.imports.presence import NOTES
 from services.wording import is_words
 
@@ -45,7 +50,7 @@ LAYOUT = Layout(
     reports_hidden=True,
     notes=NOTES,
 )
-_LONGEST_CELL = 200
+_MAX_CELL_LENGTH = 200
 _BETWEEN = re.compile(r"[、,;]")
 _LOST = re.compile("[?\ufffd]")
 _MOBILE_DIGITS = 11
@@ -63,32 +68,35 @@ class StaffRow(NamedTuple):
     has_unfit_email: bool = False
 
 
-def name_in(line: Line) -> str:
+def read_name(line: Line) -> str:
     """Return the name in a row, empty if it has none."""
-    return normalise_name(_cell(line, "name"))
+    return normalise_name(_read_cell(line, "name"))
 
 
-def row_of(line: Line, directory: Directory) -> StaffRow:
-    """Read a row. Raises: RowError."""
+def parse_row(line: Line, directory: Directory) -> StaffRow:
+    """Parse and validate a row of a staff list. Raises: RowError."""
     if line.hidden:
         raise RowError("hidden_row")
     if line.differing:
         raise RowError("columns_differ", given=LAYOUT.get_heading(min(line.differing)))
-    name = _checked_name(name_in(line))
-    appointments = tuple(dict.fromkeys(_appointments(line, directory)))
-    login, email = _digits_or_text(_cell(line, "login")).lower(), compact(_cell(line, "email")).lower()
+    name = _validate_name(read_name(line))
+    appointments = tuple(dict.fromkeys(_parse_appointments(line, directory)))
+    login, email = (
+        _restore_digits(_read_cell(line, "login")).lower(),
+        compact(_read_cell(line, "email")).lower(),
+    )
     if login and not is_login(login):
         raise RowError("unfit_login")
     is_unfit = bool(email) and not is_address(email)
-    phone = re.sub(r"\D", "", _digits_or_text(_cell(line, "phone")))[-_MOBILE_DIGITS:]
+    phone = re.sub(r"\D", "", _restore_digits(_read_cell(line, "phone")))[-_MOBILE_DIGITS:]
     return StaffRow(line.number, name, appointments, login, phone, "" if is_unfit else email, is_unfit)
 
 
-def _cell(line: Line, column: str) -> str:
-    return to_half_width((line.text(column) or "")[:_LONGEST_CELL]).strip()
+def _read_cell(line: Line, column: str) -> str:
+    return to_half_width((line.text(column) or "")[:_MAX_CELL_LENGTH]).strip()
 
 
-def _digits_or_text(text: str) -> str:
+def _restore_digits(text: str) -> str:
     """Undo what spreadsheets do to long numbers: `'138…`, `138….0` and `1.38…E+10`."""
     plain = compact(text).lstrip("'")
     if re.fullmatch(r"\d{1,15}\.0|\d\.\d+[eE]\+?1?\d", plain):
@@ -96,83 +104,88 @@ def _digits_or_text(text: str) -> str:
     return plain
 
 
-def _checked_name(name: str) -> str:
+def _validate_name(name: str) -> str:
     if not name:
         raise RowError("name_missing")
     if _LOST.search(name):
         raise RowError("character_lost")
     if _BETWEEN.search(name):
         raise RowError("several_names")
-    if not is_words(name, LONGEST_NAME):
+    if not is_words(name, MAX_NAME_LENGTH):
         raise RowError("unfit_name")
     return name
 
 
-def _appointments(line: Line, directory: Directory) -> Iterator[Appointment]:
+def _parse_appointments(line: Line, directory: Directory) -> Iterator[Appointment]:
     """Yield an appointment for each role and place; a role ignores the places that it does not need."""
     community, grid, department, unit = (
-        _cell(line, column) for column in ("community", "grid", "department", "unit")
+        _read_cell(line, column) for column in ("community", "grid", "department", "unit")
     )
-    post = _cell(line, "post")
-    for role in _roles(post, directory, community=community, department=department, unit=unit):
+    post = _read_cell(line, "post")
+    for role in _parse_roles(post, directory, community=community, department=department, unit=unit):
         if role is Role.GRID_WORKER:
-            yield from _in_grids(grid, community, unit, directory)
+            yield from _parse_grid_appointments(grid, community, unit, directory)
         elif role in (Role.CLERK, Role.COMMITTEE):
-            for each in _names(community or unit, missing="community_missing"):
-                yield Appointment(roles=(role,), community=_community_of(each, directory))
+            for each in _split_names(community or unit, missing="community_missing"):
+                yield Appointment(roles=(role,), community=_find_community(each, directory))
         elif role is Role.DEPARTMENT:
             if not (department or unit):
                 raise RowError("department_missing")
-            yield Appointment(roles=(role,), department=directory.department(department or unit).code)
+            yield Appointment(roles=(role,), department=directory.get_department(department or unit).code)
         else:
             yield Appointment(roles=(role,))
 
 
-def _roles(
+def _parse_roles(
     post: str, directory: Directory, *, community: str, department: str, unit: str
 ) -> tuple[Role, ...]:
-    """Return the roles of a post; those of a title depend on where it is held. Raises: RowError."""
+    """Parse the roles of a post. The role of a job title depends on the unit. Raises: RowError."""
     if community:
-        return roles_of(post, in_department=False)
+        return parse_roles(post, in_department=False)
     if not (department or unit):
-        return roles_without_unit(post)
+        return parse_roles_without_unit(post)
     if directory.is_centre(department or unit):
-        return roles_at_centre(post)
+        return parse_centre_roles(post)
     in_department = bool(department or (unit and directory.find_department(unit)))
     if unit and not in_department and has_title(post):
-        for each in _names(unit, missing="community_missing"):
-            _require_known(each, directory)
-    return roles_of(post, in_department=in_department)
+        for each in _split_names(unit, missing="community_missing"):
+            _require_community(each, directory)
+    return parse_roles(post, in_department=in_department)
 
 
-def _require_known(unit: str, directory: Directory) -> None:
-    """Refuse a unit that is no community, without guessing that it should be one. Raises: RowError."""
+def _require_community(unit: str, directory: Directory) -> None:
+    """Check that a unit is a known community or grid; the error also allows for a misspelt department.
+
+    Raises: RowError.
+    """
     try:
-        _community_of(unit, directory)
+        _find_community(unit, directory)
     except RowError as error:
         if error.code in {"unknown_community", "no_places"}:
-            raise directory.unknown_unit(unit) from error
+            raise directory.make_unknown_unit_error(unit) from error
         raise
 
 
-def _in_grids(grids: str, community: str, unit: str, directory: Directory) -> Iterator[Appointment]:
-    within = directory.community(community) if community else None
+def _parse_grid_appointments(
+    grids: str, community: str, unit: str, directory: Directory
+) -> Iterator[Appointment]:
+    within = directory.get_community(community) if community else None
     if within is None and unit:
         with suppress(RowError):
-            within, unit = directory.community(unit), ""
-    for each in _names(grids or unit, missing="grid_missing"):
-        found = directory.grid(each, within)
+            within, unit = directory.get_community(unit), ""
+    for each in _split_names(grids or unit, missing="grid_missing"):
+        found = directory.get_grid(each, within)
         yield Appointment(roles=(Role.GRID_WORKER,), community=found.parent, grid=found.code)
 
 
-def _community_of(text: str, directory: Directory) -> str | None:
+def _find_community(text: str, directory: Directory) -> str | None:
     """Return the community that a text names, or that of the grid that it names. Raises: RowError."""
     if text.endswith("网格"):
-        return directory.grid(text, None).parent
-    return directory.community(text).code
+        return directory.get_grid(text, None).parent
+    return directory.get_community(text).code
 
 
-def _names(text: str, *, missing: str) -> list[str]:
+def _split_names(text: str, *, missing: str) -> list[str]:
     if found := [name for each in _BETWEEN.split(text) if (name := each.strip())]:
         return found
     raise RowError(missing)

@@ -6,7 +6,7 @@ from contracts.registry.queries.staffing import GetStaffSample
 from contracts.registry.views.imports import ImportSample
 from services.registry.accounts.staffing.posts import RECOMMENDED
 from services.registry.accounts.staffing.rows import LAYOUT
-from services.registry.residents.imports.sample import workbook_of
+from services.registry.residents.imports.sample import build_workbook
 
 # How to fill in each column, in Chinese and English, and two examples.
 _COLUMNS = {
@@ -42,7 +42,7 @@ _COLUMNS = {
 }
 
 
-def staff_sample(_database: Database, _principal: Principal, _query: GetStaffSample) -> ImportSample:
+def get_staff_sample(_database: Database, _principal: Principal, _query: GetStaffSample) -> ImportSample:
     """Return the template workbook (.xlsx)."""
     explained = [(LAYOUT.get_heading(column), *words) for column, words in _COLUMNS.items()]
-    return ImportSample(content=workbook_of("工作人员", explained))
+    return ImportSample(content=build_workbook("工作人员", explained))

@@ -15,15 +15,15 @@ from contracts.vocabulary import Role
 from services.registry.care.agreements import repository
 from services.registry.care.agreements.lifecycle import GuardInput, Step, transition
 from services.registry.care.agreements.repository import Agreement, Agreements
-from services.registry.care.community.authority import own_community
+from services.registry.care.community.authority import require_own_community
 from services.registry.care.rounds import commitment, lifecycle
 from services.registry.care.rounds.authority import Carer
-from services.registry.care.rounds.commitment import LONGEST_ABOUT, SHORTEST_ABOUT, Commitment, Home
+from services.registry.care.rounds.commitment import MAX_ABOUT_LENGTH, MIN_ABOUT_LENGTH, Commitment, Home
 from services.registry.care.rounds.repository import Commitments
 from services.wording import fit_text
 
 _CLERK = GuardInput(by=Role.CLERK)
-_LONGEST_NAME = 100
+_MAX_NAME_LENGTH = 100
 
 
 def draft(command: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
@@ -31,7 +31,7 @@ def draft(command: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
 
     Raises: Forbidden, NotFound, IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
-    community = own_community(uow.principal)
+    community = require_own_community(uow.principal)
     if command.ends_on < max(command.starts_on, local_day(uow.now)):
         raise Invalid("it must not end before it begins, or before today", field="ends_on")
     in_term = all(command.starts_on <= each.due_on <= command.ends_on for each in command.pledges)
@@ -43,26 +43,26 @@ def draft(command: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
         agreement_id=command.agreement_id,
         community=community,
         state=transition(None, Step.DRAFT, _CLERK).target,
-        unit=fit_text(command.unit, "unit", SHORTEST_ABOUT, _LONGEST_NAME),
-        contact=fit_text(command.contact, "contact", SHORTEST_ABOUT, _LONGEST_NAME),
+        unit=fit_text(command.unit, "unit", MIN_ABOUT_LENGTH, _MAX_NAME_LENGTH),
+        contact=fit_text(command.contact, "contact", MIN_ABOUT_LENGTH, _MAX_NAME_LENGTH),
         starts_on=command.starts_on,
         ends_on=command.ends_on,
         part_time_seat=command.part_time_seat,
         renews=command.renews,
     )
     for number, each in enumerate(command.pledges):
-        _save_pledge(_new_pledge(uuid5(drafted.agreement_id, str(number)), each, drafted, uow), uow)
+        _save_pledge(_build_pledge(uuid5(drafted.agreement_id, str(number)), each, drafted, uow), uow)
     return _save(drafted, uow)
 
 
-def _new_pledge(commitment_id: UUID, command: asks.Pledge, of: Agreement, uow: UnitOfWork) -> Commitment:
+def _build_pledge(commitment_id: UUID, command: asks.Pledge, of: Agreement, uow: UnitOfWork) -> Commitment:
     facts = lifecycle.GuardInput(by=Role.CLERK, kind=CommitmentKind.PLEDGE)
-    return commitment.new_commitment(
+    return commitment.build_commitment(
         commitment_id,
         Home(community=of.community, grid=""),
         lifecycle.transition(None, lifecycle.Step.PLEDGE, facts),
         kind=CommitmentKind.PLEDGE,
-        about=fit_text(command.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        about=fit_text(command.about, "about", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
         due_on=command.due_on,
         by=Carer(UUID(uow.principal.subject), Role.CLERK),
         now=uow.now,
@@ -85,8 +85,8 @@ def end(command: asks.EndAgreement, uow: UnitOfWork) -> AgreementReceipt:
     Raises: Forbidden, NotFound, IllegalTransition, TextTooShort, TextTooLong.
     """
     ended = _apply_step(Step.END, command.agreement_id, uow)
-    reason = fit_text(command.reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT)
-    for each in repository.pledges(uow.connection, [ended.agreement_id])[ended.agreement_id]:
+    reason = fit_text(command.reason, "reason", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH)
+    for each in repository.list_pledges(uow.connection, [ended.agreement_id])[ended.agreement_id]:
         owed = uow.store(Commitments).get(each.commitment_id)
         if owed is not None and owed.ended_at is None:
             _save_pledge(commitment.end(owed, reason=reason, by=Role.CLERK, at=uow.now), uow)
@@ -111,7 +111,7 @@ def settle_pledge(command: asks.SettlePledge, uow: UnitOfWork) -> AgreementRecei
 
 def _apply_step(step: Step, agreement_id: UUID, uow: UnitOfWork) -> Agreement:
     """Load an agreement of the caller's community and return it in the state after `step`."""
-    community, found = own_community(uow.principal), uow.store(Agreements).get(agreement_id)
+    community, found = require_own_community(uow.principal), uow.store(Agreements).get(agreement_id)
     if found is None or found.community != community:
         raise NotFound
     return replace(found, state=transition(found.state, step, _CLERK).target)

@@ -21,14 +21,14 @@ from services.registry.places.organisation.place import is_code
 WARNED_DAYS = 60
 
 
-def signed_agreements(database: Database, query: ListAgreements) -> Agreements:
+def list_signed_agreements(database: Database, query: ListAgreements) -> Agreements:
     """Return a community's signed agreements. Raises: NotFound."""
     if not is_code(query.code):
         raise NotFound
     return _load_agreement_views(database, query.code, for_staff=False)
 
 
-def own_agreements(database: Database, principal: Principal, _query: ListOwnAgreements) -> Agreements:
+def list_own_agreements(database: Database, principal: Principal, _query: ListOwnAgreements) -> Agreements:
     """Return the agreements of the caller's community, with drafts and contacts. Raises: Forbidden."""
     community = principal.scope.get("community")
     if community is None or not principal.has(Role.CLERK, Role.COMMITTEE):
@@ -39,8 +39,8 @@ def own_agreements(database: Database, principal: Principal, _query: ListOwnAgre
 def _load_agreement_views(database: Database, community: str, *, for_staff: bool) -> Agreements:
     with database.reading() as connection:
         today = local_day(cell_now(connection))
-        found = repository.of_community(connection, community, drafts=for_staff)
-        pledges = repository.pledges(connection, (each.agreement_id for each in found))
+        found = repository.list_agreements(connection, community, drafts=for_staff)
+        pledges = repository.list_pledges(connection, (each.agreement_id for each in found))
     owed = [pledge for each in found if each.signed_on for pledge in pledges[each.agreement_id]]
     kept = sum(each.state is CommitmentState.KEPT for each in owed)
     return Agreements(
@@ -48,7 +48,8 @@ def _load_agreement_views(database: Database, community: str, *, for_staff: bool
         kept=kept,
         due=kept + sum(_was_missed(each, today) for each in owed),
         items=tuple(
-            _agreement_view(each, pledges[each.agreement_id], today, for_staff=for_staff) for each in found
+            _build_agreement_view(each, pledges[each.agreement_id], today, for_staff=for_staff)
+            for each in found
         ),
     )
 
@@ -59,7 +60,7 @@ def _was_missed(pledge: Commitment, today: date) -> bool:
     return pledge.state is not CommitmentState.KEPT and pledge.due_on < owed_until
 
 
-def _agreement_view(
+def _build_agreement_view(
     found: Agreement, pledges: Iterable[Commitment], today: date, *, for_staff: bool
 ) -> AgreementView:
     days_left = (found.ends_on - today).days
@@ -87,4 +88,7 @@ def _agreement_view(
     )
 
 
-QUERIES = (answer_anyone(ListAgreements, signed_agreements), answer(ListOwnAgreements, own_agreements))
+QUERIES = (
+    answer_anyone(ListAgreements, list_signed_agreements),
+    answer(ListOwnAgreements, list_own_agreements),
+)

@@ -64,12 +64,12 @@ class Agreements(SealedStore[UUID, Agreement], table=agreements, lock="UPDATE", 
     flush_order = -1
 
 
-def of_community(connection: Connection, community: str, *, drafts: bool) -> list[Agreement]:
+def list_agreements(connection: Connection, community: str, *, drafts: bool) -> list[Agreement]:
     """Return a community's agreements, ordered by the name of the local unit."""
     return Agreements.read(connection, _OF_COMMUNITY, {"community": community, "drafts": drafts})
 
 
-def pledges(
+def list_pledges(
     connection: Connection, agreement_ids: Iterable[UUID]
 ) -> defaultdict[UUID | None, list[Commitment]]:
     """Return the pledges of these agreements by agreement id, earliest first."""

@@ -1,4 +1,4 @@
-"""Who belongs on a roll call, and who comes first."""
+"""Selects the people for a roll call, and sorts them by risk."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -24,17 +24,20 @@ AND grid = ANY(:grids)
 
 
 class PersonAtRisk(NamedTuple):
-    """Where somebody lives, and why they are checked on."""
+    """A person's home, and the reasons why they are on a roll call."""
 
     household: str
     needs: tuple[CareNeed, ...]
     has_regular_care: bool
 
 
-def people_at_risk(
+def find_people_at_risk(
     connection: Connection, buildings: Collection[str], *, today: date
 ) -> dict[UUID, PersonAtRisk]:
-    """Return those with a care need, a watch or regular visits. A household's visits count for its oldest."""
+    """Return the residents with a care need, a watch or regular visits.
+
+    Regular visits to a household count for its oldest member.
+    """
     people = select_people(connection, PeopleFilter(), within=buildings, today=today)
     oldest = {each.household: each.person_id for each in reversed(people)}
     rows = connection.execute(_IN_CARE, {"grids": list({each.grid for each in people})})
@@ -47,20 +50,23 @@ def people_at_risk(
     }
 
 
-def by_risk(
+def sort_by_risk(
     targets: Sequence[CanvassTargetView], people: dict[UUID, PersonAtRisk]
 ) -> tuple[CanvassTargetView, ...]:
-    """Return the targets with their reasons, those most at risk first. Equals keep their walking order."""
+    """Add the risk factors to the targets, and sort them with the highest risk first.
+
+    Targets with the same risk stay in the order of their addresses.
+    """
     explained = (
         replace(each, needs=found.needs, has_regular_care=found.has_regular_care)
         if each.person and (found := people.get(each.person.person_id))
         else each
         for each in targets
     )
-    return tuple(sorted(explained, key=_risk, reverse=True))
+    return tuple(sorted(explained, key=_rate_risk, reverse=True))
 
 
-def _risk(target: CanvassTargetView) -> tuple[bool, int]:
+def _rate_risk(target: CanvassTargetView) -> tuple[bool, int]:
     is_very_old = target.person is not None and target.person.age >= _VERY_OLD
     points = len(_FRAIL.intersection(target.needs)) + 2 * (is_very_old + target.has_regular_care)
     return not _CANNOT_WAIT.isdisjoint(target.needs), points

@@ -36,7 +36,7 @@ _ROLL_CALL_RESULTS = _RESULTS | {Result.PASSED: "平安", Result.FAILED: "居民
 
 
 class Canvass(msgspec.Struct, frozen=True, kw_only=True):
-    """A canvass 排查. It belongs to no community: whoever has one of its buildings has that part."""
+    """A canvass 排查: a door-to-door check. Each community handles the targets in its own buildings."""
 
     canvass_id: UUID
     title: str
@@ -51,9 +51,9 @@ class Canvass(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Answer(msgspec.Struct, frozen=True, kw_only=True):
-    """A visit or a correction, with the diary entry and the case that it led to.
+    """The result of a visit, or its correction, with the diary entry and the case that it led to.
 
-    `shared_at` is when it arrived, unless the worker keeps its note from the service centre.
+    `shared_at` is when the answer arrived. It is None if the worker hides the note from the service centre.
     """
 
     answer_id: UUID
@@ -88,17 +88,17 @@ class Target(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def failed(self) -> tuple[int, ...]:
-        """The questions that fail in any standing answer. Each has been reported."""
+        """The questions that failed in any answer that was not corrected. Each has been reported."""
         return tuple(sorted({question for each in self.standing for question in each.failed}))
 
     @property
     def current(self) -> Answer | None:
-        """The answer that counts.
+        """The answer that determines the result: a failure, else a completed visit, else the latest.
 
-        Two phones may answer without knowing of each other. Only a correction replaces a finding with
-        something less.
+        Two workers may answer offline, so a later answer must not hide a failure. Only a correction replaces
+        one.
         """
-        return max(self.standing, key=_weight, default=None)
+        return max(self.standing, key=_rank_answer, default=None)
 
     @property
     def is_done(self) -> bool:
@@ -110,20 +110,21 @@ class Target(msgspec.Struct, frozen=True, kw_only=True):
         """Whether the worker was turned away, so that nothing was checked."""
         return self.current is not None and self.current.result is Result.REFUSED
 
-    def is_marked(self, entry: Entry) -> bool:
-        """Return whether an entry is confidential by the worker's choice, and not just as a finding.
+    def is_marked_confidential(self, entry: Entry) -> bool:
+        """Return whether the worker chose to make a diary entry confidential.
 
-        Correcting it in the diary and saving it as confidential is such a choice.
+        An entry that is confidential only because the check failed does not count, unless the worker has
+        since corrected it in the diary and saved it as confidential.
         """
         shared_at = next(each.shared_at for each in reversed(self.answers) if each.entry_id == entry.entry_id)
         return entry.confidential and (shared_at is None or (entry.corrected_at or shared_at) > shared_at)
 
 
-def _weight(answer: Answer) -> tuple[bool, bool, datetime]:
+def _rank_answer(answer: Answer) -> tuple[bool, bool, datetime]:
     return answer.result is Result.FAILED, answer.result is not Result.NOT_HOME, answer.at
 
 
-def new_canvass(command: StartCanvass, *, by: UUID | None, now: datetime) -> Canvass:
+def build_canvass(command: StartCanvass, *, by: UUID | None, now: datetime) -> Canvass:
     """Return a validated canvass. Raises: Invalid, TextTooShort, TextTooLong."""
     if not 1 <= len(command.questions) <= MAX_QUESTIONS:
         raise Invalid("write one to ten questions", field="questions")
@@ -140,7 +141,7 @@ def new_canvass(command: StartCanvass, *, by: UUID | None, now: datetime) -> Can
     )
 
 
-def new_answer(canvass: Canvass, command: AnswerCanvass, *, by: UUID, now: datetime) -> Answer:
+def build_answer(canvass: Canvass, command: AnswerCanvass, *, by: UUID, now: datetime) -> Answer:
     """Return a validated answer. Raises: Invalid, TextTooShort, TextTooLong."""
     failed = set(command.failed)
     if bool(failed) != (command.result is Result.FAILED) or not failed <= set(range(len(canvass.questions))):
@@ -159,27 +160,27 @@ def new_answer(canvass: Canvass, command: AnswerCanvass, *, by: UUID, now: datet
     )
 
 
-def replaced_by(target: Target, command: AnswerCanvass) -> list[Answer]:
-    """Return the standing answers that a command corrects, the weightiest first."""
+def find_corrected_answers(target: Target, command: AnswerCanvass) -> list[Answer]:
+    """Return the answers that a command corrects, the most significant first."""
     named = (each for each in target.standing if not command.replaces or each.answer_id in command.replaces)
-    return sorted(named, key=_weight, reverse=True) if command.corrects else []
+    return sorted(named, key=_rank_answer, reverse=True) if command.corrects else []
 
 
-def unreported(target: Target, answer: Answer) -> tuple[int, ...]:
-    """Return the questions that newly fail at a target; none if the answer is on record already."""
+def find_new_failures(target: Target, answer: Answer) -> tuple[int, ...]:
+    """Return the questions that fail for the first time in an answer; none if it is already stored."""
     if any(each.answer_id == answer.answer_id for each in target.answers):
         return ()
     return tuple(each for each in answer.failed if each not in target.failed)
 
 
-def case_id_of(target: Target, questions: tuple[int, ...]) -> UUID:
+def derive_case_id(target: Target, questions: tuple[int, ...]) -> UUID:
     """Return the id of the case about newly failed questions; it is the same for every retry and phone."""
     earlier_failures = sum(not set(questions).isdisjoint(each.failed) for each in target.answers)
     return uuid5(target.target_id, f"case {questions} {earlier_failures}")
 
 
-def describe(canvass: Canvass, target: Target, answer: Answer) -> str:
-    """Return an answer in words, for the diary and for a case. It does not name the person."""
+def describe_answer(canvass: Canvass, target: Target, answer: Answer) -> str:
+    """Describe an answer as text for the diary and for a case, without naming the person."""
     if canvass.incident_id:
         finding = _ROLL_CALL_RESULTS[answer.result]
         return "\n".join(filter(None, (f"{finding}（{canvass.title}）", answer.note)))
@@ -190,8 +191,8 @@ def describe(canvass: Canvass, target: Target, answer: Answer) -> str:
     return "\n".join(filter(None, lines))
 
 
-def count(targets: Sequence[CanvassTargetView], *, questions: int) -> CanvassCounts:
-    """Add up the results that count."""
+def count_results(targets: Sequence[CanvassTargetView], *, questions: int) -> CanvassCounts:
+    """Count the current results of the targets."""
     results = Counter(each.result for each in targets)
     failures = Counter(question for each in targets for question in each.failed)
     return CanvassCounts(

@@ -23,7 +23,7 @@ def create_canvass(
     people: PeopleFilter | None = None,
     uses: Collection[BusinessKind] = (),
 ) -> int:
-    """Store a canvass with the targets that the register has now; return how many buildings it covers."""
+    """Store a canvass with its targets from today's register; return the number of its buildings."""
     targets = _select_targets(canvass, uow, buildings=buildings, people=people or PeopleFilter(), uses=uses)
     # Unlisted premises may turn up in any building.
     covered = buildings if canvass.subject is CanvassSubject.PREMISES else {each.building for each in targets}
@@ -47,10 +47,10 @@ def _select_targets(
     if canvass.subject is CanvassSubject.PREMISES:
         return [
             target(target_id=uuid7(), building=building, premises=each)
-            for building, each in repository.premises_in(uow.connection, buildings)
+            for building, each in repository.list_premises(uow.connection, buildings)
             if not uses or each.use in uses
         ]
-    doors = repository.doors_in(uow.connection, buildings)
+    doors = repository.list_doors(uow.connection, buildings)
     if canvass.subject is CanvassSubject.DOORS:
         return [target(target_id=uuid7(), building=doors[each], household=each) for each in doors]
     return [

@@ -18,19 +18,19 @@ from services.registry.care.canvasses import repository
 from services.registry.care.canvasses.canvass import (
     Answer,
     Target,
-    describe,
-    new_answer,
-    new_canvass,
-    replaced_by,
+    build_answer,
+    build_canvass,
+    describe_answer,
+    find_corrected_answers,
 )
 from services.registry.care.canvasses.creation import create_canvass
-from services.registry.care.canvasses.queries import OffTheList, grid_in_care, progress_at_centre
+from services.registry.care.canvasses.queries import OffTheList, load_community_progress, require_own_grid
 from services.registry.care.canvasses.repository import Canvasses, Part, Parts, Targets
 from services.registry.care.rounds import handlers as diary
 from services.registry.care.rounds.authority import may_correct
 from services.registry.care.rounds.repository import Entries
 from services.registry.care.rounds.residents import has_lived_in
-from services.registry.residents.people.authority import served_community
+from services.registry.residents.people.authority import require_served_community
 from services.wording import fit_text
 
 # Refusing a canvass is not declining the regular visits, which would put them off for half a year.
@@ -39,31 +39,36 @@ _MET = {Result.PASSED: Met.SPOKE, Result.FAILED: Met.SPOKE, Result.NOT_HOME: Met
 
 def start_canvass(message: StartCanvass, uow: UnitOfWork) -> CanvassReceipt:
     """发起排查: start a canvass in the caller's community. Raises: Forbidden, Invalid, a text's length."""
-    buildings = repository.buildings_in(uow.connection, [served_community(uow.principal)])
+    buildings = repository.list_buildings(uow.connection, [require_served_community(uow.principal)])
     if message.places:
-        buildings &= repository.buildings_in(uow.connection, message.places)
-    canvass = new_canvass(message, by=uow.principal.account, now=uow.now)
+        buildings &= repository.list_buildings(uow.connection, message.places)
+    canvass = build_canvass(message, by=uow.principal.account, now=uow.now)
     if not create_canvass(canvass, uow, buildings=buildings, people=message.people, uses=message.uses):
         raise Invalid("nothing in your register matches; widen the place or the conditions", field="subject")
     return CanvassReceipt(canvass_id=canvass.canvass_id)
 
 
 def answer_canvass(message: AnswerCanvass, uow: UnitOfWork) -> CanvassReceipt:
-    """Record an answer and its visit, also after the end: it may have waited for a network.
+    """Record an answer, and the visit in the diary.
 
+    An answer is accepted after the canvass has ended, because it may have been recorded offline.
     Raises: Forbidden, OffTheList, Invalid, a text's length.
     """
     canvass, target = uow.store(Canvasses).get(message.canvass_id), uow.store(Targets).get(message.target_id)
     if canvass is None or target is None or target.canvass_id != canvass.canvass_id:
         raise OffTheList
-    grid = grid_in_care(uow.connection, uow.principal, target.building)
-    answer = new_answer(canvass, message, by=own_account(uow.principal), now=uow.now)
+    grid = require_own_grid(uow.connection, uow.principal, target.building)
+    answer = build_answer(canvass, message, by=own_account(uow.principal), now=uow.now)
     if all(each.answer_id != answer.answer_id for each in target.answers):
         (target,) = repository.follow_moves(uow.connection, [target])
-        answer = replace(answer, replaces=tuple(each.answer_id for each in replaced_by(target, message)))
+        answer = replace(
+            answer, replaces=tuple(each.answer_id for each in find_corrected_answers(target, message))
+        )
         if _corrects_marked_entry(target, answer, uow):
             answer = replace(answer, shared_at=None)
-        entry_id = _write_diary(target, answer, uow, grid=grid, heard=describe(canvass, target, answer))
+        entry_id = _write_diary(
+            target, answer, uow, grid=grid, heard=describe_answer(canvass, target, answer)
+        )
         answers = (*target.answers, replace(answer, entry_id=entry_id))
         uow.store(Targets).put(target.target_id, replace(target, answers=answers))
     return CanvassReceipt(canvass_id=canvass.canvass_id)
@@ -72,7 +77,7 @@ def answer_canvass(message: AnswerCanvass, uow: UnitOfWork) -> CanvassReceipt:
 def _corrects_marked_entry(target: Target, answer: Answer, uow: UnitOfWork) -> bool:
     replaced = (each for each in target.answers if each.answer_id in answer.replaces)
     entries = (uow.store(Entries).get(each.entry_id) for each in replaced)
-    return any(each and target.is_marked(each) for each in entries)
+    return any(each and target.is_marked_confidential(each) for each in entries)
 
 
 def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, heard: str) -> UUID:
@@ -89,7 +94,7 @@ def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, 
         # If the person never lived there, or has moved to another grid, the visit counts for no household.
         is_misplaced = target.person_id and (
             not has_lived_in(uow.connection, target.person_id, target.household)
-            or repository.grid_of(uow.connection, target.household or target.building) != grid
+            or repository.find_grid(uow.connection, target.household or target.building) != grid
         )
         visit = WriteEntry(
             command_id=answer.entry_id,
@@ -117,7 +122,7 @@ def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, 
 
 def add_premises(message: AddCanvassPremises, uow: UnitOfWork) -> CanvassReceipt:
     """Add unlisted premises to a canvass. Raises: Forbidden, NotFound, Conflict, a text's length."""
-    grid_in_care(uow.connection, uow.principal, message.building)
+    require_own_grid(uow.connection, uow.principal, message.building)
     canvass = uow.store(Canvasses).get(message.canvass_id)
     part = uow.store(Parts).get((message.canvass_id, message.building))
     if canvass is None or part is None or canvass.subject is not CanvassSubject.PREMISES:
@@ -139,7 +144,7 @@ def add_premises(message: AddCanvassPremises, uow: UnitOfWork) -> CanvassReceipt
 
 def end_canvass(message: EndCanvass, uow: UnitOfWork) -> CanvassReceipt:
     """结束排查: end or reopen a canvass in the caller's community. Raises: Forbidden, NotFound, Invalid."""
-    found = progress_at_centre(uow.connection, uow.principal, message.canvass_id)
+    found = load_community_progress(uow.connection, uow.principal, message.canvass_id)
     canvass = uow.store(Canvasses).get(message.canvass_id)
     if canvass and canvass.incident_id and found.remaining and not message.reopens:
         raise Invalid("somebody on this roll call has not been reached; record a result for everybody first")

@@ -35,23 +35,23 @@ from contracts.registry.views.canvasses import (
 )
 from contracts.vocabulary import Role
 from services.registry.care.canvasses import repository
-from services.registry.care.canvasses.at_risk import by_risk, people_at_risk
+from services.registry.care.canvasses.at_risk import find_people_at_risk, sort_by_risk
 from services.registry.care.canvasses.canvass import (
     Answer,
     Canvass,
     Target,
-    case_id_of,
-    count,
-    describe,
-    new_answer,
-    unreported,
+    build_answer,
+    count_results,
+    derive_case_id,
+    describe_answer,
+    find_new_failures,
 )
 from services.registry.care.canvasses.repository import Canvasses, Progress, Targets
 from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds import residents
 from services.registry.care.rounds.authority import may_read_confidential, require_carer
-from services.registry.care.rounds.queries import grids_in_care
-from services.registry.residents.people.authority import served_community
+from services.registry.care.rounds.queries import list_own_grids
+from services.registry.residents.people.authority import require_served_community
 from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.repository import PersonStore
 
@@ -62,19 +62,19 @@ class OffTheList(NotFound):
     says = "this is no longer on your list; tell the service centre what you found"
 
 
-def grid_in_care(connection: Connection, principal: Principal, building: str) -> str:
-    """Return the grid of a building that the caller looks after. Raises: Forbidden, OffTheList."""
+def require_own_grid(connection: Connection, principal: Principal, building: str) -> str:
+    """Return a building's grid, if the caller looks after it. Raises: Forbidden, OffTheList."""
     require_carer(principal)
-    grid = repository.grid_of(connection, building)
-    if grid is None or grid not in grids_in_care(connection, principal):
+    grid = repository.find_grid(connection, building)
+    if grid is None or grid not in list_own_grids(connection, principal):
         raise OffTheList
     return grid
 
 
-def progress_at_centre(connection: Connection, principal: Principal, canvass_id: UUID) -> Progress:
+def load_community_progress(connection: Connection, principal: Principal, canvass_id: UUID) -> Progress:
     """Return the progress of a canvass in a clerk's community. Raises: Forbidden, NotFound."""
-    grids = rounds.grids_of(connection, served_community(principal))
-    found = repository.progress(connection, grids, only=canvass_id)
+    grids = rounds.list_grids(connection, require_served_community(principal))
+    found = repository.list_progress(connection, grids, only=canvass_id)
     if not found:
         raise NotFound
     return found[0]
@@ -83,67 +83,79 @@ def progress_at_centre(connection: Connection, principal: Principal, canvass_id:
 def list_canvasses(database: Database, principal: Principal, _query: ListCanvasses) -> CanvassSummaries:
     """Return the canvasses of a clerk's community. Raises: Forbidden."""
     with database.reading() as connection:
-        found = repository.progress(connection, rounds.grids_of(connection, served_community(principal)))
+        found = repository.list_progress(
+            connection, rounds.list_grids(connection, require_served_community(principal))
+        )
         canvasses = Canvasses.find(connection, [each.canvass_id for each in found])
         today = local_day(cell_now(connection))
     return CanvassSummaries(
-        items=tuple(sorted((_summary(canvasses[each.canvass_id], each, today) for each in found), key=_order))
+        items=tuple(
+            sorted(
+                (_build_summary(canvasses[each.canvass_id], each, today) for each in found), key=_rank_summary
+            )
+        )
     )
 
 
 def get_canvass(database: Database, principal: Principal, query: GetCanvass) -> CanvassView:
     """Return a canvass in a clerk's community. Raises: Forbidden, NotFound."""
     with database.reading() as connection:
-        found = progress_at_centre(connection, principal, query.canvass_id)
-    return _read_on_record(database, principal, found)
+        found = load_community_progress(connection, principal, query.canvass_id)
+    return _load_and_log_access(database, principal, found)
 
 
 def list_running(database: Database, principal: Principal, _query: ListRunningCanvasses) -> RunningCanvasses:
     """Return the running canvasses of the caller's grids. Raises: Forbidden."""
     require_carer(principal)
     with database.reading() as connection:
-        found = repository.progress(connection, grids_in_care(connection, principal), running=True)
-    views = (_read_on_record(database, principal, each) for each in found)
-    return RunningCanvasses(items=tuple(sorted(views, key=_order)))
+        found = repository.list_progress(connection, list_own_grids(connection, principal), running=True)
+    views = (_load_and_log_access(database, principal, each) for each in found)
+    return RunningCanvasses(items=tuple(sorted(views, key=_rank_summary)))
 
 
 def draft_case(database: Database, principal: Principal, query: DraftCanvassCase) -> CanvassCaseDraft:
-    """Return the report for what newly fails. Raises: Forbidden, OffTheList, Invalid."""
+    """Return a draft report about the questions that failed for the first time.
+
+    Raises: Forbidden, OffTheList, Invalid.
+    """
     message = query.given
     with database.reading() as connection:
         target = Targets.find(connection, [message.target_id]).get(message.target_id)
         if target is None or target.canvass_id != message.canvass_id:
             raise OffTheList
-        grid = grid_in_care(connection, principal, target.building)
+        grid = require_own_grid(connection, principal, target.building)
         canvass = Canvasses.find(connection, [target.canvass_id])[target.canvass_id]
-        given = new_answer(canvass, message, by=own_account(principal), now=cell_now(connection))
+        recorded = build_answer(canvass, message, by=own_account(principal), now=cell_now(connection))
         (target,) = repository.follow_moves(connection, [target])
         building, household, moved_to = target.building, target.household, ""
-        if household and repository.grid_of(connection, household) != grid:
+        if household and repository.find_grid(connection, household) != grid:
             # A worker can only report in her own grid.
-            household, moved_to = None, f"现住{rounds.addresses(connection, {household})[household].zh}\n"
+            household, moved_to = (
+                None,
+                f"现住{rounds.load_addresses(connection, {household})[household].zh}\n",
+            )
         elif household:
-            building = repository.building_of(connection, household)
-    questions = unreported(target, given)
+            building = repository.find_building(connection, household)
+    questions = find_new_failures(target, recorded)
     return CanvassCaseDraft(
-        case_id=case_id_of(target, questions) if questions else None,
+        case_id=derive_case_id(target, questions) if questions else None,
         grid=grid,
         building=building,
         household=household,
-        text=moved_to + describe(canvass, target, replace(given, failed=questions)),
+        text=moved_to + describe_answer(canvass, target, replace(recorded, failed=questions)),
         category=canvass.category,
         confidential=canvass.subject is not CanvassSubject.PREMISES,
-        occurred_at=given.at,
+        occurred_at=recorded.at,
         danger=True if canvass.incident_id else UNSET,
     )
 
 
-def _order(summary: CanvassSummary) -> tuple[bool, int, UUID]:
+def _rank_summary(summary: CanvassSummary) -> tuple[bool, int, UUID]:
     day = summary.due_on.toordinal()
     return summary.is_ended, -day if summary.is_ended else day, summary.canvass_id
 
 
-def _summary(canvass: Canvass, found: Progress, today: date) -> CanvassSummary:
+def _build_summary(canvass: Canvass, found: Progress, today: date) -> CanvassSummary:
     return CanvassSummary(
         canvass_id=canvass.canvass_id,
         title=canvass.title,
@@ -160,19 +172,20 @@ def _summary(canvass: Canvass, found: Progress, today: date) -> CanvassSummary:
     )
 
 
-def _read_on_record(database: Database, principal: Principal, found: Progress) -> CanvassView:
-    """Return a canvass, and log the look for each listed person and each door with an answer."""
+def _load_and_log_access(database: Database, principal: Principal, found: Progress) -> CanvassView:
+    """Load a canvass, and log the access for each listed person and each door that has an answer."""
     with database.reading() as connection:
         today = local_day(cell_now(connection))
         canvass = Canvasses.find(connection, [found.canvass_id])[found.canvass_id]
-        targets = repository.targets_of(connection, found)
-        readable = _with_diary_notes(connection, principal, canvass, targets)
-        views = _target_views(connection, found, targets=readable, today=today)
+        targets = repository.list_targets(connection, found)
+        readable = _add_diary_notes(connection, principal, canvass, targets)
+        views = _build_target_views(connection, found, targets=readable, today=today)
         if canvass.incident_id and not found.is_ended:
-            views = by_risk(
-                _with_phones(connection, views), people_at_risk(connection, found.buildings, today=today)
+            views = sort_by_risk(
+                _add_phone_flags(connection, views),
+                find_people_at_risk(connection, found.buildings, today=today),
             )
-        names = rounds.addresses(connection, {*found.buildings})
+        names = rounds.load_addresses(connection, {*found.buildings})
     doors = (each.household for each in targets if each.answers and each.person_id is None)
     residents.log_access(
         database, principal, doors, persons=(each.person_id for each in targets if each.person_id)
@@ -183,56 +196,68 @@ def _read_on_record(database: Database, principal: Principal, found: Progress) -
     for view in views:
         by_building[view.building].append(view)
     return CanvassView(
-        **asdict(_summary(canvass, found, today)),
-        counts=count(views, questions=questions),
+        **asdict(_build_summary(canvass, found, today)),
+        counts=count_results(views, questions=questions),
         buildings=tuple(
-            CanvassBuilding(code=each, name=names[each], counts=count(by_building[each], questions=questions))
+            CanvassBuilding(
+                code=each, name=names[each], counts=count_results(by_building[each], questions=questions)
+            )
             for each in found.buildings
         ),
         targets=views,
     )
 
 
-def _with_phones(connection: Connection, views: Sequence[CanvassTargetView]) -> list[CanvassTargetView]:
+def _add_phone_flags(connection: Connection, views: Sequence[CanvassTargetView]) -> list[CanvassTargetView]:
     people = PersonStore.find(connection, {each.person.person_id for each in views if each.person})
     return [
         replace(each, has_phone=bool(each.person and people[each.person.person_id].phone)) for each in views
     ]
 
 
-def _with_diary_notes(
+def _add_diary_notes(
     connection: Connection, principal: Principal, canvass: Canvass, targets: Sequence[Target]
 ) -> list[Target]:
-    """Return the targets with their notes as the diary has them today. The centre reads findings too."""
-    entries = rounds.Entries.find(connection, [given.entry_id for each in targets for given in each.answers])
+    """Replace the targets' notes with the current text of their diary entries.
 
-    def note_of(target: Target, given: Answer) -> str:
-        entry = entries.get(given.entry_id)
+    Notes that the caller may not read are left empty. A clerk may read the note of a failed check, unless the
+    worker marked it confidential.
+    """
+    entries = rounds.Entries.find(
+        connection, [recorded.entry_id for each in targets for recorded in each.answers]
+    )
+
+    def note_of(target: Target, recorded: Answer) -> str:
+        entry = entries.get(recorded.entry_id)
         if entry is None or (
-            (target.is_marked(entry) if principal.has(Role.CLERK) else entry.confidential)
+            (target.is_marked_confidential(entry) if principal.has(Role.CLERK) else entry.confidential)
             and not may_read_confidential(principal, grid=entry.grid, author=entry.written_by)
         ):
             return ""
-        latest = next(each for each in reversed(target.answers) if each.entry_id == given.entry_id)
-        if given is not latest or entry.corrected_at is None:
-            return given.note
-        return entry.heard.removeprefix(describe(canvass, target, replace(given, note=""))).strip()
+        latest = next(each for each in reversed(target.answers) if each.entry_id == recorded.entry_id)
+        if recorded is not latest or entry.corrected_at is None:
+            return recorded.note
+        return entry.heard.removeprefix(describe_answer(canvass, target, replace(recorded, note=""))).strip()
 
     return [
-        replace(each, answers=tuple(replace(given, note=note_of(each, given)) for given in each.answers))
+        replace(
+            each, answers=tuple(replace(recorded, note=note_of(each, recorded)) for recorded in each.answers)
+        )
         for each in targets
     ]
 
 
-def _target_views(
+def _build_target_views(
     connection: Connection, found: Progress, *, targets: Sequence[Target], today: date
 ) -> tuple[CanvassTargetView, ...]:
-    addresses = rounds.addresses(connection, {each.household or each.building for each in targets})
-    people = residents.speakers(connection, (each.person_id for each in targets), today=today)
-    authors = rounds.names(connection, {given.by for each in targets for given in each.answers})
-    listed = {each.premises_id for _, each in repository.premises_in(connection, found.buildings)}
+    addresses = rounds.load_addresses(connection, {each.household or each.building for each in targets})
+    people = residents.load_speakers(connection, (each.person_id for each in targets), today=today)
+    authors = rounds.load_account_names(
+        connection, {recorded.by for each in targets for recorded in each.answers}
+    )
+    listed = {each.premises_id for _, each in repository.list_premises(connection, found.buildings)}
     results = {each.target_id: each.current.result for each in targets if each.current}
-    results |= dict.fromkeys(repository.departed(connection, found), CanvassResult.GONE)
+    results |= dict.fromkeys(repository.find_departed(connection, found), CanvassResult.GONE)
     return tuple(
         CanvassTargetView(
             target_id=each.target_id,
@@ -243,22 +268,24 @@ def _target_views(
             is_unlisted=each.premises is not None and each.premises.premises_id not in listed,
             result=results.get(each.target_id),
             failed=each.failed,
-            answers=tuple(_answer_view(given, authors.get(given.by, "")) for given in each.answers),
+            answers=tuple(
+                _build_answer_view(recorded, authors.get(recorded.by, "")) for recorded in each.answers
+            ),
         )
         for each in targets
     )
 
 
-def _answer_view(given: Answer, author: str) -> CanvassAnswerView:
+def _build_answer_view(recorded: Answer, author: str) -> CanvassAnswerView:
     return CanvassAnswerView(
-        answer_id=given.answer_id,
-        day=local_day(given.at),
+        answer_id=recorded.answer_id,
+        day=local_day(recorded.at),
         author=author,
-        result=given.result,
-        failed=given.failed,
-        note=given.note,
-        corrects=given.corrects,
-        case_id=given.case_id,
+        result=recorded.result,
+        failed=recorded.failed,
+        note=recorded.note,
+        corrects=recorded.corrects,
+        case_id=recorded.case_id,
     )
 
 

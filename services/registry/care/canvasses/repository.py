@@ -1,4 +1,4 @@
-"""Canvasses in PostgreSQL. Titles and questions are encrypted too: they tell why somebody is on the list.
+"""Canvasses in PostgreSQL. Titles and questions are encrypted: they reveal why somebody is listed.
 
 No row names a grid or a community, so a canvass follows its buildings through a reorganisation.
 """
@@ -27,7 +27,7 @@ from services.registry.care.canvasses.canvass import Canvass, Target
 from services.registry.places.organisation import models as organisation
 from services.registry.residents.people.models import persons, residences
 from services.registry.residents.people.sealed_store import SealedStore
-from services.registry.residents.property.buildings import BuildingRecords, blank_record
+from services.registry.residents.property.buildings import BuildingRecords, make_blank_record
 from services.registry.sql import place_above
 
 metadata = sa.MetaData()
@@ -107,7 +107,7 @@ class Part(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Progress(NamedTuple):
-    """How far a canvass has come in some grids."""
+    """The progress of a canvass in some grids."""
 
     canvass_id: UUID
     buildings: list[str]
@@ -137,7 +137,7 @@ class Targets(SealedStore[UUID, Target], table=targets, lock="UPDATE", upsert=Tr
     sealed = as_json = ("premises", "answers")
 
     def erase_door_notes(self, person_id: UUID) -> None:
-        """Erase what was noted at a person's doors while they lived there. The results stay."""
+        """Erase the notes made at a person's homes while they lived there. The results are kept."""
         for target_id, since, until in self.connection.execute(
             _DOORS_OF_PERSON, {"person_id": person_id}
         ).all():
@@ -149,37 +149,37 @@ class Targets(SealedStore[UUID, Target], table=targets, lock="UPDATE", upsert=Tr
                 self.put(target_id, replace(target, answers=answers))
 
 
-def buildings_in(connection: Connection, places: Collection[str]) -> set[str]:
+def list_buildings(connection: Connection, places: Collection[str]) -> set[str]:
     """Return the buildings that are among these places or lie in them."""
     return set(connection.scalars(_BUILDINGS, {"places": list(places)}))
 
 
-def doors_in(connection: Connection, buildings: Collection[str]) -> dict[str, str]:
-    """Return the households of buildings, each with its building."""
+def list_doors(connection: Connection, buildings: Collection[str]) -> dict[str, str]:
+    """Return the building of each household in these buildings."""
     return {row[0]: row[1] for row in connection.execute(_DOORS, {"buildings": list(buildings)})}
 
 
-def premises_in(connection: Connection, buildings: Collection[str]) -> list[tuple[str, BuildingPremises]]:
-    """Return the registered premises of buildings, each after its building."""
-    records = BuildingRecords.find(connection, [blank_record(each).record_id for each in buildings])
+def list_premises(connection: Connection, buildings: Collection[str]) -> list[tuple[str, BuildingPremises]]:
+    """Return the registered premises in these buildings, as pairs of building and premises."""
+    records = BuildingRecords.find(connection, [make_blank_record(each).record_id for each in buildings])
     return [(record.building, each) for record in records.values() for each in record.premises]
 
 
-def grid_of(connection: Connection, place: str) -> str | None:
+def find_grid(connection: Connection, place: str) -> str | None:
     """Return the grid in which a building or a household lies today."""
     grid: str | None = connection.scalar(_GRID, {"place": place})
     return grid
 
 
-def building_of(connection: Connection, household: str) -> str:
+def find_building(connection: Connection, household: str) -> str:
     """Return the building of a household."""
     return str(connection.scalar(_BUILDING, {"place": household}))
 
 
 def follow_moves(connection: Connection, found: Collection[Target]) -> list[Target]:
-    """Give the people who are still to be visited their present home in the community.
+    """Update the household of each unvisited person who has moved within the community.
 
-    They stay on the list of the building where the canvass found them.
+    They stay on the list of the building in which they lived when the canvass began.
     """
     ids = [each.target_id for each in found if each.person_id and not each.is_done]
     key = targets.c.target_id
@@ -188,7 +188,7 @@ def follow_moves(connection: Connection, found: Collection[Target]) -> list[Targ
     return [replace(each, household=homes.get(each.target_id) or each.household) for each in found]
 
 
-def progress(
+def list_progress(
     connection: Connection, grids: Collection[str], *, only: UUID | None = None, running: bool = False
 ) -> list[Progress]:
     """Return the progress in these grids of all canvasses, the `running` ones, or `only` one."""
@@ -218,25 +218,25 @@ def _is_target_of(found: Progress) -> Condition:
     return (targets.c.canvass_id == found.canvass_id) & equals_any(targets.c.building, found.buildings)
 
 
-def targets_of(connection: Connection, found: Progress) -> list[Target]:
+def list_targets(connection: Connection, found: Progress) -> list[Target]:
     """Return the targets of a canvass in some grids, by address."""
     stored = Targets.fetch(connection, Targets.select().where(_is_target_of(found)))
-    return sorted(follow_moves(connection, stored), key=_walking_order)
+    return sorted(follow_moves(connection, stored), key=_make_address_sort_key)
 
 
-def _walking_order(target: Target) -> tuple[str, UUID]:
-    """Pad the numbers of an address, so that door 10 follows door 9."""
+def _make_address_sort_key(target: Target) -> tuple[str, UUID]:
+    """Build a sort key with padded numbers, so that door 10 follows door 9."""
     address = f"{target.building} {target.premises.location if target.premises else target.household}"
     return re.sub(r"\d+", lambda number: number[0].zfill(6), address), target.target_id
 
 
-def departed(connection: Connection, found: Progress) -> set[UUID]:
+def find_departed(connection: Connection, found: Progress) -> set[UUID]:
     """Return the ids of the targets who died or left the community before they were reached."""
     query = sa.select(targets.c.target_id).where(_is_target_of(found), ~targets.c.is_done, _HAS_LEFT)
     return set(connection.scalars(query))
 
 
-def notes_of(connection: Connection, person_id: UUID, *, grids: list[str] | None) -> tuple[HomeNote, ...]:
+def list_notes(connection: Connection, person_id: UUID, *, grids: list[str] | None) -> tuple[HomeNote, ...]:
     """Return a note for each canvass that lists a person; its answers are among the diary's notes."""
     listing = sa.select(targets.c.canvass_id).where(
         targets.c.person_id == person_id, _places.c.code == targets.c.building

@@ -5,7 +5,7 @@ from chassis.refusal import Forbidden
 from contracts.vocabulary import Role
 
 
-def own_community(principal: Principal) -> str:
+def require_own_community(principal: Principal) -> str:
     """Return the community in whose service centre the caller works. Raises: Forbidden."""
     community = principal.scope.get("community")
     if community is None or not principal.has(Role.CLERK):

@@ -28,8 +28,12 @@ WHERE community = :community AND state = 'kept' AND ended_at >= :begin AND ended
 """)
 
 
-def care_counts(database: Database, principal: Principal, query: GetCareCounts) -> CareCounts:
-    """Return the counts whose records still cover the whole period. Raises: Forbidden."""
+def get_care_counts(database: Database, principal: Principal, query: GetCareCounts) -> CareCounts:
+    """Return a period's numbers of visits and kept commitments.
+
+    A number is None if its records are not retained for the whole period.
+    Raises: Forbidden.
+    """
     if not principal.has(Role.CLERK, Role.COMMITTEE) or query.code not in principal.communities:
         raise Forbidden
     begin, end = first_moment(query.since), first_moment(query.until)

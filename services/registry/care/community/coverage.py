@@ -19,7 +19,7 @@ class Building(NamedTuple):
     households: int
 
 
-def coverage(buildings: Sequence[Building], facilities: Sequence[Facility]) -> Iterator[Coverage]:
+def compute_coverage(buildings: Sequence[Building], facilities: Sequence[Facility]) -> Iterator[Coverage]:
     """Yield the coverage for each kind of facility."""
     everybody = sum(each.households for each in buildings)
     for kind in FacilityKind:

@@ -10,22 +10,22 @@ from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid, NotFound
 from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing, SaveOffice
 from contracts.registry.views.community import ContactCounted, ListingReceipt
-from services.registry.care.community.authority import own_community
+from services.registry.care.community.authority import require_own_community
 from services.registry.care.community.counts import Count, Counts
 from services.registry.care.community.listing import StoredListing
 from services.registry.care.community.offices import save_office
 from services.registry.care.community.repository import Listings
-from services.registry.care.rounds.commitment import LONGEST_ABOUT, SHORTEST_ABOUT
+from services.registry.care.rounds.commitment import MAX_ABOUT_LENGTH, MIN_ABOUT_LENGTH
 from services.wording import fit_text
 
 # The characters of a 统一社会信用代码 by their values (GB 32100-2015).
 _CHARACTERS = "0123456789ABCDEFGHJKLMNPQRTUWXY"
-_LONGEST_NAME = 60
+_MAX_NAME_LENGTH = 60
 
 
 def save_listing(command: SaveListing, uow: UnitOfWork) -> ListingReceipt:
     """Add or correct a directory entry. Raises: Forbidden, NotFound, Invalid, TextTooShort, TextTooLong."""
-    community = own_community(uow.principal)
+    community = require_own_community(uow.principal)
     if sum(each is not None for each in (command.facility, command.premises, command.provider)) != 1:
         raise Invalid("describe one facility, room or provider at a time", field="facility")
     entry = StoredListing(
@@ -33,7 +33,7 @@ def save_listing(command: SaveListing, uow: UnitOfWork) -> ListingReceipt:
         if command.replaces is None
         else _load_own_listing(command.replaces, uow).listing_id,
         community=community,
-        name=fit_text(command.name, "name", SHORTEST_ABOUT, _LONGEST_NAME),
+        name=fit_text(command.name, "name", MIN_ABOUT_LENGTH, _MAX_NAME_LENGTH),
         checked_on=local_day(uow.now),
         facility=command.facility,
         premises=command.premises,
@@ -62,7 +62,7 @@ def remove_listing(command: RemoveListing, uow: UnitOfWork) -> ListingReceipt:
     """Remove an entry from the directory. Raises: Forbidden, NotFound, TextTooShort, TextTooLong."""
     entry, why = (
         _load_own_listing(command.listing_id, uow),
-        fit_text(command.reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT),
+        fit_text(command.reason, "reason", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
     )
     uow.store(Listings).put(
         entry.listing_id, replace(entry, removed_because=why, checked_on=local_day(uow.now))
@@ -71,7 +71,7 @@ def remove_listing(command: RemoveListing, uow: UnitOfWork) -> ListingReceipt:
 
 
 def _load_own_listing(listing_id: UUID, uow: UnitOfWork) -> StoredListing:
-    community, entry = own_community(uow.principal), uow.store(Listings).get(listing_id)
+    community, entry = require_own_community(uow.principal), uow.store(Listings).get(listing_id)
     if entry is None or entry.community != community or entry.removed_because is not None:
         raise NotFound
     return entry
@@ -81,7 +81,7 @@ def count_contact(command: CountContact, uow: UnitOfWork) -> ContactCounted:
     """一口受理: count an enquiry at the service window. Raises: Forbidden."""
     today = local_day(uow.now)
     uow.store(Counts).append(
-        Count(own_community(uow.principal), today, "settled_at_once", int(command.settled))
+        Count(require_own_community(uow.principal), today, "settled_at_once", int(command.settled))
     )
     return ContactCounted(day=today)
 

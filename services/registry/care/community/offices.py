@@ -15,13 +15,13 @@ from contracts.registry.queries.rounds import GetOffices
 from contracts.registry.views.community import OfficeReceipt, Offices, PublicOffice
 from contracts.vocabulary import Name
 from services.registry.accounts import staff_reads
-from services.registry.accounts.grids import in_charge
-from services.registry.care.community.authority import own_community
+from services.registry.accounts.grids import group_workers_by_grid
+from services.registry.care.community.authority import require_own_community
 from services.registry.care.community.repository import metadata
-from services.registry.care.rounds.cards import workers_on
-from services.registry.places.district.district import checked_number
+from services.registry.care.rounds.cards import list_worker_names
+from services.registry.places.district.district import validate_number
 from services.registry.places.organisation.place import Place
-from services.registry.places.organisation.repository import place_and_above, places_on
+from services.registry.places.organisation.repository import list_places_on, load_with_ancestors
 from services.wording import fit_text
 
 office_table = sa.Table(
@@ -35,7 +35,7 @@ office_table = sa.Table(
 
 
 class StoredOffice(msgspec.Struct, frozen=True, kw_only=True):
-    """What was entered for a community's service centre or for a grid."""
+    """The public details of a community's service centre or of a grid."""
 
     code: str
     number: str = ""
@@ -48,14 +48,14 @@ class OfficeStore(TableStore[str, StoredOffice], table=office_table, upsert=True
 
 
 def save_office(command: SaveOffice, uow: UnitOfWork) -> OfficeReceipt:
-    """Replace what is shown of an office. Raises: Forbidden, NotFound, Invalid, TextTooLong."""
-    community, today = own_community(uow.principal), local_day(uow.now)
-    grids = places_on(uow.connection, today, parent=community, tier=Tier.GRID, ended=False)
+    """Replace the public details of an office. Raises: Forbidden, NotFound, Invalid, TextTooLong."""
+    community, today = require_own_community(uow.principal), local_day(uow.now)
+    grids = list_places_on(uow.connection, today, parent=community, tier=Tier.GRID, ended=False)
     if command.code not in {community, *(each.code for each in grids)}:
         raise NotFound
     office = StoredOffice(
         code=command.code,
-        number=command.number.strip() and checked_number(command.number, "number"),
+        number=command.number.strip() and validate_number(command.number, "number"),
         hours=fit_text(command.hours, "hours", 0, MAX_HOURS_LENGTH),
         location=fit_text(command.location, "location", 0, MAX_LOCATION_LENGTH),
     )
@@ -63,25 +63,25 @@ def save_office(command: SaveOffice, uow: UnitOfWork) -> OfficeReceipt:
     return OfficeReceipt(code=office.code)
 
 
-def offices(database: Database, query: GetOffices) -> Offices:
-    """Return who serves a community, a grid or a building today. Raises: NotFound."""
+def list_offices(database: Database, query: GetOffices) -> Offices:
+    """Return the offices and staff that serve a community, a grid or a building today. Raises: NotFound."""
     with database.reading() as connection:
         today = local_day(cell_now(connection))
-        above = {each.tier: each for each in place_and_above(connection, query.code)}
+        above = {each.tier: each for each in load_with_ancestors(connection, query.code)}
         community, grid = above.get(Tier.COMMUNITY), above.get(Tier.GRID)
         # Which flats exist is not public.
         if community is None or Tier.DOORWAY in above or (community.valid_to or today.max) <= today:
             raise NotFound
-        grids = places_on(connection, today, parent=community.code, tier=Tier.GRID, ended=False)
+        grids = list_places_on(connection, today, parent=community.code, tier=Tier.GRID, ended=False)
         grids = [each for each in grids if grid and each.code == grid.code] or grids
         stored = OfficeStore.find(connection, [community.code, *(each.code for each in grids)])
-        charges = in_charge(staff_reads.open_accounts(connection), today)
+        charges = group_workers_by_grid(staff_reads.list_open_accounts(connection), today)
 
     def office_of(place: Place) -> PublicOffice:
         return PublicOffice(
             **msgspec.structs.asdict(stored.get(place.code) or StoredOffice(code=place.code)),
             name=Name(zh=place.name_zh, en=place.name_en),
-            workers=workers_on(today, charges.get(place.code, ())),
+            workers=list_worker_names(today, charges.get(place.code, ())),
         )
 
     return Offices(centre=office_of(community), grids=tuple(map(office_of, grids)))

@@ -8,8 +8,8 @@ from contracts.registry.views.community import Premises, PremisesUse, PremisesWa
 SMALLEST_CENTRE_HUNDREDTHS_M2 = 100 * 100
 
 
-def premises_warnings(in_use: Iterable[Premises]) -> tuple[PremisesWarning, ...]:
-    """Return where these rooms fall short. A centre that is not on record is not judged."""
+def find_premises_warnings(in_use: Iterable[Premises]) -> tuple[PremisesWarning, ...]:
+    """Return a warning for each standard that these rooms miss. A centre that is not on record gets none."""
     area = Counter[PremisesUse]()
     for each in in_use:
         area[each.use] += each.area_hundredths_m2

@@ -15,28 +15,28 @@ from contracts.registry.queries.rounds import GetCareCounts, GetCommunityLife, G
 from contracts.registry.views.community import CommunityFigure, CommunityLife, Directory, PremisesUse
 from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
-from services.registry.accounts.grids import in_charge
+from services.registry.accounts.grids import group_workers_by_grid
 from services.registry.care.community import repository
-from services.registry.care.community.care_counts import care_counts
-from services.registry.care.community.coverage import coverage
+from services.registry.care.community.care_counts import get_care_counts
+from services.registry.care.community.coverage import compute_coverage
 from services.registry.care.community.listing import is_in_use
-from services.registry.care.community.offices import offices
-from services.registry.care.community.premises import premises_warnings
-from services.registry.places.organisation.repository import places_on
+from services.registry.care.community.offices import list_offices
+from services.registry.care.community.premises import find_premises_warnings
+from services.registry.places.organisation.repository import list_places_on
 
 _HALF_A_YEAR, _DAYS_AHEAD = timedelta(days=183), 14
 
 
-def directory(database: Database, _query: GetDirectory) -> Directory:
+def get_directory(database: Database, _query: GetDirectory) -> Directory:
     """Return the directory entries that are in use today."""
     with database.reading() as connection:
         today = local_day(cell_now(connection))
         return Directory(
-            items=tuple(each for each in repository.all_listings(connection) if is_in_use(each, today))
+            items=tuple(each for each in repository.list_listings(connection) if is_in_use(each, today))
         )
 
 
-def community(database: Database, principal: Principal, query: GetCommunityLife) -> CommunityLife:
+def get_community(database: Database, principal: Principal, query: GetCommunityLife) -> CommunityLife:
     """Return a community's listings, coverage and figures. Coverage includes other communities' facilities.
 
     Raises: Forbidden, NotFound.
@@ -46,11 +46,14 @@ def community(database: Database, principal: Principal, query: GetCommunityLife)
         raise Forbidden
     with database.reading() as connection:
         today = local_day(cell_now(connection))
-        rota, listed = _staffing_figure(connection, query.code, today), repository.all_listings(connection)
-        buildings = repository.buildings(connection, query.code, today=today)
-        figures = repository.figures(connection, query.code, since=today - _HALF_A_YEAR, today=today)
+        rota, listed = (
+            _compute_staffing_figure(connection, query.code, today),
+            repository.list_listings(connection),
+        )
+        buildings = repository.list_buildings(connection, query.code, today=today)
+        figures = repository.compute_figures(connection, query.code, since=today - _HALF_A_YEAR, today=today)
     own = tuple(each for each in listed if each.community == query.code)
-    covered = tuple(coverage(buildings, [each.facility for each in listed if each.facility]))
+    covered = tuple(compute_coverage(buildings, [each.facility for each in listed if each.facility]))
     lacking = {code for each in covered for code in each.too_far}
     households = sum(each.households for each in buildings)
     rooms = [each.premises for each in own if each.premises and is_in_use(each, today)]
@@ -67,19 +70,19 @@ def community(database: Database, principal: Principal, query: GetCommunityLife)
         listings=own,
         coverage=covered,
         figures=(*figures, rota),
-        warnings=premises_warnings(rooms),
+        warnings=find_premises_warnings(rooms),
     )
 
 
-def _staffing_figure(connection: Connection, code: str, today: date) -> CommunityFigure:
+def _compute_staffing_figure(connection: Connection, code: str, today: date) -> CommunityFigure:
     """Return the share of the coming days on which the community's grids have a grid worker.
 
     Raises: NotFound.
     """
-    grids = places_on(connection, today, parent=code, tier=Tier.GRID, ended=False)
+    grids = list_places_on(connection, today, parent=code, tier=Tier.GRID, ended=False)
     if not grids:
         raise NotFound
-    charges = in_charge(staff_reads.open_accounts(connection), today)
+    charges = group_workers_by_grid(staff_reads.list_open_accounts(connection), today)
     staffed = [
         any((each.first_day or day) <= day <= (each.last_day or day) for each in charges.get(grid.code, ()))
         for grid in grids
@@ -89,8 +92,8 @@ def _staffing_figure(connection: Connection, code: str, today: date) -> Communit
 
 
 QUERIES = (
-    answer_anyone(GetOffices, offices),
-    answer_anyone(GetDirectory, directory),
-    answer(GetCommunityLife, community),
-    answer(GetCareCounts, care_counts),
+    answer_anyone(GetOffices, list_offices),
+    answer_anyone(GetDirectory, get_directory),
+    answer(GetCommunityLife, get_community),
+    answer(GetCareCounts, get_care_counts),
 )

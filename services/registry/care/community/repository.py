@@ -63,13 +63,13 @@ class Listings(TableStore[UUID, StoredListing], table=listings, lock="UPDATE", u
     """Directory entries by id."""
 
 
-def all_listings(connection: Connection) -> list[Listing]:
+def list_listings(connection: Connection) -> list[Listing]:
     """Return the district's directory entries, ordered by name."""
     found = Listings.read(connection, "WHERE removed_because IS NULL ORDER BY name, listing_id", {})
     return [msgspec.convert(msgspec.structs.asdict(each), Listing) for each in found]
 
 
-def buildings(connection: Connection, community: str, *, today: date) -> list[Building]:
+def list_buildings(connection: Connection, community: str, *, today: date) -> list[Building]:
     """Return a community's buildings with their positions and numbers of households."""
     rows = connection.execute(_BUILDINGS, {"community": community, "today": today})
     return [
@@ -78,7 +78,9 @@ def buildings(connection: Connection, community: str, *, today: date) -> list[Bu
     ]
 
 
-def figures(connection: Connection, community: str, *, since: date, today: date) -> list[CommunityFigure]:
+def compute_figures(
+    connection: Connection, community: str, *, since: date, today: date
+) -> list[CommunityFigure]:
     """Return a community's service figures for the period from `since` to today."""
     return fetch_values(
         connection, CommunityFigure, _FIGURES, {"community": community, "since": since, "today": today}

@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.vocabulary import Role
-from services.registry.care.party.repository import secretaries
+from services.registry.care.party.repository import list_secretaries
 from services.registry.residents.people.errors import ProofNeeded
 
 
@@ -19,9 +19,9 @@ class SecretaryScope(NamedTuple):
     department: str | None
 
 
-def secretary_scope(connection: Connection, principal: Principal) -> SecretaryScope:
+def find_secretary_scope(connection: Connection, principal: Principal) -> SecretaryScope:
     """Return the caller's scope as secretary; it is empty once they work for another unit."""
-    named = secretaries(connection)
+    named = list_secretaries(connection)
 
     def own(place: str, *roles: Role) -> str | None:
         code = principal.scope.get(place) if principal.has(*roles) else None

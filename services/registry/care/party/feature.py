@@ -7,7 +7,7 @@ from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TA
 PARTY = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
-    timers=(Every("end_left_offers", handlers.end_left_offers, seconds=3600.0),),
+    timers=(Every("end_left_offers", handlers.end_offers_of_departed, seconds=3600.0),),
     tables=(
         erased("party_offer"),
         kept("party_secretary", why=ONLY_IDS),

@@ -14,10 +14,10 @@ from contracts.registry.events import Tier
 from contracts.registry.views.party import OfferState, PartyReceipt, PartyService
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
-from services.registry.accounts.account import unit_of
+from services.registry.accounts.account import find_unit
 from services.registry.accounts.repository import AccountStore
 from services.registry.care.party import repository
-from services.registry.care.party.authority import require_member, secretary_scope
+from services.registry.care.party.authority import find_secretary_scope, require_member
 from services.registry.care.party.repository import (
     Offer,
     Offers,
@@ -34,16 +34,16 @@ from services.registry.places.organisation.repository import DepartmentStore
 from services.registry.residents.people.errors import UnknownPerson
 from services.wording import fit_text
 
-_SHORTEST = 2
-_MOST_OFFERS, _MINUTES_A_DAY = 10, 1440
+_MIN_TEXT_LENGTH = 2
+_MAX_OFFERS, _MINUTES_A_DAY = 10, 1440
 
 
-def name_secretary(command: asks.NameSecretary, uow: UnitOfWork) -> PartyReceipt:
+def appoint_secretary(command: asks.NameSecretary, uow: UnitOfWork) -> PartyReceipt:
     """任命书记: appoint a Party secretary. Raises: Forbidden, NotFound."""
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
     known = uow.store(AccountStore).get(command.account_id)
-    unit = None if known is None else unit_of(known.value, local_day(uow.now))
+    unit = None if known is None else find_unit(known.value, local_day(uow.now))
     if unit is None:
         raise NotFound
     uow.store(Secretaries).put(unit, Secretary(organisation=unit, account_id=command.account_id))
@@ -56,20 +56,20 @@ def save_unit(command: asks.SavePartyUnit, uow: UnitOfWork) -> PartyReceipt:
     Raises: Forbidden, NotFound, Invalid, TextTooShort, TextTooLong.
     """
     community, places = _require_secretary(uow), sorted(set(command.places))
-    tiers = repository.tiers(uow.connection, community, [each for each in places if is_code(each)])
+    tiers = repository.find_tiers(uow.connection, community, [each for each in places if is_code(each)])
     kinds = set(tiers.values())
     if len(tiers) < len(places) or len(kinds) > 1 or not kinds <= {Tier.GRID, Tier.BUILDING}:
         raise Invalid("choose either grids or buildings of this community", field="places")
     if command.replaces is not None:
         own = (
-            repository.units(uow.connection, Tier(each))[community]
+            repository.list_units(uow.connection, Tier(each))[community]
             for each in kinds or (Tier.GRID, Tier.BUILDING)
         )
         if all(unit.unit_id != command.replaces for each in own for unit in each):
             raise NotFound
     elif not places:
         raise Invalid("choose either grids or buildings of this community", field="places")
-    name = fit_text(command.name, "name", _SHORTEST, 60)
+    name = fit_text(command.name, "name", _MIN_TEXT_LENGTH, 60)
     uow.store(PartyUnits).append(
         PartyUnit(command.replaces or command.unit_id, name, community, places, local_day(uow.now))
     )
@@ -82,19 +82,23 @@ def make_offer(command: asks.MakeOffer, uow: UnitOfWork) -> PartyReceipt:
     Raises: Forbidden, ProofNeeded, UnknownPerson, UnknownDepartment, Conflict, TextTooShort, TextTooLong.
     """
     person_id = require_member(uow.principal)
-    home = residents.home_of(uow.connection, person_id)
+    home = residents.find_person_home(uow.connection, person_id)
     if home is None:
         raise UnknownPerson
     if command.home is not None and not (
         is_code(command.home) and uow.store(DepartmentStore).get(command.home)
     ):
         raise UnknownDepartment(department=command.home)
-    if sum(each.ended_at is None for each in repository.offers_of(uow.connection, person_id)) >= _MOST_OFFERS:
-        raise Conflict(at_most=_MOST_OFFERS)
+    if (
+        sum(each.ended_at is None for each in repository.list_member_offers(uow.connection, person_id))
+        >= _MAX_OFFERS
+    ):
+        raise Conflict(at_most=_MAX_OFFERS)
     terms = Terms(
-        offer=fit_text(command.offer, "offer", _SHORTEST, 200),
-        reach=fit_text(command.reach, "reach", _SHORTEST, 100),
-        certificate=command.certificate and fit_text(command.certificate, "certificate", _SHORTEST, 40),
+        offer=fit_text(command.offer, "offer", _MIN_TEXT_LENGTH, 200),
+        reach=fit_text(command.reach, "reach", _MIN_TEXT_LENGTH, 100),
+        certificate=command.certificate
+        and fit_text(command.certificate, "certificate", _MIN_TEXT_LENGTH, 40),
         as_volunteer=command.as_volunteer,
     )
     offer = Offer(
@@ -124,7 +128,7 @@ def end_offer(command: asks.EndOffer, uow: UnitOfWork) -> PartyReceipt:
     offer = uow.store(Offers).get(command.offer_id)
     if offer is not None and offer.person_id == uow.principal.account:
         require_member(uow.principal)
-    elif secretary_scope(uow.connection, uow.principal).community is None:
+    elif find_secretary_scope(uow.connection, uow.principal).community is None:
         raise NotFound
     else:
         offer = _load_offer(command.offer_id, OfferState.OFFERED, "decline", uow)
@@ -143,7 +147,7 @@ def record_service(command: asks.RecordPartyService, uow: UnitOfWork) -> PartyRe
     if command.day > local_day(uow.now) or not 1 <= command.minutes <= _MINUTES_A_DAY:
         raise Invalid("choose a day up to today, and at most 24 hours", field="day")
     done = PartyService(
-        day=command.day, what=fit_text(command.what, "what", _SHORTEST, 100), minutes=command.minutes
+        day=command.day, what=fit_text(command.what, "what", _MIN_TEXT_LENGTH, 100), minutes=command.minutes
     )
     if offer.terms.as_volunteer:
         by = UUID(uow.principal.subject)
@@ -155,14 +159,14 @@ def record_service(command: asks.RecordPartyService, uow: UnitOfWork) -> PartyRe
     return _save(replace(offer, services=(*offer.services, done)), uow)
 
 
-def end_left_offers(database: Database) -> None:
+def end_offers_of_departed(database: Database) -> None:
     """End the offers of members who have died or moved away."""
     with database.engine.begin() as connection:
         repository.end_offers_of_departed(connection)
 
 
 def _require_secretary(uow: UnitOfWork) -> str:
-    community = secretary_scope(uow.connection, uow.principal).community
+    community = find_secretary_scope(uow.connection, uow.principal).community
     if community is None:
         raise Forbidden
     return community
@@ -188,7 +192,7 @@ def _build_receipt(uow: UnitOfWork) -> PartyReceipt:
 
 
 COMMANDS: tuple[CommandRoute, ...] = (
-    command(asks.NameSecretary, name_secretary),
+    command(asks.NameSecretary, appoint_secretary),
     command(asks.SavePartyUnit, save_unit),
     command(asks.MakeOffer, make_offer),
     command(asks.AcceptOffer, accept_offer),

@@ -13,42 +13,42 @@ from contracts.registry.events import Tier
 from contracts.registry.queries.organisation import GetPartyWork, ListOwnOffers
 from contracts.registry.views.party import Offers, OfferView, PartyWork
 from services.registry.care.party import repository
-from services.registry.care.party.authority import require_member, secretary_scope
+from services.registry.care.party.authority import find_secretary_scope, require_member
 from services.registry.care.party.repository import Offer
-from services.registry.places.organisation.repository import all_departments
+from services.registry.places.organisation.repository import list_all_departments
 from services.registry.residents.people.repository import PersonStore
 
 
-def own_offers(database: Database, principal: Principal, _query: ListOwnOffers) -> Offers:
+def list_own_offers(database: Database, principal: Principal, _query: ListOwnOffers) -> Offers:
     """Return the caller's offers. Raises: Forbidden, ProofNeeded."""
     person_id = require_member(principal)
     with database.reading() as connection:
-        named = repository.secretaries(connection)
+        named = repository.list_secretaries(connection)
         return Offers(
-            homes=tuple(each.code for each in all_departments(connection) if each.code in named),
-            items=views(connection, repository.offers_of(connection, person_id)),
+            homes=tuple(each.code for each in list_all_departments(connection) if each.code in named),
+            items=build_offer_views(connection, repository.list_member_offers(connection, person_id)),
         )
 
 
-def party_work(database: Database, principal: Principal, _query: GetPartyWork) -> PartyWork:
+def get_party_work(database: Database, principal: Principal, _query: GetPartyWork) -> PartyWork:
     """Return the branches, groups and offers of the secretary's organisation. Raises: Forbidden."""
     with database.reading() as connection:
-        led = secretary_scope(connection, principal)
+        led = find_secretary_scope(connection, principal)
         organisation = led.community or led.department
         if organisation is None:
             raise Forbidden
-        offers = repository.offers_to(connection, **led._asdict())
+        offers = repository.list_received_offers(connection, **led._asdict())
         return PartyWork(
             organisation=organisation,
             is_community=led.community is not None,
-            branches=tuple(repository.units(connection, Tier.GRID)[led.community or ""]),
-            groups=tuple(repository.units(connection, Tier.BUILDING)[led.community or ""]),
+            branches=tuple(repository.list_units(connection, Tier.GRID)[led.community or ""]),
+            groups=tuple(repository.list_units(connection, Tier.BUILDING)[led.community or ""]),
             used=sum(bool(each.services) for each in offers),
-            offers=views(connection, offers),
+            offers=build_offer_views(connection, offers),
         )
 
 
-def views(connection: Connection, offers: Sequence[Offer]) -> tuple[OfferView, ...]:
+def build_offer_views(connection: Connection, offers: Sequence[Offer]) -> tuple[OfferView, ...]:
     """Return offers with the names of their members."""
     persons = PersonStore.find(connection, {each.person_id for each in offers})
     return tuple(
@@ -66,4 +66,4 @@ def views(connection: Connection, offers: Sequence[Offer]) -> tuple[OfferView, .
     )
 
 
-QUERIES = (answer(ListOwnOffers, own_offers), answer(GetPartyWork, party_work))
+QUERIES = (answer(ListOwnOffers, list_own_offers), answer(GetPartyWork, get_party_work))

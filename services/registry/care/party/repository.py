@@ -148,12 +148,12 @@ class PartyUnits(Journal[PartyUnit]):
                 direct.execute(self.connection, statement, each._asdict())
 
 
-def secretaries(connection: Connection) -> dict[str, UUID]:
+def list_secretaries(connection: Connection) -> dict[str, UUID]:
     """Return the secretary's account id by community or department code."""
     return {each.organisation: each.account_id for each in Secretaries.read(connection, "ORDER BY 1", {})}
 
 
-def units(connection: Connection, tier: Tier) -> defaultdict[str, list[BranchView]]:
+def list_units(connection: Connection, tier: Tier) -> defaultdict[str, list[BranchView]]:
     """Return the branches (tier grid) or the groups (tier building) by community."""
     found = defaultdict[str, list[BranchView]](list)
     for community, unit_id, name, places in connection.execute(_UNITS, {"tier": tier.value}):
@@ -161,19 +161,21 @@ def units(connection: Connection, tier: Tier) -> defaultdict[str, list[BranchVie
     return found
 
 
-def tiers(connection: Connection, community: str, codes: list[str]) -> dict[str, str]:
+def find_tiers(connection: Connection, community: str, codes: list[str]) -> dict[str, str]:
     """Return the tier of each of these places that is in the community."""
     rows = connection.execute(_TIERS, {"community": community, "codes": codes})
     return {row.code: row.tier for row in rows}
 
 
-def offers_of(connection: Connection, person_id: UUID) -> list[Offer]:
+def list_member_offers(connection: Connection, person_id: UUID) -> list[Offer]:
     """Return a member's offers, open ones first."""
     order = "WHERE person_id = %(id)s ORDER BY ended_at DESC NULLS FIRST"
     return [each for each in Offers.read(connection, order, {"id": person_id}) if each]
 
 
-def offers_to(connection: Connection, *, community: str | None, department: str | None) -> list[Offer]:
+def list_received_offers(
+    connection: Connection, *, community: str | None, department: str | None
+) -> list[Offer]:
     """Return the offers to a community, or the accepted offers of a department's members."""
     is_wanted: list[Condition] = []
     if community is not None:

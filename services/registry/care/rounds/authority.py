@@ -16,7 +16,7 @@ class Carer(NamedTuple):
     role: Role
 
 
-def carer(principal: Principal, *, community: str | None, grid: str | None) -> Carer | None:
+def find_carer(principal: Principal, *, community: str | None, grid: str | None) -> Carer | None:
     """Return the caller as a carer for this grid, or None if they do not look after it."""
     if principal.account is None:
         return None
@@ -27,19 +27,19 @@ def carer(principal: Principal, *, community: str | None, grid: str | None) -> C
     return None
 
 
-def worked_grids(principal: Principal) -> tuple[str, ...]:
+def list_worked_grids(principal: Principal) -> tuple[str, ...]:
     """Return the grids that the caller covers as grid worker or stand-in, their own first."""
     return principal.grids if principal.has(Role.GRID_WORKER) else ()
 
 
 def may_read_confidential(principal: Principal, *, grid: str, author: UUID) -> bool:
     """Return whether the caller is a confidential entry's author or a grid worker of its grid."""
-    return principal.account == author or grid in worked_grids(principal)
+    return principal.account == author or grid in list_worked_grids(principal)
 
 
 def may_correct(principal: Principal, entry: Entry) -> bool:
     """Return whether the caller is the entry's author or the main grid worker of its grid."""
-    return principal.account == entry.written_by or entry.grid in worked_grids(principal)[:1]
+    return principal.account == entry.written_by or entry.grid in list_worked_grids(principal)[:1]
 
 
 def require_carer(principal: Principal) -> None:

@@ -22,9 +22,9 @@ from contracts.registry.views.accounts import InCharge
 from contracts.registry.views.rounds import ServiceCard, ServiceCards
 from contracts.vocabulary import Name
 from services.registry.accounts import staff_reads
-from services.registry.accounts.grids import in_charge
+from services.registry.accounts.grids import group_workers_by_grid
 from services.registry.care.rounds.authority import require_carer
-from services.registry.care.rounds.queries import grids_in_care
+from services.registry.care.rounds.queries import list_own_grids
 from services.registry.places.organisation.models import places
 
 _CREATE_MISSING = sa.text("""
@@ -50,16 +50,16 @@ _CARDS = (
 )
 
 
-def cards(database: Database, principal: Principal, _query: ListServiceCards) -> ServiceCards:
+def list_cards(database: Database, principal: Principal, _query: ListServiceCards) -> ServiceCards:
     """Return the cards of the caller's grids, creating any that are missing. Raises: Forbidden."""
     require_carer(principal)
     with database.engine.begin() as connection:
-        grids = list(grids_in_care(connection, principal))
+        grids = list(list_own_grids(connection, principal))
         connection.execute(_CREATE_MISSING, {"grids": grids})
         return ServiceCards(items=_load_cards(connection, equals_any(_buildings.c.parent, grids)))
 
 
-def card(database: Database, query: GetServiceCard) -> ServiceCard:
+def get_card(database: Database, query: GetServiceCard) -> ServiceCard:
     """Return the card with this code; no sign-in is needed. Raises: NotFound."""
     with database.reading() as connection:
         found = _load_cards(connection, _cards.c.code == query.code)
@@ -71,22 +71,22 @@ def card(database: Database, query: GetServiceCard) -> ServiceCard:
 def _load_cards(connection: Connection, condition: Condition) -> tuple[ServiceCard, ...]:
     rows = connection.execute(_CARDS.where(condition)).all()
     today = local_day(cell_now(connection))
-    charges = in_charge(staff_reads.open_accounts(connection), today) if rows else {}
+    charges = group_workers_by_grid(staff_reads.list_open_accounts(connection), today) if rows else {}
     return tuple(
         ServiceCard(
             code=row.code,
             doorway=Name(zh=row.name_zh, en=row.name_en),
             building=row.building,
-            workers=workers_on(today, charges.get(row.grid, ())),
+            workers=list_worker_names(today, charges.get(row.grid, ())),
         )
         for row in rows
     )
 
 
-def workers_on(day: date, charges: Iterable[InCharge]) -> tuple[str, ...]:
+def list_worker_names(day: date, charges: Iterable[InCharge]) -> tuple[str, ...]:
     """Return the names of those who look after a grid on a day: stand-ins, if there are any."""
     present = [each for each in charges if (each.first_day or day) <= day]
     return tuple(each.name for each in [each for each in present if each.stands_in] or present)
 
 
-QUERIES = (answer(ListServiceCards, cards), answer_anyone(GetServiceCard, card))
+QUERIES = (answer(ListServiceCards, list_cards), answer_anyone(GetServiceCard, get_card))

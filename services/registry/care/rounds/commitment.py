@@ -20,10 +20,10 @@ from services.registry.care.rounds.authority import Carer
 from services.registry.care.rounds.lifecycle import GuardInput, Row, Step, is_signed, transition
 from services.wording import fit_text
 
-SHORTEST_ABOUT, LONGEST_ABOUT = 2, 200
-LONGEST_NAME, LONGEST_PAPER, LONGEST_OFFICE = 64, 50, 100
-MOST_DAYS = 180
-# Whoever declines is asked again after half a year. Otherwise the next visit is due as agreed.
+MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH = 2, 200
+MAX_NAME_LENGTH, MAX_PAPER_LENGTH, MAX_OFFICE_LENGTH = 64, 50, 100
+MAX_INTERVAL_DAYS = 180
+# A household that declines is asked again after half a year. Otherwise the next visit is due as agreed.
 _WAITS = {Met.NOT_HOME: timedelta(days=1), Met.DECLINED: timedelta(days=182)}
 _FARTHEST = timedelta(days=366)
 _Value = TypeVar("_Value")
@@ -68,8 +68,8 @@ class ErrandRecord(Errand, frozen=True, kw_only=True):
 
     earlier: tuple[ErrandVersion, ...] = ()
 
-    def terms(self) -> Errand:
-        """Return the present terms alone."""
+    def get_terms(self) -> Errand:
+        """Return the current terms, without the earlier versions."""
         return Errand(**{name: getattr(self, name) for name in Errand.__struct_fields__})
 
 
@@ -124,14 +124,14 @@ def plan_visits(
     Raises: Forbidden, Invalid, TextTooShort, TextTooLong.
     """
     row = transition(None, Step.PLAN, GuardInput(by=by.role, kind=Kind.VISIT))
-    if not 1 <= every_days <= MOST_DAYS:
-        raise Invalid(f"from 1 to {MOST_DAYS}", field="every_days")
-    return new_commitment(
+    if not 1 <= every_days <= MAX_INTERVAL_DAYS:
+        raise Invalid(f"from 1 to {MAX_INTERVAL_DAYS}", field="every_days")
+    return build_commitment(
         commitment_id,
         home,
         row,
         kind=Kind.VISIT,
-        about=fit_text(about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        about=fit_text(about, "about", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
         due_on=validate_due_date(first_on or local_day(now), "first_on", now=now),
         by=by,
         now=now,
@@ -139,17 +139,17 @@ def plan_visits(
     )
 
 
-def promise(
+def make_promise(
     commitment_id: UUID, home: Home, *, about: str, due_on: date, entry_id: UUID, by: Carer, now: datetime
 ) -> Commitment:
     """答应: promise to do something by a date. Raises: Forbidden, Invalid, TextTooShort, TextTooLong."""
     row = transition(None, Step.PROMISE, GuardInput(by=by.role, kind=Kind.PROMISE))
-    return new_commitment(
+    return build_commitment(
         commitment_id,
         home,
         row,
         kind=Kind.PROMISE,
-        about=fit_text(about, "promise", SHORTEST_ABOUT, LONGEST_ABOUT),
+        about=fit_text(about, "promise", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
         due_on=validate_due_date(due_on, "promise_by", now=now),
         by=by,
         now=now,
@@ -164,17 +164,17 @@ def take_errand(command: TakeErrand, home: Home, *, by: Carer, now: datetime) ->
     """
     row = transition(None, Step.TAKE, GuardInput(by=by.role, kind=Kind.ERRAND, signed=command.signed))
     errand = ErrandRecord(
-        scope=fit_text(command.scope, "scope", SHORTEST_ABOUT, LONGEST_ABOUT),
-        deputy=fit_text(command.deputy, "deputy", SHORTEST_ABOUT, LONGEST_NAME),
+        scope=fit_text(command.scope, "scope", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
+        deputy=fit_text(command.deputy, "deputy", MIN_ABOUT_LENGTH, MAX_NAME_LENGTH),
         originals=_validate_papers(command.originals, "originals"),
         copies=_validate_papers(command.copies, "copies"),
     )
-    return new_commitment(
+    return build_commitment(
         command.commitment_id,
         home,
         row,
         kind=Kind.ERRAND,
-        about=fit_text(command.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        about=fit_text(command.about, "about", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
         due_on=validate_due_date(command.until, "until", now=now),
         by=by,
         now=now,
@@ -192,24 +192,32 @@ def correct_errand(
     """
     record = found.errand
     assert record is not None, "only errands have terms"
-    until = _given(command.until, found.due_on)
+    until = _default_if_unset(command.until, found.due_on)
     terms = msgspec.structs.replace(
         record,
-        scope=fit_text(_given(command.scope, record.scope), "scope", SHORTEST_ABOUT, LONGEST_ABOUT),
-        deputy=fit_text(_given(command.deputy, record.deputy), "deputy", SHORTEST_ABOUT, LONGEST_NAME),
-        originals=_validate_papers(_given(command.originals, record.originals), "originals"),
-        copies=_validate_papers(_given(command.copies, record.copies), "copies"),
+        scope=fit_text(
+            _default_if_unset(command.scope, record.scope), "scope", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH
+        ),
+        deputy=fit_text(
+            _default_if_unset(command.deputy, record.deputy), "deputy", MIN_ABOUT_LENGTH, MAX_NAME_LENGTH
+        ),
+        originals=_validate_papers(_default_if_unset(command.originals, record.originals), "originals"),
+        copies=_validate_papers(_default_if_unset(command.copies, record.copies), "copies"),
     )
     corrected = msgspec.structs.replace(
         found,
-        about=fit_text(_given(command.about, found.about), "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        about=fit_text(
+            _default_if_unset(command.about, found.about), "about", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH
+        ),
         due_on=until if until == found.due_on else validate_due_date(until, "until", now=now),
         errand=terms,
         **msgspec.structs.asdict(home),
     )
     if corrected != found:
         is_signed(GuardInput(by=by.role, kind=Kind.ERRAND, signed=command.signed))
-    principal = _given(command.person_id, found.person_id if home.household == found.household else None)
+    principal = _default_if_unset(
+        command.person_id, found.person_id if home.household == found.household else None
+    )
     if (corrected, principal) == (found, found.person_id):
         return found
     earlier = ErrandVersion(
@@ -217,7 +225,7 @@ def correct_errand(
         person_id=found.person_id,
         about=found.about,
         due_on=found.due_on,
-        terms=record.terms(),
+        terms=record.get_terms(),
         corrected_at=now,
         corrected_by=by.account_id,
     )
@@ -225,7 +233,7 @@ def correct_errand(
     return msgspec.structs.replace(corrected, person_id=principal, errand=kept)
 
 
-def _given(value: _Value | UnsetType, present: _Value) -> _Value:
+def _default_if_unset(value: _Value | UnsetType, present: _Value) -> _Value:
     return present if value is UNSET else value
 
 
@@ -234,10 +242,10 @@ def hand_in(commitment: Commitment, *, office: str, by: Role) -> Commitment:
 
     Raises: Forbidden, IllegalTransition, TextTooShort, TextTooLong.
     """
-    row = row_for(commitment, Step.HAND_IN, by)
+    row = require_transition(commitment, Step.HAND_IN, by)
     assert commitment.errand is not None, "only errands are handed in"
     errand = msgspec.structs.replace(
-        commitment.errand, office=fit_text(office, "office", SHORTEST_ABOUT, LONGEST_OFFICE)
+        commitment.errand, office=fit_text(office, "office", MIN_ABOUT_LENGTH, MAX_OFFICE_LENGTH)
     )
     return msgspec.structs.replace(commitment, state=row.target, errand=errand)
 
@@ -252,7 +260,7 @@ def finish(commitment: Commitment, *, signed: bool, by: Role, at: datetime) -> C
     return msgspec.structs.replace(commitment, state=row.target, ended_at=at)
 
 
-def visit(visits: Commitment, met: Met, *, by: Role, on: date) -> Commitment:
+def record_visit(visits: Commitment, met: Met, *, by: Role, on: date) -> Commitment:
     """走访: record a visit and schedule the next one according to its result.
 
     A visit recorded offline may arrive after a later one; it is then ignored.
@@ -260,7 +268,7 @@ def visit(visits: Commitment, met: Met, *, by: Role, on: date) -> Commitment:
     Raises: Forbidden, IllegalTransition.
     """
     assert visits.every_days is not None, "visits are regular"
-    row = row_for(visits, Step.VISIT, by)
+    row = require_transition(visits, Step.VISIT, by)
     if visits.seen_on is not None and on < visits.seen_on:
         return visits
     wait = _WAITS.get(met, timedelta(days=visits.every_days))
@@ -268,28 +276,29 @@ def visit(visits: Commitment, met: Met, *, by: Role, on: date) -> Commitment:
     return msgspec.structs.replace(visits, state=row.target, due_on=on + wait, seen_on=seen)
 
 
-def recount(
+def reschedule_visits(
     visits: Commitment, made: Iterable[tuple[Met, date]], *, by: Role, corrected_on: date
 ) -> Commitment:
-    """Schedule the next visit anew from the visits that were `made`, oldest first.
+    """Compute the next visit again from the visits that were `made`, oldest first.
 
-    If none is left after a correction, it is due on the day of the corrected entry at the latest.
+    If a correction leaves no visit, the next one is due no later than the day of the corrected entry.
     """
     visits = msgspec.structs.replace(visits, seen_on=None, due_on=min(visits.due_on, corrected_on))
     for met, on in made:
-        visits = visit(visits, met, by=by, on=on)
+        visits = record_visit(visits, met, by=by, on=on)
     return visits
 
 
 def amend_visits(visits: Commitment, planned: Commitment) -> Commitment:
-    """Give regular visits the interval of a new plan, and add its reason to theirs if there is room.
+    """Merge a new plan into a household's regular visits.
 
-    Having been agreed twice, they no longer follow the entry that began them.
+    They take the new interval, and both reasons if those fit. They are no longer tied to the diary entry that
+    began them.
     """
     both = visits.about if planned.about in visits.about else f"{visits.about}；{planned.about}"
     return msgspec.structs.replace(
         visits,
-        about=both if len(both) <= LONGEST_ABOUT else planned.about,
+        about=both if len(both) <= MAX_ABOUT_LENGTH else planned.about,
         every_days=planned.every_days,
         entry_id=None,
         due_on=min(visits.due_on, planned.due_on + timedelta(days=planned.every_days or 0)),
@@ -299,29 +308,39 @@ def amend_visits(visits: Commitment, planned: Commitment) -> Commitment:
 def move_visits(
     visits: Commitment, home: Home, theirs: Commitment | None, *, by: Role, at: datetime
 ) -> tuple[Commitment, ...]:
-    """Return what becomes of regular visits whose entry moves to `home`, which may have visits: `theirs`.
+    """Move regular visits along with their diary entry to `home`; return the changed commitments.
 
-    They move too, or amend those. Without a household they end.
+    If `home` already has visits (`theirs`), the moved ones end and are merged into those. If it is not a
+    household, they just end.
     """
     if home.household is not None and theirs is None:
         return (msgspec.structs.replace(visits, **msgspec.structs.asdict(home)),)
-    ended = drop(visits, by=by, at=at)
+    ended = end_without_reason(visits, by=by, at=at)
     return (ended,) if theirs is None else (ended, amend_visits(theirs, visits))
 
 
-def drop(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
-    """End what a diary entry began, for the reason that the diary gives. Raises: IllegalTransition."""
-    return msgspec.structs.replace(commitment, state=row_for(commitment, Step.END, by).target, ended_at=at)
+def end_without_reason(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
+    """End a commitment that a diary entry began. The reason is recorded in the diary instead.
+
+    Raises: IllegalTransition.
+    """
+    return msgspec.structs.replace(
+        commitment, state=require_transition(commitment, Step.END, by).target, ended_at=at
+    )
 
 
 def fulfil(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
     """办到: mark a promise or a pledge as kept. Raises: Forbidden, IllegalTransition."""
-    return msgspec.structs.replace(commitment, state=row_for(commitment, Step.KEEP, by).target, ended_at=at)
+    return msgspec.structs.replace(
+        commitment, state=require_transition(commitment, Step.KEEP, by).target, ended_at=at
+    )
 
 
 def reopen(promised: Commitment, *, by: Role) -> Commitment:
     """撤销办到: open a promise again that was marked as kept. Raises: Forbidden, IllegalTransition."""
-    return msgspec.structs.replace(promised, state=row_for(promised, Step.REOPEN, by).target, ended_at=None)
+    return msgspec.structs.replace(
+        promised, state=require_transition(promised, Step.REOPEN, by).target, ended_at=None
+    )
 
 
 def end(commitment: Commitment, *, reason: str, by: Role, at: datetime) -> Commitment:
@@ -329,16 +348,16 @@ def end(commitment: Commitment, *, reason: str, by: Role, at: datetime) -> Commi
 
     Raises: Forbidden, IllegalTransition, TextTooShort, TextTooLong.
     """
-    row = row_for(commitment, Step.END, by)
-    why = fit_text(reason, "reason", SHORTEST_ABOUT, LONGEST_ABOUT)
+    row = require_transition(commitment, Step.END, by)
+    why = fit_text(reason, "reason", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH)
     return msgspec.structs.replace(commitment, state=row.target, reason=why, ended_at=at, alarm_at=None)
 
 
 def _validate_papers(names: Iterable[str], field: str) -> tuple[str, ...]:
-    return tuple(fit_text(each, field, 1, LONGEST_PAPER) for each in names)
+    return tuple(fit_text(each, field, 1, MAX_PAPER_LENGTH) for each in names)
 
 
-def new_commitment(
+def build_commitment(
     commitment_id: UUID, home: Home, row: Row, *, by: Carer, now: datetime, **more: object
 ) -> Commitment:
     """Return a new commitment; `more` holds the fields that depend on its kind."""
@@ -352,7 +371,7 @@ def new_commitment(
     )
 
 
-def row_for(commitment: Commitment, step: Step, by: Role) -> Row:
+def require_transition(commitment: Commitment, step: Step, by: Role) -> Row:
     """Return the row of the life-cycle table that allows a step.
 
     Raises: Forbidden, IllegalTransition, EvidenceMissing.

@@ -12,26 +12,26 @@ from contracts.registry.commands.cover import ArrangeCover, EndCover
 from contracts.registry.views.accounts import CoverReceipt
 from contracts.vocabulary import Role
 from services.registry.accounts.account import Account
-from services.registry.accounts.grids import stands_in
+from services.registry.accounts.grids import is_stand_in
 from services.registry.accounts.repository import AccountStore
-from services.registry.accounts.staff import appointments_of
+from services.registry.accounts.staff import list_appointments
 from services.registry.accounts.staff_handlers import apply_change
 from services.registry.care.rounds import repository
-from services.registry.residents.people.authority import managed_community
+from services.registry.residents.people.authority import require_managed_community
 
-_LONGEST = timedelta(days=366)
+_MAX_COVER_PERIOD = timedelta(days=366)
 _ROLES = (Role.GRID_WORKER,)
 
 
 def arrange_cover(message: ArrangeCover, uow: UnitOfWork) -> CoverReceipt:
-    """Appoint a grid worker to a further grid. Raises: Forbidden, NotFound, Invalid, UnfitPeriod."""
-    account, community = _load(message, uow)
+    """Appoint a grid worker to a further grid. Raises: Forbidden, NotFound, Invalid, InvalidPeriod."""
+    account, community = _load_stand_in(message, uow)
     first_day = max(message.first_day, local_day(uow.now))
     if not uow.principal.has(Role.OPERATOR):
-        if message.last_day - first_day > _LONGEST:
+        if message.last_day - first_day > _MAX_COVER_PERIOD:
             raise Invalid("cover lasts a year at most; choose an earlier last day", field="last_day")
         # A community must not give anybody the role, or prolong an appointment that ends.
-        for own in (account.on(first_day), account.on(message.last_day)):
+        for own in (account.as_of(first_day), account.as_of(message.last_day)):
             if Role.GRID_WORKER not in own.roles or own.community != community or own.grid == message.grid:
                 raise Invalid(
                     "choose somebody who works in another grid of your community on these days",
@@ -40,27 +40,27 @@ def arrange_cover(message: ArrangeCover, uow: UnitOfWork) -> CoverReceipt:
     cover = Appointment(
         roles=_ROLES, community=community, grid=message.grid, first_day=first_day, last_day=message.last_day
     )
-    return _save(message, tuple(dict.fromkeys((*appointments_of(account), cover))), uow)
+    return _save(message, tuple(dict.fromkeys((*list_appointments(account), cover))), uow)
 
 
 def end_cover(message: EndCover, uow: UnitOfWork) -> CoverReceipt:
     """Remove a stand-in's appointment; the account's history keeps it. Raises: Forbidden, NotFound."""
-    account, _ = _load(message, uow)
+    account, _ = _load_stand_in(message, uow)
     others = tuple(
         each
-        for each in appointments_of(account)
+        for each in list_appointments(account)
         if (each.roles, each.grid, each.last_day) != (_ROLES, message.grid, message.last_day)
-        or not stands_in(account, each, local_day(uow.now))
+        or not is_stand_in(account, each, local_day(uow.now))
     )
-    if others == appointments_of(account):
+    if others == list_appointments(account):
         raise NotFound
     return _save(message, others, uow)
 
 
-def _load(message: ArrangeCover | EndCover, uow: UnitOfWork) -> tuple[Account, str]:
+def _load_stand_in(message: ArrangeCover | EndCover, uow: UnitOfWork) -> tuple[Account, str]:
     """Return the stand-in's account and the grid's community."""
-    own = None if uow.principal.has(Role.OPERATOR) else managed_community(uow.principal)
-    place = repository.home(uow.connection, message.grid)
+    own = None if uow.principal.has(Role.OPERATOR) else require_managed_community(uow.principal)
+    place = repository.find_home(uow.connection, message.grid)
     known = uow.store(AccountStore).get(message.account_id)
     if known is None or place is None or place.grid != message.grid or own not in {None, place.community}:
         raise NotFound

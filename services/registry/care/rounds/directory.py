@@ -1,4 +1,4 @@
-"""The names, facts and numbers of a grid's residents. Each resident sees who has looked."""
+"""Queries for the names, facts and phone numbers of a grid's residents. Every access is logged."""
 
 from msgspec.structs import replace
 
@@ -15,7 +15,7 @@ from contracts.registry.views.people import PhoneRevealed
 from contracts.registry.views.updates import GridResident, GridResidents
 from services.registry import metrics
 from services.registry.care.rounds import repository, residents
-from services.registry.care.rounds.authority import require_carer, worked_grids
+from services.registry.care.rounds.authority import list_worked_grids, require_carer
 from services.registry.care.rounds.handlers import load_home_for_carer, load_place_for_carer
 from services.registry.residents.people import masking
 from services.registry.residents.people.errors import UnknownHousehold
@@ -23,7 +23,7 @@ from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.repository import PersonStore, log_reveal
 from services.registry.residents.property.buildings import is_vacant
 
-_MOST_FOUND = 30
+_MAX_RESULTS = 30
 
 
 def find_residents(database: Database, context: Context, query: FindGridResidents) -> GridResidents:
@@ -32,17 +32,21 @@ def find_residents(database: Database, context: Context, query: FindGridResident
     with database.writing(context) as uow:
         if query.household is None:
             part = normalise_name(query.name).casefold()
-            doors = repository.doorsteps(uow.connection, worked_grids(uow.principal)) if part else ()
-            everybody = _residents_of([each.code for each in doors], uow, with_facts=False)
+            doors = (
+                repository.list_doorsteps(uow.connection, list_worked_grids(uow.principal)) if part else ()
+            )
+            everybody = _load_residents([each.code for each in doors], uow, with_facts=False)
             found = tuple(each for each in everybody if part in normalise_name(each.name).casefold())
-            result = GridResidents(items=found[:_MOST_FOUND], more=len(found) > _MOST_FOUND, is_vacant=False)
+            result = GridResidents(
+                items=found[:_MAX_RESULTS], more=len(found) > _MAX_RESULTS, is_vacant=False
+            )
         else:
             try:
                 load_place_for_carer(query.household, uow)
             except UnknownHousehold as error:
                 raise NotFound from error
             result = GridResidents(
-                items=_residents_of([query.household], uow, with_facts=query.with_facts),
+                items=_load_residents([query.household], uow, with_facts=query.with_facts),
                 more=False,
                 is_vacant=is_vacant(uow.connection, query.household),
             )
@@ -52,8 +56,8 @@ def find_residents(database: Database, context: Context, query: FindGridResident
     return result
 
 
-def _residents_of(households: list[str], uow: UnitOfWork, *, with_facts: bool) -> tuple[GridResident, ...]:
-    homes = residents.living_in(uow.connection, households, today=local_day(uow.now))
+def _load_residents(households: list[str], uow: UnitOfWork, *, with_facts: bool) -> tuple[GridResident, ...]:
+    homes = residents.list_by_household(uow.connection, households, today=local_day(uow.now))
     persons = PersonStore.find(uow.connection, (each.person_id for home in homes.values() for each in home))
     return tuple(
         GridResident(
@@ -62,8 +66,8 @@ def _residents_of(households: list[str], uow: UnitOfWork, *, with_facts: bool) -
             age=each.age,
             relation=each.relation or None,
             household=household,
-            phone=person.phone and masking.phone(person.phone),
-            facts=_masked(person.facts) if with_facts else None,
+            phone=person.phone and masking.mask_phone(person.phone),
+            facts=_mask_facts(person.facts) if with_facts else None,
         )
         for household in sorted(homes)
         for each in homes[household]
@@ -71,12 +75,12 @@ def _residents_of(households: list[str], uow: UnitOfWork, *, with_facts: bool) -
     )
 
 
-def _masked(facts: PersonFacts) -> PersonFacts:
-    return replace(facts, emergency_phone=facts.emergency_phone and masking.phone(facts.emergency_phone))
+def _mask_facts(facts: PersonFacts) -> PersonFacts:
+    return replace(facts, emergency_phone=facts.emergency_phone and masking.mask_phone(facts.emergency_phone))
 
 
 def reveal_phone(database: Database, context: Context, query: RevealResidentPhone) -> PhoneRevealed:
-    """Return a number to ring, and log the disclosure. Raises: Forbidden, UnknownPerson, NotFound."""
+    """Return a phone number to call, and log the disclosure. Raises: Forbidden, UnknownPerson, NotFound."""
     with database.writing(context) as uow:
         load_home_for_carer(query.person_id, uow)
         person = PersonStore.find(uow.connection, [query.person_id])[query.person_id]

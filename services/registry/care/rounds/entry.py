@@ -12,9 +12,9 @@ from contracts.registry.views.rounds import CommitmentKind, Met
 from services.registry.care.rounds.errors import EntryWithdrawn, NothingWritten
 from services.wording import fit_text
 
-SHORTEST_TEXT, LONGEST_TEXT = 1, 5_000
-SHORTEST_PROMISE, LONGEST_PROMISE = 2, 200
-SHORTEST_REASON, LONGEST_REASON = 2, 200
+MIN_TEXT_LENGTH, MAX_TEXT_LENGTH = 1, 5_000
+MIN_PROMISE_LENGTH, MAX_PROMISE_LENGTH = 2, 200
+MIN_REASON_LENGTH, MAX_REASON_LENGTH = 2, 200
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
@@ -41,12 +41,15 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def promise_id(self) -> UUID:
-        """The id of the commitment that its promise is, if it made one."""
+        """The id of the commitment for this entry's promise, if it made one."""
         return uuid5(self.entry_id, CommitmentKind.PROMISE)
 
 
 class Version(msgspec.Struct, frozen=True, kw_only=True):
-    """The content of an entry before a correction; the fields from `household` on only if it changed them."""
+    """The content of an entry before a correction.
+
+    `household` and the fields after it are set only if the correction changed them.
+    """
 
     version_id: UUID
     entry_id: UUID
@@ -62,7 +65,7 @@ class Version(msgspec.Struct, frozen=True, kw_only=True):
     keeps: UUID | None = None
 
 
-def check(
+def validate_entry(
     *, heard: str, met: Met | None, household: str | None, promise: str | None, promise_by: date | None
 ) -> str:
     """Validate a new entry and return its text.
@@ -74,7 +77,7 @@ def check(
     if (promise is None) != (promise_by is None):
         raise Invalid("a promise has a day", field="promise_by" if promise_by is None else "promise")
     if heard.strip():
-        return fit_text(heard, "heard", SHORTEST_TEXT, LONGEST_TEXT)
+        return fit_text(heard, "heard", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH)
     if met is None and promise is None:
         raise NothingWritten
     return ""
@@ -91,7 +94,7 @@ def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> 
     household = entry.household if command.household is UNSET else command.household
     is_moved = household != entry.household
     speaker, met = None if is_moved else entry.person_id, entry.met if household else None
-    promise, promise_by = _corrected_promise(entry, command)
+    promise, promise_by = _correct_promise(entry, command)
     corrected = msgspec.structs.replace(
         entry,
         promise=promise,
@@ -99,13 +102,13 @@ def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> 
         keeps=None if command.reopens else entry.keeps,
         household=household,
         met=met if command.met is UNSET else command.met,
-        heard=entry.heard if heard is UNSET else fit_text(heard, "heard", SHORTEST_TEXT, LONGEST_TEXT),
+        heard=entry.heard if heard is UNSET else fit_text(heard, "heard", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
         person_id=speaker if command.person_id is UNSET else command.person_id,
         confidential=entry.confidential if command.confidential is UNSET else command.confidential,
     )
     if corrected == entry:
         return entry, None
-    check(
+    validate_entry(
         heard=corrected.heard,
         met=corrected.met,
         household=household,
@@ -137,7 +140,7 @@ def withdraw(entry: Entry, *, reason: str, now: datetime) -> Entry:
     if entry.withdrawn_at is not None:
         raise EntryWithdrawn
     _refuse_canvass_result(entry, field="reason")
-    why = fit_text(reason, "reason", SHORTEST_REASON, LONGEST_REASON)
+    why = fit_text(reason, "reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH)
     return msgspec.structs.replace(entry, withdrawn_at=now, withdrawal_reason=why)
 
 
@@ -148,12 +151,17 @@ def _refuse_canvass_result(entry: Entry, *, field: str) -> None:
         )
 
 
-def _corrected_promise(entry: Entry, command: CorrectEntry) -> tuple[str | None, date | None]:
-    """Return the words and the day of an entry's promise. Raises: Invalid, TextTooShort, TextTooLong."""
+def _correct_promise(entry: Entry, command: CorrectEntry) -> tuple[str | None, date | None]:
+    """Return the text and the due date of an entry's promise after a correction.
+
+    Raises: Invalid, TextTooShort, TextTooLong.
+    """
     words, day = command.promise, command.promise_by
     if entry.promise is None and (words, day) != (UNSET, UNSET):
         raise Invalid("this entry made no promise; write a new one", field="promise")
     return (
-        entry.promise if words is UNSET else fit_text(words, "promise", SHORTEST_PROMISE, LONGEST_PROMISE),
+        entry.promise
+        if words is UNSET
+        else fit_text(words, "promise", MIN_PROMISE_LENGTH, MAX_PROMISE_LENGTH),
         entry.promise_by if day is UNSET else day,
     )

@@ -24,7 +24,7 @@ DELETE FROM commitment WHERE least(about, reason, errand, watch) < :oldest AND a
 ROUNDS = Feature(
     commands=(*cover.COMMANDS, *handlers.COMMANDS),
     queries=(*directory.QUERIES, *queries.QUERIES, *cards.QUERIES),
-    timers=(Every("forget_left_homes", handlers.forget_left_homes, seconds=3600.0),),
+    timers=(Every("forget_left_homes", handlers.delete_commitments_of_departed, seconds=3600.0),),
     tables=(erased("commitment", "diary_entry", "diary_version"), impersonal("service_card")),
     hooks=(
         DELETE_ROWS.attach(

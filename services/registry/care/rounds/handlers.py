@@ -34,7 +34,7 @@ from services.registry.care.rounds import entry as diary
 from services.registry.care.rounds import repository, residents
 from services.registry.care.rounds.authority import (
     Carer,
-    carer,
+    find_carer,
     may_correct,
     may_read_confidential,
     require_carer,
@@ -43,9 +43,9 @@ from services.registry.care.rounds.commitment import Commitment, Home
 from services.registry.care.rounds.entry import Entry
 from services.registry.care.rounds.errors import UnknownCommitment, UnknownEntry, VisitedAlready
 from services.registry.care.rounds.lifecycle import Step
-from services.registry.care.rounds.queries import grids_in_care
+from services.registry.care.rounds.queries import list_own_grids
 from services.registry.care.rounds.repository import Commitments, Entries, Versions
-from services.registry.care.rounds.watch import with_ending
+from services.registry.care.rounds.watch import set_ending
 from services.registry.care.rounds.watch_events import report_end
 from services.registry.residents.people.errors import UnknownHousehold, UnknownPerson
 
@@ -60,7 +60,7 @@ def plan_visits(command: PlanVisits, uow: UnitOfWork) -> CommitmentReceipt:
     home, by = load_place_for_carer(command.household, uow)
     if home.household is None:
         raise UnknownHousehold(household=command.household)
-    agreed = uow.store(Commitments).visits_of(home.household)
+    agreed = uow.store(Commitments).lock_visits(home.household)
     if agreed and not command.amends:
         raise VisitedAlready
     planned = decisions.plan_visits(
@@ -83,7 +83,10 @@ def take_errand(command: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
     home, by = load_place_for_carer(command.household, uow)
     if home.household is None:
         raise UnknownHousehold(household=command.household)
-    if command.person_id is not None and residents.home_of(uow.connection, command.person_id) != home:
+    if (
+        command.person_id is not None
+        and residents.find_person_home(uow.connection, command.person_id) != home
+    ):
         raise Invalid("this person does not live in this household", field="person_id")
     at = counted_at(command.done_at, after=uow.now - LONGEST_AGO, now=uow.now) or uow.now
     return save(decisions.take_errand(command, home, by=by, now=at), uow)
@@ -114,7 +117,7 @@ def hand_in_errand(command: HandInErrand, uow: UnitOfWork) -> CommitmentReceipt:
     Raises: Forbidden, UnknownCommitment, IllegalTransition, TextTooShort, TextTooLong.
     """
     found, by = load_commitment_for_carer(command.commitment_id, uow)
-    if repository.lapsed_errands(uow.connection, [found]):
+    if repository.find_lapsed_errands(uow.connection, [found]):
         raise IllegalTransition(CommitmentState.ENDED, Step.HAND_IN)
     return save(decisions.hand_in(found, office=command.office, by=by.role), uow)
 
@@ -137,7 +140,7 @@ def end_commitment(command: EndCommitment, uow: UnitOfWork) -> CommitmentReceipt
     found, by = load_commitment_for_carer(command.commitment_id, uow)
     ended = decisions.end(found, reason=command.reason, by=by.role, at=uow.now)
     if ended.watch is not None:
-        ended = with_ending(ended, WatchEnding.BY_STAFF)
+        ended = set_ending(ended, WatchEnding.BY_STAFF)
         report_end(ended, uow)
     return save(ended, uow)
 
@@ -149,8 +152,8 @@ def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
     text's length.
     """
     require_carer(uow.principal)
-    home, by = load_place_for_carer(command.household or _own_grid(uow), uow)
-    heard = diary.check(
+    home, by = load_place_for_carer(command.household or _require_own_grid(uow), uow)
+    heard = diary.validate_entry(
         heard=command.heard,
         met=command.met,
         household=home.household,
@@ -174,12 +177,12 @@ def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
         keeps=command.keeps,
         case_id=command.case_id if isinstance(command, WriteEntryOfCase) else None,
         person_id=command.person_id or None,
-        # How a confidential promise was kept tells what it was.
+        # An entry that keeps a confidential promise would reveal what was promised.
         confidential=bool(command.confidential) or (kept is not None and kept.confidential),
     )
-    _update_commitments(entry, _visits_after(command, entry, home, by, uow), kept, by, uow)
+    _update_commitments(entry, _plan_entry_visits(command, entry, home, by, uow), kept, by, uow)
     if command.promise is not None and command.promise_by is not None:
-        promised = decisions.promise(
+        promised = decisions.make_promise(
             entry.promise_id,
             home,
             about=command.promise,
@@ -193,7 +196,7 @@ def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
     return DiaryReceipt(entry_id=entry.entry_id)
 
 
-def forget_left_homes(database: Database) -> None:
+def delete_commitments_of_departed(database: Database) -> None:
     """Delete the planned visits to households that nobody lives in any more."""
     with database.engine.begin() as connection:
         number = len(repository.delete_for_departed(connection))
@@ -210,7 +213,7 @@ def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
     found, principal = uow.store(Entries).get(command.entry_id), uow.principal
     if found is None or principal.account is None:
         raise UnknownEntry
-    if found.grid not in grids_in_care(uow.connection, principal) or not may_correct(principal, found):
+    if found.grid not in list_own_grids(uow.connection, principal) or not may_correct(principal, found):
         raise UnknownEntry
     corrected, earlier = diary.correct(found, command, by=principal.account, now=uow.now)
     if earlier is None:
@@ -239,43 +242,47 @@ def withdraw_entry(command: WithdrawEntry, uow: UnitOfWork) -> DiaryReceipt:
     Raises: UnknownEntry, EntryWithdrawn, UnknownCommitment, TextTooShort, TextTooLong.
     """
     found = uow.store(Entries).get(command.entry_id)
-    by = None if found is None else carer(uow.principal, community=found.community, grid=found.grid)
+    by = None if found is None else find_carer(uow.principal, community=found.community, grid=found.grid)
     if found is None or by is None or by.account_id != found.written_by:
         raise UnknownEntry
     withdrawn = diary.withdraw(found, reason=command.reason, now=uow.now)
-    for visits in uow.store(Commitments).visits_of(found.household) if found.household else ():
-        save(_visits_without(found, visits, by, uow), uow)
+    for visits in uow.store(Commitments).lock_visits(found.household) if found.household else ():
+        save(_undo_visit(found, visits, by, uow), uow)
     promised = uow.store(Commitments).get(found.promise_id)
     if promised is not None and promised.state is CommitmentState.OPEN:
-        save(decisions.drop(promised, by=by.role, at=uow.now), uow)
+        save(decisions.end_without_reason(promised, by=by.role, at=uow.now), uow)
     if found.keeps is not None:
         _reopen_promise(found.keeps, found, uow)
     uow.store(Entries).put(withdrawn.entry_id, withdrawn)
     return DiaryReceipt(entry_id=withdrawn.entry_id)
 
 
-def _visits_without(entry: Entry, visits: Commitment, by: Carer, uow: UnitOfWork) -> Commitment:
-    """Return a household's regular visits as they are without an entry."""
-    others = [each for each in uow.store(Entries).visited(visits) if each.entry_id != entry.entry_id]
+def _undo_visit(entry: Entry, visits: Commitment, by: Carer, uow: UnitOfWork) -> Commitment:
+    """Return a household's regular visits as they would be without this diary entry."""
+    others = [
+        each for each in uow.store(Entries).lock_visit_entries(visits) if each.entry_id != entry.entry_id
+    ]
     if visits.entry_id == entry.entry_id and not others:
-        return decisions.drop(visits, by=by.role, at=uow.now)
+        return decisions.end_without_reason(visits, by=by.role, at=uow.now)
     if entry.met is None:
         return visits
     day = local_day(entry.at)
     # An entry from before they were agreed has counted only if it arrived late; the schedule then shows it.
-    if entry.at < visits.made_at and decisions.visit(visits, entry.met, by=by.role, on=day) != visits:
+    if entry.at < visits.made_at and decisions.record_visit(visits, entry.met, by=by.role, on=day) != visits:
         return visits
-    return decisions.recount(visits, _results(others), by=by.role, corrected_on=day)
+    return decisions.reschedule_visits(visits, _list_visit_results(others), by=by.role, corrected_on=day)
 
 
-def _results(entries: Iterable[Entry]) -> list[tuple[Met, date]]:
+def _list_visit_results(entries: Iterable[Entry]) -> list[tuple[Met, date]]:
     """Return the results of the visits among entries with their days, oldest first."""
     return [(each.met, local_day(each.at)) for each in sorted(entries, key=lambda each: each.at) if each.met]
 
 
 def _reopen_promise(promise_id: UUID, mistaken: Entry, uow: UnitOfWork) -> None:
-    """Open a promise again, unless it is deleted or another entry keeps it; that of a withdrawn entry ends.
+    """Reopen a promise that was wrongly marked as kept.
 
+    Nothing happens if it was deleted, or if another entry also marks it as kept. If the entry that made it
+    was withdrawn, it ends instead.
     Raises: UnknownCommitment.
     """
     if uow.store(Commitments).get(promise_id) is None:
@@ -286,14 +293,13 @@ def _reopen_promise(promise_id: UUID, mistaken: Entry, uow: UnitOfWork) -> None:
     reopened = decisions.reopen(promised, by=by.role)
     origin = None if promised.entry_id is None else uow.store(Entries).get(promised.entry_id)
     is_void = origin is not None and origin.withdrawn_at is not None
-    save(decisions.drop(reopened, by=by.role, at=uow.now) if is_void else reopened, uow)
+    save(decisions.end_without_reason(reopened, by=by.role, at=uow.now) if is_void else reopened, uow)
 
 
 def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
-    """Return a corrected entry in its household's grid, with the regular visits that it began.
+    """Move a corrected entry to its new household and grid, and return it.
 
-    The visits that it counted for are scheduled anew.
-
+    The regular visits that it began move too, and the visits that it counted for are rescheduled.
     Raises: UnknownHousehold.
     """
     home, by = load_place_for_carer(corrected.household or found.grid, uow)
@@ -301,7 +307,7 @@ def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
         raise UnknownHousehold(household=corrected.household)
     store = uow.store(Commitments)
     households = sorted({each.household for each in (found, corrected) if each.household})
-    plans = {visits.household: visits for each in households for visits in store.visits_of(each)}
+    plans = {visits.household: visits for each in households for visits in store.lock_visits(each)}
     visited = {each.household for each in (found, corrected) if each.met}
     begun = plans.get(found.household)
     if begun is not None and begun.entry_id == found.entry_id and home.household != found.household:
@@ -314,9 +320,13 @@ def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
             visited.add(home.household)
     for household, visits in plans.items():
         if household in visited:
-            others = (each for each in uow.store(Entries).visited(visits) if each.entry_id != found.entry_id)
-            made = _results(each for each in (*others, corrected) if each.household == household)
-            anew = decisions.recount(visits, made, by=by.role, corrected_on=local_day(found.at))
+            others = (
+                each
+                for each in uow.store(Entries).lock_visit_entries(visits)
+                if each.entry_id != found.entry_id
+            )
+            made = _list_visit_results(each for each in (*others, corrected) if each.household == household)
+            anew = decisions.reschedule_visits(visits, made, by=by.role, corrected_on=local_day(found.at))
             store.put(anew.commitment_id, anew)
     return replace(corrected, community=home.community, grid=home.grid)
 
@@ -343,14 +353,14 @@ def _save_promise(promised: Commitment, entry: Entry, uow: UnitOfWork) -> None:
     uow.store(Commitments).put(promised.commitment_id, promised)
 
 
-def _visits_after(
+def _plan_entry_visits(
     command: WriteEntry, entry: Entry, home: Home, by: Carer, uow: UnitOfWork
 ) -> Commitment | None:
-    """Return the regular visits of an entry's household, with those that the entry agrees.
+    """Return the household's regular visits, created or amended if the entry asks for that.
 
     Raises: Invalid, TextTooShort, TextTooLong.
     """
-    agreed = uow.store(Commitments).visits_of(home.household) if home.household else []
+    agreed = uow.store(Commitments).lock_visits(home.household) if home.household else []
     if command.every_days is UNSET and command.visits_about is UNSET:
         return agreed[0] if agreed else None
     if home.household is None:
@@ -377,14 +387,14 @@ def _update_commitments(
     store = uow.store(Commitments)
     if visits is not None:
         if entry.met is not None:
-            visits = decisions.visit(visits, entry.met, by=by.role, on=local_day(entry.at))
+            visits = decisions.record_visit(visits, entry.met, by=by.role, on=local_day(entry.at))
         store.put(visits.commitment_id, visits)
     # A colleague may have kept it while the entry waited for a network.
     if promised is not None and promised.state is not CommitmentState.KEPT:
         store.put(promised.commitment_id, decisions.fulfil(promised, by=by.role, at=entry.at))
 
 
-def _own_grid(uow: UnitOfWork) -> str:
+def _require_own_grid(uow: UnitOfWork) -> str:
     """Return the caller's grid, for a diary entry that names no household. Raises: UnknownHousehold."""
     grids = uow.principal.grids
     if not grids:
@@ -395,8 +405,8 @@ def _own_grid(uow: UnitOfWork) -> str:
 def load_place_for_carer(code: str, uow: UnitOfWork) -> tuple[Home, Carer]:
     """Load a household or grid that the caller looks after. Raises: Forbidden, UnknownHousehold."""
     require_carer(uow.principal)
-    home = repository.home(uow.connection, code)
-    by = None if home is None else carer(uow.principal, community=home.community, grid=home.grid)
+    home = repository.find_home(uow.connection, code)
+    by = None if home is None else find_carer(uow.principal, community=home.community, grid=home.grid)
     if home is None or by is None:
         raise UnknownHousehold(household=code)
     return home, by
@@ -405,8 +415,8 @@ def load_place_for_carer(code: str, uow: UnitOfWork) -> tuple[Home, Carer]:
 def load_home_for_carer(person_id: UUID, uow: UnitOfWork) -> tuple[Home, Carer]:
     """Load the home of a person whom the caller looks after. Raises: Forbidden, UnknownPerson."""
     require_carer(uow.principal)
-    home = residents.home_of(uow.connection, person_id)
-    by = None if home is None else carer(uow.principal, community=home.community, grid=home.grid)
+    home = residents.find_person_home(uow.connection, person_id)
+    by = None if home is None else find_carer(uow.principal, community=home.community, grid=home.grid)
     if home is None or by is None:
         raise UnknownPerson
     return home, by
@@ -416,7 +426,7 @@ def load_commitment_for_carer(commitment_id: UUID, uow: UnitOfWork) -> tuple[Com
     """Load a commitment in a grid that the caller looks after. Raises: Forbidden, UnknownCommitment."""
     require_carer(uow.principal)
     found = uow.store(Commitments).get(commitment_id)
-    by = None if found is None else carer(uow.principal, community=found.community, grid=found.grid)
+    by = None if found is None else find_carer(uow.principal, community=found.community, grid=found.grid)
     if found is None or by is None or found.agreement_id is not None:
         raise UnknownCommitment
     if found.confidential and not may_read_confidential(uow.principal, grid=found.grid, author=found.made_by):

@@ -114,7 +114,7 @@ _WATCHING = (State.OPEN, State.MISSED, State.WORKER_CALLED, State.ESCALATED)
 TABLE: tuple[Row, ...] = (
     command(None, Step.PLAN, State.OPEN, _CARERS, when=is_visit),
     command(None, Step.PROMISE, State.OPEN, _CARERS, when=is_promise),
-    # The next visit is due by what came of this one.
+    # The result of this visit determines when the next one is due.
     command(State.OPEN, Step.VISIT, State.OPEN, _CARERS, when=is_visit),
     command(State.OPEN, Step.KEEP, State.KEPT, _CARERS, when=is_promise),
     command(State.KEPT, Step.REOPEN, State.OPEN, _CARERS, when=is_promise),

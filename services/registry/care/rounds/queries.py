@@ -41,17 +41,17 @@ from contracts.registry.views.rounds import (
 from contracts.vocabulary import Role
 from services.registry.care.rounds import repository, residents
 from services.registry.care.rounds.authority import (
-    carer,
+    find_carer,
+    list_worked_grids,
     may_correct,
     may_read_confidential,
     require_carer,
-    worked_grids,
 )
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.entry import Entry
 from services.registry.care.rounds.repository import Reader
 
-LARGEST_PAGE, MOST_DUE = 100, 200
+MAX_PAGE_SIZE, MAX_DUE = 100, 200
 # Today, tomorrow and the day after: what can be done on the way.
 _AHEAD = timedelta(days=2)
 
@@ -75,13 +75,13 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
     assert principal.account is not None, "only accounts look after households"
     with database.reading() as connection:
         today = local_day(cell_now(connection))
-        found = repository.due(
-            connection, _read_scope(connection, principal), until=today + _AHEAD, limit=MOST_DUE
+        found = repository.list_due(
+            connection, _load_reader(connection, principal), until=today + _AHEAD, limit=MAX_DUE
         )
-        addresses = repository.addresses(connection, {each.household for each in found})
-        done = repository.activity_counts(connection, principal.account, since=first_moment(today))
-        lapsed = repository.lapsed_errands(connection, found)
-        deaths = repository.recent_deaths(connection, found, today=today)
+        addresses = repository.load_addresses(connection, {each.household for each in found})
+        done = repository.count_activity(connection, principal.account, since=first_moment(today))
+        lapsed = repository.find_lapsed_errands(connection, found)
+        deaths = repository.find_recent_deaths(connection, found, today=today)
     residents.log_note_access(database, principal, found)
     return Round(
         today=today,
@@ -96,7 +96,7 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
                 due_on=each.due_on,
                 every_days=each.every_days,
                 seen_on=each.seen_on,
-                errand=each.errand.terms() if each.errand else None,
+                errand=each.errand.get_terms() if each.errand else None,
                 lapsed=each.commitment_id in lapsed,
                 confidential=each.confidential,
                 lacks_principal=each.person_id is None if each.errand else UNSET,
@@ -112,41 +112,43 @@ def list_doorsteps(database: Database, principal: Principal, _query: ListDoorste
     """Return the households of the caller's grids. Raises: Forbidden."""
     require_carer(principal)
     with database.reading() as connection:
-        found = repository.doorsteps(connection, grids_in_care(connection, principal))
+        found = repository.list_doorsteps(connection, list_own_grids(connection, principal))
     residents.log_access(database, principal, (each.code for each in found if each.visits))
     return Doorsteps(items=found)
 
 
-def ledger(database: Database, principal: Principal, query: GetHomeLedger) -> HomeLedger:
+def get_ledger(database: Database, principal: Principal, query: GetHomeLedger) -> HomeLedger:
     """Return the residents of a household. Raises: Forbidden, NotFound."""
     require_carer(principal)
     with database.reading() as connection:
-        home = repository.home(connection, query.household)
-        if home is None or not carer(principal, community=home.community, grid=home.grid):
+        home = repository.find_home(connection, query.household)
+        if home is None or not find_carer(principal, community=home.community, grid=home.grid):
             raise NotFound
-        found = residents.living_in(connection, [query.household], today=local_day(cell_now(connection)))
+        found = residents.list_by_household(
+            connection, [query.household], today=local_day(cell_now(connection))
+        )
     residents.log_access(database, principal, [home.household])
     return HomeLedger(items=found.get(query.household, ()))
 
 
-def grid_ledger(database: Database, principal: Principal, _query: GetGridLedger) -> GridLedger:
+def get_grid_ledger(database: Database, principal: Principal, _query: GetGridLedger) -> GridLedger:
     """Return the residents of the grids that the caller covers as grid worker. Raises: Forbidden."""
     require_carer(principal)
     with database.reading() as connection:
-        homes = [each.code for each in repository.doorsteps(connection, worked_grids(principal))]
-        found = residents.living_in(connection, homes, today=local_day(cell_now(connection)))
+        homes = [each.code for each in repository.list_doorsteps(connection, list_worked_grids(principal))]
+        found = residents.list_by_household(connection, homes, today=local_day(cell_now(connection)))
     return GridLedger(households=found)
 
 
 def list_entries(database: Database, principal: Principal, query: ListEntries) -> DiaryPage:
     """Return the diary of the caller's grids, newest first. Raises: Forbidden, Invalid, MalformedCursor."""
     require_carer(principal)
-    if not 1 <= query.limit <= LARGEST_PAGE:
-        raise Invalid(f"1 to {LARGEST_PAGE}", field="limit")
+    if not 1 <= query.limit <= MAX_PAGE_SIZE:
+        raise Invalid(f"1 to {MAX_PAGE_SIZE}", field="limit")
     with database.reading() as connection:
-        found = repository.page(
+        found = repository.list_entries(
             connection,
-            _read_scope(connection, principal),
+            _load_reader(connection, principal),
             household=query.household,
             case_id=query.case_id,
             since=None if query.since is None else first_moment(query.since),
@@ -155,23 +157,23 @@ def list_entries(database: Database, principal: Principal, query: ListEntries) -
             limit=query.limit + 1,
         )
         entries, further = CURSORS.page(found, query.limit, lambda last: Cursor(last.at, last.entry_id))
-        items = _entry_views(connection, principal, entries)
+        items = _build_entry_views(connection, principal, entries)
     residents.log_note_access(database, principal, entries)
     return DiaryPage(items=items, next_cursor=further)
 
 
-def _entry_views(
+def _build_entry_views(
     connection: Connection, principal: Principal, entries: Sequence[Entry]
 ) -> tuple[DiaryEntryView, ...]:
-    versions = repository.versions_of(connection, entries)
-    promises = repository.promises_of(connection, entries)
-    addresses = repository.addresses(
+    versions = repository.list_versions(connection, entries)
+    promises = repository.load_promises(connection, entries)
+    addresses = repository.load_addresses(
         connection, {each.household for each in entries} | {each.household for each in versions}
     )
     staff = {each.written_by for each in entries} | {each.corrected_by for each in versions}
     named = {each.person_id for each in entries} | {each.person_id for each in versions}
-    names = repository.names(connection, staff)
-    speakers = residents.speakers(connection, named, today=local_day(cell_now(connection)))
+    names = repository.load_account_names(connection, staff)
+    speakers = residents.load_speakers(connection, named, today=local_day(cell_now(connection)))
     return tuple(
         DiaryEntryView(
             entry_id=each.entry_id,
@@ -194,7 +196,7 @@ def _entry_views(
             withdrawal_reason=each.withdrawal_reason or UNSET,
             promise_state=promises[each.promise_id].state if each.promise_id in promises else UNSET,
             keeps=each.keeps or UNSET,
-            kept_promise=_quoted(promises.get(each.keeps), each, principal),
+            kept_promise=_quote_kept_promise(promises.get(each.keeps), each, principal),
             earlier=tuple(
                 EntryVersionView(
                     heard=version.heard,
@@ -220,8 +222,11 @@ def _entry_views(
     )
 
 
-def _quoted(kept: Commitment | None, entry: Entry, principal: Principal) -> str | UnsetType:
-    """Return the words of the promise that an entry keeps, if they may stand in that entry."""
+def _quote_kept_promise(kept: Commitment | None, entry: Entry, principal: Principal) -> str | UnsetType:
+    """Return the text of the promise that an entry marks as kept, or UNSET if it must stay hidden.
+
+    It is hidden if it is in another grid. A confidential promise is shown only in a confidential entry.
+    """
     if kept is None or kept.grid != entry.grid:
         return UNSET
     may_read = entry.confidential and may_read_confidential(principal, grid=kept.grid, author=kept.made_by)
@@ -231,12 +236,12 @@ def _quoted(kept: Commitment | None, entry: Entry, principal: Principal) -> str 
 def list_errands(database: Database, principal: Principal, query: ListErrands) -> ErrandPage:
     """Return the errands of the caller's grids, newest first. Raises: Forbidden, Invalid, MalformedCursor."""
     require_carer(principal)
-    if not 1 <= query.limit <= LARGEST_PAGE:
-        raise Invalid(f"1 to {LARGEST_PAGE}", field="limit")
+    if not 1 <= query.limit <= MAX_PAGE_SIZE:
+        raise Invalid(f"1 to {MAX_PAGE_SIZE}", field="limit")
     with database.reading() as connection:
-        found = repository.errands(
+        found = repository.list_errands(
             connection,
-            _read_scope(connection, principal),
+            _load_reader(connection, principal),
             household=query.household,
             behind=CURSORS.decode(query.cursor),
             limit=query.limit + 1,
@@ -244,7 +249,7 @@ def list_errands(database: Database, principal: Principal, query: ListErrands) -
         errands, further = CURSORS.page(
             found, query.limit, lambda last: Cursor(last.made_at, last.commitment_id)
         )
-        items = _errand_views(connection, errands)
+        items = _build_errand_views(connection, errands)
     residents.log_note_access(database, principal, errands)
     return ErrandPage(items=items, next_cursor=further)
 
@@ -253,24 +258,26 @@ def get_errand(database: Database, principal: Principal, query: GetErrand) -> Er
     """Return an errand of the caller's grids. Raises: Forbidden, NotFound."""
     require_carer(principal)
     with database.reading() as connection:
-        found = repository.errands(connection, _read_scope(connection, principal), only=query.commitment_id)
+        found = repository.list_errands(
+            connection, _load_reader(connection, principal), only=query.commitment_id
+        )
         if not found:
             raise NotFound
-        (view,) = _errand_views(connection, found)
+        (view,) = _build_errand_views(connection, found)
     residents.log_note_access(database, principal, found)
     return view
 
 
-def _errand_views(connection: Connection, found: Sequence[Commitment]) -> tuple[ErrandView, ...]:
+def _build_errand_views(connection: Connection, found: Sequence[Commitment]) -> tuple[ErrandView, ...]:
     versions = [version for each in found if each.errand for version in each.errand.earlier]
-    addresses = repository.addresses(
+    addresses = repository.load_addresses(
         connection, {each.household for each in found} | {each.household for each in versions}
     )
     staff = {each.made_by for each in found} | {each.corrected_by for each in versions}
     named = {each.person_id for each in found} | {each.person_id for each in versions}
-    names = repository.names(connection, staff)
-    principals = residents.speakers(connection, named, today=local_day(cell_now(connection)))
-    lapsed = repository.lapsed_errands(connection, found)
+    names = repository.load_account_names(connection, staff)
+    principals = residents.load_speakers(connection, named, today=local_day(cell_now(connection)))
+    lapsed = repository.find_lapsed_errands(connection, found)
     return tuple(
         ErrandView(
             commitment_id=each.commitment_id,
@@ -281,7 +288,7 @@ def _errand_views(connection: Connection, found: Sequence[Commitment]) -> tuple[
             agent=names.get(each.made_by, ""),
             about=each.about,
             due_on=each.due_on,
-            errand=each.errand.terms(),
+            errand=each.errand.get_terms(),
             lapsed=each.commitment_id in lapsed,
             taken_at=each.made_at,
             ended_at=each.ended_at,
@@ -304,24 +311,24 @@ def _errand_views(connection: Connection, found: Sequence[Commitment]) -> tuple[
     )
 
 
-def _read_scope(connection: Connection, principal: Principal) -> Reader:
+def _load_reader(connection: Connection, principal: Principal) -> Reader:
     return Reader(
-        principal.account, list(grids_in_care(connection, principal)), list(worked_grids(principal))
+        principal.account, list(list_own_grids(connection, principal)), list(list_worked_grids(principal))
     )
 
 
-def grids_in_care(connection: Connection, principal: Principal) -> tuple[str, ...]:
+def list_own_grids(connection: Connection, principal: Principal) -> tuple[str, ...]:
     """Return the grids that the caller looks after."""
-    own = worked_grids(principal)
+    own = list_worked_grids(principal)
     community = principal.scope.get("community")
     if not principal.has(Role.CLERK) or community is None:
         return own
-    return (*own, *repository.grids_of(connection, community))
+    return (*own, *repository.list_grids(connection, community))
 
 
 QUERIES = (
-    answer(GetHomeLedger, ledger),
-    answer(GetGridLedger, grid_ledger),
+    answer(GetHomeLedger, get_ledger),
+    answer(GetGridLedger, get_grid_ledger),
     answer(GetRound, get_round),
     answer(ListDoorsteps, list_doorsteps),
     answer(ListEntries, list_entries),

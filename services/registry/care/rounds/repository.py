@@ -181,7 +181,7 @@ class Commitments(SealedStore[UUID, Commitment], table=commitments, lock="UPDATE
     sealed = ("about", "reason", "errand", "watch")
     as_json = ("errand", "watch")
 
-    def visits_of(self, household: str) -> list[Commitment]:
+    def lock_visits(self, household: str) -> list[Commitment]:
         """Return the regular visits of a household, locked."""
         return self.lock_where(_VISITS, {"household": household})
 
@@ -191,7 +191,7 @@ class Entries(SealedStore[UUID, Entry], table=entries, lock="UPDATE", upsert=Tru
 
     sealed = ("heard", "promise", "withdrawal_reason")
 
-    def visited(self, visits: Commitment) -> list[Entry]:
+    def lock_visit_entries(self, visits: Commitment) -> list[Entry]:
         """Return the stored entries of visits to a household since its regular visits were agreed, locked."""
         return self.lock_where(
             _VISITED, {"grid": visits.grid, "household": visits.household, "since": visits.made_at}
@@ -237,7 +237,7 @@ class ActivityCounts(NamedTuple):
     households: int
 
 
-def home(connection: Connection, code: str) -> Home | None:
+def find_home(connection: Connection, code: str) -> Home | None:
     """Return the community and grid of a household or a grid, or None if there is no such place."""
     row = connection.execute(_HOME, {"code": code}).one_or_none()
     if row is None or row.grid is None:
@@ -245,12 +245,12 @@ def home(connection: Connection, code: str) -> Home | None:
     return Home(community=row.community, grid=row.grid, household=None if code == row.grid else code)
 
 
-def grids_of(connection: Connection, community: str) -> tuple[str, ...]:
+def list_grids(connection: Connection, community: str) -> tuple[str, ...]:
     """Return the grids of a community."""
     return tuple(connection.execute(_GRIDS_OF, {"community": community}).scalars())
 
 
-def doorsteps(connection: Connection, grids: Sequence[str]) -> tuple[Doorstep, ...]:
+def list_doorsteps(connection: Connection, grids: Sequence[str]) -> tuple[Doorstep, ...]:
     """Return the households of these grids."""
     rows = connection.execute(_select_doorsteps(grids)).mappings().all()
     plans = Commitments.read(connection, _BY_ID, {"ids": [row["visits"] for row in rows if row["visits"]]})
@@ -295,7 +295,7 @@ def _select_doorsteps(grids: Sequence[str]) -> Query:
     )
 
 
-def due(connection: Connection, reader: Reader, *, until: date, limit: int) -> list[Commitment]:
+def list_due(connection: Connection, reader: Reader, *, until: date, limit: int) -> list[Commitment]:
     """Return the commitments due by `until` in a reader's grids, earliest first."""
     row = commitments.c
     is_due = is_one_of(row.kind, ("visit", "promise")) & (row.due_on <= until)
@@ -310,7 +310,7 @@ def due(connection: Connection, reader: Reader, *, until: date, limit: int) -> l
     return Commitments.fetch(connection, query.limit(limit))
 
 
-def errands(
+def list_errands(
     connection: Connection,
     reader: Reader,
     *,
@@ -344,21 +344,21 @@ def delete_for_departed(connection: Connection) -> set[UUID]:
     return set(connection.scalars(statement.returning(row.commitment_id)))
 
 
-def recent_deaths(
+def find_recent_deaths(
     connection: Connection, found: Sequence[Commitment], *, today: date
 ) -> dict[str | None, HouseholdDeath]:
     """Return the households of these commitments in which somebody has died lately, or is reported dead."""
-    given = {"households": [each.household for each in found if each.household], "today": today}
-    return {row.household: HouseholdDeath(row.death) for row in connection.execute(_DEATHS, given)}
+    params = {"households": [each.household for each in found if each.household], "today": today}
+    return {row.household: HouseholdDeath(row.death) for row in connection.execute(_DEATHS, params)}
 
 
-def lapsed_errands(connection: Connection, found: Sequence[Commitment]) -> set[UUID]:
+def find_lapsed_errands(connection: Connection, found: Sequence[Commitment]) -> set[UUID]:
     """Return the ids of the errands whose authorisation was ended by death (Civil Code, article 173)."""
     key, ids = commitments.c.commitment_id, [each.commitment_id for each in found if each.errand]
     return set(connection.scalars(sa.select(key).where(equals_any(key, ids), _EVERYBODY_HAS_DIED)))
 
 
-def notes_of(
+def list_notes(
     connection: Connection, person_id: UUID, *, grids: list[str] | None, with_canvasses: bool = True
 ) -> tuple[HomeNote, ...]:
     """Return the notes about a person that are neither confidential nor withdrawn, newest first.
@@ -373,7 +373,7 @@ def notes_of(
             for each in diary
             if each.heard and (with_canvasses or not each.canvass_id)
         ),
-        *(HomeNote(at=each.made_at, text=_note_text(each)) for each in agreed),
+        *(HomeNote(at=each.made_at, text=_format_note(each)) for each in agreed),
     ]
     return tuple(sorted(notes, key=lambda note: note.at, reverse=True))
 
@@ -386,7 +386,7 @@ def _select_notes(table: sa.Table, person_id: UUID, grids: list[str] | None) -> 
     return query if grids is None else query.where(equals_any(table.c.grid, grids))
 
 
-def _note_text(commitment: Commitment) -> str:
+def _format_note(commitment: Commitment) -> str:
     """Join the free-text fields of a commitment into one line."""
     errand = commitment.errand
     more = (
@@ -397,12 +397,12 @@ def _note_text(commitment: Commitment) -> str:
     return " · ".join(each for each in (commitment.about, *more, commitment.reason) if each)
 
 
-def activity_counts(connection: Connection, by: UUID, *, since: datetime) -> ActivityCounts:
+def count_activity(connection: Connection, by: UUID, *, since: datetime) -> ActivityCounts:
     """Return the counts of an account's diary activity since a time."""
     return ActivityCounts(*connection.execute(_WRITTEN, {"by": by, "since": since}).one())
 
 
-def page(
+def list_entries(
     connection: Connection,
     reader: Reader,
     *,
@@ -429,12 +429,12 @@ def page(
     return Entries.fetch(connection, query.order_by(row.at.desc(), row.entry_id.desc()).limit(limit))
 
 
-def versions_of(connection: Connection, found: Sequence[Entry]) -> list[Version]:
+def list_versions(connection: Connection, found: Sequence[Entry]) -> list[Version]:
     """Return the earlier versions of entries, the latest first."""
     return Versions.read(connection, _VERSIONS, {"ids": [each.entry_id for each in found]})
 
 
-def promises_of(connection: Connection, found: Sequence[Entry]) -> dict[UUID | None, Commitment]:
+def load_promises(connection: Connection, found: Sequence[Entry]) -> dict[UUID | None, Commitment]:
     """Return the promises that entries have made or kept, by id."""
     ids = [each.promise_id for each in found if each.promise] + [each.keeps for each in found if each.keeps]
     return {each.commitment_id: each for each in Commitments.read(connection, _BY_ID, {"ids": ids})}
@@ -442,16 +442,20 @@ def promises_of(connection: Connection, found: Sequence[Entry]) -> dict[UUID | N
 
 def is_kept_by_another(connection: Connection, promised: Commitment, entry: Entry) -> bool:
     """Return whether an entry other than this one notes a promise as kept."""
-    given = {"grids": [promised.grid, entry.grid], "promise": promised.commitment_id, "entry": entry.entry_id}
-    return bool(connection.scalar(_KEPT_BY_ANOTHER, given))
+    params = {
+        "grids": [promised.grid, entry.grid],
+        "promise": promised.commitment_id,
+        "entry": entry.entry_id,
+    }
+    return bool(connection.scalar(_KEPT_BY_ANOTHER, params))
 
 
-def addresses(connection: Connection, codes: set[str | None]) -> dict[str | None, Name]:
+def load_addresses(connection: Connection, codes: set[str | None]) -> dict[str | None, Name]:
     """Return the names of places by code."""
     rows = connection.execute(_ADDRESSES, {"codes": [each for each in codes if each is not None]})
     return {row.code: Name(zh=row.name_zh, en=row.name_en) for row in rows}
 
 
-def names(connection: Connection, accounts: set[UUID]) -> dict[UUID, str]:
+def load_account_names(connection: Connection, accounts: set[UUID]) -> dict[UUID, str]:
     """Return the display names of accounts by id."""
     return {row[0]: row[1] for row in connection.execute(_NAMES, {"ids": list(accounts)})}

@@ -17,7 +17,7 @@ from contracts.registry.views.people import Relation
 from contracts.registry.views.rounds import Dweller
 from services.registry.care.rounds.commitment import Commitment, Home
 from services.registry.care.rounds.entry import Entry
-from services.registry.care.rounds.repository import home
+from services.registry.care.rounds.repository import find_home
 from services.registry.residents.people import masking, models
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore
@@ -29,8 +29,8 @@ _LIVING = sa.select(_residence.person_id, _residence.household, _residence.relat
 _HAS_LIVED = sa.text(
     "SELECT EXISTS (SELECT FROM residence WHERE person_id = :person_id AND household = :household)"
 )
-# An open page asks again with every change, so the looks of a day are one entry.
-_LOOK = sa.text("""
+# An open page reloads after every change, so access is logged only once a day.
+_LOG_ACCESS = sa.text("""
 INSERT INTO reveal (person_id, revealed_to, fields, reason)
 SELECT person_id, :by, CAST(:fields AS text[]), '走访和关怀 visits and care' FROM residence r
 WHERE (valid_to IS NULL AND household = ANY(:households) OR person_id = ANY(:persons))
@@ -41,20 +41,20 @@ AND CAST(person_id AS text) <> :by AND NOT EXISTS (
 """)
 
 
-def home_of(connection: Connection, person_id: UUID | None) -> Home | None:
+def find_person_home(connection: Connection, person_id: UUID | None) -> Home | None:
     """Return a person's home; None if they have died or are not on the register."""
     row = connection.execute(_LIVING.where(_residence.person_id == person_id)).first()
-    return None if row is None else home(connection, row.household)
+    return None if row is None else find_home(connection, row.household)
 
 
-def living_in(
+def list_by_household(
     connection: Connection, households: list[str], *, today: date
 ) -> dict[str, tuple[Dweller, ...]]:
     """Return the residents by household, oldest first; empty households are left out."""
     query = _LIVING.where(equals_any(_residence.household, households))
     rows = {row.person_id: row for row in connection.execute(query)}
     found: dict[str, tuple[Dweller, ...]] = {}
-    for each in dwellers(connection, rows, today=today):
+    for each in list_dwellers(connection, rows, today=today):
         _, household, relation = rows[each.person_id]
         found[household] = (*found.get(household, ()), replace(each, relation=Relation(relation)))
     return found
@@ -65,32 +65,34 @@ def has_lived_in(connection: Connection, person_id: UUID, household: str | None)
     return bool(connection.scalar(_HAS_LIVED, {"person_id": person_id, "household": household}))
 
 
-def still_at_home(connection: Connection, person_ids: Iterable[UUID], *, since: date) -> tuple[UUID, ...]:
+def filter_still_at_home(
+    connection: Connection, person_ids: Iterable[UUID], *, since: date
+) -> tuple[UUID, ...]:
     """Return the ids of the persons who have not moved since a day."""
     query = _LIVING.where(equals_any(_residence.person_id, person_ids), _residence.valid_from <= since)
     return tuple(connection.scalars(query.order_by(_residence.person_id)))
 
 
-def dwellers(connection: Connection, person_ids: Iterable[UUID], *, today: date) -> tuple[Dweller, ...]:
+def list_dwellers(connection: Connection, person_ids: Iterable[UUID], *, today: date) -> tuple[Dweller, ...]:
     """Return the living among these persons, with masked names, oldest first."""
     found = sorted(PersonStore.find(connection, person_ids).values(), key=lambda each: each.birthday)
-    return tuple(_masked_view(each, today) for each in found if each.died_on is None)
+    return tuple(_build_masked_view(each, today) for each in found if each.died_on is None)
 
 
-def speakers(
+def load_speakers(
     connection: Connection, person_ids: Iterable[UUID | None], *, today: date
 ) -> dict[UUID | None, Dweller]:
     """Return the residents named in diary entries by id, with masked names, even if they have died."""
     found = PersonStore.find(connection, {each for each in person_ids if each is not None})
-    return {person_id: _masked_view(each, today) for person_id, each in found.items()}
+    return {person_id: _build_masked_view(each, today) for person_id, each in found.items()}
 
 
-def _masked_view(person: Person, today: date) -> Dweller:
-    age = _age_in_years(person.birthday, person.died_on or today)
-    return Dweller(person_id=person.person_id, name=masking.name(person.name), age=age)
+def _build_masked_view(person: Person, today: date) -> Dweller:
+    age = _compute_age(person.birthday, person.died_on or today)
+    return Dweller(person_id=person.person_id, name=masking.mask_name(person.name), age=age)
 
 
-def _age_in_years(born: date, today: date) -> int:
+def _compute_age(born: date, today: date) -> int:
     return today.year - born.year - ((today.month, today.day) < (born.month, born.day))
 
 
@@ -106,7 +108,7 @@ def log_access(
     seen = {"households": sorted({each for each in households if each is not None}), "persons": list(persons)}
     if any(seen.values()):
         with database.engine.begin() as connection:
-            connection.execute(_LOOK, {"by": principal.subject, "fields": list(fields), **seen})
+            connection.execute(_LOG_ACCESS, {"by": principal.subject, "fields": list(fields), **seen})
 
 
 def log_note_access(database: Database, principal: Principal, found: Iterable[Entry | Commitment]) -> None:

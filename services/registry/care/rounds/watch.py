@@ -16,19 +16,19 @@ from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.care.rounds.authority import Carer
 from services.registry.care.rounds.commitment import (
-    LONGEST_ABOUT,
-    SHORTEST_ABOUT,
+    MAX_ABOUT_LENGTH,
+    MIN_ABOUT_LENGTH,
     Commitment,
     Home,
     Watch,
-    new_commitment,
-    row_for,
+    build_commitment,
+    require_transition,
 )
 from services.registry.care.rounds.lifecycle import Actor, GuardInput, Step, transition
 from services.wording import fit_text
 
 _HOUR, _DAY = timedelta(hours=1), timedelta(days=1)
-_PAIR, _LONGEST_AWAY = 2, timedelta(days=90)
+_PAIR, _MAX_ABSENCE = 2, timedelta(days=90)
 _WEEKDAYS, _HOURS = frozenset(range(1, 8)), range(6, 22)
 # Up to three days, today included.
 _SHORT_ABSENCE = timedelta(days=2)
@@ -49,12 +49,12 @@ def agree(command: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, 
         raise Invalid("choose at least one day of the week", field="weekdays")
     if command.hour not in _HOURS:
         raise Invalid(f"choose an hour from {_HOURS[0]} to {_HOURS[-1]}", field="hour")
-    agreed = new_commitment(
+    agreed = build_commitment(
         command.commitment_id,
         home,
         row,
         kind=Kind.WATCH,
-        about=fit_text(command.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        about=fit_text(command.about, "about", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
         due_on=local_day(now),
         by=by,
         now=now,
@@ -67,53 +67,55 @@ def agree(command: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, 
     return _schedule_next_sign(agreed, row.target, after=local_day(now))
 
 
-def see_well(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
+def record_sign_of_life(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
     """报平安: record a sign of life, which also ends an absence.
 
     A sign that was recorded offline counts for the day on which it was given, not for a later one.
 
     Raises: Forbidden, IllegalTransition.
     """
-    row, day = row_for(commitment, Step.SEE_WELL, by), _day_of_sign(commitment, at)
+    row, day = require_transition(commitment, Step.SEE_WELL, by), _find_day_of_sign(commitment, at)
     if _is_outdated(commitment, day):
         return commitment
     return replace(_schedule_next_sign(commitment, row.target, after=day), seen_on=day)
 
 
-def _day_of_sign(commitment: Commitment, at: datetime) -> date:
+def _find_day_of_sign(commitment: Commitment, at: datetime) -> date:
     """Return the day for which a sign of life counts.
 
     A sign that ends the alarm of an earlier day does not count as today's sign.
     """
     day = local_day(at)
     is_earlier_alarm = commitment.state is not State.OPEN and commitment.due_on < day
-    if is_earlier_alarm and at < first_moment(day) + terms(commitment).hour * _HOUR:
+    if is_earlier_alarm and at < first_moment(day) + get_terms(commitment).hour * _HOUR:
         return day - _DAY
     return local_day(at - _NIGHT)
 
 
-def away(commitment: Commitment, *, until: date, by: Carer, at: datetime) -> Commitment:
+def pause_for_absence(commitment: Commitment, *, until: date, by: Carer, at: datetime) -> Commitment:
     """外出: pause a watch while the person is away. Raises: Forbidden, IllegalTransition, Invalid."""
-    row, today = row_for(commitment, Step.AWAY, by.role), local_day(at)
-    if not today <= until <= today + _LONGEST_AWAY:
-        raise Invalid(f"choose a day within the next {_LONGEST_AWAY.days} days", field="until")
+    row, today = require_transition(commitment, Step.AWAY, by.role), local_day(at)
+    if not today <= until <= today + _MAX_ABSENCE:
+        raise Invalid(f"choose a day within the next {_MAX_ABSENCE.days} days", field="until")
     if _is_outdated(commitment, today):
         return commitment
     paused = _schedule_next_sign(commitment, row.target, after=until)
-    watch = replace(terms(paused), away_until=until, away_reported_by=role_in(commitment, by.account_id))
+    watch = replace(
+        get_terms(paused), away_until=until, away_reported_by=find_role(commitment, by.account_id)
+    )
     return replace(paused, watch=watch, seen_on=local_day(at - _NIGHT))
 
 
-def short_absence_until(at: datetime) -> date:
+def compute_short_absence_end(at: datetime) -> date:
     """Return the last day of an absence short enough to need no proof of identity and no notification."""
     return local_day(at) + _SHORT_ABSENCE
 
 
-def role_in(commitment: Commitment, account: UUID | None) -> WatchRole:
+def find_role(commitment: Commitment, account: UUID | None) -> WatchRole:
     """Return an account's role in a watch: the person, a neighbour, a relative or staff."""
     if account == commitment.person_id:
         return WatchRole.PERSON
-    if account in terms(commitment).neighbours:
+    if account in get_terms(commitment).neighbours:
         return WatchRole.NEIGHBOUR
     return WatchRole.RELATIVE if account in commitment.helpers else WatchRole.STAFF
 
@@ -126,11 +128,11 @@ def _is_outdated(commitment: Commitment, day: date) -> bool:
 
 def take_over(agreed: Commitment, earlier: Commitment) -> Commitment:
     """Return the new watch with the earlier watch's current sign, alarm or absence carried over."""
-    new, old = terms(agreed), terms(earlier)
+    new, old = get_terms(agreed), get_terms(earlier)
     today = local_day(agreed.made_at)
     if earlier.state is State.OPEN and earlier.due_on > today:
         begun = _schedule_next_sign(agreed, agreed.state, after=max(today, old.away_until or today))
-        watch = replace(terms(begun), away_until=old.away_until, away_reported_by=old.away_reported_by)
+        watch = replace(get_terms(begun), away_until=old.away_until, away_reported_by=old.away_reported_by)
         return replace(begun, watch=watch)
     watch = replace(new, expected_at=old.expected_at, cases=old.cases)
     return replace(
@@ -149,11 +151,11 @@ def leave(commitment: Commitment, *, by: Carer, now: datetime) -> Commitment:
     Raises: Forbidden, IllegalTransition.
     """
     if by.account_id == commitment.person_id:
-        state = row_for(commitment, Step.WITHDRAW, by.role).target
-        return with_ending(
+        state = require_transition(commitment, Step.WITHDRAW, by.role).target
+        return set_ending(
             replace(commitment, state=state, ended_at=now, alarm_at=None), WatchEnding.WITHDRAWN
         )
-    row_for(commitment, Step.LEAVE, by.role)
+    require_transition(commitment, Step.LEAVE, by.role)
     return remove_helpers(commitment, {by.account_id})
 
 
@@ -163,22 +165,22 @@ def lapse(commitment: Commitment, ending: WatchEnding, *, now: datetime) -> Comm
         commitment.state, Step.LAPSE, GuardInput(by=Actor.SYSTEM, kind=commitment.kind), kind=Trigger.TIMER
     )
     assert row is not None, "only a watch that goes on can lapse"
-    return with_ending(replace(commitment, state=row.target, ended_at=now, alarm_at=None), ending)
+    return set_ending(replace(commitment, state=row.target, ended_at=now, alarm_at=None), ending)
 
 
-def with_ending(ended: Commitment, ending: WatchEnding) -> Commitment:
+def set_ending(ended: Commitment, ending: WatchEnding) -> Commitment:
     """Return an ended watch with the cause of its end."""
-    return replace(ended, watch=replace(terms(ended), ending=ending))
+    return replace(ended, watch=replace(get_terms(ended), ending=ending))
 
 
 def remove_helpers(commitment: Commitment, gone: Collection[UUID]) -> Commitment:
     """Return a watch without these neighbours or relatives."""
     helpers = tuple(each for each in commitment.helpers if each not in gone)
-    neighbours = tuple(each for each in terms(commitment).neighbours if each in helpers)
-    return replace(commitment, helpers=helpers, watch=replace(terms(commitment), neighbours=neighbours))
+    neighbours = tuple(each for each in get_terms(commitment).neighbours if each in helpers)
+    return replace(commitment, helpers=helpers, watch=replace(get_terms(commitment), neighbours=neighbours))
 
 
-def alarm(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitment:
+def escalate(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitment:
     """Take the escalation step that is due at `alarm_at`; `case_id` is used if it becomes a case."""
     step = _NEXT.get(commitment.state, Step.MISS)
     row = transition(
@@ -188,18 +190,18 @@ def alarm(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitment
     assert commitment.alarm_at is not None, "it is due"
     if step is Step.ESCALATE:
         # From now: days on which the system was down make no further cases, and today is not skipped.
-        after = local_day(now - terms(commitment).hour * _HOUR)
-        watch = replace(terms(commitment), cases=(*terms(commitment).cases, case_id))
+        after = local_day(now - get_terms(commitment).hour * _HOUR)
+        watch = replace(get_terms(commitment), cases=(*get_terms(commitment).cases, case_id))
         return replace(
             commitment,
             state=row.target,
             watch=watch,
             case_id=case_id,
-            alarm_at=_next_sign_time(terms(commitment), after),
+            alarm_at=_compute_next_sign_time(get_terms(commitment), after),
         )
     if step is Step.MISS:
         watch = replace(
-            terms(commitment), expected_at=commitment.alarm_at, away_until=None, away_reported_by=None
+            get_terms(commitment), expected_at=commitment.alarm_at, away_until=None, away_reported_by=None
         )
         return replace(
             commitment,
@@ -211,19 +213,19 @@ def alarm(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitment
     return replace(commitment, state=row.target, alarm_at=commitment.alarm_at + _HOUR)
 
 
-def terms(commitment: Commitment) -> Watch:
+def get_terms(commitment: Commitment) -> Watch:
     """Return the watch terms of a commitment."""
     assert commitment.watch is not None, "it is a watch"
     return commitment.watch
 
 
 def _schedule_next_sign(commitment: Commitment, state: State, *, after: date) -> Commitment:
-    at = _next_sign_time(terms(commitment), after)
-    watch = replace(terms(commitment), expected_at=at, away_until=None, away_reported_by=None, cases=())
+    at = _compute_next_sign_time(get_terms(commitment), after)
+    watch = replace(get_terms(commitment), expected_at=at, away_until=None, away_reported_by=None, cases=())
     return replace(commitment, state=state, watch=watch, due_on=local_day(at), alarm_at=at, case_id=None)
 
 
-def _next_sign_time(watch: Watch, after: date) -> datetime:
+def _compute_next_sign_time(watch: Watch, after: date) -> datetime:
     day = after + _DAY
     while day.isoweekday() not in watch.weekdays:
         day += _DAY

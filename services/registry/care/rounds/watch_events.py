@@ -20,8 +20,8 @@ from contracts.registry.views.watches import WatchEnding
 from contracts.vocabulary import Role
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.repository import Commitments
-from services.registry.care.rounds.watch import terms
-from services.registry.care.rounds.watch_participants import neighbours_of, takes_part
+from services.registry.care.rounds.watch import get_terms
+from services.registry.care.rounds.watch_participants import list_neighbours, takes_part
 
 _OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL"
 
@@ -29,7 +29,7 @@ _OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL"
 def report_alarm(commitment: Commitment, uow: UnitOfWork) -> None:
     """Publish the event for the escalation step that an overdue watch has reached."""
     if commitment.state is State.MISSED:
-        _publish(WatchMissed, commitment, uow, neighbours=neighbours_of(uow.connection, commitment))
+        _publish(WatchMissed, commitment, uow, neighbours=list_neighbours(uow.connection, commitment))
     elif commitment.state is State.WORKER_CALLED:
         _publish(WatchWorkerCalled, commitment, uow)
     else:
@@ -48,17 +48,17 @@ def report_change(
 
 def report_end(ended: Commitment, uow: UnitOfWork) -> None:
     """Publish the end of a watch. Neighbours and relatives get no message about a death."""
-    helpers = () if terms(ended).ending is WatchEnding.DIED else _current_helpers(ended, uow)
+    helpers = () if get_terms(ended).ending is WatchEnding.DIED else _list_current_helpers(ended, uow)
     report_change(ended, WatchChange.ENDED, uow, helpers=helpers)
 
 
 def report_deletion(person_id: UUID, uow: UnitOfWork) -> None:
     """Publish the end of the watch over a person whose data is about to be deleted."""
     for commitment in Commitments.read(uow.connection, _OF_PERSON, {"person_id": person_id}):
-        report_change(commitment, WatchChange.DELETED, uow, helpers=_current_helpers(commitment, uow))
+        report_change(commitment, WatchChange.DELETED, uow, helpers=_list_current_helpers(commitment, uow))
 
 
-def _current_helpers(commitment: Commitment, uow: UnitOfWork) -> tuple[UUID, ...]:
+def _list_current_helpers(commitment: Commitment, uow: UnitOfWork) -> tuple[UUID, ...]:
     # A relative's phone may be the person's own too, which makes them a helper.
     others = (each for each in commitment.helpers if each != commitment.person_id)
     return tuple(each for each in others if takes_part(uow.connection, commitment, each))

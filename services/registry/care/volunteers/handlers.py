@@ -22,15 +22,15 @@ from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentReceipt
 from contracts.registry.views.volunteers import TeamReceipt
 from contracts.vocabulary import Role
-from services.registry.care.community.authority import own_community
+from services.registry.care.community.authority import require_own_community
 from services.registry.care.rounds import residents
 from services.registry.care.rounds.authority import Carer
 from services.registry.care.rounds.commitment import (
-    LONGEST_ABOUT,
-    SHORTEST_ABOUT,
+    MAX_ABOUT_LENGTH,
+    MIN_ABOUT_LENGTH,
     Home,
-    new_commitment,
-    row_for,
+    build_commitment,
+    require_transition,
     validate_due_date,
 )
 from services.registry.care.rounds.errors import UnknownCommitment
@@ -52,19 +52,19 @@ from services.registry.care.volunteers.repository import (
     Services,
     Team,
     Teams,
-    members_of,
+    list_members,
 )
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 from services.wording import fit_text
 
-_LONGEST_NAME, _LONGEST_TASK = 40, 100
+_MAX_NAME_LENGTH, _MAX_TASK_LENGTH = 40, 100
 
 
-def found_team(command: FoundTeam, uow: UnitOfWork) -> TeamReceipt:
+def create_team(command: FoundTeam, uow: UnitOfWork) -> TeamReceipt:
     """成立服务队: create a team. Raises: Forbidden, TextTooShort, TextTooLong."""
     community, name = (
-        own_community(uow.principal),
-        fit_text(command.name, "name", SHORTEST_ABOUT, _LONGEST_NAME),
+        require_own_community(uow.principal),
+        fit_text(command.name, "name", MIN_ABOUT_LENGTH, _MAX_NAME_LENGTH),
     )
     uow.store(Teams).put(command.team_id, Team(team_id=command.team_id, community=community, name=name))
     return TeamReceipt(team_id=command.team_id)
@@ -72,7 +72,9 @@ def found_team(command: FoundTeam, uow: UnitOfWork) -> TeamReceipt:
 
 def join_team(command: JoinTeam, uow: UnitOfWork) -> TeamReceipt:
     """加入, 退出: join or leave a team. Raises: Forbidden, UnknownPerson, NotFound."""
-    home, by = _own_home(uow) if command.person_id is None else load_home_for_carer(command.person_id, uow)
+    home, by = (
+        _require_own_home(uow) if command.person_id is None else load_home_for_carer(command.person_id, uow)
+    )
     _check_team(command.team_id, home.community, uow)
     uow.store(Memberships).append(
         Membership(command.team_id, command.person_id or by.account_id, command.joins)
@@ -103,12 +105,14 @@ def accept_member(command: AcceptMember, uow: UnitOfWork) -> TeamReceipt:
     return TeamReceipt(team_id=team.team_id)
 
 
-def name_leader(command: NameLeader, uow: UnitOfWork) -> TeamReceipt:
+def appoint_leader(command: NameLeader, uow: UnitOfWork) -> TeamReceipt:
     """指定队长: appoint a team's leader, which also accepts them as a member.
 
     Raises: Forbidden, UnknownPerson.
     """
-    if command.person_id not in _load_team_members(command.team_id, own_community(uow.principal), uow):
+    if command.person_id not in _load_team_members(
+        command.team_id, require_own_community(uow.principal), uow
+    ):
         raise UnknownPerson
     uow.store(Acceptances).append(
         Acceptance(command.team_id, command.person_id, uow.principal.account, uow.now, as_leader=True)
@@ -121,13 +125,13 @@ def ask_for_help(command: AskForHelp, uow: UnitOfWork) -> CommitmentReceipt:
 
     Raises: Forbidden, UnknownPerson, UnknownHousehold, Invalid, TextTooShort, TextTooLong.
     """
-    home, by = _own_home(uow) if command.place is None else load_place_for_carer(command.place, uow)
-    request = new_commitment(
+    home, by = _require_own_home(uow) if command.place is None else load_place_for_carer(command.place, uow)
+    request = build_commitment(
         command.commitment_id,
         home,
         transition(None, Step.ASK, GuardInput(by=by.role, kind=Kind.HELP)),
         kind=Kind.HELP,
-        about=fit_text(command.about, "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        about=fit_text(command.about, "about", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
         due_on=validate_due_date(command.on, "on", now=uow.now),
         by=by,
         now=uow.now,
@@ -142,9 +146,9 @@ def offer_task(command: OfferTask, uow: UnitOfWork) -> CommitmentReceipt:
     Raises: Forbidden, UnknownCommitment, NotFound, IllegalTransition, TextTooShort, TextTooLong.
     """
     request, by = load_commitment_for_carer(command.commitment_id, uow)
-    row = row_for(request, Step.OFFER, by.role)
+    row = require_transition(request, Step.OFFER, by.role)
     _check_team(command.team_id, request.community, uow)
-    task = fit_text(command.task, "task", SHORTEST_ABOUT, _LONGEST_TASK)
+    task = fit_text(command.task, "task", MIN_ABOUT_LENGTH, _MAX_TASK_LENGTH)
     return save(
         replace(request, state=row.target, team_id=command.team_id, task=task, organiser=by.account_id), uow
     )
@@ -155,14 +159,16 @@ def join_task(command: JoinTask, uow: UnitOfWork) -> CommitmentReceipt:
 
     Raises: Forbidden, UnknownPerson, UnknownCommitment, IllegalTransition.
     """
-    home, by = _own_home(uow) if command.person_id is None else load_home_for_carer(command.person_id, uow)
+    home, by = (
+        _require_own_home(uow) if command.person_id is None else load_home_for_carer(command.person_id, uow)
+    )
     volunteer, task = command.person_id or by.account_id, uow.store(Commitments).get(command.commitment_id)
     joined = {
-        each.team_id for each in members_of(uow.connection, home.community) if each.person_id == volunteer
+        each.team_id for each in list_members(uow.connection, home.community) if each.person_id == volunteer
     }
     if task is None or (task.team_id not in joined and volunteer not in task.helpers):
         raise UnknownCommitment
-    row_for(task, Step.JOIN, by.role)
+    require_transition(task, Step.JOIN, by.role)
     others = tuple(each for each in task.helpers if each != volunteer)
     return save(replace(task, helpers=(*others, volunteer) if command.joins else others), uow)
 
@@ -173,7 +179,7 @@ def record_hours(command: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
     Raises: Forbidden, UnknownCommitment, IllegalTransition, Invalid.
     """
     task, by = load_commitment_for_carer(command.commitment_id, uow)
-    row, done_at = row_for(task, Step.RECORD, by.role), task.ended_at or uow.now
+    row, done_at = require_transition(task, Step.RECORD, by.role), task.ended_at or uow.now
     if by.role is not Role.CLERK and by.account_id != task.organiser:
         raise Forbidden
     if any(each.person_id not in task.helpers for each in command.given):
@@ -194,17 +200,19 @@ def record_hours(command: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
     return save(replace(task, state=row.target, ended_at=done_at), uow)
 
 
-def _own_home(uow: UnitOfWork) -> tuple[Home, Carer]:
+def _require_own_home(uow: UnitOfWork) -> tuple[Home, Carer]:
     """Return the caller's own home. Raises: UnknownPerson."""
     account = uow.principal.account
-    home = residents.home_of(uow.connection, account)
+    home = residents.find_person_home(uow.connection, account)
     if account is None or home is None:
         raise UnknownPerson
     return home, Carer(account, Role.RESIDENT)
 
 
 def _load_team_members(team_id: UUID, community: str, uow: UnitOfWork) -> dict[UUID, Member]:
-    return {each.person_id: each for each in members_of(uow.connection, community) if each.team_id == team_id}
+    return {
+        each.person_id: each for each in list_members(uow.connection, community) if each.team_id == team_id
+    }
 
 
 def _check_team(team_id: UUID, community: str, uow: UnitOfWork) -> None:
@@ -214,10 +222,10 @@ def _check_team(team_id: UUID, community: str, uow: UnitOfWork) -> None:
 
 
 COMMANDS: tuple[CommandRoute, ...] = (
-    command(FoundTeam, found_team),
+    command(FoundTeam, create_team),
     command(JoinTeam, join_team),
     command(AcceptMember, accept_member),
-    command(NameLeader, name_leader),
+    command(NameLeader, appoint_leader),
     command(AskForHelp, ask_for_help),
     command(OfferTask, offer_task),
     command(JoinTask, join_task),

@@ -22,11 +22,11 @@ from contracts.registry.queries.rounds import GetCertificate, GetVolunteering
 from contracts.registry.views.rounds import Dweller
 from contracts.registry.views.volunteers import Certificate, HelpView, MemberView, TeamView, Volunteering
 from contracts.vocabulary import Name, Role
-from services.registry.care.community.authority import own_community
+from services.registry.care.community.authority import require_own_community
 from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds import residents
 from services.registry.care.rounds.commitment import Commitment
-from services.registry.care.rounds.queries import grids_in_care
+from services.registry.care.rounds.queries import list_own_grids
 from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
 from services.registry.care.volunteers import repository
 from services.registry.care.volunteers.repository import Member, Team
@@ -37,23 +37,26 @@ _ENDED_TASKS_SHOWN_FOR = timedelta(days=14)
 _MAX_TASKS = 100
 
 
-def volunteering(database: Database, principal: Principal, _query: GetVolunteering) -> Volunteering:
+def get_volunteering(database: Database, principal: Principal, _query: GetVolunteering) -> Volunteering:
     """Return the teams of the caller's community, and the tasks that concern them."""
     with database.reading() as connection:
-        home, today = residents.home_of(connection, principal.account), local_day(cell_now(connection))
+        home, today = (
+            residents.find_person_home(connection, principal.account),
+            local_day(cell_now(connection)),
+        )
         community = principal.scope.get("community") if home is None else home.community
         teams, members = (
-            repository.teams_of(connection, community),
-            repository.members_of(connection, community),
+            repository.list_teams(connection, community),
+            repository.list_members(connection, community),
         )
-        grids = grids_in_care(connection, principal)
+        grids = list_own_grids(connection, principal)
         joined = [each.team_id for each in members if each.person_id == principal.account]
         found = Commitments.fetch(connection, _select_tasks(principal.account, grids, joined))
-        addresses = rounds.addresses(connection, {each.household or each.grid for each in found})
+        addresses = rounds.load_addresses(connection, {each.household or each.grid for each in found})
         named = {one for each in found for one in each.helpers} | {each.person_id for each in members}
-        people = residents.dwellers(connection, named, today=today)
+        people = residents.list_dwellers(connection, named, today=today)
     tasks = tuple(
-        _task_view(
+        _build_task_view(
             each,
             principal,
             addresses[each.household or each.grid],
@@ -66,7 +69,7 @@ def volunteering(database: Database, principal: Principal, _query: GetVolunteeri
         database, principal, (each for each, shown in zip(found, tasks, strict=True) if shown.address)
     )
     return Volunteering(
-        teams=tuple(_team_view(each, principal, members, people) for each in teams), tasks=tasks
+        teams=tuple(_build_team_view(each, principal, members, people) for each in teams), tasks=tasks
     )
 
 
@@ -90,7 +93,7 @@ def _select_tasks(account: UUID | None, grids: Collection[str], teams: Collectio
     )
 
 
-def _team_view(
+def _build_team_view(
     team: Team, principal: Principal, members: Iterable[Member], people: Sequence[Dweller]
 ) -> TeamView:
     """Build a team's view; `members` and `people` may include other teams and are filtered here."""
@@ -116,7 +119,7 @@ def _team_view(
     )
 
 
-def _task_view(
+def _build_task_view(
     task: Commitment,
     principal: Principal,
     address: Name,
@@ -146,7 +149,7 @@ def _task_view(
     )
 
 
-def certificate(database: Database, principal: Principal, query: GetCertificate) -> Certificate:
+def get_certificate(database: Database, principal: Principal, query: GetCertificate) -> Certificate:
     """Return a volunteer's certificate. Raises: Forbidden, ProofNeeded, UnknownPerson."""
     person_id = query.person_id or principal.account
     if not principal.is_proven:
@@ -156,8 +159,8 @@ def certificate(database: Database, principal: Principal, query: GetCertificate)
         if person is None:
             raise UnknownPerson
         if person_id != principal.account:
-            home = residents.home_of(connection, person_id)
-            if own_community(principal) != (home and home.community):
+            home = residents.find_person_home(connection, person_id)
+            if require_own_community(principal) != (home and home.community):
                 raise UnknownPerson
             log_reveal(
                 connection,
@@ -166,9 +169,9 @@ def certificate(database: Database, principal: Principal, query: GetCertificate)
                 fields=["name"],
                 reason="志愿服务记录证明 certificate",
             )
-        lines, today = repository.services_of(connection, person.person_id), local_day(cell_now(connection))
+        lines, today = repository.list_services(connection, person.person_id), local_day(cell_now(connection))
     number = sha256(msgspec.json.encode((person_id, lines))).hexdigest()[:12].upper()
     return Certificate(number=number, name=person.name, issued_on=today, lines=lines)
 
 
-QUERIES = (answer(GetVolunteering, volunteering), answer(GetCertificate, certificate))
+QUERIES = (answer(GetVolunteering, get_volunteering), answer(GetCertificate, get_certificate))

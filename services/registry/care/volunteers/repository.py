@@ -34,7 +34,7 @@ UPDATE team_member SET accepted_by = %(by)s, accepted_at = %(at)s
 WHERE team_id = %(team_id)s AND person_id = %(person_id)s AND accepted_at IS NULL
 """
 _LEAD = "UPDATE team_member SET leads = (person_id = %(person_id)s) WHERE team_id = %(team_id)s"
-# Whoever has died or left the community is no member.
+# People who have died or left the community are no longer members.
 _MEMBERS = sa.text("""
 SELECT team_id, person_id, accepted_at IS NOT NULL AS accepted, leads
 FROM team JOIN team_member USING (team_id) JOIN person USING (person_id) JOIN residence USING (person_id)
@@ -140,16 +140,16 @@ class Services(Journal[Service]):
             direct.execute(self.connection, _RECORD if each.minutes else _STRIKE, each._asdict())
 
 
-def teams_of(connection: Connection, community: str | None) -> list[Team]:
+def list_teams(connection: Connection, community: str | None) -> list[Team]:
     """Return a community's teams, ordered by name."""
     return Teams.read(connection, "WHERE community = %(community)s ORDER BY name", {"community": community})
 
 
-def members_of(connection: Connection, community: str | None) -> list[Member]:
+def list_members(connection: Connection, community: str | None) -> list[Member]:
     """Return the members of all teams of a community."""
     return fetch_values(connection, Member, _MEMBERS, {"community": community})
 
 
-def services_of(connection: Connection, person_id: UUID) -> tuple[ServiceLine, ...]:
+def list_services(connection: Connection, person_id: UUID) -> tuple[ServiceLine, ...]:
     """Return a volunteer's service records, earliest first."""
     return tuple(fetch_values(connection, ServiceLine, _LINES, {"person_id": person_id}))

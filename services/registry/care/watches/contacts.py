@@ -1,4 +1,4 @@
-"""Tells those who answer the alarm of a watch whom they can ring."""
+"""Reveals the phone numbers of a watch's participants to the staff who respond to its alarm."""
 
 from sqlalchemy import Connection
 
@@ -12,11 +12,11 @@ from contracts.registry.views.rounds import CommitmentState as State
 from contracts.registry.views.watches import WatchContact, WatchContacts
 from contracts.vocabulary import Role
 from services.registry import metrics
-from services.registry.care.rounds.authority import carer
+from services.registry.care.rounds.authority import find_carer
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.errors import NoWatchAlarm, UnknownCommitment
 from services.registry.care.rounds.repository import Commitments
-from services.registry.care.rounds.watch import role_in, terms
+from services.registry.care.rounds.watch import find_role, get_terms
 from services.registry.care.rounds.watch_participants import takes_part
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore, log_reveal
@@ -35,7 +35,7 @@ def reveal_contacts(database: Database, context: Context, query: RevealWatchCont
         if watch is None or watch.kind is not Kind.WATCH:
             raise UnknownCommitment
         _require_responder(principal, watch, query)
-        persons = _participants(uow.connection, watch)
+        persons = _load_participants(uow.connection, watch)
         for each in persons:
             log_reveal(
                 uow.connection,
@@ -47,28 +47,31 @@ def reveal_contacts(database: Database, context: Context, query: RevealWatchCont
     metrics.REVEALS.inc(len(persons))
     return WatchContacts(
         items=tuple(
-            WatchContact(role=role_in(watch, each.person_id), name=each.name, phone=each.phone)
+            WatchContact(role=find_role(watch, each.person_id), name=each.name, phone=each.phone)
             for each in persons
         )
     )
 
 
 def _require_responder(principal: Principal, watch: Commitment, query: RevealWatchContacts) -> None:
-    """Admit those who look after the household from the missed sign on, and others once there is a case."""
-    is_carer = carer(principal, community=watch.community, grid=watch.grid) is not None
+    """Check that the caller may see the contacts of a watch whose sign of life is overdue.
+
+    Those who look after the household may see them at once, other staff only when there is a case.
+    """
+    is_carer = find_carer(principal, community=watch.community, grid=watch.grid) is not None
     handles_cases = principal.has(Role.DISPATCHER) or principal.working_community == watch.community
     has_order = query.has_order and principal.has(Role.DEPARTMENT)
     if not (is_carer or handles_cases or has_order):
         raise UnknownCommitment
     if watch.state is State.OPEN or watch.ended_at is not None:
         raise NoWatchAlarm
-    cases = terms(watch).cases
+    cases = get_terms(watch).cases
     if not (is_carer or (handles_cases and cases) or (has_order and query.case_id in cases)):
         raise UnknownCommitment
 
 
-def _participants(connection: Connection, watch: Commitment) -> list[Person]:
-    everybody = dict.fromkeys((watch.person_id, *terms(watch).neighbours, *watch.helpers))
+def _load_participants(connection: Connection, watch: Commitment) -> list[Person]:
+    everybody = dict.fromkeys((watch.person_id, *get_terms(watch).neighbours, *watch.helpers))
     ids = [each for each in everybody if each is not None and takes_part(connection, watch, each)]
     found = PersonStore.find(connection, ids)
     return [found[each] for each in ids if each in found and found[each].died_on is None]

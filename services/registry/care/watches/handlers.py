@@ -21,19 +21,19 @@ from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.care.community.counts import Count, Counts
 from services.registry.care.rounds import residents, watch
-from services.registry.care.rounds.authority import Carer, carer
-from services.registry.care.rounds.commitment import Commitment, row_for
+from services.registry.care.rounds.authority import Carer, find_carer
+from services.registry.care.rounds.commitment import Commitment, require_transition
 from services.registry.care.rounds.errors import UnknownCommitment
 from services.registry.care.rounds.handlers import load_home_for_carer, save
 from services.registry.care.rounds.lifecycle import Step
 from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
 from services.registry.care.rounds.watch_events import report_alarm, report_change, report_end
-from services.registry.care.rounds.watch_participants import neighbours_of, takes_part
+from services.registry.care.rounds.watch_participants import list_neighbours, takes_part
 from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 from services.registry.residents.people.models import persons, residences
-from services.registry.residents.people.reads import phone_holders
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.reads import find_phone_holders
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.sql import to_local_date
 
 _BATCH_SIZE = 200
@@ -63,38 +63,43 @@ def agree(command: AgreeWatch, uow: UnitOfWork) -> CommitmentReceipt:
     Raises: Forbidden, UnknownPerson, Invalid, EvidenceMissing.
     """
     home, by = load_home_for_carer(command.person_id, uow)
-    if not all(residents.home_of(uow.connection, each) for each in command.neighbours):
+    if not all(residents.find_person_home(uow.connection, each) for each in command.neighbours):
         raise UnknownPerson
-    agreed = watch.agree(command, home, kin=_relatives_with_phone(command.kin_phone, uow), by=by, now=uow.now)
+    agreed = watch.agree(
+        command, home, kin=_find_relatives_by_phone(command.kin_phone, uow), by=by, now=uow.now
+    )
     for earlier in uow.store(Commitments).lock_where(_OF_PERSON, {"person_id": command.person_id}):
         agreed = watch.take_over(agreed, earlier)
         save(
             replace(
-                earlier, state=row_for(earlier, Step.END, by.role).target, ended_at=uow.now, alarm_at=None
+                earlier,
+                state=require_transition(earlier, Step.END, by.role).target,
+                ended_at=uow.now,
+                alarm_at=None,
             ),
             uow,
         )
     return save(agreed, uow)
 
 
-def _relatives_with_phone(phone: str | None, uow: UnitOfWork) -> Collection[UUID]:
+def _find_relatives_by_phone(phone: str | None, uow: UnitOfWork) -> Collection[UUID]:
     if not phone:
         return ()
-    indexes = person_settings().vault.list_person_indexes(parse_phone(phone, demo=True), column="phone")
-    found = phone_holders(uow.connection, b"".join(indexes))
+    indexes = get_person_settings().vault.list_person_indexes(parse_phone(phone, demo=True), column="phone")
+    found = find_phone_holders(uow.connection, b"".join(indexes))
     if not found:
         raise Invalid("nobody is registered with this number; register the relative first", field="kin_phone")
     return found
 
 
-def see_well(command: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
+def record_sign_of_life(command: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
     """报平安: record a sign of life. Raises: UnknownCommitment, IllegalTransition."""
     commitment, by = _load_watch(command.commitment_id, uow)
     at = min(command.done_at or uow.now, uow.now)
-    seen = watch.see_well(commitment, by=by.role, at=max(at, commitment.made_at))
+    seen = watch.record_sign_of_life(commitment, by=by.role, at=max(at, commitment.made_at))
     if (
         seen.state is not commitment.state
-        and (late := at - watch.terms(commitment).expected_at) > timedelta()
+        and (late := at - watch.get_terms(commitment).expected_at) > timedelta()
     ):
         uow.store(Counts).append(
             Count(commitment.community, local_day(at), "minutes_to_door", late // timedelta(minutes=1))
@@ -102,18 +107,18 @@ def see_well(command: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
     return save(seen, uow)
 
 
-def away(command: ReportAway, uow: UnitOfWork) -> CommitmentReceipt:
+def report_absence(command: ReportAway, uow: UnitOfWork) -> CommitmentReceipt:
     """外出: pause a watch while the person is away.
 
     Raises: UnknownCommitment, IllegalTransition, Invalid, ProofNeeded.
     """
     commitment, by = _load_watch(command.commitment_id, uow)
     at = max(min(command.done_at or uow.now, uow.now), commitment.made_at)
-    paused = watch.away(commitment, until=command.until, by=by, at=at)
-    if command.until > watch.short_absence_until(at):
+    paused = watch.pause_for_absence(commitment, until=command.until, by=by, at=at)
+    if command.until > watch.compute_short_absence_end(at):
         if not uow.principal.is_proven:
             raise ProofNeeded
-        if watch.terms(paused).away_until != watch.terms(commitment).away_until:
+        if watch.get_terms(paused).away_until != watch.get_terms(commitment).away_until:
             report_change(paused, WatchChange.LONG_ABSENCE, uow)
     return save(paused, uow)
 
@@ -123,7 +128,7 @@ def leave(command: LeaveWatch, uow: UnitOfWork) -> CommitmentReceipt:
     commitment, by = _load_watch(command.commitment_id, uow)
     if not uow.principal.is_proven:
         raise ProofNeeded
-    left, role = watch.leave(commitment, by=by, now=uow.now), watch.role_in(commitment, by.account_id)
+    left, role = watch.leave(commitment, by=by, now=uow.now), watch.find_role(commitment, by.account_id)
     if role is WatchRole.PERSON:
         report_end(left, uow)
     elif role is WatchRole.NEIGHBOUR:
@@ -138,7 +143,7 @@ def _load_watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer
         raise UnknownCommitment
     if takes_part(uow.connection, commitment, account):
         return commitment, Carer(account, Role.RESIDENT)
-    by = carer(uow.principal, community=commitment.community, grid=commitment.grid)
+    by = find_carer(uow.principal, community=commitment.community, grid=commitment.grid)
     if by is None:
         raise UnknownCommitment
     return commitment, by
@@ -149,7 +154,7 @@ def raise_alarms(database: Database) -> None:
     with database.writing(Context.for_system()) as uow:
         due = _RUNNING.where(_alarm_at <= uow.now, ~EVERYBODY_HAS_LEFT).order_by(_alarm_at).limit(_BATCH_SIZE)
         for commitment in uow.store(Commitments).lock_selected(due):
-            moved = watch.alarm(commitment, now=uow.now, case_id=uuid4())
+            moved = watch.escalate(commitment, now=uow.now, case_id=uuid4())
             save(moved, uow)
             report_alarm(moved, uow)
 
@@ -164,14 +169,16 @@ def apply_deaths_and_moves(database: Database) -> None:
             save(ended, uow)
             report_end(ended, uow)
         for commitment in store.lock_selected(_RUNNING.where(_A_HELPER_HAS_LEFT, ~EVERYBODY_HAS_LEFT)):
-            if gone := {*watch.terms(commitment).neighbours} - {*neighbours_of(uow.connection, commitment)}:
+            if gone := {*watch.get_terms(commitment).neighbours} - {
+                *list_neighbours(uow.connection, commitment)
+            }:
                 save(watch.remove_helpers(commitment, gone), uow)
                 report_change(commitment, WatchChange.NEIGHBOUR_LEFT, uow)
 
 
 COMMANDS: tuple[CommandRoute, ...] = (
     command(AgreeWatch, agree),
-    command(SeeWell, see_well),
-    command(ReportAway, away),
+    command(SeeWell, record_sign_of_life),
+    command(ReportAway, report_absence),
     command(LeaveWatch, leave),
 )

@@ -24,17 +24,17 @@ from contracts.registry.views.watches import EndedWatch, WatchEnding, Watches, W
 from contracts.vocabulary import Name, Role
 from services.registry.care.rounds import repository, residents
 from services.registry.care.rounds.commitment import Commitment
-from services.registry.care.rounds.queries import grids_in_care
+from services.registry.care.rounds.queries import list_own_grids
 from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
-from services.registry.care.rounds.watch import role_in, short_absence_until, terms
-from services.registry.care.rounds.watch_participants import neighbours_of, takes_part
+from services.registry.care.rounds.watch import compute_short_absence_end, find_role, get_terms
+from services.registry.care.rounds.watch_participants import list_neighbours, takes_part
 from services.registry.care.watches.contacts import reveal_contacts
 
 _PAIR = 2
 _ENDED_SHOWN_FOR = timedelta(days=7)
 
 
-def watches(database: Database, principal: Principal, query: ListWatches) -> Watches:
+def list_watches(database: Database, principal: Principal, query: ListWatches) -> Watches:
     """Return the watches that the caller may see.
 
     Staff who handle the case of an escalated watch see that watch until the person is found.
@@ -42,11 +42,11 @@ def watches(database: Database, principal: Principal, query: ListWatches) -> Wat
     handles = principal.has(Role.DISPATCHER) or principal.department_at(None) == COMMUNITY_WORK
     handles |= query.has_order and principal.has(Role.DEPARTMENT)
     with database.reading() as connection:
-        grids, any_case = list(grids_in_care(connection, principal)), handles and query.case_id is not None
+        grids, any_case = list(list_own_grids(connection, principal)), handles and query.case_id is not None
         if query.case_id is not None and principal.working_community is not None:
-            grids += repository.grids_of(connection, principal.working_community)
+            grids += repository.list_grids(connection, principal.working_community)
         now, account = cell_now(connection), principal.account
-        concerns_caller = _concerns(principal, grids)
+        concerns_caller = _concerns_caller(principal, grids)
         found = []
         for each in Commitments.fetch(connection, _select_running(concerns_caller, any_case=any_case)):
             is_own = takes_part(connection, each, account)
@@ -57,21 +57,22 @@ def watches(database: Database, principal: Principal, query: ListWatches) -> Wat
         lately_ended = _select_ended(concerns_caller, household=query.household, now=now)
         recent = [] if query.case_id else Commitments.fetch(connection, lately_ended)
         ended = [each for each in recent if _may_see_ended(connection, each, account, grids)]
-        addresses = repository.addresses(connection, {each.household for each in (*found, *ended)})
+        addresses = repository.load_addresses(connection, {each.household for each in (*found, *ended)})
         items = tuple(
-            _watch_view(connection, each, addresses[each.household], account=account, now=now)
+            _build_watch_view(connection, each, addresses[each.household], account=account, now=now)
             for each in found
         )
     residents.log_access(database, principal, addresses)
     return Watches(
         items=items,
         ended=tuple(
-            _ended_watch_view(each, addresses[each.household], is_carer=each.grid in grids) for each in ended
+            _build_ended_watch_view(each, addresses[each.household], is_carer=each.grid in grids)
+            for each in ended
         ),
     )
 
 
-def _concerns(principal: Principal, grids: Collection[str]) -> Condition:
+def _concerns_caller(principal: Principal, grids: Collection[str]) -> Condition:
     """Build the condition that a watch is over the caller, has them as a helper, or is in these grids."""
     watch = commitments.c
     is_own = watch.person_id == sa.literal(principal.account, sa.UUID)
@@ -105,15 +106,15 @@ def _matches_query(
     connection: Connection, commitment: Commitment, query: ListWatches, *, is_own: bool, now: datetime
 ) -> bool:
     if query.case_id is not None:
-        return query.case_id in terms(commitment).cases
+        return query.case_id in get_terms(commitment).cases
     if query.household is not None:
         return commitment.household == query.household
-    is_away = (until := terms(commitment).away_until) is not None and local_day(now) <= until
+    is_away = (until := get_terms(commitment).away_until) is not None and local_day(now) <= until
     return (
         is_own
         or is_away
         or commitment.state is not State.OPEN
-        or len(neighbours_of(connection, commitment)) < _PAIR
+        or len(list_neighbours(connection, commitment)) < _PAIR
     )
 
 
@@ -124,13 +125,13 @@ def _may_see_ended(
 
     A watch that was replaced by a new watch has no `ending` and is hidden.
     """
-    ending = terms(ended).ending
+    ending = get_terms(ended).ending
     return ending is not None and (
         ended.grid in grids or (ending is not WatchEnding.DIED and takes_part(connection, ended, account))
     )
 
 
-def _watch_view(
+def _build_watch_view(
     connection: Connection, commitment: Commitment, address: Name, *, account: UUID | None, now: datetime
 ) -> WatchView:
     return WatchView(
@@ -138,25 +139,25 @@ def _watch_view(
         state=commitment.state,
         address=address,
         about=commitment.about,
-        expected_at=terms(commitment).expected_at,
-        away_until=terms(commitment).away_until,
-        neighbours=len(neighbours_of(connection, commitment)),
+        expected_at=get_terms(commitment).expected_at,
+        away_until=get_terms(commitment).away_until,
+        neighbours=len(list_neighbours(connection, commitment)),
         case_id=commitment.case_id,
-        role=role_in(commitment, account),
-        away_reported_by=terms(commitment).away_reported_by,
-        short_absence_until=short_absence_until(now),
+        role=find_role(commitment, account),
+        away_reported_by=get_terms(commitment).away_reported_by,
+        short_absence_until=compute_short_absence_end(now),
     )
 
 
-def _ended_watch_view(ended: Commitment, address: Name, *, is_carer: bool) -> EndedWatch:
+def _build_ended_watch_view(ended: Commitment, address: Name, *, is_carer: bool) -> EndedWatch:
     assert ended.ended_at is not None, "it has ended"
     return EndedWatch(
         commitment_id=ended.commitment_id,
         address=address,
         ended_at=ended.ended_at,
-        ending=terms(ended).ending if is_carer else None,
+        ending=get_terms(ended).ending if is_carer else None,
         reason=ended.reason if is_carer else None,
     )
 
 
-QUERIES = (answer(ListWatches, watches), answer_in_context(RevealWatchContacts, reveal_contacts))
+QUERIES = (answer(ListWatches, list_watches), answer_in_context(RevealWatchContacts, reveal_contacts))

@@ -46,26 +46,26 @@ class Allowances(TableStore[str, Allowance], table=text_allowances):
         self.connection.execute(_LOCK)
         return super().load_many(keys)
 
-    def current(self, community: str, *, on: date) -> Allowance:
+    def load_current(self, community: str, *, on: date) -> Allowance:
         """Return a community's allowance in the month of a day."""
-        return _in_month(self.get(community), community, on)
+        return _reset_if_new_month(self.get(community), community, on)
 
     def reserve(self, community: str, texts: int, *, on: date) -> bool:
-        """Take all of these text messages from the allowance, or none; return whether they fit."""
-        found = self.current(community, on=on)
+        """Deduct text messages from the allowance; return False, and deduct none, if they exceed it."""
+        found = self.load_current(community, on=on)
         if texts > found.left:
             return False
         self.put(community, replace(found, used=found.used + texts))
         return True
 
 
-def allowances_on(connection: Connection, day: date) -> dict[str, Allowance]:
+def list_allowances(connection: Connection, day: date) -> dict[str, Allowance]:
     """Return the allowance of every community in the month of a day."""
     codes = list(connection.scalars(_COMMUNITIES, {"on": day}))
     stored = Allowances.find(connection, codes)
-    return {code: _in_month(stored.get(code), code, day) for code in codes}
+    return {code: _reset_if_new_month(stored.get(code), code, day) for code in codes}
 
 
-def _in_month(stored: Allowance | None, community: str, day: date) -> Allowance:
+def _reset_if_new_month(stored: Allowance | None, community: str, day: date) -> Allowance:
     found, month = stored or Allowance(community=community), day.replace(day=1)
     return found if found.month == month else replace(found, month=month, used=0)

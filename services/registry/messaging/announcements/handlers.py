@@ -1,4 +1,4 @@
-"""Handlers that make and end announcements, and find whom a matter of a courtyard concerns."""
+"""Handlers that make and end announcements, and forward news of consultations and small hearings."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -25,7 +25,7 @@ from contracts.registry.views.announcements import (
 )
 from contracts.vocabulary import Role
 from services.registry.messaging.announcements import repository
-from services.registry.messaging.announcements.allowance import Allowances, allowances_on
+from services.registry.messaging.announcements.allowance import Allowances, list_allowances
 from services.registry.messaging.announcements.repository import (
     Announcement,
     AnnouncementStore,
@@ -33,13 +33,13 @@ from services.registry.messaging.announcements.repository import (
     Recipients,
 )
 from services.registry.messaging.delivery.repository import EndedAnnouncements
-from services.registry.residents.people.reads import community_of_place
+from services.registry.residents.people.reads import find_place_community
 from services.wording import fit_text
 
-AT_ONCE = 1000
+BATCH_SIZE = 1000
 
 
-def sending_community(principal: Principal) -> str | None:
+def get_sending_community(principal: Principal) -> str | None:
     """Return the community for which the caller announces; None for the district. Raises: Forbidden."""
     if principal.has(Role.DISPATCHER):
         return None
@@ -48,15 +48,18 @@ def sending_community(principal: Principal) -> str | None:
     return principal.working_community
 
 
-def check_reach(
+def check_may_announce(
     connection: Connection, community: str | None, message: Announce | PreviewAnnouncement
 ) -> None:
-    """Keep a community to ordinary announcements in its own places. Raises: Forbidden."""
+    """Check that a community announces only to its own places, and sends no warning of danger.
+
+    Raises: Forbidden.
+    """
     if community is None:
         return
     if message.danger:
         raise Forbidden("the district's centre sends warnings of danger; ring it now")
-    if any(community_of_place(connection, each) != community for each in message.places):
+    if any(find_place_community(connection, each) != community for each in message.places):
         raise Forbidden("choose places in your own community; the district's centre announces to others")
 
 
@@ -65,13 +68,13 @@ def announce(command: Announce, uow: UnitOfWork) -> AnnouncementReceipt:
 
     Raises: Forbidden, UnknownPlace, TextTooShort, TextTooLong.
     """
-    community, today = sending_community(uow.principal), local_day(uow.now)
-    places = repository.place_names(uow.connection, command.places, on=today)
-    check_reach(uow.connection, community, command)
-    persons = repository.residents(uow.connection, command.places, on=today)
+    community, today = get_sending_community(uow.principal), local_day(uow.now)
+    places = repository.load_place_names(uow.connection, command.places, on=today)
+    check_may_announce(uow.connection, community, command)
+    persons = repository.list_residents(uow.connection, command.places, on=today)
     without_sms = command.without_sms and not command.danger
     if community is not None and not without_sms:
-        texts = repository.most_texts(uow.connection, command.places, on=today)
+        texts = repository.count_max_texts(uow.connection, command.places, on=today)
         without_sms = not uow.store(Allowances).reserve(community, texts, on=today)
     made = Announcement(
         announcement_id=command.announcement_id,
@@ -95,7 +98,7 @@ def end(command: EndAnnouncement, uow: UnitOfWork) -> AnnouncementReceipt:
 
     Raises: Forbidden, NotFound, IllegalTransition, TextTooShort, TextTooLong.
     """
-    is_district = sending_community(uow.principal) is None
+    is_district = get_sending_community(uow.principal) is None
     found = uow.store(AnnouncementStore).get(command.announcement_id)
     if found is None or not (is_district or found.community in uow.principal.communities):
         raise NotFound
@@ -109,7 +112,7 @@ def end(command: EndAnnouncement, uow: UnitOfWork) -> AnnouncementReceipt:
         ended_at=uow.now,
     )
     uow.store(EndedAnnouncements).append(ended.announcement_id)
-    return _save_and_publish(ended, repository.recipient_ids(uow.connection, found.announcement_id), uow)
+    return _save_and_publish(ended, repository.list_recipient_ids(uow.connection, found.announcement_id), uow)
 
 
 def set_allowance(command: SetTextAllowance, uow: UnitOfWork) -> TextAllowance:
@@ -117,18 +120,18 @@ def set_allowance(command: SetTextAllowance, uow: UnitOfWork) -> TextAllowance:
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
     store, today = uow.store(Allowances), local_day(uow.now)
-    if command.community not in allowances_on(uow.connection, today):
+    if command.community not in list_allowances(uow.connection, today):
         raise NotFound
-    changed = replace(store.current(command.community, on=today), monthly_texts=command.monthly_texts)
+    changed = replace(store.load_current(command.community, on=today), monthly_texts=command.monthly_texts)
     store.put(command.community, changed)
     return changed.view
 
 
-def courtyard_changed(event: CourtyardChanged, uow: UnitOfWork) -> None:
+def forward_courtyard_news(event: CourtyardChanged, uow: UnitOfWork) -> None:
     """Pass news of a consultation or a small hearing on to those who live in its places."""
-    persons = repository.residents(uow.connection, event.places, on=local_day(uow.now))
-    for first in range(0, len(persons), AT_ONCE):
-        some = tuple(persons[first : first + AT_ONCE])
+    persons = repository.list_residents(uow.connection, event.places, on=local_day(uow.now))
+    for first in range(0, len(persons), BATCH_SIZE):
+        some = tuple(persons[first : first + BATCH_SIZE])
         told = CourtyardTold(matter_id=event.matter_id, news=event.news, persons=some, at=event.at)
         uow.outbox.event(told, subject=f"news:{uuid7()}", sequence=1, ordering_key=str(event.matter_id))
 
@@ -138,10 +141,10 @@ def _save_and_publish(
 ) -> AnnouncementReceipt:
     uow.store(AnnouncementStore).put(announcement.announcement_id, announcement)
     over = announcement.ended_at is not None
-    for first in range(0, len(persons), AT_ONCE):
+    for first in range(0, len(persons), BATCH_SIZE):
         event = AnnouncementTold(
             announcement_id=announcement.announcement_id,
-            persons=tuple(persons[first : first + AT_ONCE]),
+            persons=tuple(persons[first : first + BATCH_SIZE]),
             danger=announcement.danger,
             over=over,
             at=uow.now,
@@ -152,7 +155,7 @@ def _save_and_publish(
     return AnnouncementReceipt(announcement_id=announcement.announcement_id, persons=len(persons))
 
 
-EVENTS: tuple[EventRoute, ...] = (on(CourtyardChanged, courtyard_changed),)
+EVENTS: tuple[EventRoute, ...] = (on(CourtyardChanged, forward_courtyard_news),)
 COMMANDS: tuple[CommandRoute, ...] = (
     command(Announce, announce),
     command(EndAnnouncement, end),

@@ -15,7 +15,7 @@ from contracts.intake.views.incidents import IncidentState
 from contracts.registry.events import AnnouncementTold
 from contracts.vocabulary import Name
 from services.registry.messaging.announcements import repository
-from services.registry.messaging.announcements.handlers import AT_ONCE
+from services.registry.messaging.announcements.handlers import BATCH_SIZE
 from services.registry.messaging.announcements.repository import (
     Announcement,
     AnnouncementStore,
@@ -30,23 +30,23 @@ _CATEGORY = sa.text("SELECT name_zh FROM category WHERE code = :code")
 _NAMES = sa.text("SELECT name_zh, name_en FROM place WHERE code = ANY(:places) ORDER BY code")
 
 
-def incident_told(event: IncidentTold, uow: UnitOfWork) -> None:
-    """Tell the residents of an incident's places and its reporters, each once."""
-    store, announcement_id = uow.store(AnnouncementStore), _announcement_id(event, event.position)
-    residents = repository.residents(uow.connection, event.places, on=local_day(event.at))
+def announce_incident(event: IncidentTold, uow: UnitOfWork) -> None:
+    """Announce news of an incident to the residents of its places and to its reporters, once each."""
+    store, announcement_id = uow.store(AnnouncementStore), _derive_announcement_id(event, event.position)
+    residents = repository.list_residents(uow.connection, event.places, on=local_day(event.at))
     if (made := store.get(announcement_id)) is None:
         _end_earlier(event, uow)
-        made, persons = _announcement(event, uow), list(dict.fromkeys((*residents, *event.reporters)))
+        made, persons = _build_announcement(event, uow), list(dict.fromkeys((*residents, *event.reporters)))
     else:
-        told = {*residents, *repository.recipient_ids(uow.connection, announcement_id)}
+        told = {*residents, *repository.list_recipient_ids(uow.connection, announcement_id)}
         persons = [each for each in event.reporters if each not in told]
     store.put(announcement_id, replace(made, persons=made.persons + len(persons)))
     for each in persons:
         uow.store(Recipients).append(Recipient(announcement_id, each))
-    for first in range(0, len(persons), AT_ONCE):
+    for first in range(0, len(persons), BATCH_SIZE):
         part = AnnouncementTold(
             announcement_id=announcement_id,
-            persons=tuple(persons[first : first + AT_ONCE]),
+            persons=tuple(persons[first : first + BATCH_SIZE]),
             danger=made.danger,
             over=made.ended_at is not None,
             at=event.at,
@@ -54,15 +54,18 @@ def incident_told(event: IncidentTold, uow: UnitOfWork) -> None:
         uow.outbox.event(part, subject=f"news:{uuid7()}", sequence=1, ordering_key=str(event.incident_id))
 
 
-def _announcement_id(event: IncidentTold, position: int) -> UUID:
+def _derive_announcement_id(event: IncidentTold, position: int) -> UUID:
     return uuid5(event.incident_id, str(position))
 
 
 def _end_earlier(event: IncidentTold, uow: UnitOfWork) -> None:
-    """End what was announced before without a message, so that the morning brings no stale estimate."""
+    """End an incident's earlier announcements without a message.
+
+    This cancels their queued messages, so that nobody gets an outdated estimate the next morning.
+    """
     store, ids = (
         uow.store(AnnouncementStore),
-        [_announcement_id(event, each) for each in range(1, event.position)],
+        [_derive_announcement_id(event, each) for each in range(1, event.position)],
     )
     store.prefetch(ids)
     for earlier in filter(None, map(store.get, ids)):
@@ -71,12 +74,12 @@ def _end_earlier(event: IncidentTold, uow: UnitOfWork) -> None:
             uow.store(EndedAnnouncements).append(earlier.announcement_id)
 
 
-def _announcement(event: IncidentTold, uow: UnitOfWork) -> Announcement:
+def _build_announcement(event: IncidentTold, uow: UnitOfWork) -> Announcement:
     category = uow.connection.scalar(_CATEGORY, {"code": event.category})
-    text = _text(event, "突发事件" if category is None else category)
+    text = _compose_text(event, "突发事件" if category is None else category)
     names = uow.connection.execute(_NAMES, {"places": list(event.places)})
     made = Announcement(
-        announcement_id=_announcement_id(event, event.position),
+        announcement_id=_derive_announcement_id(event, event.position),
         places=tuple(Name(zh=zh, en=en) for zh, en in names),
         text=text,
         danger=event.urgent,
@@ -89,12 +92,15 @@ def _announcement(event: IncidentTold, uow: UnitOfWork) -> Announcement:
     return replace(made, ending=text, ended_at=event.at) if is_over else made
 
 
-def _text(event: IncidentTold, matter: str) -> str:
-    """Word an announcement. Its times come within the 35 characters that a text message keeps."""
-    until = f"预计{_moment(event.estimate)}恢复" if event.estimate else "恢复时间待定"
+def _compose_text(event: IncidentTold, matter: str) -> str:
+    """Compose an announcement's text.
+
+    The times come first, because a text message keeps only 35 characters.
+    """
+    until = f"预计{_format_time(event.estimate)}恢复" if event.estimate else "恢复时间待定"
     match event.state:
         case IncidentState.PLANNED:
-            return f"{_moment(event.starts_at)}起检修，{until}：{matter}"
+            return f"{_format_time(event.starts_at)}起检修，{until}：{matter}"
         case IncidentState.ENDED:
             return f"{matter}问题已处理。您家如仍未恢复，请告诉我们。"
         case IncidentState.DISMISSED:
@@ -103,9 +109,9 @@ def _text(event: IncidentTold, matter: str) -> str:
             return f"{matter}问题正在处理，{until}。"
 
 
-def _moment(at: datetime) -> str:
+def _format_time(at: datetime) -> str:
     local = at.astimezone(SHANGHAI)
     return f"{local.month}月{local.day}日{local.hour}:{local:%M}"
 
 
-EVENTS: tuple[EventRoute, ...] = (on(IncidentTold, incident_told),)
+EVENTS: tuple[EventRoute, ...] = (on(IncidentTold, announce_incident),)

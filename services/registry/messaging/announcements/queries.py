@@ -22,10 +22,10 @@ from contracts.registry.views.announcements import (
 )
 from contracts.vocabulary import Role
 from services.registry.messaging.announcements import repository
-from services.registry.messaging.announcements.allowance import allowances_on
+from services.registry.messaging.announcements.allowance import list_allowances
 
 
-def announcements(database: Database, principal: Principal, _query: ListAnnouncements) -> Announcements:
+def list_announcements(database: Database, principal: Principal, _query: ListAnnouncements) -> Announcements:
     """Return the announcements that concern the caller. Raises: Forbidden."""
     if principal.account is None:
         raise Forbidden
@@ -34,32 +34,34 @@ def announcements(database: Database, principal: Principal, _query: ListAnnounce
         # A department may be the property company that a community's notice is about.
         is_limited = principal.communities or principal.has(Role.DEPARTMENT)
         if is_staff and is_limited and not principal.has(Role.DISPATCHER):
-            found = repository.latest_of(connection, principal.communities)
+            found = repository.list_latest_of_communities(connection, principal.communities)
         else:
-            found = repository.latest(connection, told_to=None if is_staff else principal.account)
+            found = repository.list_latest(connection, told_to=None if is_staff else principal.account)
     return Announcements(items=msgspec.convert(found, tuple[AnnouncementView, ...], from_attributes=True))
 
 
-def public_announcements(database: Database, query: ListPublicAnnouncements) -> PublicAnnouncements:
+def list_public_announcements(database: Database, query: ListPublicAnnouncements) -> PublicAnnouncements:
     """Return what anybody may read; no sign-in is needed."""
     with database.reading() as connection:
-        found = repository.public(connection, query.place)
+        found = repository.list_public(connection, query.place)
     return PublicAnnouncements(
         items=msgspec.convert(found, tuple[PublicAnnouncement, ...], from_attributes=True)
     )
 
 
-def text_allowances(database: Database, principal: Principal, _query: ListTextAllowances) -> TextAllowances:
+def list_text_allowances(
+    database: Database, principal: Principal, _query: ListTextAllowances
+) -> TextAllowances:
     """Return every community's allowance of text messages. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER):
         raise Forbidden
     with database.reading() as connection:
-        found = allowances_on(connection, local_day(cell_now(connection)))
+        found = list_allowances(connection, local_day(cell_now(connection)))
     return TextAllowances(items=tuple(each.view for each in found.values()))
 
 
 QUERIES = (
-    answer(ListTextAllowances, text_allowances),
-    answer(ListAnnouncements, announcements),
-    answer_anyone(ListPublicAnnouncements, public_announcements),
+    answer(ListTextAllowances, list_text_allowances),
+    answer(ListAnnouncements, list_announcements),
+    answer_anyone(ListPublicAnnouncements, list_public_announcements),
 )

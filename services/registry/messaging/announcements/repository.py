@@ -57,12 +57,12 @@ recipients = sa.Table(
     sa.Column("person_id", sa.UUID, primary_key=True),
 )
 
-# The numbers of one household would tell who lives alone.
+# Households are excluded, because their counts would reveal who lives alone.
 _NAMES = sa.text("""
 SELECT code, name_zh, name_en FROM place
 WHERE code = ANY(:places) AND tier <> 'household' AND (valid_to IS NULL OR :on < valid_to)
 """)
-_TOLD = sa.text("""
+_RECIPIENTS = sa.text("""
 SELECT person_id FROM announced_to JOIN person USING (person_id)
 WHERE announcement_id = :id AND died_on IS NULL
 """)
@@ -128,7 +128,7 @@ class Recipients(TableJournal[Recipient], table=recipients):
     """The recipients of announcements."""
 
 
-def place_names(connection: Connection, places: Collection[str], *, on: date) -> tuple[Name, ...]:
+def load_place_names(connection: Connection, places: Collection[str], *, on: date) -> tuple[Name, ...]:
     """Return the names of places. Raises: UnknownPlace."""
     rows = connection.execute(_NAMES, {"places": list(places), "on": on})
     found = {code: Name(zh=zh, en=en) for code, zh, en in rows}
@@ -149,13 +149,13 @@ def _select_residents(places: Collection[str], on: date) -> sa.CTE:
     )
 
 
-def residents(connection: Connection, places: Collection[str], *, on: date) -> list[UUID]:
+def list_residents(connection: Connection, places: Collection[str], *, on: date) -> list[UUID]:
     """Return everybody who lives in these places, each once."""
     living = _select_residents(places, on)
     return list(connection.scalars(sa.select(living.c.person_id).order_by(living.c.household)))
 
 
-def audience(
+def count_audience(
     connection: Connection, places: Collection[str], *, on: date, channels: Collection[str]
 ) -> Audience:
     """Count the households and persons in these places, and the households that the channels reach."""
@@ -168,7 +168,7 @@ def audience(
     return Audience(*connection.execute(query).one())
 
 
-def most_texts(connection: Connection, places: Collection[str], *, on: date) -> int:
+def count_max_texts(connection: Connection, places: Collection[str], *, on: date) -> int:
     """Return the most text messages that an announcement to these places and its ending can take."""
     living = _select_residents(places, on)
     query = sa.select(sa.func.count()).where(
@@ -177,12 +177,12 @@ def most_texts(connection: Connection, places: Collection[str], *, on: date) -> 
     return 2 * connection.execute(query).scalar_one()
 
 
-def recipient_ids(connection: Connection, announcement_id: UUID) -> list[UUID]:
+def list_recipient_ids(connection: Connection, announcement_id: UUID) -> list[UUID]:
     """Return the ids of an announcement's recipients who are still alive."""
-    return list(connection.scalars(_TOLD, {"id": announcement_id}))
+    return list(connection.scalars(_RECIPIENTS, {"id": announcement_id}))
 
 
-def latest(connection: Connection, *, told_to: UUID | None) -> list[Announcement]:
+def list_latest(connection: Connection, *, told_to: UUID | None) -> list[Announcement]:
     """Return the latest announcements, ongoing ones first.
 
     If `told_to` is given, only the announcements sent to that person are returned.
@@ -195,13 +195,13 @@ def latest(connection: Connection, *, told_to: UUID | None) -> list[Announcement
     return AnnouncementStore.fetch(connection, query)
 
 
-def latest_of(connection: Connection, communities: Collection[str]) -> list[Announcement]:
+def list_latest_of_communities(connection: Connection, communities: Collection[str]) -> list[Announcement]:
     """Return the latest announcements of these communities and of the district, ongoing ones first."""
     is_wanted = _announcement.community.is_(None) | equals_any(_announcement.community, communities)
     return AnnouncementStore.fetch(connection, _LATEST.where(is_wanted))
 
 
-def public(connection: Connection, place: str | None) -> list[Announcement]:
+def list_public(connection: Connection, place: str | None) -> list[Announcement]:
     """Return the ongoing public announcements that concern a place, or those of the whole district."""
     query = AnnouncementStore.select().where(
         _announcement.ended_at.is_(None), _announcement.public_at != inline("[]")

@@ -76,7 +76,7 @@ class AlibabaCloud:
         """Return the values that a message would be sent with."""
         return list(message.values.values())
 
-    def problem(self) -> str:
+    def find_problem(self) -> str:
         """Check the templates without sending anything; return an error code, or an empty string.
 
         A template that is not approved, or has a variable unknown to us, would fail with every message.
@@ -118,22 +118,22 @@ class AlibabaCloud:
     def _call(self, action: str, parameters: dict[str, str]) -> dict[str, Any] | Outcome:
         """Return the provider's response, or a failure outcome if there is no usable response."""
         host = urlsplit(self._settings.endpoint).netloc
-        query = canonical_query(parameters)
-        headers = signed_headers(
+        query = build_canonical_query(parameters)
+        headers = build_signed_headers(
             self._settings, host=host, action=action, query=query, now=datetime.now(UTC), nonce=uuid4().hex
         )
         answer = https.request("POST", f"{self._settings.endpoint}/?{query}", headers=headers)
         return https.parse_json(answer, below=HTTPStatus.INTERNAL_SERVER_ERROR)
 
 
-def canonical_query(parameters: dict[str, str]) -> str:
+def build_canonical_query(parameters: dict[str, str]) -> str:
     """Return the parameters in the order and encoding that the signature requires."""
     return "&".join(
         f"{quote(name, safe='-_.~')}={quote(parameters[name], safe='-_.~')}" for name in sorted(parameters)
     )
 
 
-def signed_headers(
+def build_signed_headers(
     settings: SmsSettings,
     *,
     host: str,

@@ -10,7 +10,7 @@ from sqlalchemy.dialects.postgresql import BYTEA
 
 from chassis.crypto.sealing import ColumnRef
 from services.registry.messaging.delivery.message import Channel
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 metadata = sa.MetaData()
 
@@ -42,7 +42,7 @@ _LINKED = sa.text(
     "SELECT account_id FROM contact c WHERE channel = 'wechat' AND address_index = :index "
     "AND NOT EXISTS (SELECT FROM sign_out WHERE person_id = c.account_id AND position > c.last_sign_out)"
 )
-_FORGET = sa.text("DELETE FROM contact WHERE account_id = :account_id AND channel = :channel")
+_DELETE = sa.text("DELETE FROM contact WHERE account_id = :account_id AND channel = :channel")
 _OF = sa.text("SELECT contact_id, account_id, channel, sealed FROM contact WHERE account_id = ANY(:ids)")
 _CLOSED = sa.text(
     "DELETE FROM contact USING account "
@@ -61,37 +61,37 @@ class Contact(NamedTuple):
 def save(connection: Connection, contact: Contact) -> None:
     """Store a contact, replacing the account's earlier one on that channel."""
     contact_id = uuid5(contact.account_id, contact.channel.value)
-    given = {
+    params = {
         "contact_id": contact_id,
         "account_id": contact.account_id,
         "channel": contact.channel.value,
-        "sealed": person_settings().vault.seal(contact.address, _column_ref(contact_id)),
+        "sealed": get_person_settings().vault.seal(contact.address, _make_column_ref(contact_id)),
     }
-    connection.execute(_KEEP, given)
+    connection.execute(_KEEP, params)
 
 
 def delete(connection: Connection, account_id: UUID, channel: Channel) -> None:
     """Delete a contact."""
-    connection.execute(_FORGET, {"account_id": account_id, "channel": channel.value})
+    connection.execute(_DELETE, {"account_id": account_id, "channel": channel.value})
 
 
-def contacts_in(connection: Connection, account_ids: Collection[UUID]) -> Iterator[Contact]:
+def iter_contacts(connection: Connection, account_ids: Collection[UUID]) -> Iterator[Contact]:
     """Yield the contacts of these accounts."""
     for contact_id, account_id, channel, sealed in connection.execute(_OF, {"ids": list(account_ids)}):
-        address = person_settings().vault.open(bytes(sealed), _column_ref(contact_id))
+        address = get_person_settings().vault.open(bytes(sealed), _make_column_ref(contact_id))
         yield Contact(account_id, Channel(channel), address)
 
 
-def linked_to(connection: Connection, open_id: str) -> list[UUID]:
+def find_linked_accounts(connection: Connection, open_id: str) -> list[UUID]:
     """Return the accounts that have linked a WeChat user, and were not signed out everywhere since.
 
-    Links get their keyed hash here, so that those of earlier versions are found too.
+    Links made by earlier releases have no keyed hash, so this first adds the missing ones.
     """
-    vault = person_settings().vault
+    vault = get_person_settings().vault
     hashed = [
         {
             "contact_id": key,
-            "index": vault.index(vault.open(bytes(sealed), _column_ref(key)), column="wechat"),
+            "index": vault.index(vault.open(bytes(sealed), _make_column_ref(key)), column="wechat"),
         }
         for key, sealed in connection.execute(_UNINDEXED)
     ]
@@ -105,5 +105,5 @@ def delete_for_closed_accounts(connection: Connection) -> None:
     connection.execute(_CLOSED)
 
 
-def _column_ref(contact_id: UUID) -> ColumnRef:
+def _make_column_ref(contact_id: UUID) -> ColumnRef:
     return ColumnRef("contact", contact_id, "sealed")

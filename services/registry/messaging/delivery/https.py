@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 from services.registry.messaging.delivery.message import Outcome, State
 
 _TIMEOUT_S = 10.0
-_LONGEST_ANSWER = 2**20
+_MAX_RESPONSE_BYTES = 2**20
 
 
 class Response(NamedTuple):
@@ -31,7 +31,7 @@ def request(
     """
     parts = urlsplit(url)
     connection = (
-        http.client.HTTPSConnection(parts.netloc, timeout=_TIMEOUT_S, context=_tls_context())
+        http.client.HTTPSConnection(parts.netloc, timeout=_TIMEOUT_S, context=_get_tls_context())
         if parts.scheme == "https"
         else http.client.HTTPConnection(parts.netloc, timeout=_TIMEOUT_S)
     )
@@ -43,7 +43,7 @@ def request(
         target = (parts.path or "/") + (f"?{parts.query}" if parts.query else "")
         connection.request(method, target, body, headers or {})
         response = connection.getresponse()
-        return Response(response.status, response.read(_LONGEST_ANSWER))
+        return Response(response.status, response.read(_MAX_RESPONSE_BYTES))
     except (OSError, http.client.HTTPException, ValueError):
         return Outcome(State.UNKNOWN, reason="no_answer")
     finally:
@@ -68,6 +68,6 @@ def parse_json(answer: Response | Outcome, *, below: int) -> dict[str, Any] | Ou
 
 
 @cache
-def _tls_context() -> ssl.SSLContext:
+def _get_tls_context() -> ssl.SSLContext:
     """Create the TLS context once, because loading the CA certificates is slow."""
     return ssl.create_default_context()

@@ -26,7 +26,7 @@ class MailServer:
         finally:
             client.close()
 
-    def problem(self) -> str:
+    def find_problem(self) -> str:
         """Log in without sending anything; return the reason for a failure, or an empty string."""
         try:
             connect_smtp(self._settings).close()
@@ -42,18 +42,18 @@ class MailServer:
             client.ehlo_or_helo_if_needed()
             for code, _ in (client.mail(self._settings.sender.addr_spec), client.rcpt(email.address)):
                 if code >= _REFUSED_FOR_NOW:
-                    return _outcome_of_smtp_error(code)
+                    return _classify_smtp_error(code)
         except (OSError, smtplib.SMTPException) as error:
             return Outcome(State.WAITING, reason=describe_failure(error))
         try:
             code, _ = client.data(content)
         except smtplib.SMTPDataError as error:
-            return _outcome_of_smtp_error(error.smtp_code)
+            return _classify_smtp_error(error.smtp_code)
         except (OSError, smtplib.SMTPException):
             # The server may have accepted the text, and only its answer was lost.
             return Outcome(State.UNKNOWN, reason="no_answer")
-        return _outcome_of_smtp_error(code) if code >= _REFUSED_FOR_NOW else Outcome(State.ACCEPTED)
+        return _classify_smtp_error(code) if code >= _REFUSED_FOR_NOW else Outcome(State.ACCEPTED)
 
 
-def _outcome_of_smtp_error(code: int) -> Outcome:
+def _classify_smtp_error(code: int) -> Outcome:
     return Outcome(State.FAILED if code >= _REFUSED else State.WAITING, reason=f"smtp_{code}")

@@ -17,7 +17,7 @@ OVERDUE_AFTER = timedelta(seconds=60)
 STALE_AFTER = timedelta(minutes=15)
 ANNOUNCED, WARNED, ALL_CLEAR = "announcement.made", "announcement.danger", "announcement.danger_over"
 # Characters in a variable of an approved template, and in the subject of an e-mail.
-LONGEST = {Channel.SMS: 35, Channel.WECHAT: 20, Channel.EMAIL: 60}
+MAX_LENGTHS = {Channel.SMS: 35, Channel.WECHAT: 20, Channel.EMAIL: 60}
 
 
 class Template(StrEnum):
@@ -150,21 +150,21 @@ NO_TEMPLATE = Outcome(State.FAILED, reason="no_template")
 # WeChat sends nothing to somebody who does not follow the official account.
 NOT_FOLLOWED = "errcode_43004"
 
-_FIRST_PAUSE_S, _LONGEST_PAUSE_S, _DOUBLINGS = 5, 900, 8
-_LONGEST_URGENT_PAUSE_S = 60
+_FIRST_PAUSE_S, _MAX_PAUSE_S, _DOUBLINGS = 5, 900, 8
+_MAX_URGENT_PAUSE_S = 60
 _INQUIRIES_S = (20, 60, 300, 1800)
 # These vendors drop a repeat. WeChat remembers a message for ten minutes, and five attempts take less.
-_DEDUPLICATING, _MOST_UNANSWERED = (Channel.WECHAT, Channel.WECOM), 5
+_DEDUPLICATING, _MAX_UNANSWERED = (Channel.WECHAT, Channel.WECOM), 5
 
 
-def urgent_outcome(outcome: Outcome, channel: Channel, *, attempts: int) -> Outcome:
+def adjust_urgent_outcome(outcome: Outcome, channel: Channel, *, attempts: int) -> Outcome:
     """Turn an urgent message's unknown outcome into a retry, if the channel drops duplicates."""
-    if outcome.state is State.UNKNOWN and channel in _DEDUPLICATING and attempts < _MOST_UNANSWERED:
+    if outcome.state is State.UNKNOWN and channel in _DEDUPLICATING and attempts < _MAX_UNANSWERED:
         return outcome._replace(state=State.WAITING)
     return outcome
 
 
-def retry_delay(
+def compute_retry_delay(
     outcome: Outcome, *, attempts: int, inquiries: int, confirmed: bool, urgent: bool = False
 ) -> timedelta | None:
     """Return the delay until the next attempt or receipt inquiry, or None if the delivery is finished.
@@ -174,7 +174,7 @@ def retry_delay(
     """
     if outcome.state is State.WAITING:
         pause_s = _FIRST_PAUSE_S * 2 ** min(attempts - 1, _DOUBLINGS)
-        return timedelta(seconds=min(pause_s, _LONGEST_URGENT_PAUSE_S if urgent else _LONGEST_PAUSE_S))
+        return timedelta(seconds=min(pause_s, _MAX_URGENT_PAUSE_S if urgent else _MAX_PAUSE_S))
     if outcome.state in {State.ACCEPTED, State.UNKNOWN} and confirmed and inquiries < len(_INQUIRIES_S):
         return timedelta(seconds=_INQUIRIES_S[inquiries])
     return None
@@ -182,10 +182,10 @@ def retry_delay(
 
 def fit_to_channel(text: str, channel: Channel) -> str:
     """Return a text as one line, truncated to the channel's length limit."""
-    return truncate(text, LONGEST[channel])
+    return truncate(text, MAX_LENGTHS[channel])
 
 
-def truncate(text: str, longest: int) -> str:
-    """Return a text as one line of at most `longest` characters."""
+def truncate(text: str, max_length: int) -> str:
+    """Return a text as one line of at most `max_length` characters."""
     line = " ".join(text.split())
-    return line if len(line) <= longest else f"{line[: longest - 1]}…"
+    return line if len(line) <= max_length else f"{line[: max_length - 1]}…"

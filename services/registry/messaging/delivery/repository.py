@@ -27,7 +27,7 @@ from services.registry.messaging.delivery.message import (
     Outcome,
     State,
 )
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)
@@ -66,7 +66,7 @@ FROM json_to_recordset(%(rows)s::json) AS given (
 )
 ON CONFLICT DO NOTHING
 """
-# The lease is longer than any attempt. Whoever finds it expired knows that the process was killed meanwhile.
+# The lease is longer than any attempt, so an expired lease means that the process was killed.
 _TAKE_UNSENT = """
 WITH due AS (
     SELECT delivery_id, state, expires_at <= clock_timestamp() AS expired FROM delivery
@@ -135,12 +135,12 @@ _CHANNELS_DUE = """
 SELECT name, (
     SELECT count(*) FROM (
         SELECT FROM delivery WHERE channel = name AND next_at <= statement_timestamp()
-        AND state = 'waiting' AND can_wait <= %(is_day)s ORDER BY can_wait, next_at LIMIT %(most)s
+        AND state = 'waiting' AND can_wait <= %(is_day)s ORDER BY can_wait, next_at LIMIT %(limit)s
     ) AS waiting
 ) FROM unnest(%(channels)s::text[]) AS name
 WHERE (SELECT min(next_at) FROM delivery WHERE channel = name) <= statement_timestamp()
 """
-# The number of a daily message is how many news it has.
+# In a daily message, `number` is the count of news items and not a case number.
 _UNDELIVERED = sa.text("""
 SELECT channel, state, reason, count(*) AS count, max(changed_at) AS last_at,
     (array_agg(
@@ -170,7 +170,9 @@ SELECT channel,
     count(*) FILTER (WHERE is_urgent AND (fallback_at IS NULL OR state = 'failed'))
 FROM failing GROUP BY channel
 """)
-_FORGET = sa.text("DELETE FROM delivery WHERE next_at IS NULL AND changed_at <= clock_timestamp() - :window")
+_DELETE_OLD = sa.text(
+    "DELETE FROM delivery WHERE next_at IS NULL AND changed_at <= clock_timestamp() - :window"
+)
 
 
 class ClaimedDelivery(NamedTuple):
@@ -211,13 +213,13 @@ class Deliveries(Journal[Delivery]):
 
     def write_many(self, rows: list[Delivery]) -> None:
         """Insert the deliveries, encrypted; ids that already exist are skipped."""
-        vault = person_settings().vault
-        given = [
+        vault = get_person_settings().vault
+        records = [
             {
                 "delivery_id": each.delivery_id,
                 "channel": each.channel.value,
                 "sealed": vault.seal(
-                    msgspec.json.encode(each.content).decode(), _column_ref(each.delivery_id)
+                    msgspec.json.encode(each.content).decode(), _make_column_ref(each.delivery_id)
                 ),
                 "can_wait": each.can_wait,
                 "lifetime_s": each.lifetime.total_seconds(),
@@ -226,7 +228,7 @@ class Deliveries(Journal[Delivery]):
             }
             for each in rows
         ]
-        direct.execute(self.connection, _ADD, {"rows": msgspec.json.encode(given).decode()})
+        direct.execute(self.connection, _ADD, {"rows": msgspec.json.encode(records).decode()})
 
 
 class ChannelChoices(Journal[NoticesChosen]):
@@ -237,11 +239,11 @@ class ChannelChoices(Journal[NoticesChosen]):
     def write_many(self, rows: list[NoticesChosen]) -> None:
         """Expire queued optional messages on the channels that were not chosen."""
         for each in rows:
-            given = {
+            params = {
                 "person_id": str(each.person_id),
                 "channels": [channel.value for channel in each.channels],
             }
-            direct.execute(self.connection, _DECLINE, given)
+            direct.execute(self.connection, _DECLINE, params)
 
 
 class EndedAnnouncements(Journal[UUID]):
@@ -264,22 +266,22 @@ def claim(
     connection: Connection, channel: Channel, *, unsent: bool, limit: int = 1, is_day: bool = True
 ) -> list[ClaimedDelivery]:
     """Claim the next due deliveries: unsent ones, or else sent ones that await a receipt."""
-    given = {"channel": channel.value, "limit": limit, "is_day": is_day}
+    params = {"channel": channel.value, "limit": limit, "is_day": is_day}
     return [
-        _claimed_from_row(row)
-        for row in direct.records(connection, _TAKE_UNSENT if unsent else _TAKE_SENT, given)
+        _decrypt_claimed(row)
+        for row in direct.records(connection, _TAKE_UNSENT if unsent else _TAKE_SENT, params)
     ]
 
 
-def _claimed_from_row(row: dict[str, Any]) -> ClaimedDelivery:
-    text = person_settings().vault.open(bytes(row.pop("sealed")), _column_ref(row["delivery_id"]))
+def _decrypt_claimed(row: dict[str, Any]) -> ClaimedDelivery:
+    text = get_person_settings().vault.open(bytes(row.pop("sealed")), _make_column_ref(row["delivery_id"]))
     state, notice = State(row.pop("state")), msgspec.convert(row.pop("notice"), Notice | None)
     return ClaimedDelivery(state=state, content=_CONTENT.decode(text), notice=notice, **row)
 
 
-def record(connection: Connection, results: Sequence[Result]) -> None:
+def record_results(connection: Connection, results: Sequence[Result]) -> None:
     """Store the outcomes of deliveries, except for those that another process has claimed since."""
-    given = [
+    records = [
         {
             "delivery_id": delivery.delivery_id,
             "attempts": delivery.attempts,
@@ -291,7 +293,7 @@ def record(connection: Connection, results: Sequence[Result]) -> None:
         }
         for delivery, outcome, pause in results
     ]
-    direct.execute(connection, _RECORD, {"rows": msgspec.json.encode(given).decode()})
+    direct.execute(connection, _RECORD, {"rows": msgspec.json.encode(records).decode()})
 
 
 def claim_overdue(connection: Connection, *, limit: int) -> list[Notice | None]:
@@ -304,12 +306,12 @@ def claim_overdue(connection: Connection, *, limit: int) -> list[Notice | None]:
 
 
 def expire_soon(connection: Connection, delivery_ids: Collection[UUID]) -> None:
-    """Give those of these deliveries that are not sent yet `STALE_AFTER` more at most."""
-    given = {"ids": [str(each) for each in delivery_ids], "after_s": STALE_AFTER.total_seconds()}
-    direct.execute(connection, _EXPIRE_SOON, given)
+    """Make these deliveries expire within `STALE_AFTER`, unless they have been sent."""
+    params = {"ids": [str(each) for each in delivery_ids], "after_s": STALE_AFTER.total_seconds()}
+    direct.execute(connection, _EXPIRE_SOON, params)
 
 
-def failures(connection: Connection, *, of_one_recipient: Collection[str]) -> dict[Channel, Failures]:
+def count_failures(connection: Connection, *, of_one_recipient: Collection[str]) -> dict[Channel, Failures]:
     """Return the failure counts by channel.
 
     `of_one_recipient` lists the failure reasons that concern a single recipient. Such failures are counted
@@ -319,21 +321,21 @@ def failures(connection: Connection, *, of_one_recipient: Collection[str]) -> di
     return {Channel(name): Failures(*counts) for name, *counts in rows}
 
 
-def channels_due(connection: Connection, *, is_day: bool, most: int) -> dict[Channel, int]:
-    """Return the channels with due work, and how many messages each could send now, up to `most`."""
-    given = {"channels": [each.value for each in Channel], "is_day": is_day, "most": most}
-    return {Channel(name): waiting for name, waiting in direct.rows(connection, _CHANNELS_DUE, given)}
+def find_due_channels(connection: Connection, *, is_day: bool, limit: int) -> dict[Channel, int]:
+    """Return the channels with due work, and how many messages each could send now, up to `limit`."""
+    params = {"channels": [each.value for each in Channel], "is_day": is_day, "limit": limit}
+    return {Channel(name): waiting for name, waiting in direct.rows(connection, _CHANNELS_DUE, params)}
 
 
-def undelivered(connection: Connection) -> list[Undelivered]:
+def summarise_undelivered(connection: Connection) -> list[Undelivered]:
     """Return a summary of the messages that were not delivered in the last seven days."""
     return fetch_values(connection, Undelivered, _UNDELIVERED)
 
 
 def delete_old(connection: Connection, *, window: timedelta) -> None:
     """Delete the deliveries that finished longer ago than `window`."""
-    connection.execute(_FORGET, {"window": window})
+    connection.execute(_DELETE_OLD, {"window": window})
 
 
-def _column_ref(delivery_id: UUID) -> ColumnRef:
+def _make_column_ref(delivery_id: UUID) -> ColumnRef:
     return ColumnRef("delivery", delivery_id, "sealed")

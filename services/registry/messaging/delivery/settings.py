@@ -14,8 +14,8 @@ from services.registry.messaging.delivery.tencent_settings import VARIABLES as T
 from services.registry.messaging.delivery.tencent_settings import (
     WechatSettings,
     WecomSettings,
-    wechat_settings,
-    wecom_settings,
+    read_wechat_settings,
+    read_wecom_settings,
 )
 
 _SMS = ("ACCESS_KEY_ID", "ACCESS_KEY_SECRET", "SIGN_NAME", "CODE_TEMPLATE")
@@ -23,7 +23,7 @@ _ENDPOINT = "QIAOTOU_SMS_ENDPOINT"
 _PROVIDER, _APP_ID, _REGION = "QIAOTOU_SMS_PROVIDER", "QIAOTOU_SMS_APP_ID", "QIAOTOU_SMS_REGION"
 VARIABLE_LENGTH = "QIAOTOU_SMS_VARIABLE_LENGTH"
 # What Tencent Cloud allows every account that has variables at all (document 382/13301).
-SHORTEST_VARIABLE = 6
+MIN_VARIABLE_LENGTH = 6
 # Registry gets these variables: they contain secrets.
 _SUBJECT = ":subject"
 _TEMPLATES = "QIAOTOU_SMS_TEMPLATES"
@@ -40,7 +40,7 @@ RATES: Mapping[Channel, int] = {
 _CODES = "QIAOTOU_CODES_A_DAY"
 CODES_A_DAY = 10_000
 _HOOK, _HOOK_SECRET = "QIAOTOU_FORWARD_URL", "QIAOTOU_FORWARD_SECRET"
-_SHORTEST_KEY_BYTES = 24
+_MIN_KEY_BYTES = 24
 VARIABLES = (
     _HOOK,
     _HOOK_SECRET,
@@ -120,7 +120,7 @@ class DeliverySettings(NamedTuple):
 
     @property
     def by_subject(self) -> dict[Channel, frozenset[str]]:
-        """For those channels, the texts whose template names a case in words."""
+        """For those channels, the texts whose template names a case by its subject, not its number."""
         return {Channel.SMS: frozenset() if self.sms is None else self.sms.by_subject}
 
 
@@ -134,8 +134,8 @@ def read(environ: Mapping[str, str]) -> DeliverySettings:
         sms=_read_sms_settings(environ),
         email=email,
         site=environ.get(_SITE, "").rstrip("/"),
-        wechat=wechat_settings(environ, WrongDeliverySettingsError),
-        wecom=wecom_settings(environ, WrongDeliverySettingsError),
+        wechat=read_wechat_settings(environ, WrongDeliverySettingsError),
+        wecom=read_wecom_settings(environ, WrongDeliverySettingsError),
         webhook=_read_webhook_settings(environ),
         rates=_read_rate_limits(environ),
         codes_a_day=_read_codes_a_day(environ),
@@ -149,40 +149,40 @@ def read(environ: Mapping[str, str]) -> DeliverySettings:
 
 
 @lru_cache(maxsize=1)
-def delivery_settings() -> DeliverySettings:
+def get_delivery_settings() -> DeliverySettings:
     """Return this process's settings. Raises: WrongDeliverySettingsError."""
     return read(os.environ)
 
 
-def configured(channel: Channel) -> bool:
+def is_configured(channel: Channel) -> bool:
     """Return whether messages can be sent by this channel."""
-    return channel in delivery_settings().channels
+    return channel in get_delivery_settings().channels
 
 
-def any_configured() -> bool:
+def is_any_configured() -> bool:
     """Return whether messages can be sent at all."""
-    return bool(delivery_settings().channels)
+    return bool(get_delivery_settings().channels)
 
 
 def _read_codes_a_day(environ: Mapping[str, str]) -> int:
-    given = environ.get(_CODES, "").strip() or str(CODES_A_DAY)
-    if not given.isdecimal():
+    text = environ.get(_CODES, "").strip() or str(CODES_A_DAY)
+    if not text.isdecimal():
         raise WrongDeliverySettingsError(f"{_CODES} must be a whole number")
-    return int(given)
+    return int(text)
 
 
 def _read_sms_settings(environ: Mapping[str, str]) -> SmsSettings | None:
-    given = {name: environ.get(f"QIAOTOU_SMS_{name}", "").strip() for name in _SMS}
-    if not any(given.values()):
+    values = {name: environ.get(f"QIAOTOU_SMS_{name}", "").strip() for name in _SMS}
+    if not any(values.values()):
         return None
-    if missing := [f"QIAOTOU_SMS_{name}" for name, value in given.items() if not value]:
+    if missing := [f"QIAOTOU_SMS_{name}" for name, value in values.items() if not value]:
         raise WrongDeliverySettingsError(f"{', '.join(missing)} missing: text messages need all four")
     templates = _parse_pairs(environ, _TEMPLATES, like="case.answered=SMS_1,case.closed=SMS_2")
     settings = SmsSettings(
-        access_key_id=given["ACCESS_KEY_ID"],
-        access_key_secret=given["ACCESS_KEY_SECRET"],
-        sign_name=given["SIGN_NAME"].strip("【】"),
-        templates={Template.CODE.value: given["CODE_TEMPLATE"]}
+        access_key_id=values["ACCESS_KEY_ID"],
+        access_key_secret=values["ACCESS_KEY_SECRET"],
+        sign_name=values["SIGN_NAME"].strip("【】"),
+        templates={Template.CODE.value: values["CODE_TEMPLATE"]}
         | {text: template.removesuffix(_SUBJECT) for text, template in templates.items()},
         by_subject=frozenset(text for text, template in templates.items() if template.endswith(_SUBJECT)),
     )
@@ -207,9 +207,9 @@ def _read_tencent_app(environ: Mapping[str, str], settings: SmsSettings) -> Tenc
     if not all(each.isdecimal() for each in settings.templates.values()):
         raise WrongDeliverySettingsError(f"QIAOTOU_SMS_CODE_TEMPLATE and {_TEMPLATES} need Tencent's numbers")
     length = environ.get(VARIABLE_LENGTH, "").strip()
-    if length and not (length.isdecimal() and int(length) >= SHORTEST_VARIABLE):
+    if length and not (length.isdecimal() and int(length) >= MIN_VARIABLE_LENGTH):
         raise WrongDeliverySettingsError(
-            f"{VARIABLE_LENGTH} must be a whole number, {SHORTEST_VARIABLE} or more"
+            f"{VARIABLE_LENGTH} must be a whole number, {MIN_VARIABLE_LENGTH} or more"
         )
     region = environ.get(_REGION, "").strip() or "ap-guangzhou"
     return TencentApp(app_id, region, int(length) if length else None)
@@ -225,19 +225,19 @@ def _read_webhook_settings(environ: Mapping[str, str]) -> WebhookSettings | None
         key = base64.b64decode(secret.removeprefix("whsec_"), validate=True)
     except ValueError:
         key = b""
-    if len(key) < _SHORTEST_KEY_BYTES:
+    if len(key) < _MIN_KEY_BYTES:
         raise WrongDeliverySettingsError(
-            f"{_HOOK_SECRET} is whsec_ and {_SHORTEST_KEY_BYTES} or more random bytes in base64"
+            f"{_HOOK_SECRET} is whsec_ and {_MIN_KEY_BYTES} or more random bytes in base64"
         )
     return WebhookSettings(url, key)
 
 
 def _read_rate_limits(environ: Mapping[str, str]) -> dict[Channel, int]:
     like = "sms=200,email=10"
-    given = _parse_pairs(environ, _RATES, like=like)
-    if not all(name in RATES and rate.isdecimal() and int(rate) for name, rate in given.items()):
+    pairs = _parse_pairs(environ, _RATES, like=like)
+    if not all(name in RATES and rate.isdecimal() and int(rate) for name, rate in pairs.items()):
         raise WrongDeliverySettingsError(f"{_RATES} must look like {like}")
-    return {**RATES, **{Channel(name): int(rate) for name, rate in given.items()}}
+    return {**RATES, **{Channel(name): int(rate) for name, rate in pairs.items()}}
 
 
 def _parse_pairs(environ: Mapping[str, str], variable: str, *, like: str) -> dict[str, str]:

@@ -9,13 +9,13 @@ from collections.abc import Sequence
 
 from contracts.registry.views.announcements import SmsChange
 from services.registry.messaging.delivery.message import (
-    LONGEST,
+    MAX_LENGTHS,
     Channel,
     TextMessage,
     fit_to_channel,
     truncate,
 )
-from services.registry.messaging.delivery.warning_layout import is_whole, lay_out
+from services.registry.messaging.delivery.warning_layout import is_complete, lay_out
 
 _RULES = {
     SmsChange.LINK: (
@@ -33,37 +33,37 @@ _RULES = {
 }
 
 
-def as_variable(text: str, *, is_warning: bool = False) -> str:
-    """Return a text as a variable may hold it."""
-    line, longest = " ".join(cleaned(text).split()), LONGEST[Channel.SMS]
-    if is_warning and len(line) > longest:
-        return "".join(lay_out(line, fields=1, longest=longest))
+def fit_to_variable(text: str, *, is_warning: bool = False) -> str:
+    """Clean and shorten a text, so that it is a valid value of a variable."""
+    line, max_length = " ".join(remove_forbidden(text).split()), MAX_LENGTHS[Channel.SMS]
+    if is_warning and len(line) > max_length:
+        return "".join(lay_out(line, fields=1, max_length=max_length))
     return fit_to_channel(line, Channel.SMS)
 
 
-def numbered_values(message: TextMessage, *, variables: int, longest: int) -> list[str]:
+def build_numbered_values(message: TextMessage, *, variables: int, max_length: int) -> list[str]:
     """Return exactly one value for each variable of a template that numbers them."""
     if message.warning:
-        values = list(lay_out(message.warning, fields=variables, longest=longest))
+        values = list(lay_out(message.warning, fields=variables, max_length=max_length))
     else:
         # Case numbers differ at their end.
         values = [
-            each[-longest:] if re.fullmatch("[0-9-]+", each) else truncate(each, longest)
+            each[-max_length:] if re.fullmatch("[0-9-]+", each) else truncate(each, max_length)
             for each in message.values.values()
         ]
     return (values + ["见详情"] * variables)[:variables]
 
 
-def changes_to(text: str, shown: Sequence[str]) -> tuple[SmsChange, ...]:
-    """Return the rules for which the variables that are `shown` differ from a text."""
+def list_applied_changes(text: str, shown: Sequence[str]) -> tuple[SmsChange, ...]:
+    """Return the rules that made the `shown` values differ from the original text."""
     if not shown:
         return ()
     broken = tuple(change for change, (pattern, _) in _RULES.items() if pattern.search(text))
-    return broken if is_whole(cleaned(text), shown) else (*broken, SmsChange.LENGTH)
+    return broken if is_complete(remove_forbidden(text), shown) else (*broken, SmsChange.LENGTH)
 
 
-def cleaned(text: str) -> str:
-    """Return a text without what providers refuse."""
+def remove_forbidden(text: str) -> str:
+    """Remove from a text everything that the providers refuse."""
     for pattern, instead in _RULES.values():
         text = pattern.sub(instead, text)
     return text

@@ -10,7 +10,7 @@ _KEPT_S, _PREVIEW_WAIT_S = 3600.0, 1.0
 
 
 class TemplateCache:
-    """Keeps what `fetch` returns: the contents of templates by their ids."""
+    """Caches the contents of templates by id, as `fetch` returns them."""
 
     def __init__(self, fetch: Callable[[], Mapping[str, str] | Outcome]) -> None:
         self._fetch = fetch
@@ -18,8 +18,11 @@ class TemplateCache:
         self._valid_until = 0.0
         self._fetching = threading.Lock()
 
-    def content(self, template_id: str) -> str | Outcome:
-        """Return a template's content, empty if unlisted; an earlier list will do if the vendor is down."""
+    def get_content(self, template_id: str) -> str | Outcome:
+        """Return a template's content, or an empty string if the vendor does not list it.
+
+        If the vendor is down, the last fetched list is used.
+        """
         with self._fetching:
             if time.monotonic() >= self._valid_until:
                 answer = self._fetch()
@@ -31,14 +34,14 @@ class TemplateCache:
                 self._valid_until = time.monotonic() + _KEPT_S
             return self._contents.get(template_id, "")
 
-    def content_for_preview(self, template_id: str) -> str:
-        """Return a template's content if it is known within a second: somebody is writing a warning."""
+    def get_content_for_preview(self, template_id: str) -> str:
+        """Return a template's content, waiting at most a second, because a user is writing a warning."""
         if time.monotonic() >= self._valid_until and not self._fetching.locked():
-            fetching = threading.Thread(target=self.content, args=(template_id,), daemon=True)
+            fetching = threading.Thread(target=self.get_content, args=(template_id,), daemon=True)
             fetching.start()
             fetching.join(_PREVIEW_WAIT_S)
         return self._contents.get(template_id, "")
 
     def expire(self) -> None:
-        """Have the next use fetch the templates again."""
+        """Expire the cache, so that the next use fetches the templates again."""
         self._valid_until = 0.0

@@ -49,7 +49,7 @@ class Tencent:
         A request refused for an expired token had no effect, so it is repeated with a new token.
         """
         for is_last in (False, True):
-            token = self._current_token()
+            token = self._get_token()
             if isinstance(token, Outcome):
                 return token
             answer = self.ask(path, {"access_token": token, **query}, body)
@@ -72,13 +72,13 @@ class Tencent:
         answer = https.request("GET" if body is None else "POST", url, body=content)
         return https.parse_json(answer, below=HTTPStatus.MULTIPLE_CHOICES)
 
-    def problem(self) -> str:
+    def find_problem(self) -> str:
         """Fetch a new access token; return the reason for a failure, or an empty string."""
         self._valid_until = 0.0
-        token = self._current_token()
+        token = self._get_token()
         return token.reason if isinstance(token, Outcome) else ""
 
-    def _current_token(self) -> str | Outcome:
+    def _get_token(self) -> str | Outcome:
         # Requests for tokens are limited, so only one of the requests under way asks for it.
         if not self._renewing.acquire(timeout=_RENEWAL_S):
             return Outcome(State.WAITING, reason="no_token")

@@ -17,7 +17,7 @@ from uuid import UUID
 
 from services.registry.messaging.delivery import https
 from services.registry.messaging.delivery.message import (
-    LONGEST,
+    MAX_LENGTHS,
     NO_TEMPLATE,
     WARNED,
     Channel,
@@ -27,19 +27,19 @@ from services.registry.messaging.delivery.message import (
     TextMessage,
 )
 from services.registry.messaging.delivery.settings import (
-    SHORTEST_VARIABLE,
+    MIN_VARIABLE_LENGTH,
     VARIABLE_LENGTH,
     SmsSettings,
     TencentApp,
 )
-from services.registry.messaging.delivery.sms_variables import numbered_values
+from services.registry.messaging.delivery.sms_variables import build_numbered_values
 from services.registry.messaging.delivery.template_cache import TemplateCache
 
 VERSION, ALGORITHM = "2021-01-11", "TC3-HMAC-SHA256"
 _JSON = "application/json; charset=utf-8"
 _TOO_LONG = "InvalidParameterValue.TemplateParameterLengthLimit"
 # Fewer characters cannot say both what has happened and what to do.
-_SHORTEST_WARNING = 18
+_MIN_WARNING_LENGTH = 18
 _TOO_OFTEN = ("LimitExceeded.PhoneNumberThirtySecondLimit", "LimitExceeded.PhoneNumberOneHourLimit")
 # The request was not carried out and may be repeated.
 _AGAIN = (*_TOO_OFTEN, "RequestLimitExceeded", "LimitExceeded.DeliveryFrequencyLimit")
@@ -58,8 +58,8 @@ class TencentCloud:
 
     def __init__(self, settings: SmsSettings, app: TencentApp) -> None:
         self._settings, self._app = settings, app
-        self._longest = app.variable_length or LONGEST[Channel.SMS]
-        self._templates = TemplateCache(self._approved_templates)
+        self._max_length = app.variable_length or MAX_LENGTHS[Channel.SMS]
+        self._templates = TemplateCache(self._fetch_approved_templates)
 
     def send(self, delivery_id: UUID, message: TextMessage) -> Outcome:
         """Send a message with a value for each variable, and again with short ones if they are too long."""
@@ -67,12 +67,12 @@ class TencentCloud:
             return NO_TEMPLATE
         if message.template == Template.CODE:
             return self._send(delivery_id, message, list(message.values.values()))
-        content = self._templates.content(self._settings.templates[message.template])
+        content = self._templates.get_content(self._settings.templates[message.template])
         if isinstance(content, Outcome):
             return content
-        outcome = self._send(delivery_id, message, _values(message, content, self._longest))
-        if outcome.reason == _TOO_LONG and self._longest > SHORTEST_VARIABLE:
-            return self._send(delivery_id, message, _values(message, content, SHORTEST_VARIABLE))
+        outcome = self._send(delivery_id, message, _build_values(message, content, self._max_length))
+        if outcome.reason == _TOO_LONG and self._max_length > MIN_VARIABLE_LENGTH:
+            return self._send(delivery_id, message, _build_values(message, content, MIN_VARIABLE_LENGTH))
         return outcome
 
     def send_mailing(self, _mailing: UUID, _messages: Sequence[TextMessage]) -> Outcome | None:
@@ -85,8 +85,8 @@ class TencentCloud:
 
     def preview(self, message: TextMessage) -> list[str]:
         """Return the values that a message would be sent with."""
-        content = self._templates.content_for_preview(self._settings.templates[message.template])
-        return _values(message, content, self._longest)
+        content = self._templates.get_content_for_preview(self._settings.templates[message.template])
+        return _build_values(message, content, self._max_length)
 
     def _send(self, delivery_id: UUID, message: TextMessage, values: list[str]) -> Outcome:
         request = {
@@ -103,36 +103,36 @@ class TencentCloud:
         status: dict[str, Any] = next(iter(answer.get("SendStatusSet") or ()), {})
         if status.get("Code") == "Ok":
             return Outcome(State.ACCEPTED, receipt=str(status.get("SerialNo", "")))
-        return _refusal(str(status.get("Code", "")))
+        return _classify_error(str(status.get("Code", "")))
 
-    def problem(self) -> str:
+    def find_problem(self) -> str:
         """Check that the templates are approved and can be filled, without sending; return what is wrong."""
-        approved = self._approved_templates()
+        approved = self._fetch_approved_templates()
         if isinstance(approved, Outcome):
             return approved.reason
         found = (
-            self._problem_with(text, _count_variables(approved[template]))
+            self._find_template_problem(text, _count_variables(approved[template]))
             if template in approved
             else f"that template {template} is not approved"
             for text, template in self._settings.templates.items()
         )
         return "; ".join(filter(None, found))
 
-    def _problem_with(self, text: str, variables: int) -> str:
+    def _find_template_problem(self, text: str, variables: int) -> str:
         about = f"that the template for {text}"
         if text != WARNED:
             fits = variables == 1 or (variables == 0 and text != Template.CODE)
             return "" if fits else f"{about} has {variables} variables (choose one with a single variable)"
         if variables and self._app.variable_length is None:
             return (
-                f"{about} has a variable, which may hold as few as {SHORTEST_VARIABLE} characters "
+                f"{about} has a variable, which may hold as few as {MIN_VARIABLE_LENGTH} characters "
                 f"(set {VARIABLE_LENGTH} to what the console allows)"
             )
-        if 0 < (room := variables * self._longest) < _SHORTEST_WARNING:
+        if 0 < (room := variables * self._max_length) < _MIN_WARNING_LENGTH:
             return f"{about} holds only {room} characters (choose one with more variables, or with none)"
         return ""
 
-    def _approved_templates(self) -> dict[str, str] | Outcome:
+    def _fetch_approved_templates(self) -> dict[str, str] | Outcome:
         wanted = sorted({int(each) for each in self._settings.templates.values()})
         answer = self._call("DescribeSmsTemplateList", {"International": 0, "TemplateIdSet": wanted})
         if isinstance(answer, Outcome):
@@ -147,7 +147,7 @@ class TencentCloud:
         """Return the provider's response, or a failure outcome if it has refused or not answered."""
         body, now = json.dumps(request).encode(), datetime.now(UTC)
         headers = {
-            "Authorization": authorization(self._settings, body, now=now),
+            "Authorization": build_authorization(self._settings, body, now=now),
             "Content-Type": _JSON,
             "Host": urlsplit(self._settings.endpoint).netloc,
             "X-TC-Action": action,
@@ -160,25 +160,25 @@ class TencentCloud:
         if isinstance(answer, Outcome):
             return answer
         response: dict[str, Any] = answer.get("Response") or {"Error": {}}
-        return _refusal(str(response["Error"].get("Code", ""))) if "Error" in response else response
+        return _classify_error(str(response["Error"].get("Code", ""))) if "Error" in response else response
 
 
 def _count_variables(content: str) -> int:
     return len(set(re.findall(r"\{\d+\}", content)))
 
 
-def _values(message: TextMessage, content: str, longest: int) -> list[str]:
+def _build_values(message: TextMessage, content: str, max_length: int) -> list[str]:
     variables = _count_variables(content) if content else len(message.values)
-    return numbered_values(message, variables=variables, longest=longest)
+    return build_numbered_values(message, variables=variables, max_length=max_length)
 
 
-def _refusal(code: str) -> Outcome:
+def _classify_error(code: str) -> Outcome:
     if not code or code.startswith("InternalError"):
         return Outcome(State.UNKNOWN, reason=code or "no_answer")
     return Outcome(State.WAITING if code.startswith(_AGAIN) else State.FAILED, reason=code)
 
 
-def authorization(settings: SmsSettings, body: bytes, *, now: datetime, service: str = "sms") -> str:
+def build_authorization(settings: SmsSettings, body: bytes, *, now: datetime, service: str = "sms") -> str:
     """Return the header that signs a request; `now` is in UTC."""
     scope, names = f"{now:%Y-%m-%d}/{service}/tc3_request", "content-type;host"
     headers = f"content-type:{_JSON}\nhost:{urlsplit(settings.endpoint).netloc}\n"

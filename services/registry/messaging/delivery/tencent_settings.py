@@ -39,13 +39,13 @@ class WecomSettings(NamedTuple):
     endpoint: str
 
 
-def wechat_settings(environ: Mapping[str, str], refuse: Refuse) -> WechatSettings | None:
+def read_wechat_settings(environ: Mapping[str, str], refuse: Refuse) -> WechatSettings | None:
     """Read the WeChat settings, or None if unset; invalid ones raise `refuse(message)`."""
-    given = _read_all_or_none(environ, _WECHAT, refuse)
-    if given is None:
+    values = _read_all_or_none(environ, _WECHAT, refuse)
+    if values is None:
         return None
     templates = {}
-    for each in given[2].replace(",", " ").split():
+    for each in values[2].replace(",", " ").split():
         text, _, template = each.partition("=")
         template_id, *fields = template.split(":")
         if not (text and template_id and all(fields)):
@@ -56,24 +56,24 @@ def wechat_settings(environ: Mapping[str, str], refuse: Refuse) -> WechatSetting
         named = next((name for name, value in fixed.items() if not value), "")
         templates[text] = WechatTemplate(template_id, named, fixed)
     endpoint = environ.get(_ENDPOINTS[0], "") or "https://api.weixin.qq.com"
-    return WechatSettings(given[0], given[1], templates, endpoint.rstrip("/"))
+    return WechatSettings(values[0], values[1], templates, endpoint.rstrip("/"))
 
 
-def wecom_settings(environ: Mapping[str, str], refuse: Refuse) -> WecomSettings | None:
+def read_wecom_settings(environ: Mapping[str, str], refuse: Refuse) -> WecomSettings | None:
     """Read the WeCom settings, or None if unset; invalid ones raise `refuse(message)`."""
-    given = _read_all_or_none(environ, _WECOM, refuse)
-    if given is None:
+    values = _read_all_or_none(environ, _WECOM, refuse)
+    if values is None:
         return None
-    if not given[2].isdecimal():
+    if not values[2].isdecimal():
         raise refuse(f"{_WECOM[2]} must be the number of the app")
     endpoint = environ.get(_ENDPOINTS[1], "") or "https://qyapi.weixin.qq.com"
-    return WecomSettings(given[0], given[1], int(given[2]), endpoint.rstrip("/"))
+    return WecomSettings(values[0], values[1], int(values[2]), endpoint.rstrip("/"))
 
 
 def _read_all_or_none(environ: Mapping[str, str], names: tuple[str, ...], refuse: Refuse) -> list[str] | None:
     """Return the values of variables that must be set together; None if none is set."""
-    given = [environ.get(name, "").strip() for name in names]
-    if any(given) and not all(given):
-        missing = ", ".join(name for name, value in zip(names, given, strict=True) if not value)
+    values = [environ.get(name, "").strip() for name in names]
+    if any(values) and not all(values):
+        missing = ", ".join(name for name, value in zip(names, values, strict=True) if not value)
         raise refuse(f"{missing} missing: this channel needs all three")
-    return given if any(given) else None
+    return values if any(values) else None

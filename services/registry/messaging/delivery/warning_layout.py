@@ -21,33 +21,33 @@ _NEGATED = re.compile(f"({_NEGATION})[^{_STOPS}]*")
 _QUALIFIER = re.compile(f"{_NEGATION}|暂|如|若|一旦|万一|待|可能|疑似|准备|演练|测试")
 
 
-def lay_out(text: str, *, fields: int, longest: int) -> tuple[str, ...]:
-    """Return a warning in at most `fields` parts of at most `longest` characters.
+def lay_out(text: str, *, fields: int, max_length: int) -> tuple[str, ...]:
+    """Return a warning in at most `fields` parts of at most `max_length` characters.
 
     If it is too long, clauses are kept in this order: where to go, what has happened, other instructions, the
     rest. They stay in the writer's order.
     """
-    clauses = list(_clauses(text))
+    clauses = list(_split_clauses(text))
     if not clauses or not fields:
         return ()
-    if whole := _packed(clauses, fields, longest):
+    if whole := _pack_fields(clauses, fields, max_length):
         return whole
     kept: dict[int, str] = {}
     parts: tuple[str, ...] = ()
-    for position, wording in _candidates(clauses, fields, longest):
+    for position, wording in _rank_clauses(clauses, fields, max_length):
         more = kept | {position: wording}
-        if packed := _packed([more[each] for each in sorted(more)], fields, longest):
+        if packed := _pack_fields([more[each] for each in sorted(more)], fields, max_length):
             kept, parts = more, packed
     return parts
 
 
-def is_whole(text: str, parts: Iterable[str]) -> bool:
+def is_complete(text: str, parts: Iterable[str]) -> bool:
     """Return whether the parts hold all of a text, apart from its punctuation."""
     without_stops = str.maketrans("", "", _STOPS)
     return "".join(text.split()).translate(without_stops) in "".join(parts).translate(without_stops)
 
 
-def _clauses(text: str) -> Iterator[str]:
+def _split_clauses(text: str) -> Iterator[str]:
     pending = ""
     for clause in _CLAUSE.findall(" ".join(text.split())):
         pending += clause
@@ -58,8 +58,11 @@ def _clauses(text: str) -> Iterator[str]:
         yield pending
 
 
-def _candidates(clauses: Sequence[str], fields: int, longest: int) -> Iterator[tuple[int, str]]:
-    """Yield positions and wordings of clauses, the most needed first; a later wording replaces an earlier."""
+def _rank_clauses(clauses: Sequence[str], fields: int, max_length: int) -> Iterator[tuple[int, str]]:
+    """Yield each clause's position and text, the most important first.
+
+    A position can be yielded twice; the later text then replaces the earlier one.
+    """
     instructions = [position for position, each in enumerate(clauses) if _is_instruction(each)]
     hazard = next((position for position, each in enumerate(clauses) if _HAZARD.search(each)), 0)
     escapes = [each for each in instructions if _ESCAPE.search(clauses[each])]
@@ -67,12 +70,12 @@ def _candidates(clauses: Sequence[str], fields: int, longest: int) -> Iterator[t
     essential = clauses[first]
     # Its beginning may say who is meant, so it goes only if nothing else helps.
     for keyword in (_HAZARD, _REQUEST, _ESCAPE):
-        if not _packed([essential], fields, longest):
-            essential = _starting_at(keyword, essential)
-    cuts = (essential, *(f"{essential[: room * longest - 1]}…" for room in range(fields, 0, -1)))
-    yield first, next(each for each in cuts if _packed([each], fields, longest))
+        if not _pack_fields([essential], fields, max_length):
+            essential = _cut_before_keyword(keyword, essential)
+    cuts = (essential, *(f"{essential[: room * max_length - 1]}…" for room in range(fields, 0, -1)))
+    yield first, next(each for each in cuts if _pack_fields([each], fields, max_length))
     if hazard not in (first, *instructions):
-        yield hazard, _starting_at(_HAZARD, clauses[hazard])
+        yield hazard, _cut_before_keyword(_HAZARD, clauses[hazard])
     for position in (*escapes, *instructions, hazard, *range(len(clauses))):
         yield position, clauses[position]
 
@@ -83,7 +86,7 @@ def _is_instruction(clause: str) -> bool:
     return bool(_REQUEST.search(clause)) and not (_COURTESY.search(clause) or _DONE.search(clause))
 
 
-def _starting_at(keyword: re.Pattern[str], clause: str) -> str:
+def _cut_before_keyword(keyword: re.Pattern[str], clause: str) -> str:
     """Return a clause from its keyword on, or from a negation or condition before that."""
     found = keyword.search(clause)
     if found is None:
@@ -91,22 +94,24 @@ def _starting_at(keyword: re.Pattern[str], clause: str) -> str:
     return clause[(_QUALIFIER.search(clause, 0, found.start()) or found).start() :]
 
 
-def _packed(clauses: Sequence[str], fields: int, longest: int) -> tuple[str, ...]:
+def _pack_fields(clauses: Sequence[str], fields: int, max_length: int) -> tuple[str, ...]:
     """Fill the fields, breaking between clauses if possible; return nothing if they do not fit."""
     lines: list[str] = []
     for clause in clauses:
-        if lines and len((lines[-1] + clause).rstrip(_STOPS)) <= longest:
+        if lines and len((lines[-1] + clause).rstrip(_STOPS)) <= max_length:
             lines[-1] += clause
         else:
             lines.append(clause)
     for texts in (lines, ["".join(lines)]):
         bare = [each.rstrip(_STOPS) for each in texts]
-        parts = tuple(each[at : at + longest] for each in bare for at in range(0, len(each), longest))
-        if len(parts) <= fields and not any(_splits_negation(each, longest) for each in bare):
+        parts = tuple(each[at : at + max_length] for each in bare for at in range(0, len(each), max_length))
+        if len(parts) <= fields and not any(_splits_negation(each, max_length) for each in bare):
             return parts
     return ()
 
 
-def _splits_negation(line: str, longest: int) -> bool:
-    """Return whether a field would begin with what is forbidden, as in 请不要 / 处理建议：开灯."""
-    return any(each.start() // longest != (each.end() - 1) // longest for each in _NEGATED.finditer(line))
+def _splits_negation(line: str, max_length: int) -> bool:
+    """Return whether a field break would separate a negation from its verb, as in 请不要 / 开灯."""
+    return any(
+        each.start() // max_length != (each.end() - 1) // max_length for each in _NEGATED.finditer(line)
+    )

@@ -37,15 +37,15 @@ class Webhook:
             "webhook-signature": f"v1,{base64.b64encode(digest).decode()}",
         }
         answer = https.request("POST", self._settings.url, body=body, headers=headers)
-        return answer if isinstance(answer, Outcome) else _outcome_of_status(answer.status)
+        return answer if isinstance(answer, Outcome) else _classify_status(answer.status)
 
-    def problem(self) -> str:
+    def find_problem(self) -> str:
         """Return why the receiver cannot be reached, or an empty string."""
         answer = https.request("OPTIONS", self._settings.url)
         return answer.reason if isinstance(answer, Outcome) else ""
 
 
-def _outcome_of_status(status: int) -> Outcome:
+def _classify_status(status: int) -> Outcome:
     if status < HTTPStatus.MULTIPLE_CHOICES:
         return Outcome(State.ACCEPTED)
     state = State.FAILED if status < HTTPStatus.INTERNAL_SERVER_ERROR else State.UNKNOWN

@@ -17,7 +17,12 @@ from services.registry.messaging.delivery.message import (
 from services.registry.messaging.delivery.template_cache import TemplateCache
 from services.registry.messaging.delivery.tencent import Account, Tencent
 from services.registry.messaging.delivery.tencent_settings import WechatSettings, WechatTemplate
-from services.registry.messaging.delivery.wechat_fields import Field, fields_of, filled, free_texts
+from services.registry.messaging.delivery.wechat_fields import (
+    Field,
+    fill_fields,
+    fill_text_fields,
+    parse_fields,
+)
 
 _SEND, _TEMPLATES = "/cgi-bin/message/template/send", "/cgi-bin/template/get_all_private_template"
 _SAMPLE = TemplateMessage(open_id="", template="", number="1", link="", text="-", sender="-", at="00:00")
@@ -40,10 +45,12 @@ class Wechat:
         template = self._settings.templates.get(message.template)
         if template is None:
             return NO_TEMPLATE
-        fields = self._fields(template)
+        fields = self._load_fields(template)
         if isinstance(fields, Outcome):
             return fields
-        values = filled(fields or fields_of(f"{{{{{template.field}.DATA}}}}"), message, template.fixed)
+        values = fill_fields(
+            fields or parse_fields(f"{{{{{template.field}.DATA}}}}"), message, template.fixed
+        )
         body = {
             "touser": message.open_id,
             "template_id": template.template_id,
@@ -59,8 +66,8 @@ class Wechat:
     def preview(self, message: TemplateMessage) -> list[str]:
         """Return what the fields for free text would show; one field is assumed if WeChat does not answer."""
         template = self._settings.templates[message.template]
-        content = self._templates.content_for_preview(template.template_id) or "{{thing1.DATA}}"
-        return list(dict.fromkeys(free_texts(fields_of(content), message, template.fixed).values()))
+        content = self._templates.get_content_for_preview(template.template_id) or "{{thing1.DATA}}"
+        return list(dict.fromkeys(fill_text_fields(parse_fields(content), message, template.fixed).values()))
 
     def identify(self, code: str) -> str | Outcome:
         """Exchange a web authorization 网页授权 code for the user's id; empty if there is none."""
@@ -81,17 +88,17 @@ class Wechat:
         answer = self._tencent.call("/cgi-bin/user/info", openid=open_id)
         return not isinstance(answer, Outcome) and answer.get("subscribe") == 0
 
-    def problem(self) -> str:
+    def find_problem(self) -> str:
         """Return why the account or its templates cannot be used, or an empty string."""
         self._templates.expire()
-        if reason := self._tencent.problem():
+        if reason := self._tencent.find_problem():
             return reason
         found = []
         for text, template in self._settings.templates.items():
-            fields = self._fields(template)
+            fields = self._load_fields(template)
             if isinstance(fields, Outcome):
                 return fields.reason
-            values = filled(fields, _SAMPLE, template.fixed)
+            values = fill_fields(fields, _SAMPLE, template.fixed)
             if not fields:
                 found.append(f"that it has no template {template.template_id} for {text}")
             elif empty := [each.name for each in fields if each.name not in values]:
@@ -99,13 +106,13 @@ class Wechat:
                     f"that the template for {text} has fields that Qiaotou cannot fill: {', '.join(empty)} "
                     f"(choose another, or give a value, as in {text}={template.template_id}:{empty[0]}=…)"
                 )
-            elif text == WARNED and not free_texts(fields, _SAMPLE, template.fixed):
+            elif text == WARNED and not fill_text_fields(fields, _SAMPLE, template.fixed):
                 found.append(f"that the template for {text} has no field for the warning (choose another)")
         return "; ".join(found)
 
-    def _fields(self, template: WechatTemplate) -> tuple[Field, ...] | Outcome:
-        content = self._templates.content(template.template_id)
-        return content if isinstance(content, Outcome) else fields_of(content)
+    def _load_fields(self, template: WechatTemplate) -> tuple[Field, ...] | Outcome:
+        content = self._templates.get_content(template.template_id)
+        return content if isinstance(content, Outcome) else parse_fields(content)
 
     def _list_templates(self) -> dict[str, str] | Outcome:
         answer = self._tencent.call(_TEMPLATES)

@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from services.registry.messaging.delivery.message import LONGEST, Channel, TemplateMessage, fit_to_channel
+from services.registry.messaging.delivery.message import MAX_LENGTHS, Channel, TemplateMessage, fit_to_channel
 from services.registry.messaging.delivery.warning_layout import lay_out
 
 _FIELD = re.compile(r"(?P<label>[^\n{}]*)\{\{\s*(?P<name>(?P<kind>[a-z_]+?)[0-9]*)\.DATA\s*\}\}")
@@ -50,45 +50,49 @@ class Field(NamedTuple):
     kind: str
 
 
-def fields_of(content: str) -> tuple[Field, ...]:
+def parse_fields(content: str) -> tuple[Field, ...]:
     """Return the fields of a template's content."""
     return tuple(Field(**each.groupdict()) for each in _FIELD.finditer(content))
 
 
-def filled(fields: tuple[Field, ...], message: TemplateMessage, fixed: Mapping[str, str]) -> dict[str, str]:
+def fill_fields(
+    fields: tuple[Field, ...], message: TemplateMessage, fixed: Mapping[str, str]
+) -> dict[str, str]:
     """Return a value for each field that we can fill; `fixed` are those that the operator has chosen."""
-    values = free_texts(fields, message, fixed)
+    values = fill_text_fields(fields, message, fixed)
     for field in fields:
-        value = fixed.get(field.name) or _by_type(field, message)
+        value = fixed.get(field.name) or _choose_value_by_type(field, message)
         if value is None and field.kind in _TEXTS:
-            value = fit_to_channel(_by_label(field.label, message), Channel.WECHAT)
+            value = fit_to_channel(_choose_value_by_label(field.label, message), Channel.WECHAT)
         if value:
             values[field.name] = value
     return values
 
 
-def free_texts(
+def fill_text_fields(
     fields: tuple[Field, ...], message: TemplateMessage, fixed: Mapping[str, str]
 ) -> dict[str, str]:
-    """Return the values of the fields for free text: the first names the matter, the others give the news."""
+    """Return the values of the free-text fields. The first has the subject, and the others the news."""
     free = [
         each
         for each in fields
-        if each.kind in _TEXTS and not fixed.get(each.name) and not _by_label(each.label, message)
+        if each.kind in _TEXTS
+        and not fixed.get(each.name)
+        and not _choose_value_by_label(each.label, message)
     ]
-    texts, rest = [message.subject] if message.subject else [], _news_of(message)
+    texts, rest = [message.subject] if message.subject else [], _describe_news(message)
     if message.warning:
         # WeChat may hide the opening and closing lines of an old template, so they are filled last.
         free.sort(key=lambda each: each.kind in _FRAME)
         room = sum(each.kind not in _FRAME for each in free) or len(free)
         warning = message.warning.replace(message.subject, "")
-        texts += lay_out(warning, fields=max(room - len(texts), 0), longest=LONGEST[Channel.WECHAT])
+        texts += lay_out(warning, fields=max(room - len(texts), 0), max_length=MAX_LENGTHS[Channel.WECHAT])
         rest = "详情请点开查看"
     words = iter(texts)
     return {each.name: text for each in free if (text := fit_to_channel(next(words, rest), Channel.WECHAT))}
 
 
-def _by_type(field: Field, message: TemplateMessage) -> str | None:
+def _choose_value_by_type(field: Field, message: TemplateMessage) -> str | None:
     match field.kind:
         case "character_string":
             return message.number if _CODE.fullmatch(message.number) else "-"
@@ -97,24 +101,24 @@ def _by_type(field: Field, message: TemplateMessage) -> str | None:
         case "time" | "date":
             return None if _LATER.search(field.label) else message.at
         case "phrase":
-            return _state_of(message)
+            return _describe_state(message)
     return None
 
 
-def _by_label(label: str, message: TemplateMessage) -> str:
+def _choose_value_by_label(label: str, message: TemplateMessage) -> str:
     if _ASKS_FOR_STATE.search(label):
-        return _state_of(message)
+        return _describe_state(message)
     if _ASKS_FOR_NUMBER.search(label):
         return message.number.partition("-")[2]
     return message.sender if _ASKS_FOR_SENDER.search(label) else ""
 
 
-def _news_of(message: TemplateMessage) -> str:
+def _describe_news(message: TemplateMessage) -> str:
     # A field holds too little for several texts, so the evening's digest says how many there are.
     if message.template == "daily":
         return f"您关心的事今天有{message.number}条新进展"
     return message.text or message.number
 
 
-def _state_of(message: TemplateMessage) -> str:
+def _describe_state(message: TemplateMessage) -> str:
     return _STATES.get(message.template, "请查看")

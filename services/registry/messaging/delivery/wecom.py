@@ -54,6 +54,6 @@ class Wecom:
             return "" if answer.state is State.FAILED else answer
         return str(answer.get("userid", ""))
 
-    def problem(self) -> str:
+    def find_problem(self) -> str:
         """Return why the app cannot be used, or an empty string."""
-        return self._tencent.problem()
+        return self._tencent.find_problem()

@@ -20,7 +20,7 @@ from services.registry.messaging.delivery.message import (
     WebhookMessage,
     fit_to_channel,
 )
-from services.registry.messaging.delivery.sms_variables import as_variable, cleaned
+from services.registry.messaging.delivery.sms_variables import fit_to_variable, remove_forbidden
 
 Contacts = Mapping[Channel, str]
 
@@ -67,7 +67,7 @@ def compose(notice: Notice, contacts: Contacts, config: ChannelConfig) -> Compos
 def compose_all(notice: Notice, contacts: Contacts, config: ChannelConfig) -> list[ComposedMessage]:
     """Return the messages to send now: one on every channel if the notice is urgent, else at most one.
 
-    That a vendor accepts a message does not mean that it wakes anybody.
+    An urgent notice uses every channel, because a message that a vendor accepts may still wake nobody.
     """
     notices = [replace(notice, channels=(each,)) for each in notice.channels] if notice.urgent else [notice]
     return [found for each in notices if (found := compose(each, contacts, config))]
@@ -83,8 +83,8 @@ def _format_for_channel(
     match channel:
         case Channel.SMS:
             mailing = notice.announcement_id and uuid5(notice.announcement_id, notice.template)
-            values = _template_values(notice, by_subject=by_subject)
-            warning = cleaned(notice.text_zh) if notice.template == WARNED else ""
+            values = _build_template_values(notice, by_subject=by_subject)
+            warning = remove_forbidden(notice.text_zh) if notice.template == WARNED else ""
             return TextMessage(
                 phone=contact, template=notice.template, values=values, mailing=mailing, warning=warning
             )
@@ -121,17 +121,17 @@ def _format_for_channel(
             return Email(address=contact, subject=subject, text=f"{text}\n")
 
 
-def _template_values(notice: Notice, *, by_subject: bool) -> dict[str, str]:
+def _build_template_values(notice: Notice, *, by_subject: bool) -> dict[str, str]:
     """Return the variables of an SMS template; case numbers drop the district prefix to fit."""
     if notice.announcement_id is not None:
-        return {"text": as_variable(notice.text_zh, is_warning=notice.template == WARNED)}
+        return {"text": fit_to_variable(notice.text_zh, is_warning=notice.template == WARNED)}
     district, _, rest = notice.number.partition("-")
     if by_subject:
-        return {"subject": as_variable(notice.subject_zh) or rest or district}
+        return {"subject": fit_to_variable(notice.subject_zh) or rest or district}
     return {"number": rest or district} if notice.number else {}
 
 
-def sample_announcement(
+def compose_sample_announcement(
     text: str, channel: Channel, contact: str, config: ChannelConfig, *, danger: bool
 ) -> Content | None:
     """Return what an announcement would be on a channel, or None if that has no template for it."""

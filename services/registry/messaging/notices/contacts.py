@@ -9,13 +9,13 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from contracts.registry.events import Reach
-from services.registry.messaging.delivery.contact_repository import contacts_in
+from services.registry.messaging.delivery.contact_repository import iter_contacts
 from services.registry.messaging.delivery.message import Channel
 from services.registry.residents.people.caller import SIGNED_IN
 from services.registry.residents.people.caller_repository import Callers
 from services.registry.residents.people.repository import PersonStore
 
-# Whoever is reached by other channels than notify was told.
+# The persons whose channels differ from those last published to notify.
 _CHANGED = sa.text("""
 WITH own AS (
     SELECT person_id, 'sms' AS channel FROM person WHERE phone IS NOT NULL AND died_on IS NULL
@@ -34,7 +34,7 @@ FROM present FULL JOIN reach USING (person_id)
 WHERE coalesce(present.channels, '[]') <> coalesce(reach.channels, '[]')
 LIMIT :limit
 """)
-_TELL = sa.text("""
+_SAVE_REACH = sa.text("""
 INSERT INTO reach (person_id, version, channels)
 SELECT person_id, version, channels
 FROM json_to_recordset(CAST(:rows AS json)) AS told (person_id uuid, version integer, channels jsonb)
@@ -45,10 +45,10 @@ _ANYBODY = sa.text("SELECT EXISTS (SELECT FROM reach)")
 _LOCK_KEY = 0x51_71_A0_20
 
 
-def contacts_of(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, dict[Channel, str]]:
+def load_contacts(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, dict[Channel, str]]:
     """Return each person's address by channel, leaving out those who have died."""
     found: dict[UUID, dict[Channel, str]] = defaultdict(dict)
-    for account_id, channel, address in contacts_in(connection, person_ids):
+    for account_id, channel, address in iter_contacts(connection, person_ids):
         found[account_id][channel] = address
         if channel is Channel.EMAIL:
             found[account_id][Channel.WEBHOOK] = f"mailto:{address}"
@@ -74,12 +74,12 @@ def record_reach_changes(
         return ()
     if not channels and not connection.scalar(_ANYBODY):
         return ()
-    given = {"channels": [each.value for each in channels], "guest": SIGNED_IN, "limit": limit}
-    rows = connection.execute(_CHANGED, given)
+    params = {"channels": [each.value for each in channels], "guest": SIGNED_IN, "limit": limit}
+    rows = connection.execute(_CHANGED, params)
     found = tuple(
         Reach(person_id=row[0], version=row[1], channels=msgspec.convert(row[2], tuple[Channel, ...]))
         for row in rows
     )
     if found:
-        connection.execute(_TELL, {"rows": msgspec.json.encode(found).decode()})
+        connection.execute(_SAVE_REACH, {"rows": msgspec.json.encode(found).decode()})
     return found

@@ -18,17 +18,17 @@ from services.registry import metrics
 from services.registry.messaging.announcements.repository import AnnouncementStore
 from services.registry.messaging.delivery.message import ANNOUNCED, WARNED, Channel, Delivery
 from services.registry.messaging.delivery.repository import ChannelChoices, Deliveries
-from services.registry.messaging.delivery.settings import delivery_settings
+from services.registry.messaging.delivery.settings import get_delivery_settings
 from services.registry.messaging.notices.composing import ChannelConfig, compose_all
-from services.registry.messaging.notices.contacts import contacts_of, record_reach_changes
-from services.registry.places.district.district import signature_of
-from services.registry.places.district.repository import district_of
-from services.registry.residents.people.phone_changes import unconfirmed_since
-from services.registry.residents.people.settings import person_settings
+from services.registry.messaging.notices.contacts import load_contacts, record_reach_changes
+from services.registry.places.district.district import format_signature
+from services.registry.places.district.repository import load_district
+from services.registry.residents.people.phone_changes import find_unconfirmed
+from services.registry.residents.people.settings import get_person_settings
 
-# Nobody needs yesterday's news twice over: after that it stays in the list of messages.
+# After this time a message is no longer sent. It stays in the person's list of messages.
 LIFETIME = timedelta(days=1)
-PERSONS_AT_ONCE = 1000
+PERSON_BATCH_SIZE = 1000
 _NAMING_THE_DISTRICT = frozenset({Channel.EMAIL, Channel.WECHAT, Channel.WECOM, Channel.WEBHOOK})
 
 
@@ -45,15 +45,17 @@ def send_by_fallback(failed: Sequence[Notice], uow: UnitOfWork, *, unreached: Se
 
 
 def _queue_deliveries(notices: Sequence[Notice], uow: UnitOfWork) -> None:
-    contacts = contacts_of(uow.connection, {each.person_id for each in notices})
-    can, deliveries = channel_config(uow), uow.store(Deliveries)
-    for notice in _with_announcement_texts(_without_earlier_secrets(notices, uow), uow):
+    contacts = load_contacts(uow.connection, {each.person_id for each in notices})
+    can, deliveries = load_channel_config(uow), uow.store(Deliveries)
+    for notice in _add_announcement_texts(_filter_for_unconfirmed_phones(notices, uow), uow):
         messages = compose_all(notice, contacts.get(notice.person_id, {}), can)
         if not messages:
             uow.after_commit(metrics.DELIVERIES.labels("none", "unreachable").inc)
         for each in messages:
             delivery = Delivery(
-                delivery_id=_delivery_id(notice, each.channel, contacts[notice.person_id][each.channel]),
+                delivery_id=_derive_delivery_id(
+                    notice, each.channel, contacts[notice.person_id][each.channel]
+                ),
                 content=each.content,
                 lifetime=LIFETIME,
                 notice=each.notice,
@@ -61,9 +63,9 @@ def _queue_deliveries(notices: Sequence[Notice], uow: UnitOfWork) -> None:
             deliveries.append(delivery)
 
 
-def _without_earlier_secrets(notices: Sequence[Notice], uow: UnitOfWork) -> list[Notice]:
-    """Leave out news of confidential reports that are older than their recipient's unconfirmed number."""
-    changed = unconfirmed_since(uow.connection, {each.person_id for each in notices if each.secret_since})
+def _filter_for_unconfirmed_phones(notices: Sequence[Notice], uow: UnitOfWork) -> list[Notice]:
+    """Drop notices about confidential reports that predate the recipient's unconfirmed phone number."""
+    changed = find_unconfirmed(uow.connection, {each.person_id for each in notices if each.secret_since})
     return [
         each
         for each in notices
@@ -73,23 +75,23 @@ def _without_earlier_secrets(notices: Sequence[Notice], uow: UnitOfWork) -> list
     ]
 
 
-def delivery_ids(notice: Notice) -> list[UUID]:
+def list_delivery_ids(notice: Notice) -> list[UUID]:
     """Return the ids of a notice's deliveries on all channels.
 
     The list is empty for an announcement, because its recipients can share a delivery.
     """
-    return [] if notice.announcement_id else [_delivery_id(notice, channel, "") for channel in Channel]
+    return [] if notice.announcement_id else [_derive_delivery_id(notice, channel, "") for channel in Channel]
 
 
-def _delivery_id(notice: Notice, channel: Channel, contact: str) -> UUID:
+def _derive_delivery_id(notice: Notice, channel: Channel, contact: str) -> UUID:
     """Derive a delivery id, so that repeats and announcements to a shared phone are sent once."""
     if notice.announcement_id is None:
         return uuid5(notice.notice_id, channel.value)
-    unnamed = person_settings().vault.index(contact, column="delivery").hex()
+    unnamed = get_person_settings().vault.index(contact, column="delivery").hex()
     return uuid5(notice.announcement_id, f"{notice.template} {channel} {unnamed}")
 
 
-def _with_announcement_texts(notices: Sequence[Notice], uow: UnitOfWork) -> Iterator[Notice]:
+def _add_announcement_texts(notices: Sequence[Notice], uow: UnitOfWork) -> Iterator[Notice]:
     """Yield the notices with the text of their announcement, and the channels that it may use.
 
     For an announcement that has ended, only the all-clear notices are yielded.
@@ -119,32 +121,32 @@ def publish_reach_changes(database: Database) -> int:
     while True:
         context = Context.for_system()
         with database.writing(context) as uow:
-            persons = record_reach_changes(uow.connection, _usable_channels(), limit=PERSONS_AT_ONCE)
+            persons = record_reach_changes(uow.connection, _list_usable_channels(), limit=PERSON_BATCH_SIZE)
             if persons:
                 batch = str(uuid7())
                 event = ReachChanged(persons=persons)
                 uow.outbox.event(event, subject=f"reach:{batch}", sequence=1, ordering_key=batch)
         total += len(persons)
-        if len(persons) < PERSONS_AT_ONCE:
+        if len(persons) < PERSON_BATCH_SIZE:
             return total
 
 
-def channel_config(uow: UnitOfWork) -> ChannelConfig:
-    """Return what composing needs to know of this cell."""
-    settings = delivery_settings()
-    channels = _usable_channels()
+def load_channel_config(uow: UnitOfWork) -> ChannelConfig:
+    """Load the settings and the district's details that are needed to compose messages."""
+    settings = get_delivery_settings()
+    channels = _list_usable_channels()
     config = ChannelConfig(channels, settings.approved, settings.by_subject, settings.site)
     if _NAMING_THE_DISTRICT.isdisjoint(channels):
         return config
-    district = district_of(uow.connection)
+    district = load_district(uow.connection)
     now = uow.now.astimezone(OFFICE_HOURS.zone)
     time = f"{now.year}年{now.month}月{now.day}日 {now:%H:%M}"
-    return config._replace(signature=signature_of(district), district=district.name_zh, time=time)
+    return config._replace(signature=format_signature(district), district=district.name_zh, time=time)
 
 
-def _usable_channels() -> tuple[Channel, ...]:
+def _list_usable_channels() -> tuple[Channel, ...]:
     """Return the configured channels that can send notify's messages."""
-    settings = delivery_settings()
+    settings = get_delivery_settings()
     return tuple(each for each in settings.channels if settings.approved.get(each, True))
 
 

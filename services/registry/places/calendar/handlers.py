@@ -9,7 +9,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.working_calendar import Year
 from contracts.registry.events import CalendarPublished
 from services.registry import metrics
-from services.registry.places.calendar.repository import YearStore, unpublished_years
+from services.registry.places.calendar.repository import YearStore, list_unpublished_years
 from services.registry.places.organisation.repository import lock_definitions
 
 
@@ -19,9 +19,7 @@ def publish_year(year: Year, uow: UnitOfWork) -> bool:
     Existing due dates do not change: each is stored with the version of the calendar that it was computed
     with.
     """
-    return uow.store(YearStore).define(
-        year.year, year, _calendar_event(year), subject=f"calendar:{year.year}"
-    )
+    return uow.store(YearStore).define(year.year, year, _build_event(year), subject=f"calendar:{year.year}")
 
 
 def fill_year(year: Year, uow: UnitOfWork) -> bool:
@@ -40,15 +38,15 @@ def load_years(database: Database, years: Iterable[Year]) -> list[Year]:
 
     An official calendar is never replaced by a provisional calendar.
     """
-    given = list(years)
+    loaded = list(years)
     context = Context.for_system()
     with database.writing(context) as uow:
         lock_definitions(uow.connection)
-        uow.store(YearStore).prefetch(each.year for each in given)
-        return [each for each in given if (fill_year if each.provisional else publish_year)(each, uow)]
+        uow.store(YearStore).prefetch(each.year for each in loaded)
+        return [each for each in loaded if (fill_year if each.provisional else publish_year)(each, uow)]
 
 
-def _calendar_event(year: Year) -> CalendarPublished:
+def _build_event(year: Year) -> CalendarPublished:
     return CalendarPublished(
         year=year.year,
         version=year.version,
@@ -59,7 +57,7 @@ def _calendar_event(year: Year) -> CalendarPublished:
 
 
 def measure_unpublished(database: Database) -> None:
-    """Update the gauge by which operators are reminded of the notice; a demo has nobody to remind."""
+    """Update the gauge that reminds operators to load the holiday notice. Demo cells skip it."""
     if Settings.from_env().mode == "production":
         with database.reading() as connection:
-            metrics.UNPUBLISHED_YEARS.set(len(unpublished_years(connection)))
+            metrics.UNPUBLISHED_YEARS.set(len(list_unpublished_years(connection)))

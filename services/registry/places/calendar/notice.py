@@ -17,10 +17,10 @@ from chassis.tables.reader import Line, read
 from chassis.tables.text_file import decode
 from chassis.tables.values import parse_day
 from chassis.working_calendar import Year, is_weekend
-from services.registry.places.calendar.notice_text import UnreadableYearError, days_of_notice, is_notice
+from services.registry.places.calendar.notice_text import UnreadableYearError, is_notice, parse_notice_text
 from services.registry.places.organisation.errors import UnreadableCellError, UnreadableTableError
 
-_MOST_DAYS, _LARGEST_BYTES = 1_000, 1024 * 1024
+_MAX_DAYS, _MAX_BYTES = 1_000, 1024 * 1024
 _LAYOUT = Layout(
     {"date": ("日期",), "works": ("是否上班", "上班", "是否工作日", "工作日")}, needed=("date", "works")
 )
@@ -34,29 +34,32 @@ _TAG = re.compile(r"<[^<>]*>")
 
 
 class HolidayNotice(NamedTuple):
-    """Days, and whether each is worked. They are of one year, or of the December before it."""
+    """The days that a notice names, and whether each is a working day.
+
+    They lie in one year, or in the December before it.
+    """
 
     year: int
     days: Mapping[date, bool]
 
     @property
     def is_whole(self) -> bool:
-        """Whether it has the holidays of the whole year, so that a day which it does not name is ordinary."""
+        """Whether the notice covers the whole year, so that every day that it does not name is ordinary."""
         return (
             len({day.month for day, works in self.days.items() if not works} - {_DECEMBER})
             >= _MONTHS_OF_A_WHOLE
         )
 
 
-def notice_of(content: bytes) -> HolidayNotice:
-    """Read a notice: its words as text, web page or Word file, or a table with `date` and `works`.
+def parse_notice(content: bytes) -> HolidayNotice:
+    """Parse a notice from a text, a web page, a Word file, or a table with `date` and `works`.
 
     Raises: ReferenceDataError.
     """
     if content.startswith(b"%PDF"):
         raise UnreadableYearError("the notice", "notice_is_pdf")
-    text = _words_of(content)
-    notice = HolidayNotice(*days_of_notice(text)) if is_notice(text) else _notice_of_table(content)
+    text = _extract_text(content)
+    notice = HolidayNotice(*parse_notice_text(text)) if is_notice(text) else _parse_table(content)
     first, last = date(notice.year - 1, _DECEMBER, 1), date(notice.year, _DECEMBER, 31)
     if not all(first <= day <= last for day in notice.days):
         raise UnreadableYearError(str(sorted({day.year for day in notice.days})), "not_one_year")
@@ -65,18 +68,18 @@ def notice_of(content: bytes) -> HolidayNotice:
     return notice
 
 
-def years_after(notice: HolidayNotice, known: Callable[[int], Year]) -> list[Year]:
-    """Return the years that a notice names days of, its own last.
+def apply_notice(notice: HolidayNotice, known: Callable[[int], Year]) -> list[Year]:
+    """Apply a notice to the known years, and return those that it touches, its own year last.
 
-    A partial notice changes only its days. A whole one replaces its year up to November: December belongs
-    to the next notice.
+    A partial notice changes only the days that it names. A whole one replaces its year up to November,
+    because December belongs to the next notice.
     """
     years = []
     for number in sorted({notice.year, *(day.year for day in notice.days)}):
         before, is_own = known(number), number == notice.year
         days = {
             day: works
-            for day, works in _unusual_days(before).items()
+            for day, works in _list_exceptional_days(before).items()
             if not (is_own and notice.is_whole) or day.month == _DECEMBER
         } | {day: works for day, works in notice.days.items() if day.year == number}
         years.append(
@@ -92,37 +95,37 @@ def years_after(notice: HolidayNotice, known: Callable[[int], Year]) -> list[Yea
     return years
 
 
-def changed_days(years: Sequence[Year], known: Callable[[int], Year]) -> dict[date, bool]:
+def list_changed_days(years: Sequence[Year], known: Callable[[int], Year]) -> dict[date, bool]:
     """Return the days on which years differ from those known, in order, and whether they are now worked."""
     changed = {}
     for year in years:
-        now = _unusual_days(year)
-        for day in sorted(now.keys() ^ _unusual_days(known(year.year)).keys()):
+        now = _list_exceptional_days(year)
+        for day in sorted(now.keys() ^ _list_exceptional_days(known(year.year)).keys()):
             changed[day] = now.get(day, not is_weekend(day))
     return changed
 
 
-def _unusual_days(year: Year) -> dict[date, bool]:
+def _list_exceptional_days(year: Year) -> dict[date, bool]:
     return dict.fromkeys(year.holidays, False) | dict.fromkeys(year.working_weekends, True)
 
 
-def _words_of(content: bytes) -> str:
+def _extract_text(content: bytes) -> str:
     """Return the text of a file without its markup; empty if it is of another kind, or too large."""
-    if len(content) > _LARGEST_BYTES:
+    if len(content) > _MAX_BYTES:
         return ""
     with (
         suppress(zipfile.BadZipFile, KeyError, zlib.error, RuntimeError, EOFError),
         zipfile.ZipFile(io.BytesIO(content)) as word,
         word.open("word/document.xml") as document,
     ):
-        content = document.read(_LARGEST_BYTES)
+        content = document.read(_MAX_BYTES)
     try:
         return html.unescape(_TAG.sub("", decode(content)))
     except InvalidFile:
         return ""
 
 
-def _notice_of_table(content: bytes) -> HolidayNotice:
+def _parse_table(content: bytes) -> HolidayNotice:
     lines, days = _read_lines(content), {}
     for line in lines:
         day, works = _parse_date(line), _WORKS.get(compact(line.text("works") or "").lower())
@@ -136,7 +139,7 @@ def _notice_of_table(content: bytes) -> HolidayNotice:
 
 def _read_lines(content: bytes) -> list[Line]:
     try:
-        return read(content, _LAYOUT, max_rows=_MOST_DAYS, max_bytes=_LARGEST_BYTES).lines
+        return read(content, _LAYOUT, max_rows=_MAX_DAYS, max_bytes=_MAX_BYTES).lines
     except InvalidFile as error:
         raise UnreadableTableError("the table", error) from error
 

@@ -17,7 +17,7 @@ _CLAUSE = re.compile(
 _HOLIDAY = re.compile(r"[一二三四五六七八]、(?=[^:。]{2,12}:)")
 _ASIDE = re.compile(r"\([^()]{0,40}\)")
 _YEAR = re.compile(r"(?:关于|现将)\D{0,4}((?:19|2[01])\d\d)年")
-_DECEMBER, _LONGEST_DAYS = 12, 15
+_DECEMBER, _MAX_SPAN_DAYS = 12, 15
 
 
 class UnreadableYearError(ReferenceDataError):
@@ -25,16 +25,16 @@ class UnreadableYearError(ReferenceDataError):
 
 
 def is_notice(text: str) -> bool:
-    """Return whether a text says in words which days are off."""
-    return "日放假" in _plain(text)
+    """Return whether a text is a holiday notice in prose."""
+    return "日放假" in _simplify(text)
 
 
-def days_of_notice(text: str) -> tuple[int, dict[date, bool]]:
+def parse_notice_text(text: str) -> tuple[int, dict[date, bool]]:
     """Return the year of a notice, and for each day that it names whether it is worked.
 
     Raises: UnreadableYearError, also if a single holiday is not understood.
     """
-    text = _plain(text)
+    text = _simplify(text)
     title = _YEAR.search(text)
     if title is None:
         raise UnreadableYearError("the notice", "notice_without_year")
@@ -45,11 +45,11 @@ def days_of_notice(text: str) -> tuple[int, dict[date, bool]]:
         if position and not clauses:
             raise UnreadableYearError("the notice", "notice_unclear", words=part[:30])
         for clause in clauses:
-            days |= dict.fromkeys(_days_of_clause(clause, year), clause["verb"] == "上班")
+            days |= dict.fromkeys(_parse_clause(clause, year), clause["verb"] == "上班")
     return year, days
 
 
-def _plain(text: str) -> str:
+def _simplify(text: str) -> str:
     """Return a text without spaces, invisible marks and asides such as （周四）."""
     visible = (
         each for each in unicodedata.normalize("NFKC", text) if unicodedata.category(each)[0] not in "CZ"
@@ -57,9 +57,9 @@ def _plain(text: str) -> str:
     return _ASIDE.sub("", "".join(visible))
 
 
-def _days_of_clause(clause: re.Match[str], year: int) -> list[date]:
+def _parse_clause(clause: re.Match[str], year: int) -> list[date]:
     try:
-        days = list(_days(clause["days"], year))
+        days = list(_parse_days(clause["days"], year))
     except ValueError:
         days = []
     if not days or len(days) != int(clause["count"] or len(days)):
@@ -67,8 +67,11 @@ def _days_of_clause(clause: re.Match[str], year: int) -> list[date]:
     return days
 
 
-def _days(words: str, year: int) -> Iterator[date]:
-    """Yield the days of spans; a day without a month has the one before it. Raises: ValueError."""
+def _parse_days(words: str, year: int) -> Iterator[date]:
+    """Yield every day of the date ranges in a text. A day without a month is in the month named before it.
+
+    Raises: ValueError.
+    """
     month = 0
     for span in _SPAN.finditer(words):
         ends = []
@@ -77,6 +80,6 @@ def _days(words: str, year: int) -> Iterator[date]:
                 month = int(named_month or month)
                 ends.append(date(int(named_year or year - (month == _DECEMBER)), month, int(day)))
         length = (ends[-1] - ends[0]).days + 1
-        if not 0 < length <= _LONGEST_DAYS:
+        if not 0 < length <= _MAX_SPAN_DAYS:
             raise ValueError(span[0])
         yield from (ends[0] + timedelta(days=each) for each in range(length))

@@ -24,14 +24,14 @@ class UnpublishedYearError(ReferenceDataError):
     """The year has not been published yet, or the package does not contain it."""
 
 
-def known_years() -> list[Year]:
+def list_known_years() -> list[Year]:
     """Return every year in chinesecalendar, and the next ten as provisional ones."""
     known = sorted({day.year for day in chinese_calendar.holidays})
-    ahead = (provisional_year(known[-1] + n) for n in range(1, YEARS_AHEAD + 1))
-    return [*map(_year_from_package, known), *ahead]
+    ahead = (build_provisional_year(known[-1] + n) for n in range(1, YEARS_AHEAD + 1))
+    return [*map(_read_year_from_package, known), *ahead]
 
 
-def provisional_year(year: int) -> Year:
+def build_provisional_year(year: int) -> Year:
     """Return a year with its statutory holidays, and with the notice if the package holidays has it.
 
     全国年节及纪念日放假办法, as amended from 2025, gives 13 days (article 2), and a working day off for each
@@ -46,14 +46,14 @@ def provisional_year(year: int) -> Year:
     )
 
 
-def published_year(year: int) -> Year:
+def load_published_year(year: int) -> Year:
     """Return one year from chinesecalendar. Raises: UnpublishedYearError."""
     if not any(day.year == year for day in chinese_calendar.holidays):
         raise UnpublishedYearError(str(year), "year_unpublished")
-    return _year_from_package(year)
+    return _read_year_from_package(year)
 
 
-def _year_from_package(year: int) -> Year:
+def _read_year_from_package(year: int) -> Year:
     return _build_year(
         year,
         off=(day for day in chinese_calendar.holidays if day.year == year),

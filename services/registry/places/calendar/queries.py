@@ -11,24 +11,24 @@ from chassis.working_calendar import Calendar, Year
 from chassis.working_time import count_working_days
 from contracts.registry.queries.reference import GetCalendarYear, GetTime
 from contracts.registry.views.reference import CalendarView
-from services.registry.places.calendar.published import provisional_year
-from services.registry.places.calendar.repository import district_hours, find_year
+from services.registry.places.calendar.published import build_provisional_year
+from services.registry.places.calendar.repository import find_working_hours, find_year
 
 _YEARS = range(1949, 2200)
 
 
-def calendar_year(database: Database, query: GetCalendarYear) -> CalendarView:
+def get_calendar_year(database: Database, query: GetCalendarYear) -> CalendarView:
     """Return a year's working days; an unpublished year is returned as provisional. Raises: NotFound."""
     year = query.year
     if year not in _YEARS:
         raise NotFound
     with database.reading() as connection:
-        found = find_year(connection, year) or provisional_year(year)
-        hours = district_hours(connection)
-    return view(found, hours=hours)
+        found = find_year(connection, year) or build_provisional_year(year)
+        hours = find_working_hours(connection)
+    return build_year_view(found, hours=hours)
 
 
-def view(found: Year, *, hours: str | None) -> CalendarView:
+def build_year_view(found: Year, *, hours: str | None) -> CalendarView:
     """Return a year as the API shows it, with the working hours that the district has set, if any."""
     year = found.year
     days = count_working_days(date(year, 1, 1), date(year, 12, 31), Calendar.of([found]))
@@ -43,10 +43,10 @@ def view(found: Year, *, hours: str | None) -> CalendarView:
     )
 
 
-def system_time(database: Database, _query: GetTime) -> datetime:
+def get_system_time(database: Database, _query: GetTime) -> datetime:
     """Return the time on the cell clock, which all business rules use."""
     with database.reading() as connection:
         return cell_now(connection)
 
 
-QUERIES = (answer_anyone(GetCalendarYear, calendar_year), answer_anyone(GetTime, system_time))
+QUERIES = (answer_anyone(GetCalendarYear, get_calendar_year), answer_anyone(GetTime, get_system_time))

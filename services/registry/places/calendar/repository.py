@@ -46,19 +46,19 @@ def find_year(connection: Connection, year: int) -> Year | None:
     return None if known is None else known.value
 
 
-def all_years(connection: Connection) -> list[Year]:
+def list_years(connection: Connection) -> list[Year]:
     """Return every published year in order."""
     return [known.value for known in YearStore.read(connection, "ORDER BY year", {})]
 
 
-def district_hours(connection: Connection) -> str | None:
+def find_working_hours(connection: Connection) -> str | None:
     """Return the working hours that the district has set, or None."""
     found = WorkingHoursStore.read(connection, "", {})
     return found[0].value.hours if found else None
 
 
-def unpublished_years(connection: Connection) -> list[int]:
+def list_unpublished_years(connection: Connection) -> list[int]:
     """Return the unpublished years among the current year and, from December on, the next year."""
-    settled = {each.year for each in all_years(connection) if not each.provisional}
+    settled = {each.year for each in list_years(connection) if not each.provisional}
     today = local_day(cell_now(connection))
     return [year for year in range(today.year, today.year + 1 + today.month // 12) if year not in settled]

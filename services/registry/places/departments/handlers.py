@@ -28,27 +28,27 @@ from contracts.registry.views.reference import (
 )
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
-from services.registry.places.departments.codes import code_for
-from services.registry.places.departments.names import department_like
-from services.registry.places.departments.remits import categories_for, check_remit, supervised_by
+from services.registry.places.departments.codes import make_code
+from services.registry.places.departments.names import find_similar_department
+from services.registry.places.departments.remits import check_remit, list_allowed_categories, list_supervised
 from services.registry.places.organisation.category import Category
-from services.registry.places.organisation.department import LONGEST_NAME, Department
+from services.registry.places.organisation.department import MAX_NAME_LENGTH, Department
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.repository import (
     CategoryStore,
     DepartmentStore,
-    all_categories,
-    all_departments,
+    list_all_categories,
+    list_all_departments,
     lock_definitions,
 )
-from services.registry.places.organisation.version import Version, in_force_on
+from services.registry.places.organisation.version import Version, find_in_force
 from services.registry.places.organisation.version_repository import (
     Versions,
-    all_versions,
-    current_definitions,
+    list_versions,
+    load_current_definitions,
 )
 from services.registry.places.reference.draft import Draft
-from services.registry.places.reference.errors import UnfitReference
+from services.registry.places.reference.errors import InvalidReference
 from services.wording import is_words
 
 # The guidance centre and the communities get orders that no category gives them.
@@ -57,44 +57,47 @@ _SANDBOX = "SBX"
 
 
 def add(command: asks.AddDepartment, uow: UnitOfWork) -> DepartmentView:
-    """Add a department without a queue. Raises: Forbidden, Invalid, UnfitReference."""
+    """Add a department without a queue. Raises: Forbidden, Invalid, InvalidReference."""
     _authorize(uow)
-    name, known = command.name_zh.strip(), uow.store(DepartmentStore).all()
+    name, known = command.name_zh.strip(), uow.store(DepartmentStore).load_all()
     names = {"name_zh": name, "name_en": (command.name_en or "").strip() or name}
     for field, text in names.items():
-        if not is_words(text, LONGEST_NAME):
+        if not is_words(text, MAX_NAME_LENGTH):
             raise Invalid(field=field, reason="length")
     for each in known.values():
         if compact(each.name_zh) == compact(name):
             if each.removed:
-                raise UnfitReference.because(ReferenceDataError(each.name_zh, "department_was_removed"))
-            raise UnfitReference.because(ReferenceDataError(each.name_zh, "department_named"))
-    if not command.distinct and (like := department_like(name, known.values())):
+                raise InvalidReference.from_error(ReferenceDataError(each.name_zh, "department_was_removed"))
+            raise InvalidReference.from_error(ReferenceDataError(each.name_zh, "department_named"))
+    if not command.distinct and (like := find_similar_department(name, known.values())):
         if like.removed:
-            raise UnfitReference.because(
+            raise InvalidReference.from_error(
                 ReferenceDataError(name, "like_removed_department", like=like.name_zh)
             )
-        raise UnfitReference.because(ReferenceDataError(name, "like_department", like=like.name_zh))
-    new = Department(code=code_for(name, known), name_zh=name, name_en=names["name_en"], browser_only=True)
+        raise InvalidReference.from_error(ReferenceDataError(name, "like_department", like=like.name_zh))
+    new = Department(code=make_code(name, known), name_zh=name, name_en=names["name_en"], browser_only=True)
     Draft(uow, local_day(uow.now)).save_department(new)
-    return _view_of(new)
+    return _build_view(new)
 
 
 def remove(command: asks.RemoveDepartment, uow: UnitOfWork) -> DepartmentView:
-    """Remove a department. Raises: Forbidden, UnknownDepartment, UnfitReference."""
+    """Remove a department. Raises: Forbidden, UnknownDepartment, InvalidReference."""
     _authorize(uow)
     check_removable(command.code, uow, open_orders=command.open_orders)
-    return _view_of(set_standing(command.code, uow, removed=True))
+    return _build_view(set_standing(command.code, uow, removed=True))
 
 
 def restore(command: asks.RestoreDepartment, uow: UnitOfWork) -> DepartmentView:
-    """Bring back a department. Raises: Forbidden, UnknownDepartment."""
+    """Restore a removed department. Raises: Forbidden, UnknownDepartment."""
     _authorize(uow)
-    return _view_of(set_standing(command.code, uow, removed=False))
+    return _build_view(set_standing(command.code, uow, removed=False))
 
 
 def set_remit(command: asks.SetDepartmentRemit, uow: UnitOfWork) -> DepartmentView:
-    """Limit a department to its places, or end that. Raises: Forbidden, UnknownDepartment, UnfitReference."""
+    """Limit a department to some places, or remove that limit.
+
+    Raises: Forbidden, UnknownDepartment, InvalidReference.
+    """
     _authorize(uow)
     new, today = replace(_load(command.code, uow), remit=command.remit), local_day(uow.now)
     if new.removed or new.code == _SANDBOX:
@@ -104,43 +107,50 @@ def set_remit(command: asks.SetDepartmentRemit, uow: UnitOfWork) -> DepartmentVi
         # The rest of the district has to do without it.
         check_removable(new.code, uow, open_orders=0)
         try:
-            check_remit(new.code, new.remit, current_definitions(uow), today)
+            check_remit(new.code, new.remit, load_current_definitions(uow), today)
         except ReferenceDataError as error:
-            raise UnfitReference.because(error) from error
+            raise InvalidReference.from_error(error) from error
     Draft(uow, today).save_department(new)
-    return _view_of(new)
+    return _build_view(new)
 
 
 def move_categories(command: asks.MoveCategories, uow: UnitOfWork) -> ReferenceChanges:
-    """Give a department's categories to another. Raises: Forbidden, UnknownDepartment, UnfitReference."""
+    """Give a department's categories to another. Raises: Forbidden, UnknownDepartment, InvalidReference."""
     _authorize(uow)
     _load(command.code, uow)
     if _load(command.department, uow).removed or command.department in {command.code, _SANDBOX}:
         raise UnknownDepartment(department=command.department)
-    versions, present = uow.store(Versions), uow.store(CategoryStore).all()
+    versions, present = uow.store(Versions), uow.store(CategoryStore).load_all()
     changes: list[ReferenceChange] = []
-    for day in _days_of_change(versions.all(), local_day(uow.now)):
-        named = [each for each in _open_on(day, present, versions.all()) if each.department == command.code]
+    for day in _list_change_days(versions.load_all(), local_day(uow.now)):
+        named = [
+            each
+            for each in _list_open_categories(day, present, versions.load_all())
+            if each.department == command.code
+        ]
         if named:
             changes += Draft(uow, day).save(replace(each, department=command.department) for each in named)
-    return ReferenceChanges(version=versions.last_number(), items=tuple(changes))
+    return ReferenceChanges(version=versions.get_last_number(), items=tuple(changes))
 
 
 def check_removable(code: str, uow: UnitOfWork, *, open_orders: int) -> None:
-    """Check that nothing names a department any more. Raises: UnknownDepartment, UnfitReference."""
-    known, present = _load(code, uow), uow.store(CategoryStore).all()
+    """Check that no category, supervised department or open order depends on a department.
+
+    Raises: UnknownDepartment, InvalidReference.
+    """
+    known, present = _load(code, uow), uow.store(CategoryStore).load_all()
     if code in NEEDED:
-        raise UnfitReference.because(ReferenceDataError(known.name_zh, "department_needed"))
-    if named := _categories_by_department(present, uow.store(Versions).all(), local_day(uow.now)).get(code):
-        raise UnfitReference.because(
+        raise InvalidReference.from_error(ReferenceDataError(known.name_zh, "department_needed"))
+    if named := _group_categories(present, uow.store(Versions).load_all(), local_day(uow.now)).get(code):
+        raise InvalidReference.from_error(
             ReferenceDataError(known.name_zh, "department_has_categories", count=len(named))
         )
-    if supervised := supervised_by(code, uow.store(DepartmentStore).all().values()):
-        raise UnfitReference.because(
+    if supervised := list_supervised(code, uow.store(DepartmentStore).load_all().values()):
+        raise InvalidReference.from_error(
             ReferenceDataError(known.name_zh, "department_supervises", other=supervised[0].name_zh)
         )
     if open_orders:
-        raise UnfitReference.because(
+        raise InvalidReference.from_error(
             ReferenceDataError(known.name_zh, "department_has_orders", count=open_orders)
         )
 
@@ -165,19 +175,19 @@ def set_standing(
 
 
 def list_uses(database: Database, principal: Principal, _query: ListDepartmentUses) -> DepartmentUses:
-    """Return the departments, but for the sandbox, with their categories. Raises: Forbidden."""
+    """Return all departments except the sandbox, with their categories. Raises: Forbidden."""
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.snapshot() as connection:
         departments, present = (
-            all_departments(connection),
-            {each.code: each for each in all_categories(connection)},
+            list_all_departments(connection),
+            {each.code: each for each in list_all_categories(connection)},
         )
-        named = _categories_by_department(present, all_versions(connection), local_day(cell_now(connection)))
+        named = _group_categories(present, list_versions(connection), local_day(cell_now(connection)))
     return DepartmentUses(
         items=tuple(
             DepartmentUse(
-                department=_view_of(each),
+                department=_build_view(each),
                 categories=tuple(sorted(named.get(each.code, ()))),
                 needed=each.code in NEEDED,
                 remit=RemitView(**asdict(each.remit)) if each.remit else msgspec.UNSET,
@@ -185,40 +195,42 @@ def list_uses(database: Database, principal: Principal, _query: ListDepartmentUs
             for each in departments
             if each.code != _SANDBOX
         ),
-        local_categories={kind.value: categories_for(kind, present.values()) for kind in RemitKind},
+        local_categories={kind.value: list_allowed_categories(kind, present.values()) for kind in RemitKind},
     )
 
 
-def _categories_by_department(
+def _group_categories(
     present: dict[str, Category], versions: list[Version], today: date
 ) -> dict[str | None, set[str]]:
     """Return the codes of the categories that each department has today, or will have."""
     found: dict[str | None, set[str]] = {}
-    for day in _days_of_change(versions, today):
-        for each in _open_on(day, present, versions):
+    for day in _list_change_days(versions, today):
+        for each in _list_open_categories(day, present, versions):
             found.setdefault(each.department, set()).add(each.code)
     return found
 
 
-def _days_of_change(versions: Iterable[Version], today: date) -> list[date]:
+def _list_change_days(versions: Iterable[Version], today: date) -> list[date]:
     return sorted(
         {today, *(max(today, each.since) for each in versions if isinstance(each.definition, Category))}
     )
 
 
-def _open_on(day: date, present: dict[str, Category], versions: list[Version]) -> Iterator[Category]:
-    found = in_force_on(day, present, Category, versions).values()
+def _list_open_categories(
+    day: date, present: dict[str, Category], versions: list[Version]
+) -> Iterator[Category]:
+    found = find_in_force(day, present, Category, versions).values()
     return (each for each in found if each.valid_to is None or day < each.valid_to)
 
 
 def _load(code: str, uow: UnitOfWork) -> Department:
-    known = uow.store(DepartmentStore).all().get(code)
+    known = uow.store(DepartmentStore).load_all().get(code)
     if known is None:
         raise UnknownDepartment(department=code)
     return known
 
 
-def _view_of(department: Department) -> DepartmentView:
+def _build_view(department: Department) -> DepartmentView:
     return msgspec.convert(department, DepartmentView, from_attributes=True)
 
 

@@ -21,7 +21,7 @@ _SHORT_NAMES = {
 }
 
 
-def department_called(text: str, departments: Collection[Department]) -> Department | None:
+def find_department(text: str, departments: Collection[Department]) -> Department | None:
     """Return the department of this name or code, also as `区城管局`."""
     plain = compact(text)
     short = _OF_THE_DISTRICT.sub("", plain)
@@ -31,12 +31,14 @@ def department_called(text: str, departments: Collection[Department]) -> Departm
     return next((names[each] for each in tried if each in names), None)
 
 
-def department_like(name: str, departments: Collection[Department]) -> Department | None:
-    """Return a department of which a name may be a second spelling, whichever of the two is the short one."""
-    return next((each for each in departments if _spelt_out(each.name_zh) == _spelt_out(name)), None)
+def find_similar_department(name: str, departments: Collection[Department]) -> Department | None:
+    """Return a department whose name is a longer or shorter form of this name, or None."""
+    return next(
+        (each for each in departments if _normalise_name(each.name_zh) == _normalise_name(name)), None
+    )
 
 
-def _spelt_out(name: str) -> str:
+def _normalise_name(name: str) -> str:
     plain = compact(name)
     short = (_OF_THE_DISTRICT.sub("", plain) or plain).replace("分局", "局")
     return _SHORT_NAMES.get(short, short)

@@ -15,18 +15,21 @@ _TIERS = (Tier.COMMUNITY, Tier.GRID, Tier.BUILDING)
 _NO_BUREAUS = ("COM", "SBX")
 
 
-def categories_for(kind: RemitKind, categories: Iterable[Category]) -> tuple[str, ...]:
+def list_allowed_categories(kind: RemitKind, categories: Iterable[Category]) -> tuple[str, ...]:
     """Return the codes of the categories that a kind of body may lead."""
     return tuple(each.code for each in categories if kind.may_lead(each.code, each.kind, each.urgency))
 
 
-def supervised_by(code: str, departments: Iterable[Department]) -> list[Department]:
+def list_supervised(code: str, departments: Iterable[Department]) -> list[Department]:
     """Return the working departments that a bureau supervises."""
     return [each for each in departments if each.remit and each.remit.supervisor == code and not each.removed]
 
 
 def check_remit(code: str, remit: Remit, known: CurrentDefinitions, today: date) -> None:
-    """Check a department's remit; it may lie inside a wider one. Raises: ReferenceDataError."""
+    """Validate a department's remit. It may lie within another department's wider remit.
+
+    Raises: ReferenceDataError.
+    """
     bureau = known.departments[remit.supervisor]
     if bureau.removed or bureau.is_local or bureau.code in {code, *_NO_BUREAUS}:
         raise ReferenceDataError(bureau.name_zh, "unfit_supervisor")
@@ -34,7 +37,9 @@ def check_remit(code: str, remit: Remit, known: CurrentDefinitions, today: date)
         place = known.places.get(each)
         if place is None or place.tier not in _TIERS or not place.exists_on(today):
             raise ReferenceDataError(place.name_zh if place else each, "unfit_remit_place")
-    if unfit := set(remit.categories).difference(categories_for(remit.kind, known.categories.values())):
+    if unfit := set(remit.categories).difference(
+        list_allowed_categories(remit.kind, known.categories.values())
+    ):
         category = known.categories.get(min(unfit))
         raise ReferenceDataError(category.name_zh if category else min(unfit), "unfit_remit_category")
     for other in known.departments.values():

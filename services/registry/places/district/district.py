@@ -26,9 +26,9 @@ _PNG_END = b"IEND\xaeB`\x82"
 _SIZE = struct.Struct(">II")
 
 
-def place_of(command: NameDistrict) -> Place:
-    """Return the top of the tree of places. Raises: Invalid."""
-    code, name_zh = _half_width(command.code), command.name_zh.strip()
+def build_district_place(command: NameDistrict) -> Place:
+    """Build the district's place, which is the root of the tree of places. Raises: Invalid."""
+    code, name_zh = _normalise_digits(command.code), command.name_zh.strip()
     name_en = command.name_en.strip() or name_zh
     if not _CODE.fullmatch(code):
         raise Invalid("a district's code has six digits, such as 110101", field="code")
@@ -49,11 +49,11 @@ def place_of(command: NameDistrict) -> Place:
     )
 
 
-def checked_phones(given: Iterable[PhoneEntry]) -> tuple[DistrictPhone, ...]:
-    """Return the phone numbers as they are shown. Raises: Invalid."""
+def validate_phones(entries: Iterable[PhoneEntry]) -> tuple[DistrictPhone, ...]:
+    """Validate the district's phone numbers, and return them normalised. Raises: Invalid."""
     phones = tuple(
-        DistrictPhone(label=each.label.strip(), number=checked_number(each.number, "phones"))
-        for each in given
+        DistrictPhone(label=each.label.strip(), number=validate_number(each.number, "phones"))
+        for each in entries
     )
     for each in phones:
         if not is_words(each.label, limits.MAX_LABEL_LENGTH):
@@ -61,18 +61,18 @@ def checked_phones(given: Iterable[PhoneEntry]) -> tuple[DistrictPhone, ...]:
     return phones
 
 
-def checked_number(typed: str, field: str) -> str:
-    """Return a public phone number as it is shown. Raises: Invalid."""
-    number = _half_width(typed)
+def validate_number(typed: str, field: str) -> str:
+    """Validate a public phone number, and return it normalised. Raises: Invalid."""
+    number = _normalise_digits(typed)
     if not _NUMBER.fullmatch(number):
         raise Invalid("write a phone number in digits, such as 010-12345678", field=field)
     return number
 
 
-def checked_imprint(given: ImprintEntry) -> Imprint:
-    """Return the imprint as it is shown. Raises: Invalid."""
+def validate_imprint(entry: ImprintEntry) -> Imprint:
+    """Validate the imprint, and return it normalised. Raises: Invalid."""
     icp, police = (
-        "".join(_half_width(each).upper().split()) for each in (given.icp_filing, given.police_filing)
+        "".join(_normalise_digits(each).upper().split()) for each in (entry.icp_filing, entry.police_filing)
     )
     if icp and not _ICP_FILING.fullmatch(icp):
         raise Invalid("copy the whole ICP filing number, beginning with the province", field="icp_filing")
@@ -81,8 +81,8 @@ def checked_imprint(given: ImprintEntry) -> Imprint:
             "copy the whole police filing number, beginning with the province", field="police_filing"
         )
     return Imprint(
-        authority=" ".join(given.authority.split()),
-        privacy_contact=" ".join(given.privacy_contact.split()),
+        authority=" ".join(entry.authority.split()),
+        privacy_contact=" ".join(entry.privacy_contact.split()),
         icp_filing=icp,
         police_filing=police,
     )
@@ -99,12 +99,12 @@ def check_emblem(content: bytes) -> None:
         raise Invalid("an emblem is a PNG file of at most 512 by 512 pixels and 512 KB", field="file")
 
 
-def signature_of(district: DistrictView) -> str:
+def format_signature(district: DistrictView) -> str:
     """Return the lines that end a message: the district's name and phone numbers; empty without a name."""
     lines = (district.name_zh, *(f"{each.label} {each.number}" for each in district.phones))
     return "\n".join(lines) if district.code else ""
 
 
-def _half_width(text: str) -> str:
+def _normalise_digits(text: str) -> str:
     """Return a text without surrounding blanks, and with the digits of a Chinese keyboard as plain ones."""
     return unicodedata.normalize("NFKC", text).strip()

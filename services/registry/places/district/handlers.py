@@ -1,4 +1,4 @@
-"""Command handlers that say who the district is."""
+"""Command handlers for the district's name, details and emblem."""
 
 from collections.abc import Collection
 
@@ -15,7 +15,7 @@ from contracts.registry.views.district import DistrictView
 from contracts.vocabulary import Role
 from services.registry.places.district import district
 from services.registry.places.district.removal import remove_places
-from services.registry.places.district.repository import ONLY, Profile, Profiles, top_places
+from services.registry.places.district.repository import ONLY, Profile, Profiles, list_top_places
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import PlaceStore, lock_definitions
 from services.registry.places.organisation.version_repository import Versions
@@ -23,14 +23,14 @@ from services.registry.places.reference.draft import Draft
 
 
 def name_district(command: NameDistrict, uow: UnitOfWork) -> DistrictView:
-    """Name the district, or correct it. Raises: Forbidden, Invalid, UnfitReference."""
+    """Name the district, or correct it. Raises: Forbidden, Invalid, InvalidReference."""
     _authorize(uow)
-    named, profile = district.place_of(command), uow.store(Profiles).only()
+    named, profile = district.build_district_place(command), uow.store(Profiles).load()
     if command.phones is not None:
-        profile = msgspec.structs.replace(profile, phones=district.checked_phones(command.phones))
+        profile = msgspec.structs.replace(profile, phones=district.validate_phones(command.phones))
     if command.imprint is not None:
-        profile = msgspec.structs.replace(profile, imprint=district.checked_imprint(command.imprint))
-    places = uow.store(PlaceStore).all()
+        profile = msgspec.structs.replace(profile, imprint=district.validate_imprint(command.imprint))
+    places = uow.store(PlaceStore).load_all()
     if places.get(named.code, named).tier is not Tier.DISTRICT:
         raise Invalid("a community or a grid has this code already", field="code")
     Draft(uow, local_day(uow.now)).save_district(named)
@@ -38,7 +38,7 @@ def name_district(command: NameDistrict, uow: UnitOfWork) -> DistrictView:
     _move_communities(places.values(), {each.code for each in others}, named.code, uow)
     remove_places(others, uow)
     uow.store(Profiles).put(ONLY, profile)
-    return profile.view(named)
+    return profile.to_view(named)
 
 
 def _move_communities(places: Collection[Place], old: Collection[str], new: str, uow: UnitOfWork) -> None:
@@ -46,8 +46,8 @@ def _move_communities(places: Collection[Place], old: Collection[str], new: str,
     for each in places:
         if each.parent in old:
             moved = msgspec.structs.replace(each, parent=new)
-            uow.store(PlaceStore).define(each.code, moved, moved.event(), subject=f"place:{each.code}")
-    for version in uow.store(Versions).all():
+            uow.store(PlaceStore).define(each.code, moved, moved.to_event(), subject=f"place:{each.code}")
+    for version in uow.store(Versions).load_all():
         if isinstance(version.definition, Place) and version.definition.parent in old:
             moved = msgspec.structs.replace(version.definition, parent=new)
             uow.store(Versions).put(version.key, msgspec.structs.replace(version, definition=moved))
@@ -57,18 +57,18 @@ def set_emblem(command: SetEmblem, uow: UnitOfWork) -> DistrictView:
     """Give the district an emblem. Raises: Forbidden, Invalid."""
     _authorize(uow)
     district.check_emblem(command.content)
-    return _save(uow.store(Profiles).only().with_emblem(command.content), uow)
+    return _save(uow.store(Profiles).load().replace_emblem(command.content), uow)
 
 
 def remove_emblem(_command: RemoveEmblem, uow: UnitOfWork) -> DistrictView:
     """Remove the district's emblem. Raises: Forbidden."""
     _authorize(uow)
-    return _save(uow.store(Profiles).only().with_emblem(None), uow)
+    return _save(uow.store(Profiles).load().replace_emblem(None), uow)
 
 
 def _save(profile: Profile, uow: UnitOfWork) -> DistrictView:
     uow.store(Profiles).put(ONLY, profile)
-    return profile.view(next(iter(top_places(uow.connection)), None))
+    return profile.to_view(next(iter(list_top_places(uow.connection)), None))
 
 
 def _authorize(uow: UnitOfWork) -> None:

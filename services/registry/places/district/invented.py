@@ -1,4 +1,4 @@
-"""Which of the places that earlier releases gave every cell a district can do without. Pure."""
+"""Finds the demo places that earlier releases put into every cell, and that can be removed. Pure."""
 
 from collections.abc import Collection, Iterable, Mapping
 
@@ -9,8 +9,11 @@ from services.registry.places.organisation.place import Place
 BUNDLED_CODE = r"\mc[0-9]{2}(?:-[a-z0-9]+)*\M"
 
 
-def invented(bundled: Collection[Place], district: str) -> set[str]:
-    """Return the codes of the bundled places that are not the district's; a few exist in their own."""
+def list_invented_codes(bundled: Collection[Place], district: str) -> set[str]:
+    """Return the codes of the bundled places that do not really exist in this district.
+
+    A few bundled places are real, but only in the district that the data files describe.
+    """
     is_their_own = any(each.code == district for each in bundled)
     return {
         each.code
@@ -19,8 +22,10 @@ def invented(bundled: Collection[Place], district: str) -> set[str]:
     }
 
 
-def unused(places: Mapping[str, Place], foreign: Collection[str], mentioned: Iterable[str]) -> list[Place]:
-    """Return the foreign places that nothing mentions, and in which no place lies that stays."""
+def find_unused_places(
+    places: Mapping[str, Place], foreign: Collection[str], mentioned: Iterable[str]
+) -> list[Place]:
+    """Return the places in `foreign` that no record mentions and that contain no place that stays."""
     staying: set[str] = set()
     waiting = [code for code in places if code not in foreign]
     for text in mentioned:

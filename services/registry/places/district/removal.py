@@ -42,10 +42,13 @@ class _Removals(Journal[str]):
 
 
 def remove_places(places: Collection[Place], uow: UnitOfWork) -> None:
-    """Delete places that nothing refers to. The other services learn that each ended after its first day."""
+    """Delete places that nothing refers to.
+
+    The other services get an event which says that each place ended after its first day.
+    """
     store = uow.store(PlaceStore)
     store.prefetch(each.code for each in places)
     for each in places:
         ended = msgspec.structs.replace(each, valid_to=each.valid_from + timedelta(days=1))
-        store.define(each.code, ended, ended.event(), subject=f"place:{each.code}")
+        store.define(each.code, ended, ended.to_event(), subject=f"place:{each.code}")
         uow.store(_Removals).append(each.code)

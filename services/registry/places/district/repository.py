@@ -32,7 +32,7 @@ _EMBLEM = sa.text("SELECT emblem FROM district_profile")
 
 
 class Profile(msgspec.Struct, frozen=True, kw_only=True):
-    """What the district has beside its code and name. A cell has one."""
+    """The district's details other than its code and name. A cell has one profile."""
 
     key: str = ONLY
     phones: tuple[DistrictPhone, ...] = ()
@@ -40,13 +40,13 @@ class Profile(msgspec.Struct, frozen=True, kw_only=True):
     emblem_digest: str | None = None
     imprint: Imprint = Imprint()
 
-    def with_emblem(self, content: bytes | None) -> "Profile":
+    def replace_emblem(self, content: bytes | None) -> "Profile":
         """Return the profile with another emblem, or with none."""
         digest = None if content is None else sha256(content).hexdigest()[:_DIGEST_CHARACTERS]
         return msgspec.structs.replace(self, emblem=content, emblem_digest=digest)
 
-    def view(self, place: Place | None) -> DistrictView:
-        """Return the district whose top place this is."""
+    def to_view(self, place: Place | None) -> DistrictView:
+        """Build the view of the district from this profile and its place."""
         return DistrictView(
             code=None if place is None else place.code,
             name_zh="" if place is None else place.name_zh,
@@ -60,23 +60,23 @@ class Profile(msgspec.Struct, frozen=True, kw_only=True):
 class Profiles(TableStore[str, Profile], table=profiles, upsert=True):
     """The one profile."""
 
-    def only(self) -> Profile:
+    def load(self) -> Profile:
         """Return the profile, which is empty at first."""
         return self.get(ONLY) or Profile()
 
 
-def top_places(connection: Connection) -> list[Place]:
-    """Return the district; then any other, which a file of places could add in earlier releases."""
+def list_top_places(connection: Connection) -> list[Place]:
+    """Return the places without a parent, the district first. Earlier releases allowed more than one."""
     return [known.value for known in PlaceStore.read(connection, _DISTRICTS, {})]
 
 
-def district_of(connection: Connection) -> DistrictView:
+def load_district(connection: Connection) -> DistrictView:
     """Return the district, without reading its emblem."""
     profile = msgspec.convert(dict(connection.execute(_SHOWN).mappings().one_or_none() or {}), Profile)
-    return profile.view(next(iter(top_places(connection)), None))
+    return profile.to_view(next(iter(list_top_places(connection)), None))
 
 
-def emblem_of(connection: Connection) -> bytes | None:
+def find_emblem(connection: Connection) -> bytes | None:
     """Return the emblem, if the district has one."""
     found: bytes | None = connection.scalar(_EMBLEM)
     return found

@@ -35,7 +35,7 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     valid_from: date
     valid_to: date | None = None
 
-    def event(self) -> CategoryDefined | None:
+    def to_event(self) -> CategoryDefined | None:
         """Return the event for the other services, or None for the first level."""
         if self.parent is None:
             return None
@@ -79,7 +79,7 @@ def _check_first_level(category: Category) -> None:
 
 
 def _check_second_level(category: Category, *, first: Collection[str], departments: Collection[str]) -> None:
-    category.event()
+    category.to_event()
     if category.parent not in first or category.code[:2] != category.parent:
         raise UnclassifiableError(category.code, "first_level_missing")
     if _SECOND.fullmatch(category.code) is None:

@@ -39,7 +39,7 @@ class Group(msgspec.Struct, frozen=True, kw_only=True):
     households: tuple[str, ...]
 
 
-def bodies_of(places: Iterable[Place]) -> Iterator[Body]:
+def build_bodies(places: Iterable[Place]) -> Iterator[Body]:
     """Yield one body of each kind for every community."""
     for place in places:
         if place.tier is Tier.COMMUNITY and not place.street_office:
@@ -54,17 +54,17 @@ def bodies_of(places: Iterable[Place]) -> Iterator[Body]:
                 )
 
 
-def groups_of(places: Iterable[Place]) -> Iterator[Group]:
+def build_groups(places: Iterable[Place]) -> Iterator[Group]:
     """Yield a resident group for the households of each building, numbered within the community."""
     by_code = {place.code: place for place in places}
     living: dict[str, list[Place]] = defaultdict(list)
     for place in by_code.values():
         if place.tier is Tier.HOUSEHOLD:
-            living[_ancestor_in_tier(place, Tier.BUILDING, by_code).code].append(place)
+            living[_find_ancestor(place, Tier.BUILDING, by_code).code].append(place)
     numbers: dict[str, int] = defaultdict(int)
     for code, households in living.items():
         building = by_code[code]
-        community = _ancestor_in_tier(building, Tier.COMMUNITY, by_code).code
+        community = _find_ancestor(building, Tier.COMMUNITY, by_code).code
         numbers[community] += 1
         yield Group(
             code=f"{community}-rg{numbers[community]:02d}",
@@ -76,7 +76,7 @@ def groups_of(places: Iterable[Place]) -> Iterator[Group]:
         )
 
 
-def _ancestor_in_tier(place: Place, tier: Tier, by_code: dict[str, Place]) -> Place:
+def _find_ancestor(place: Place, tier: Tier, by_code: dict[str, Place]) -> Place:
     while place.tier is not tier:
         assert place.parent is not None
         place = by_code[place.parent]

@@ -7,12 +7,12 @@ import msgspec
 
 from contracts.registry.events import DepartmentDefined
 from contracts.registry.remits import Remit
-from services.registry.places.organisation.errors import UnfitDepartmentError
+from services.registry.places.organisation.errors import InvalidDepartmentError
 from services.wording import is_words
 
 # The code is part of a queue, a broker user, a routing key and a login, so it must be valid in all of them.
 _CODE = re.compile(r"[A-Z]{3,8}")
-LONGEST_NAME = 60
+MAX_NAME_LENGTH = 60
 
 
 class Department(msgspec.Struct, frozen=True, kw_only=True):
@@ -34,7 +34,7 @@ class Department(msgspec.Struct, frozen=True, kw_only=True):
         """Whether it works in some places only."""
         return self.remit is not None
 
-    def event(self) -> DepartmentDefined:
+    def to_event(self) -> DepartmentDefined:
         """Return the event for the other services."""
         return DepartmentDefined(
             code=self.code,
@@ -48,14 +48,14 @@ class Department(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def check_departments(departments: Iterable[Department], *, known: Collection[str] = ()) -> None:
-    """Check new departments against those in `known`. Raises: UnfitDepartmentError."""
+    """Check new departments against those in `known`. Raises: InvalidDepartmentError."""
     seen = set(known)
     for department in departments:
         if _CODE.fullmatch(department.code) is None:
-            raise UnfitDepartmentError(department.code, "no_department_code")
+            raise InvalidDepartmentError(department.code, "no_department_code")
         if department.code in seen:
-            raise UnfitDepartmentError(department.code, "department_exists")
+            raise InvalidDepartmentError(department.code, "department_exists")
         for name in (department.name_zh, department.name_en):
-            if not is_words(name, LONGEST_NAME):
-                raise UnfitDepartmentError(department.code, "unfit_name", longest=LONGEST_NAME)
+            if not is_words(name, MAX_NAME_LENGTH):
+                raise InvalidDepartmentError(department.code, "unfit_name", longest=MAX_NAME_LENGTH)
         seen.add(department.code)

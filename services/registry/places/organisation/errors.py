@@ -43,5 +43,5 @@ class UnclassifiableError(ReferenceDataError):
     """A category lacks a required field, or refers to something that does not exist."""
 
 
-class UnfitDepartmentError(ReferenceDataError):
+class InvalidDepartmentError(ReferenceDataError):
     """A department has an invalid code or name, or a code that is already in use."""

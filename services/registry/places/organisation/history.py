@@ -27,7 +27,7 @@ class History:
         """The codes of the places that have versions."""
         return set(self._versions)
 
-    def place(self, code: str, day: date) -> Place | None:
+    def find_place(self, code: str, day: date) -> Place | None:
         """Return a place as it was on a day, even after it ended; None before it was created."""
         if code not in self._versions:
             found = self._present(code)
@@ -35,18 +35,18 @@ class History:
             found = next((each for since, each in reversed(self._versions[code]) if since <= day), None)
         return found if found is not None and found.valid_from <= day else None
 
-    def responsible(self, code: str, day: date) -> Period | None:
+    def find_responsible(self, code: str, day: date) -> Period | None:
         """Return the community and grid that were responsible for a place on a day.
 
         If the place had ended by then, the place that succeeded it is looked up instead.
         """
         above: dict[Tier, Place] = {}
-        place = self.place(code, day)
+        place = self.find_place(code, day)
         while place is not None and Tier.COMMUNITY not in above:
             if place.exists_on(day):
                 above[place.tier] = place
             following = place.parent if place.exists_on(day) else place.successor or place.parent
-            place = self.place(following, day) if following else None
+            place = self.find_place(following, day) if following else None
         community, grid = above.get(Tier.COMMUNITY), above.get(Tier.GRID)
         if community is None:
             return None
@@ -59,11 +59,11 @@ class History:
             grid_name=grid.name if grid else None,
         )
 
-    def periods(self, code: str) -> list[Period]:
+    def list_periods(self, code: str) -> list[Period]:
         """Return the periods of responsibility for a place, from its first day."""
         found: list[Period] = []
-        for day in self._change_dates(code):
-            now = self.responsible(code, day)
+        for day in self._list_change_dates(code):
+            now = self.find_responsible(code, day)
             last = found[-1] if found and found[-1].until is None else None
             if last is not None and now is not None and replace(now, since=last.since) == last:
                 continue
@@ -73,7 +73,7 @@ class History:
                 found.append(now)
         return found
 
-    def _change_dates(self, code: str) -> list[date]:
+    def _list_change_dates(self, code: str) -> list[date]:
         """Return the dates on which responsibility for a place may have changed."""
         dated = [each for versions in self._versions.values() for each in versions]
         places = [each for _, each in dated]

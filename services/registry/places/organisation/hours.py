@@ -14,7 +14,7 @@ class WorkingHours(msgspec.Struct, frozen=True, kw_only=True):
     hours: str
     code: str = DISTRICT
 
-    def event(self) -> WorkingHoursDefined:
+    def to_event(self) -> WorkingHoursDefined:
         """Return the event for the services that compute due dates."""
         return WorkingHoursDefined(hours=self.hours)
 

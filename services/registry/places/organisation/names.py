@@ -17,7 +17,7 @@ _STREET_BEFORE = re.compile(r"^.+?(街道办事处|街道办|街道|镇|乡)(?=.
 _OF_GRID = re.compile(r"^网格(?=.)|(?<=.)网格$")
 _REMARK = re.compile(r"(?<=.)[(（].*")
 _SIGNS = "-_/·,、"
-_LONGEST = 120
+_MAX_LENGTH = 120
 _DIGITS = dict(zip("一二三四五六七八九", range(1, 10), strict=True))
 _DIGIT = "[一二三四五六七八九]"
 # Spreadsheets write 12 as 12.0 or 1.2E+01 too.
@@ -27,56 +27,56 @@ _NUMBERED = re.compile(
 )
 
 
-def community_key(name: str) -> str:
+def make_community_key(name: str) -> str:
     """Return what all spellings of a community's name share: `东风` for `东风社区居委会`."""
     return _OF_COMMUNITY.sub("", _OF_VILLAGE.sub("村", compact(name).lower()), count=1)
 
 
-def short_community_key(name: str) -> str:
+def make_short_community_key(name: str) -> str:
     """Return a community's key without a remark in brackets: `东风` for `东风社区(筹)`."""
-    return community_key(_REMARK.sub("", name))
+    return make_community_key(_REMARK.sub("", name))
 
 
-def grid_key(name: str, community: str = "") -> str:
+def make_grid_key(name: str, community: str = "") -> str:
     """Return what all spellings of a grid's name share, within the community of this name.
 
     It is `1` for `第一网格`, `一网格`, `01`, `1号网格`, `网格1` and `东风社区第1网格`.
     """
-    text, own = compact(name).lower(), community_key(community)
+    text, own = compact(name).lower(), make_community_key(community)
     # 三 is a community's key too, and 三网格 is its third grid.
-    if own and _number_in(text) is None:
-        spellings = f"{re.escape(own)}|{re.escape(short_community_key(community))}"
+    if own and _parse_number(text) is None:
+        spellings = f"{re.escape(own)}|{re.escape(make_short_community_key(community))}"
         rest = re.sub(rf"^({spellings})(社区)?", "", text).lstrip(_SIGNS)
         text = text if rest in ("", "网格") else rest
-    number = _number_in(text)
+    number = _parse_number(text)
     return _OF_GRID.sub("", text) if number is None else str(number)
 
 
-def street_name(typed: str) -> str:
+def normalise_street_name(typed: str) -> str:
     """Return a street office's name as it is stored: `城关街道` for `城关` and `城关街道办事处`."""
     name = normalise_name(typed)
     return name if name.endswith(("镇", "乡")) or name.isascii() else f"{_OFFICE.sub('', name)}街道"
 
 
-def community_name(typed: str) -> str:
+def normalise_community_name(typed: str) -> str:
     """Return a community's name as it is stored: `东风社区` for `东风` and `东风社区居委会`."""
     name = _COMMITTEE.sub("", _OF_VILLAGE.sub("村", normalise_name(typed)))
     return name if "社区" in name or name.endswith("村") else f"{name}社区"
 
 
-def grid_name(typed: str, community: str) -> str:
-    """Return a grid's name as it is stored, which tells it from those of other communities.
+def normalise_grid_name(typed: str, community: str) -> str:
+    """Return a grid's name as it is stored, with its community's name in front.
 
     It is `东风社区第一网格` for `1` in `东风社区`.
     """
-    if (number := _number_in(grid_key(typed, community))) is not None:
-        return f"{community}第{_numeral(number)}网格"
+    if (number := _parse_number(make_grid_key(typed, community))) is not None:
+        return f"{community}第{_format_numeral(number)}网格"
     name = normalise_name(typed)
     name = name if "网格" in name else f"{name}网格"
-    return name if compact(name).lower().startswith(short_community_key(community)) else community + name
+    return name if compact(name).lower().startswith(make_short_community_key(community)) else community + name
 
 
-def _numeral(number: int) -> str:
+def _format_numeral(number: int) -> str:
     tens, ones = divmod(number, 10)
     words = ("", *_DIGITS)
     if not number or tens >= len(words):
@@ -84,7 +84,7 @@ def _numeral(number: int) -> str:
     return (words[tens] if tens > 1 else "") + ("十" if tens else "") + words[ones]
 
 
-def _number_in(text: str) -> int | None:
+def _parse_number(text: str) -> int | None:
     found = _NUMBERED.fullmatch(_OF_GRID.sub("", text))
     if found is None or not any(found.groups()):
         return None
@@ -108,51 +108,51 @@ class PlaceNames:
         self._grids = defaultdict[tuple[str | None, str], list[Place]](list)
         for each in self._by_code.values():
             if each.tier is Tier.COMMUNITY:
-                self._communities[community_key(each.name_zh)].append(each)
-                without_remark[short_community_key(each.name_zh)].append(each)
+                self._communities[make_community_key(each.name_zh)].append(each)
+                without_remark[make_short_community_key(each.name_zh)].append(each)
             else:
-                key = grid_key(each.name_zh, self._name_of(each.parent))
+                key = make_grid_key(each.name_zh, self._get_name(each.parent))
                 self._grids[each.parent, key].append(each)
                 self._grids[None, key].append(each)
         for key, alike in without_remark.items():
             self._communities.setdefault(key, alike)
 
-    def communities(self, typed: str) -> list[Place]:
-        """Return the communities called so; the name of a street office may stand before theirs."""
-        key = community_key(typed)
+    def find_communities(self, typed: str) -> list[Place]:
+        """Return the communities with this name, which may begin with the name of their street office."""
+        key = make_community_key(typed)
         found = self._communities.get(key) or self._communities.get(_STREET_BEFORE.sub("", key))
-        return _closest(found or self._with_code(typed, Tier.COMMUNITY), typed)
+        return _prefer_exact(found or self._find_by_code(typed, Tier.COMMUNITY), typed)
 
-    def grids(self, typed: str, *, community: str | None = None) -> list[Place]:
-        """Return the grids called so in the community with this code, or else in the whole district.
+    def find_grids(self, typed: str, *, community: str | None = None) -> list[Place]:
+        """Return the grids with this name in a community, or in the whole district if none is given.
 
         The community's name may stand before the grid's.
         """
-        if coded := self._with_code(typed, Tier.GRID):
+        if coded := self._find_by_code(typed, Tier.GRID):
             return [each for each in coded if community in (None, each.parent)]
-        found = self._grids.get((community, grid_key(typed, self._name_of(community))), [])
+        found = self._grids.get((community, make_grid_key(typed, self._get_name(community))), [])
         if found or community is not None:
-            return _closest(found, typed)
-        text = compact(typed)[:_LONGEST]
+            return _prefer_exact(found, typed)
+        text = compact(typed)[:_MAX_LENGTH]
         for end in range(len(text) - 1, 0, -1):
-            above, key = self.communities(text[:end]), grid_key(text[end:].lstrip(_SIGNS))
+            above, key = self.find_communities(text[:end]), make_grid_key(text[end:].lstrip(_SIGNS))
             if found := [grid for each in above for grid in self._grids.get((each.code, key), [])]:
                 return found
         return []
 
     def find(self, typed: str) -> list[Place]:
-        """Return the communities called so, or else the grids."""
-        return self.communities(typed) or self.grids(typed)
+        """Return the communities with this name, or else the grids."""
+        return self.find_communities(typed) or self.find_grids(typed)
 
-    def _name_of(self, code: str | None) -> str:
+    def _get_name(self, code: str | None) -> str:
         found = self._by_code.get(code or "")
         return "" if found is None else found.name_zh
 
-    def _with_code(self, typed: str, tier: Tier) -> list[Place]:
+    def _find_by_code(self, typed: str, tier: Tier) -> list[Place]:
         found = self._by_code.get(compact(typed).lower())
         return [found] if found is not None and found.tier is tier else []
 
 
-def _closest(found: list[Place], typed: str) -> list[Place]:
+def _prefer_exact(found: list[Place], typed: str) -> list[Place]:
     """Return those of several places that are spelled exactly as typed, or else all."""
     return [each for each in found if compact(each.name_zh) == compact(typed)] or list(found)

@@ -11,7 +11,7 @@ from contracts.vocabulary import Name
 from services.registry.places.organisation.errors import MisplacedError
 
 _CODE = re.compile(r"[A-Za-z0-9]+(-[A-Za-z0-9]+)*")
-LONGEST_CODE = 32
+MAX_CODE_LENGTH = 32
 
 # 两级: no level lies between the district and its communities.
 ABOVE: dict[Tier, Tier | None] = {
@@ -23,7 +23,7 @@ ABOVE: dict[Tier, Tier | None] = {
     Tier.HOUSEHOLD: Tier.DOORWAY,
 }
 # Only registry needs these, so they are not published.
-_UNTOLD = (Tier.DOORWAY, Tier.HOUSEHOLD)
+_UNPUBLISHED_TIERS = (Tier.DOORWAY, Tier.HOUSEHOLD)
 
 
 class Place(msgspec.Struct, frozen=True, kw_only=True):
@@ -65,9 +65,9 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
         """Return whether this place exists on `day`."""
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
 
-    def event(self) -> PlaceDefined | None:
+    def to_event(self) -> PlaceDefined | None:
         """Return the event for the other services, or None for doorways and households."""
-        if self.tier in _UNTOLD:
+        if self.tier in _UNPUBLISHED_TIERS:
             return None
         return PlaceDefined(
             code=self.code,
@@ -84,7 +84,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
 
 def is_code(text: str) -> bool:
     """Return whether `text` is a well-formed code."""
-    return len(text) <= LONGEST_CODE and _CODE.fullmatch(text) is not None
+    return len(text) <= MAX_CODE_LENGTH and _CODE.fullmatch(text) is not None
 
 
 def check_tree(places: Iterable[Place]) -> None:

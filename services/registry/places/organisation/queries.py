@@ -27,49 +27,51 @@ from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.history import History
 from services.registry.places.organisation.place import Place, is_code
-from services.registry.places.organisation.version import earlier_names
-from services.registry.places.organisation.version_repository import all_versions
+from services.registry.places.organisation.version import list_earlier_names
+from services.registry.places.organisation.version_repository import list_versions
 
 V = TypeVar("V", PlaceView, CategoryView, DepartmentView)
 # About as many as one message holds. Only flats and doorways are ever more.
-MOST_PLACES = 25_000
+MAX_PLACES = 25_000
 
 
-def places(database: Database, query: ListPlaces) -> tuple[PlaceView, ...]:
+def list_places(database: Database, query: ListPlaces) -> tuple[PlaceView, ...]:
     """Return the places that exist on a day, today by default. Raises: Invalid."""
     if query.parent is not None and not is_code(query.parent):
         raise Invalid("not a valid code", field="parent")
     with database.reading() as connection:
-        found = repository.places_on(
+        found = repository.list_places_on(
             connection,
             query.on,
             parent=query.parent,
             tier=query.tier,
             ended=query.ended,
-            most=MOST_PLACES + 1,
+            limit=MAX_PLACES + 1,
         )
-        if len(found) > MOST_PLACES:
+        if len(found) > MAX_PLACES:
             raise Invalid("too many places; ask for those of one parent", field="parent", reason="required")
-        versions = all_versions(connection)
+        versions = list_versions(connection)
     if query.on is not None:
-        found = _as_of_day(found, History(versions, lambda _: None), query, query.on)
-    return _views_with_earlier_names(found, PlaceView, earlier_names(versions), ReferenceKind.PLACE)
+        found = _revert_to_day(found, History(versions, lambda _: None), query, query.on)
+    return _build_views_with_earlier_names(
+        found, PlaceView, list_earlier_names(versions), ReferenceKind.PLACE
+    )
 
 
-def _as_of_day(found: list[Place], history: History, query: ListPlaces, day: date) -> list[Place]:
+def _revert_to_day(found: list[Place], history: History, query: ListPlaces, day: date) -> list[Place]:
     """Replace changed places with their versions of `day`, keeping today's names."""
     changed = history.changed
     then = [
         msgspec.structs.replace(each, name_zh=last.name_zh, name_en=last.name_en)
         for code in changed
-        if (each := history.place(code, day)) and (last := history.place(code, date.max))
+        if (each := history.find_place(code, day)) and (last := history.find_place(code, date.max))
         if (query.ended or each.exists_on(day)) and query.parent in (None, each.parent)
         if query.tier in (None, each.tier)
     ]
     return sorted([*(each for each in found if each.code not in changed), *then], key=lambda each: each.code)
 
 
-def place_history(database: Database, query: GetPlaceHistory) -> PlaceHistory:
+def get_place_history(database: Database, query: GetPlaceHistory) -> PlaceHistory:
     """Return the communities and grids that have been responsible for a place. Raises: NotFound."""
     with database.snapshot() as connection:
 
@@ -78,7 +80,7 @@ def place_history(database: Database, query: GetPlaceHistory) -> PlaceHistory:
             known = repository.PlaceStore.find(connection, [code]).get(code)
             return known and known.value
 
-        periods, day = History(all_versions(connection), present).periods(query.code), query.on
+        periods, day = History(list_versions(connection), present).list_periods(query.code), query.on
     if not periods:
         raise NotFound
     return PlaceHistory(
@@ -87,40 +89,40 @@ def place_history(database: Database, query: GetPlaceHistory) -> PlaceHistory:
     )
 
 
-def categories(database: Database, _query: ListCategories) -> tuple[CategoryView, ...]:
+def list_categories(database: Database, _query: ListCategories) -> tuple[CategoryView, ...]:
     """Return the categories of both levels, including closed ones, which old cases still use."""
     with database.reading() as connection:
-        found = repository.all_categories(connection)
-        names = earlier_names(all_versions(connection))
-    return _views_with_earlier_names(found, CategoryView, names, ReferenceKind.CATEGORY)
+        found = repository.list_all_categories(connection)
+        names = list_earlier_names(list_versions(connection))
+    return _build_views_with_earlier_names(found, CategoryView, names, ReferenceKind.CATEGORY)
 
 
-def departments(database: Database, _query: ListDepartments) -> tuple[DepartmentView, ...]:
+def list_departments(database: Database, _query: ListDepartments) -> tuple[DepartmentView, ...]:
     """Return the departments."""
     with database.reading() as connection:
-        found = repository.all_departments(connection)
-        names = earlier_names(all_versions(connection))
-    return _views_with_earlier_names(found, DepartmentView, names, ReferenceKind.DEPARTMENT)
+        found = repository.list_all_departments(connection)
+        names = list_earlier_names(list_versions(connection))
+    return _build_views_with_earlier_names(found, DepartmentView, names, ReferenceKind.DEPARTMENT)
 
 
-def community(database: Database, query: GetCommunity) -> CommunityView:
+def get_community(database: Database, query: GetCommunity) -> CommunityView:
     """Return a community's bodies and resident groups. Raises: NotFound."""
     if not is_code(query.code):
         raise NotFound
     with database.reading() as connection:
-        found = repository.community(connection, query.code)
+        found = repository.load_community(connection, query.code)
     if not found.bodies:
         raise NotFound
     return found
 
 
-def _views_with_earlier_names(
+def _build_views_with_earlier_names(
     found: Iterable[Place | Category | Department],
     view: type[V],
     names: Mapping[tuple[ReferenceKind, str], tuple[EarlierName, ...]],
     kind: ReferenceKind,
 ) -> tuple[V, ...]:
-    views = (_view_of(each, view) for each in found)
+    views = (_build_view(each, view) for each in found)
     return tuple(
         msgspec.structs.replace(each, earlier_names=names[kind, each.code])
         if (kind, each.code) in names
@@ -129,7 +131,7 @@ def _views_with_earlier_names(
     )
 
 
-def _view_of(item: Place | Category | Department, view: type[V]) -> V:
+def _build_view(item: Place | Category | Department, view: type[V]) -> V:
     fields = msgspec.structs.asdict(item)
     if fields.get("street") is None:
         fields.pop("street", None)
@@ -137,9 +139,9 @@ def _view_of(item: Place | Category | Department, view: type[V]) -> V:
 
 
 QUERIES = (
-    answer_anyone(ListPlaces, places),
-    answer_anyone(GetPlaceHistory, place_history),
-    answer_anyone(ListCategories, categories),
-    answer_anyone(ListDepartments, departments),
-    answer_anyone(GetCommunity, community),
+    answer_anyone(ListPlaces, list_places),
+    answer_anyone(GetPlaceHistory, get_place_history),
+    answer_anyone(ListCategories, list_categories),
+    answer_anyone(ListDepartments, list_departments),
+    answer_anyone(GetCommunity, get_community),
 )

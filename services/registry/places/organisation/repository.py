@@ -67,7 +67,7 @@ _GROUPS = (
 class PlaceStore(DefinitionStore[str, Place], table=places, lock="UPDATE", upsert=True):
     """The district's tree by code."""
 
-    def emitted_before(self, key: str) -> int:
+    def count_earlier_events(self, key: str) -> int:
         """Return the number of events about a removed place with this code."""
         return self._removed.get(key, 0)
 
@@ -97,12 +97,12 @@ class Communities(Journal[Body | Group]):
             for each in found
             for household in each.pop("households")
         ]
-        for table, given in (
+        for table, records in (
             (bodies, [msgspec.structs.asdict(each) for each in rows if isinstance(each, Body)]),
             (groups, found),
             (grouped_households, grouped),
         ):
-            bulk.insert(self.connection, table, given, on_conflict="ON CONFLICT DO NOTHING")
+            bulk.insert(self.connection, table, records, on_conflict="ON CONFLICT DO NOTHING")
 
 
 class Bodies(Journal[Body]):
@@ -119,14 +119,14 @@ def lock_definitions(connection: Connection) -> None:
     connection.execute(_ALONE)
 
 
-def places_on(
+def list_places_on(
     connection: Connection,
     day: date | None,
     *,
     parent: str | None,
     tier: Tier | None,
     ended: bool,
-    most: int | None = None,
+    limit: int | None = None,
 ) -> list[Place]:
     """Return the places that exist on `day` (default: today on the cell clock), ordered by code.
 
@@ -138,10 +138,10 @@ def places_on(
         query = query.where(places.c.parent == parent)
     if tier is not None:
         query = query.where(places.c.tier == tier.value)
-    return [known.value for known in PlaceStore.fetch(connection, query.order_by(places.c.code).limit(most))]
+    return [known.value for known in PlaceStore.fetch(connection, query.order_by(places.c.code).limit(limit))]
 
 
-def places_near(connection: Connection, point: Point, metres: float) -> list[Place]:
+def list_places_near(connection: Connection, point: Point, metres: float) -> list[Place]:
     """Return the current places whose position is in a square around a point."""
     west, east, south, north = square(point, metres)
     query = PlaceStore.select().where(
@@ -164,42 +164,44 @@ def select_subtree(root: str) -> sa.CTE:
     return below.union_all(sa.select(places.c.code).where(places.c.parent == below.c.code))
 
 
-def place_and_above(connection: Connection, code: str) -> list[Place]:
-    """Return a place and all that it lies in, in no particular order; none if the code is unknown."""
+def load_with_ancestors(connection: Connection, code: str) -> list[Place]:
+    """Return a place and its ancestors in no particular order; empty if the code is unknown."""
     return [known.value for known in PlaceStore.read(connection, _AND_ABOVE, {"code": code})]
 
 
-def home_grid_of(connection: Connection, account: UUID | None) -> str | None:
+def find_home_grid(connection: Connection, account: UUID | None) -> str | None:
     """Return the grid in which a resident lives, None where that is not on record."""
     found: str | None = connection.scalar(_HOME_GRID_OF, {"account": account})
     return found
 
 
-def households_of(connection: Connection, account: UUID | None) -> tuple[str, ...]:
+def list_own_households(connection: Connection, account: UUID | None) -> tuple[str, ...]:
     """Return the household in which a resident lives; none where that is not on record."""
     return tuple(connection.scalars(_HOUSEHOLD_OF, {"account": account}))
 
 
-def all_categories(connection: Connection) -> list[Category]:
+def list_all_categories(connection: Connection) -> list[Category]:
     """Return the categories of both levels by code."""
     return [known.value for known in CategoryStore.read(connection, "ORDER BY code", {})]
 
 
-def community(connection: Connection, code: str) -> CommunityView:
+def load_community(connection: Connection, code: str) -> CommunityView:
     """Return a community's bodies and groups as of today on the cell clock.
 
     The view is empty if there is no such community.
     """
-    given = {"community": code}
+    params = {"community": code}
     return CommunityView(
         code=code,
-        bodies=tuple(msgspec.convert(row, BodyView) for row in connection.execute(_BODIES, given).mappings()),
+        bodies=tuple(
+            msgspec.convert(row, BodyView) for row in connection.execute(_BODIES, params).mappings()
+        ),
         groups=tuple(
-            msgspec.convert(row, GroupView) for row in connection.execute(_GROUPS, given).mappings()
+            msgspec.convert(row, GroupView) for row in connection.execute(_GROUPS, params).mappings()
         ),
     )
 
 
-def all_departments(connection: Connection) -> list[Department]:
+def list_all_departments(connection: Connection) -> list[Department]:
     """Return the departments by code."""
     return [known.value for known in DepartmentStore.read(connection, "ORDER BY code", {})]

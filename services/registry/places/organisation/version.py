@@ -27,7 +27,7 @@ TYPES: Mapping[ReferenceKind, type[Definition]] = {
     ReferenceKind.WORKING_HOURS: WorkingHours,
 }
 KINDS = {type_: kind for kind, type_ in TYPES.items()}
-_TOLD_ANYWAY = ("code", "parent", "valid_from")
+_SHOWN_ELSEWHERE = ("code", "parent", "valid_from")
 _OF_REORGANISATIONS = ("parent_since", "successors", "street_office")
 
 
@@ -49,16 +49,16 @@ class Version(msgspec.Struct, frozen=True, kw_only=True):
         """The primary key. There is one version per code and day; a later change replaces it."""
         return (self.kind.value, self.code, self.since)
 
-    def view(self, before: Definition | None) -> ReferenceChange:
+    def to_view(self, before: Definition | None) -> ReferenceChange:
         """Return the API view of this version, as a difference from `before`."""
-        name_zh, name_en = _display_names(self.definition)
+        name_zh, name_en = _get_display_names(self.definition)
         return ReferenceChange(
             kind=self.kind,
             code=self.code,
             on=self.since,
             name_zh=name_zh,
             name_en=name_en,
-            fields=tuple(_changed_fields(before, self.definition)),
+            fields=tuple(_iter_changed_fields(before, self.definition)),
             version=self.number,
             by=self.by,
         )
@@ -72,22 +72,22 @@ class CurrentDefinitions(NamedTuple):
     categories: Mapping[str, Category]
 
 
-def check(present: CurrentDefinitions, versions: Iterable[Version], *, since: date) -> None:
+def check_versions(present: CurrentDefinitions, versions: Iterable[Version], *, since: date) -> None:
     """Check that the reference data is consistent on every day with a change, from `since` on.
 
     Raises: ReferenceDataError.
     """
     ordered = sorted(versions, key=lambda each: each.since)
     for day in sorted({max(each.since, since) for each in ordered}):
-        departments = in_force_on(day, present.departments, Department, ordered)
-        check_tree(in_force_on(day, present.places, Place, ordered).values())
+        departments = find_in_force(day, present.departments, Department, ordered)
+        check_tree(find_in_force(day, present.places, Place, ordered).values())
         check_departments(departments.values())
         check_categories(
-            in_force_on(day, present.categories, Category, ordered).values(), departments=departments
+            find_in_force(day, present.categories, Category, ordered).values(), departments=departments
         )
 
 
-def in_force_on(
+def find_in_force(
     day: date, present: Mapping[str, T], type_: type[T], versions: Iterable[Version]
 ) -> dict[str, T]:
     """Return the definitions of one type that are in force on a day (today or later), by code."""
@@ -99,22 +99,24 @@ def in_force_on(
     return {**present, **changed}
 
 
-def changes(versions: Iterable[Version]) -> list[ReferenceChange]:
+def list_version_changes(versions: Iterable[Version]) -> list[ReferenceChange]:
     """Return every change, the latest first."""
     found = [
-        version.view(before)
-        for history in versions_by_code(versions)
+        version.to_view(before)
+        for history in group_by_code(versions)
         for before, version in zip((None, *(each.definition for each in history)), history, strict=False)
         if version.since != ALWAYS
     ]
     return sorted(found, key=lambda each: (each.on, each.version or 0, each.code), reverse=True)
 
 
-def earlier_names(versions: Iterable[Version]) -> dict[tuple[ReferenceKind, str], tuple[EarlierName, ...]]:
+def list_earlier_names(
+    versions: Iterable[Version],
+) -> dict[tuple[ReferenceKind, str], tuple[EarlierName, ...]]:
     """Return the former names of renamed items by kind and code, oldest first."""
     found = {}
-    for history in versions_by_code(each for each in versions if each.number is not None):
-        names = [(each.since, *_display_names(each.definition)) for each in history]
+    for history in group_by_code(each for each in versions if each.number is not None):
+        names = [(each.since, *_get_display_names(each.definition)) for each in history]
         earlier = tuple(
             EarlierName(until=until, name_zh=name_zh, name_en=name_en)
             for (_, name_zh, name_en), (until, *later) in pairwise(names)
@@ -125,20 +127,20 @@ def earlier_names(versions: Iterable[Version]) -> dict[tuple[ReferenceKind, str]
     return found
 
 
-def versions_by_code(versions: Iterable[Version]) -> Iterator[list[Version]]:
+def group_by_code(versions: Iterable[Version]) -> Iterator[list[Version]]:
     """Yield the versions of each code in order."""
     for _, history in groupby(sorted(versions, key=lambda each: each.key), key=lambda each: each.key[:2]):
         yield list(history)
 
 
-def _display_names(value: Definition) -> tuple[str, str]:
+def _get_display_names(value: Definition) -> tuple[str, str]:
     return (value.hours, value.hours) if isinstance(value, WorkingHours) else (value.name_zh, value.name_en)
 
 
-def _changed_fields(before: Definition | None, after: Definition) -> Iterator[ChangedField]:
+def _iter_changed_fields(before: Definition | None, after: Definition) -> Iterator[ChangedField]:
     for field in after.__struct_fields__:
         old, new = _format_value(getattr(before, field, None)), _format_value(getattr(after, field))
-        if old != new and field not in (*_TOLD_ANYWAY, *_OF_REORGANISATIONS):
+        if old != new and field not in (*_SHOWN_ELSEWHERE, *_OF_REORGANISATIONS):
             yield ChangedField(field=field, before=old, after=new)
 
 

@@ -58,27 +58,27 @@ class Versions(TableStore[tuple[str, str, Any], Version], table=versions, upsert
         """Convert a version to its columns."""
         return msgspec.structs.asdict(value) | {"kind": value.kind.value}
 
-    def all(self) -> list[Version]:
+    def load_all(self) -> list[Version]:
         """Return every version, including unflushed changes in this transaction."""
-        known = {each.key: each for each in all_versions(self.connection)}
+        known = {each.key: each for each in list_versions(self.connection)}
         return list((known | self._kept | self._staged).values())
 
-    def last_number(self) -> int:
+    def get_last_number(self) -> int:
         """Return the current version number of the reference data, 0 before the first change."""
-        return last_number(self.all())
+        return find_last_number(self.load_all())
 
 
-def all_versions(connection: Connection) -> list[Version]:
+def list_versions(connection: Connection) -> list[Version]:
     """Return every version, the oldest first."""
     return Versions.read(connection, "ORDER BY since, kind, code", {})
 
 
-def last_number(versions: Iterable[Version]) -> int:
+def find_last_number(versions: Iterable[Version]) -> int:
     """Return the number of the last version that is in force, 0 without any."""
     return max((each.number or 0 for each in versions), default=0)
 
 
-def changed_codes(connection: Connection) -> set[tuple[str, str]]:
+def list_changed_codes(connection: Connection) -> set[tuple[str, str]]:
     """Return the kind and code of every item that the district has edited itself."""
     return {(row.kind, row.code) for row in connection.execute(_CHANGED)}
 
@@ -88,10 +88,10 @@ def is_due(connection: Connection) -> bool:
     return bool(connection.scalar(_DUE))
 
 
-def current_definitions(uow: UnitOfWork) -> CurrentDefinitions:
+def load_current_definitions(uow: UnitOfWork) -> CurrentDefinitions:
     """Return the definitions in force, including unflushed changes in this transaction."""
     return CurrentDefinitions(
-        places=uow.store(PlaceStore).all(),
-        departments=uow.store(DepartmentStore).all(),
-        categories=uow.store(CategoryStore).all(),
+        places=uow.store(PlaceStore).load_all(),
+        departments=uow.store(DepartmentStore).load_all(),
+        categories=uow.store(CategoryStore).load_all(),
     )

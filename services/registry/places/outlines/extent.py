@@ -21,56 +21,60 @@ def is_in_china(position: Position) -> bool:
     return _WEST <= position[0] <= _EAST and _SOUTH <= position[1] <= _NORTH
 
 
-def check_in_china(subject: str, position: Position, given: Position) -> None:
-    """Check a position, which the file has as `given`. Raises: ReferenceDataError."""
+def check_in_china(subject: str, position: Position, original: Position) -> None:
+    """Check that a position is in China. `original` is the position as the file has it, for the error.
+
+    Raises: ReferenceDataError.
+    """
     if not is_in_china(position):
-        raise ReferenceDataError(subject, "outside_china", at=as_text(given))
+        raise ReferenceDataError(subject, "outside_china", at=format_position(original))
 
 
-def as_text(position: Position) -> str:
-    """Return a position as a refusal quotes it."""
+def format_position(position: Position) -> str:
+    """Format a position for an error message."""
     return f"{position[0]:.10g}, {position[1]:.10g}"
 
 
 def is_near(position: Position, known: Iterable[Position]) -> bool:
     """Return whether a position is near any of the known ones."""
-    return not set(_squares_around(_square_of(position))).isdisjoint(map(_square_of, known))
+    return not set(_list_squares_around(_find_square(position))).isdisjoint(map(_find_square, known))
 
 
-def check_near(given: Sequence[tuple[str, Position]], known: Collection[Position]) -> None:
-    """Check that positions, each with its subject, adjoin the known ones, if need be through each other.
+def check_near(labelled: Sequence[tuple[str, Position]], known: Collection[Position]) -> None:
+    """Check that every position is near a known one, directly or through a chain of other positions.
 
-    If none are known, they must adjoin the middle of the file. Raises: ReferenceDataError.
+    Each position comes with a label for the error. If none is known, the median position stands in.
+    Raises: ReferenceDataError.
     """
-    if not given:
+    if not labelled:
         return
-    anchors = known or [_middle_of([position for _, position in given])]
-    far = {_square_of(position) for _, position in given}
-    reached = list({_square_of(each) for each in anchors})
+    anchors = known or [_find_median([position for _, position in labelled])]
+    far = {_find_square(position) for _, position in labelled}
+    reached = list({_find_square(each) for each in anchors})
     while reached:
-        beside = far.intersection(_squares_around(reached.pop()))
+        beside = far.intersection(_list_squares_around(reached.pop()))
         far -= beside
         reached += beside
-    for subject, position in given:
-        if _square_of(position) in far:
-            km = round(min(distance_m(_point(position), _point(each)) for each in anchors) / 1000)
+    for subject, position in labelled:
+        if _find_square(position) in far:
+            km = round(min(distance_m(_to_point(position), _to_point(each)) for each in anchors) / 1000)
             if known:
                 raise ReferenceDataError(subject, "far_from_district", km=km)
             raise ReferenceDataError(subject, "far_from_the_rest", km=km)
 
 
-def _middle_of(positions: Sequence[Position]) -> Position:
+def _find_median(positions: Sequence[Position]) -> Position:
     x, y = (sorted(each)[len(each) // 2] for each in zip(*positions, strict=True))
     return min(positions, key=lambda each: abs(each[0] - x) + abs(each[1] - y))
 
 
-def _square_of(position: Position) -> _Square:
+def _find_square(position: Position) -> _Square:
     return int(position[0] * _SQUARES_PER_DEG), int(position[1] * _SQUARES_PER_DEG)
 
 
-def _squares_around(square: _Square) -> list[_Square]:
+def _list_squares_around(square: _Square) -> list[_Square]:
     return [(square[0] + east, square[1] + north) for east, north in _AROUND]
 
 
-def _point(position: Position) -> Point:
+def _to_point(position: Position) -> Point:
     return Point(longitude_deg=position[0], latitude_deg=position[1])

@@ -1,4 +1,4 @@
-"""Tells files of outlines from tables, without unpacking them. Pure."""
+"""Distinguishes files of outlines from tables, without unpacking them. Pure."""
 
 import re
 
@@ -26,13 +26,13 @@ def is_kml(content: bytes) -> bool:
 def has_outlines(content: bytes) -> bool:
     """Return whether a file comes from a map program, and is no table."""
     if content.startswith(ZIP):
-        names = _directory_of(content)
+        names = _extract_zip_directory(content)
         return not any(each in names for each in _OF_WORKBOOKS) and _OF_MAPS.search(names) is not None
     return content.startswith(SHAPEFILE) or is_geojson(content) or is_kml(content)
 
 
-def _directory_of(packed: bytes) -> bytes:
-    """Return the part of a zip that names its own files, and not those of a zip within it."""
+def _extract_zip_directory(packed: bytes) -> bytes:
+    """Return a zip's central directory, which lists its own files but not those of a nested zip."""
     end = packed.rfind(_END_OF_ZIP)
     if end < 0:
         return packed[:_HEAD_BYTES]

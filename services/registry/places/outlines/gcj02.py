@@ -20,12 +20,12 @@ def to_wgs84(longitude_deg: float, latitude_deg: float) -> tuple[float, float]:
     """Return longitude and latitude in WGS-84 of a position in GCJ-02, exact to a centimetre."""
     longitude, latitude = longitude_deg, latitude_deg
     for _ in range(_ROUNDS):
-        east, north = _shift(longitude, latitude)
+        east, north = _compute_shift(longitude, latitude)
         longitude, latitude = longitude_deg - east, latitude_deg - north
     return longitude, latitude
 
 
-def _shift(longitude_deg: float, latitude_deg: float) -> tuple[float, float]:
+def _compute_shift(longitude_deg: float, latitude_deg: float) -> tuple[float, float]:
     """Return by how many degrees GCJ-02 moves a position in WGS-84 to the east and to the north."""
     x, y = longitude_deg - 105, latitude_deg - 35
     either = _sum_waves(_EITHER, x)

@@ -20,7 +20,11 @@ from services.registry.places.organisation.repository import PlaceStore, lock_de
 from services.registry.places.outlines.extent import check_near
 from services.registry.places.outlines.jobs import OutlinesRead, ReadOutlines, read_outlines
 from services.registry.places.outlines.outline import Outline
-from services.registry.places.outlines.repository import OutlineStore, known_positions, outlined_places
+from services.registry.places.outlines.repository import (
+    OutlineStore,
+    list_known_positions,
+    load_outlinable_places,
+)
 
 
 def authorize(principal: Principal) -> None:
@@ -32,7 +36,10 @@ def authorize(principal: Principal) -> None:
 def read_file(
     asked: LoadOutlines | CheckOutlines, places: Mapping[str, Place], known: tuple[Position, ...]
 ) -> OutlinesRead:
-    """Return the outlines in a file, wherever they lie. Raises: ReferenceDataError."""
+    """Return the outlines in a file, without checking their distance from the district.
+
+    Raises: ReferenceDataError.
+    """
     job = ReadOutlines(
         content=asked.content,
         places=tuple(places.values()),
@@ -53,7 +60,7 @@ def check_distances(found: OutlinesRead, known: tuple[Position, ...]) -> None:
 def load_outlines(command: LoadOutlines, uow: UnitOfWork, *, version: int) -> tuple[ReferenceChange, ...]:
     """Store the outlines in a file; return those that change. Raises: Forbidden, ReferenceDataError."""
     authorize(uow.principal)
-    places, known = outlined_places(uow.connection), known_positions(uow.connection)
+    places, known = load_outlinable_places(uow.connection), list_known_positions(uow.connection)
     found = read_file(command, places, known)
     if not found.outlines:
         raise ReferenceDataError("the file", "meridian_missing")
@@ -62,14 +69,14 @@ def load_outlines(command: LoadOutlines, uow: UnitOfWork, *, version: int) -> tu
     if not command.allow_far:
         check_distances(found, known)
     lock_definitions(uow.connection)
-    given = [Outline(code=each.code, polygons=each.polygons) for each in found.outlines if each.code]
+    wanted = [Outline(code=each.code, polygons=each.polygons) for each in found.outlines if each.code]
     store = uow.store(OutlineStore)
-    store.prefetch(each.code for each in given)
-    changed = [(before, each) for each in given if (before := store.get(each.code)) != each]
+    store.prefetch(each.code for each in wanted)
+    changed = [(before, each) for each in wanted if (before := store.get(each.code)) != each]
     for _, outline in changed:
         store.put(outline.code, outline)
     return tuple(
-        _change_view(places[each.code], before, each, uow, version=version) for before, each in changed
+        _build_change_view(places[each.code], before, each, uow, version=version) for before, each in changed
     )
 
 
@@ -98,7 +105,7 @@ def _check_matched(outline: PreviewedOutline) -> None:
             raise MisplacedError(outline.label, "several_places")
 
 
-def _change_view(
+def _build_change_view(
     place: Place, before: Outline | None, after: Outline, uow: UnitOfWork, *, version: int
 ) -> ReferenceChange:
     area = ChangedField(

@@ -13,7 +13,7 @@ from contracts.registry.views.outlines import Coordinates, MeridianChoice, Posit
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.place import Place
 
-LARGEST_BYTES = 5 * 1024 * 1024
+MAX_BYTES = 5 * 1024 * 1024
 # The gateway waits for 30 s.
 WITHIN_S = 25
 _PROGRAM = ("-E", "-s", "-m", "services.registry.places.outlines.reading.program")
@@ -69,8 +69,8 @@ class _RelayedError(ReferenceDataError):
 
 def read_outlines(job: ReadOutlines) -> OutlinesRead:
     """Return the outlines in a file. Raises: ReferenceDataError."""
-    if len(job.content) > LARGEST_BYTES:
-        raise ReferenceDataError("the file", "too_large", most_mb=LARGEST_BYTES >> 20)
+    if len(job.content) > MAX_BYTES:
+        raise ReferenceDataError("the file", "too_large", most_mb=MAX_BYTES >> 20)
     return _run(job, OutlinesRead)
 
 

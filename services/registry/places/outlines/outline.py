@@ -20,11 +20,13 @@ class Outline(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def area_ha(self) -> int:
         """The outline's area in hectares, excluding holes."""
-        areas = ((_area_m2(rings[0]), sum(map(_area_m2, rings[1:]))) for rings in self.polygons)
+        areas = (
+            (_compute_area_m2(rings[0]), sum(map(_compute_area_m2, rings[1:]))) for rings in self.polygons
+        )
         return round(sum(outside - inside for outside, inside in areas) / 10_000)
 
 
-def _area_m2(ring: Ring) -> float:
+def _compute_area_m2(ring: Ring) -> float:
     longitude_deg, latitude_deg = ring[0]
     east = M_PER_DEG * cos(radians(latitude_deg))
     points = [((x - longitude_deg) * east, (y - latitude_deg) * M_PER_DEG) for x, y in ring]

@@ -19,13 +19,17 @@ from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.repository import PlaceStore
 from services.registry.places.outlines.handlers import authorize, check_distances, read_file
 from services.registry.places.outlines.jobs import OutlinesRead
-from services.registry.places.outlines.repository import known_positions, outlined_places, outlines_of_today
+from services.registry.places.outlines.repository import (
+    list_current_outlines,
+    list_known_positions,
+    load_outlinable_places,
+)
 
 
-def outlines(database: Database, _query: ListOutlines) -> Outlines:
+def list_outlines(database: Database, _query: ListOutlines) -> Outlines:
     """Return the outlines of the current communities and grids."""
     with database.reading() as connection:
-        found = outlines_of_today(connection)
+        found = list_current_outlines(connection)
         places = PlaceStore.find(connection, [each.code for each in found])
     return Outlines(
         type="FeatureCollection",
@@ -46,8 +50,8 @@ def check_outlines(database: Database, principal: Principal, query: CheckOutline
     """Return what a file of outlines holds, without saving it. Raises: Forbidden, ReferenceDataError."""
     authorize(principal)
     with database.reading() as connection:
-        places, known = outlined_places(connection), known_positions(connection)
-        drawn: set[str | None] = {each.code for each in outlines_of_today(connection)}
+        places, known = load_outlinable_places(connection), list_known_positions(connection)
+        drawn: set[str | None] = {each.code for each in list_current_outlines(connection)}
     found = read_file(query, places, known)
     drawn |= {each.code for each in found.outlines}
     return OutlinePreview(
@@ -55,7 +59,7 @@ def check_outlines(database: Database, principal: Principal, query: CheckOutline
         in_metres=found.in_metres,
         meridian_deg=found.meridian_deg,
         meridians=found.meridians,
-        far=_first_far(found, known),
+        far=_find_first_far(found, known),
         places=tuple(
             OutlinedPlace(code=each.code, parent=each.parent, name_zh=each.name_zh, name_en=each.name_en)
             for each in places.values()
@@ -64,7 +68,7 @@ def check_outlines(database: Database, principal: Principal, query: CheckOutline
     )
 
 
-def _first_far(found: OutlinesRead, known: tuple[Position, ...]) -> FarOutline | None:
+def _find_first_far(found: OutlinesRead, known: tuple[Position, ...]) -> FarOutline | None:
     try:
         check_distances(found, known)
     except ReferenceDataError as error:
@@ -72,4 +76,4 @@ def _first_far(found: OutlinesRead, known: tuple[Position, ...]) -> FarOutline |
     return None
 
 
-QUERIES = (answer_anyone(ListOutlines, outlines),)
+QUERIES = (answer_anyone(ListOutlines, list_outlines),)

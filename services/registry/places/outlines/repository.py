@@ -54,12 +54,12 @@ class OutlineStore(TableStore[str, Outline], table=outlines, upsert=True):
     """Outlines by the code of their place."""
 
 
-def outlines_of_today(connection: Connection) -> list[Outline]:
+def list_current_outlines(connection: Connection) -> list[Outline]:
     """Return the outlines of the places that exist today, by code."""
     return OutlineStore.fetch(connection, _OF_TODAY)
 
 
-def grid_outlines(connection: Connection, codes: list[str] | None = None) -> list[Outline]:
+def list_grid_outlines(connection: Connection, codes: list[str] | None = None) -> list[Outline]:
     """Return the outlines of today's grids by code: of all, or of those that are named."""
     query = _OF_TODAY.where(places.c.tier == inline("grid"))
     if codes is not None:
@@ -67,15 +67,16 @@ def grid_outlines(connection: Connection, codes: list[str] | None = None) -> lis
     return OutlineStore.fetch(connection, query)
 
 
-def outlined_places(connection: Connection) -> dict[str, Place]:
+def load_outlinable_places(connection: Connection) -> dict[str, Place]:
     """Return the communities and grids that have not ended, by code; some may begin later."""
     return {each.value.code: each.value for each in PlaceStore.read(connection, _OUTLINED, {})}
 
 
-def known_positions(connection: Connection, *, without: Iterable[str] = ()) -> tuple[Position, ...]:
-    """Return where the district's places lie, to a kilometre; invented ones only if it has no others.
+def list_known_positions(connection: Connection, *, without: Iterable[str] = ()) -> tuple[Position, ...]:
+    """Return the positions of the district's places, rounded to about a kilometre.
 
-    The positions of the places with the codes `without` are left out, but not their outlines.
+    Fictional places count only if there are no others. The places in `without` contribute only their
+    outlines.
     """
     rows = connection.execute(_POSITIONS, {"without": list(without)}).all()
     return tuple((each.x, each.y) for each in [row for row in rows if not row.fictional] or rows)

@@ -8,10 +8,15 @@ from msgspec.structs import replace
 
 from contracts.registry.events import Tier
 from services.registry.places.organisation.errors import ReferenceDataError
-from services.registry.places.organisation.names import community_key, community_name, grid_key, grid_name
+from services.registry.places.organisation.names import (
+    make_community_key,
+    make_grid_key,
+    normalise_community_name,
+    normalise_grid_name,
+)
 from services.registry.places.organisation.place import Place
 
-_MOST_CATEGORIES = 99
+_MAX_CATEGORIES = 99
 # A place's parent, and what the spellings of its name share.
 _Key = tuple[str | None, str]
 
@@ -30,25 +35,27 @@ class Tree:
         for each in places.values():
             is_open = each.valid_to is None or on < each.valid_to
             if is_open and each.tier in (Tier.COMMUNITY, Tier.GRID) and not each.street_office:
-                self._named.setdefault(self._key(places[each.parent or ""], each.name_zh), []).append(each)
+                self._named.setdefault(self._make_key(places[each.parent or ""], each.name_zh), []).append(
+                    each
+                )
 
-    def district(self, subject: str) -> Place:
+    def require_district(self, subject: str) -> Place:
         """Return the district. Raises: ReferenceDataError about `subject` if it has no name yet."""
         if self._district is None:
             raise ReferenceDataError(subject, "district_unnamed")
         return self._district
 
-    def called(self, parent: Place, typed: str) -> list[Place]:
-        """Return the communities of the district, or the grids of a community, that are called so."""
-        found = self._named.get(self._key(parent, typed), [])
+    def find_by_name(self, parent: Place, typed: str) -> list[Place]:
+        """Return the communities of the district, or the grids of a community, that have this name."""
+        found = self._named.get(self._make_key(parent, typed), [])
         return [each for each in found if each.name_zh == typed] or found
 
     def add(self, parent: Place, typed: str) -> Place:
         """Add a community to the district, or a grid to a community, and return it."""
         is_grid = parent.tier is Tier.COMMUNITY
-        name = grid_name(typed, parent.name_zh) if is_grid else community_name(typed)
+        name = normalise_grid_name(typed, parent.name_zh) if is_grid else normalise_community_name(typed)
         place = Place(
-            code=self._free_code(f"{parent.code}-g" if is_grid else "c"),
+            code=self._find_free_code(f"{parent.code}-g" if is_grid else "c"),
             tier=Tier.GRID if is_grid else Tier.COMMUNITY,
             parent=parent.code,
             name_zh=name,
@@ -57,10 +64,10 @@ class Tree:
             valid_from=self._on,
         )
         self._places[place.code] = place
-        self._named[self._key(parent, typed)] = [place]
+        self._named[self._make_key(parent, typed)] = [place]
         return place
 
-    def renamed_grids(self, before: Place, after: Place) -> list[Place]:
+    def rename_grids(self, before: Place, after: Place) -> list[Place]:
         """Return the grids that are called after a renamed community, with their new names."""
 
         def renamed(name: str) -> str:
@@ -73,22 +80,26 @@ class Tree:
             if each.tier is Tier.GRID and each.parent == before.code and each.exists_on(self._on)
         ]
 
-    def _free_code(self, prefix: str) -> str:
+    def _find_free_code(self, prefix: str) -> str:
         codes = (f"{prefix}{number:02d}" for number in self._numbers.setdefault(prefix, count(1)))
         return next(code for code in codes if code not in self._places)
 
     @staticmethod
-    def _key(parent: Place, name: str) -> _Key:
+    def _make_key(parent: Place, name: str) -> _Key:
         is_grid = parent.tier is Tier.COMMUNITY
-        return (parent.code, grid_key(name, parent.name_zh)) if is_grid else (None, community_key(name))
+        return (
+            (parent.code, make_grid_key(name, parent.name_zh))
+            if is_grid
+            else (None, make_community_key(name))
+        )
 
 
-def category_code(used: Container[str], *, parent: str, name: str) -> str:
+def find_free_category_code(used: Container[str], *, parent: str, name: str) -> str:
     """Return the first free code below `parent`, which is empty for the first level.
 
     Raises: ReferenceDataError.
     """
-    for number in range(1, _MOST_CATEGORIES + 1):
+    for number in range(1, _MAX_CATEGORIES + 1):
         if (code := f"{parent}{number:02d}") not in used:
             return code
     raise ReferenceDataError(name, "no_code_left")

@@ -26,14 +26,14 @@ WHERE code = :building || '-rg'
 """)
 
 
-def parts_of(building: Place, places: Mapping[str, Place], on: date) -> list[Place]:
+def list_parts(building: Place, places: Mapping[str, Place], on: date) -> list[Place]:
     """Return the doorways and homes that a building has on a day."""
     standing = [each for each in places.values() if each.exists_on(on)]
     doorways = {each.code: each for each in standing if each.parent == building.code}
     return [*doorways.values(), *(each for each in standing if each.parent in doorways)]
 
 
-def renamed_parts(before: Place, after: Place, parts: Sequence[Place]) -> list[Place]:
+def rename_parts(before: Place, after: Place, parts: Sequence[Place]) -> list[Place]:
     """Return the parts with their new names, where those begin with the building's."""
 
     def renamed(name: str, was: str, now: str) -> str:
@@ -60,7 +60,7 @@ def vacate(connection: Connection, building: Place, parts: Sequence[Place], on: 
 
     Raises: ReferenceDataError if anybody lives in the building, or it has property on record.
     """
-    given = {"codes": [each.code for each in (building, *parts)], "day": on}
-    if connection.scalar(_IS_USED, given):
+    params = {"codes": [each.code for each in (building, *parts)], "day": on}
+    if connection.scalar(_IS_USED, params):
         raise ReferenceDataError(building.name_zh, "has_residents")
-    connection.execute(_END_GROUP, {"building": building.code, **given})
+    connection.execute(_END_GROUP, {"building": building.code, **params})

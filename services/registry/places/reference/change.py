@@ -12,7 +12,7 @@ from contracts.registry.commands.reference import DefineCategory, DefineDepartme
 from contracts.registry.events import Tier
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
-from services.registry.places.organisation.names import street_name
+from services.registry.places.organisation.names import normalise_street_name
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.version import Definition
 from services.registry.places.reference.tables import normalise_limit
@@ -23,44 +23,46 @@ _TASK = ("kind", "department", "urgency", "limit")
 D = TypeVar("D", bound=Definition)
 
 
-def place(before: Place | None, command: DefinePlace, code: str) -> Place:
+def apply_to_place(before: Place | None, command: DefinePlace, code: str) -> Place:
     """Return a new or changed place. Raises: Invalid."""
-    given = _provided_fields(command, "tier", "parent", "successor") | _names(before, command)
+    provided = _get_provided_fields(command, "tier", "parent", "successor") | _get_new_names(before, command)
     if command.street is not msgspec.UNSET:
-        given["street"] = street_name(command.street) or None
+        provided["street"] = normalise_street_name(command.street) or None
     if command.point is not None:
-        given |= msgspec.structs.asdict(command.point)
+        provided |= msgspec.structs.asdict(command.point)
     if before is None:
-        _require_fields(given, "tier", "parent", "name_zh", "name_en")
-        return Place(code=code, fictional=False, valid_from=command.on, **given)
+        _require_fields(provided, "tier", "parent", "name_zh", "name_en")
+        return Place(code=code, fictional=False, valid_from=command.on, **provided)
     if command.closed is False:
-        given["successor"] = None
-    return msgspec.structs.replace(before, **given, **_valid_to_field(command.closed, command.on))
+        provided["successor"] = None
+    return msgspec.structs.replace(before, **provided, **_build_valid_to_change(command.closed, command.on))
 
 
-def category(before: Category | None, command: DefineCategory, code: str) -> Category:
+def apply_to_category(before: Category | None, command: DefineCategory, code: str) -> Category:
     """Return a new or changed category. Raises: Invalid."""
-    given = _provided_fields(command, *_TASK, "small", "photos") | _names(before, command)
+    provided = _get_provided_fields(command, *_TASK, "small", "photos") | _get_new_names(before, command)
     if command.limit is not None:
-        given["limit"] = normalise_limit(compact(command.limit))
+        provided["limit"] = normalise_limit(compact(command.limit))
     if before is not None:
-        return msgspec.structs.replace(before, **given, **_valid_to_field(command.closed, command.on))
+        return msgspec.structs.replace(
+            before, **provided, **_build_valid_to_change(command.closed, command.on)
+        )
     first = len(code) == _FIRST_LEVEL_DIGITS
-    _require_fields(given, "name_zh", "name_en", *(() if first else _TASK))
+    _require_fields(provided, "name_zh", "name_en", *(() if first else _TASK))
     empty = {"kind": None, "department": None, "urgency": None, "limit": None, "small": False}
     parent = None if first else code[:_FIRST_LEVEL_DIGITS]
-    return Category(code=code, parent=parent, valid_from=command.on, **(empty | given))
+    return Category(code=code, parent=parent, valid_from=command.on, **(empty | provided))
 
 
-def department(before: Department, command: DefineDepartment) -> Department:
+def apply_to_department(before: Department, command: DefineDepartment) -> Department:
     """Return a renamed department; one without an English name goes by its new Chinese one."""
-    given = _provided_fields(command, "name_zh", "name_en")
-    if before.name_en == before.name_zh and "name_zh" in given:
-        given.setdefault("name_en", given["name_zh"])
-    return msgspec.structs.replace(before, **given)
+    provided = _get_provided_fields(command, "name_zh", "name_en")
+    if before.name_en == before.name_zh and "name_zh" in provided:
+        provided.setdefault("name_en", provided["name_zh"])
+    return msgspec.structs.replace(before, **provided)
 
 
-def as_next_version(new: D, old: D | None, *, on: date) -> D:
+def make_next_version(new: D, old: D | None, *, on: date) -> D:
     """Return `new` as the next version of `old`, effective from the day `on`.
 
     A place keeps its first day. A category's `valid_from` is reset if its kind, department, urgency or limit
@@ -104,7 +106,7 @@ def rebase(later: D, old: D | None, new: D, *, on: date) -> D:
         for field in new.__struct_fields__
         if old is not None and getattr(later, field) == getattr(old, field)
     }
-    return as_next_version(msgspec.structs.replace(later, **changed), new, on=on)
+    return make_next_version(msgspec.structs.replace(later, **changed), new, on=on)
 
 
 def move_buildings(places: Iterable[Place], closed: Place) -> Iterator[Place]:
@@ -125,24 +127,24 @@ def _check_place_change(new: Place, old: Place) -> None:
             raise Invalid("close this place and add another instead", field=field)
 
 
-def _names(before: Place | Category | None, command: DefinePlace | DefineCategory) -> dict[str, Any]:
-    """Return the given names. What has no English name goes by its Chinese one, also after it is renamed."""
-    given = _provided_fields(command, "name_zh", "name_en")
-    if "name_zh" in given and (before is None or before.name_en == before.name_zh):
-        given.setdefault("name_en", given["name_zh"])
-    return given
+def _get_new_names(before: Place | Category | None, command: DefinePlace | DefineCategory) -> dict[str, Any]:
+    """Return the names that a command sets. Without an English name, the Chinese one is used for both."""
+    provided = _get_provided_fields(command, "name_zh", "name_en")
+    if "name_zh" in provided and (before is None or before.name_en == before.name_zh):
+        provided.setdefault("name_en", provided["name_zh"])
+    return provided
 
 
-def _provided_fields(command: Any, *fields: str) -> dict[str, Any]:
+def _get_provided_fields(command: Any, *fields: str) -> dict[str, Any]:
     return {field: value for field in fields if (value := getattr(command, field)) is not None}
 
 
-def _require_fields(given: dict[str, Any], *fields: str) -> None:
+def _require_fields(provided: dict[str, Any], *fields: str) -> None:
     for field in fields:
-        if field not in given:
+        if field not in provided:
             raise Invalid("a new one needs this", field=field)
 
 
-def _valid_to_field(closed: bool | None, on: date) -> dict[str, date | None]:  # noqa: FBT001 - a field of a command
+def _build_valid_to_change(closed: bool | None, on: date) -> dict[str, date | None]:  # noqa: FBT001 - a field of a command
     """Return the change to `valid_to` that closes or reopens an item; empty if `closed` is None."""
     return {} if closed is None else {"valid_to": on if closed else None}

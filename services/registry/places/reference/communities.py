@@ -15,7 +15,7 @@ from chassis.tables.reader import Line, Table
 from chassis.tables.values import normalise_name
 from contracts.registry.events import Tier
 from services.registry.places.organisation.errors import ReferenceDataError
-from services.registry.places.organisation.names import street_name
+from services.registry.places.organisation.names import normalise_street_name
 from services.registry.places.organisation.place import Place
 from services.registry.places.reference.adding import Tree
 
@@ -34,7 +34,7 @@ LAYOUT = Layout(
     needed=("community", "grid"),
     alternatives=("grid",),
 )
-_LONGEST_NAME = 50
+_MAX_NAME_LENGTH = 50
 _AS_ABOVE = ("同上", "〃", '"', "”")
 # Subtotals, and the lines below a list that say who has made it.
 _NO_PLACE = re.compile(
@@ -54,17 +54,17 @@ class Entry(NamedTuple):
     grids: Sequence[str]
 
 
-def places_of(entries: Iterable[Entry], tree: Tree) -> dict[Place, int]:
+def build_places(entries: Iterable[Entry], tree: Tree) -> dict[Place, int]:
     """Return the places that a list adds or moves to another street office, each with its row.
 
     Raises: ReferenceDataError.
     """
-    district = tree.district("the file")
+    district = tree.require_district("the file")
     found: dict[str, tuple[Place, int]] = {}
     streets: dict[str, tuple[str, int]] = {}
 
     def place(parent: Place, typed: str, row: int) -> Place:
-        known = tree.called(parent, typed)
+        known = tree.find_by_name(parent, typed)
         if len(known) > 1:
             raise ReferenceDataError(f"row {row}", "several_named", name=typed)
         if known:
@@ -87,7 +87,7 @@ def places_of(entries: Iterable[Entry], tree: Tree) -> dict[Place, int]:
     return dict(found.values())
 
 
-def entries_of(table: Table) -> Iterator[Entry]:
+def parse_entries(table: Table) -> Iterator[Entry]:
     """Yield the rows that name places. Raises: ReferenceDataError.
 
     An empty cell continues the one above, as a merged cell does in a text file. In a list that repeats its
@@ -99,12 +99,12 @@ def entries_of(table: Table) -> Iterator[Entry]:
     at = [column.position for column in table.columns if column.name == "street"]
     street = community = None
     for line in lines:
-        own_street, own = _name_in(line, "street"), _name_in(line, "community")
+        own_street, own = _read_name(line, "street"), _read_name(line, "community")
         # The reader takes 无 and a dash for empty cells.
         says_none = own_street is None and any(each < len(line.row) and line.row[each].text for each in at)
         if own_street not in _AS_ABOVE and (own_street or says_none or (repeats and own)):
-            street = own_street and street_name(own_street)
-        grids = _grids_in(line)
+            street = own_street and normalise_street_name(own_street)
+        grids = _read_grids(line)
         if own is not None and own not in _AS_ABOVE:
             community = own
         elif not grids:
@@ -114,7 +114,7 @@ def entries_of(table: Table) -> Iterator[Entry]:
         yield Entry(line.number, street, community, grids)
 
 
-def unused_columns(table: Table) -> tuple[str, ...]:
+def list_unused_columns(table: Table) -> tuple[str, ...]:
     """Return the headings of the columns of which nothing is kept, such as a district's own codes."""
 
     def is_unused(column: Column) -> bool:
@@ -133,24 +133,24 @@ def _is_remark(line: Line) -> bool:
     return any(_NO_PLACE.search(compact(cell.text)) for cell in line.cells.values())
 
 
-def _grids_in(line: Line) -> list[str]:
+def _read_grids(line: Line) -> list[str]:
     """Return the grids in a row, whose cell may list several."""
     text = line.text("grid") or ""
     parts = [each for each in _SEVERAL.split(text) if each.strip()]
     if not all(each.strip().endswith("网格") or each.strip().isdigit() for each in parts):
         parts = [text]
-    return [_checked(each, line.number) for each in parts if each not in _AS_ABOVE]
+    return [_validate_name(each, line.number) for each in parts if each not in _AS_ABOVE]
 
 
-def _name_in(line: Line, column: str) -> str | None:
+def _read_name(line: Line, column: str) -> str | None:
     text = line.text(column)
-    return None if text is None else _checked(text, line.number)
+    return None if text is None else _validate_name(text, line.number)
 
 
-def _checked(text: str, row: int) -> str:
+def _validate_name(text: str, row: int) -> str:
     name = normalise_name(text)
-    if not name or len(name) > _LONGEST_NAME:
-        raise ReferenceDataError(f"row {row}", "unfit_name", longest=_LONGEST_NAME)
+    if not name or len(name) > _MAX_NAME_LENGTH:
+        raise ReferenceDataError(f"row {row}", "unfit_name", longest=_MAX_NAME_LENGTH)
     if _FAILED_FORMULA.fullmatch(name):
         raise ReferenceDataError(f"row {row}", "formula_failed", name=name)
     if _ROUNDED_NUMBER.fullmatch(name):
@@ -160,7 +160,7 @@ def _checked(text: str, row: int) -> str:
     return name
 
 
-def text_of(places: Sequence[Place]) -> str:
+def format_csv(places: Sequence[Place]) -> str:
     """Return the list as CSV; without communities it is the empty template."""
     grids: dict[str | None, list[str]] = {}
     for each in places:

@@ -24,148 +24,156 @@ from services.registry.places.organisation.version import (
     KINDS,
     Definition,
     Version,
-    check,
-    in_force_on,
-    versions_by_code,
+    check_versions,
+    find_in_force,
+    group_by_code,
 )
-from services.registry.places.organisation.version_repository import Versions, current_definitions
+from services.registry.places.organisation.version_repository import Versions, load_current_definitions
 from services.registry.places.reference import change as changing
-from services.registry.places.reference.errors import UnfitReference
-from services.registry.places.reference.progress import Progress, untold
+from services.registry.places.reference.errors import InvalidReference
+from services.registry.places.reference.progress import Progress, iter_without_progress
 from services.registry.places.reference.publishing import publish_versions
 from services.wording import is_words
 
-_LONGEST_NAME = 120
+_MAX_NAME_LENGTH = 120
 D = TypeVar("D", bound=Definition)
 
 
 class Draft:
     """Validates and stores changes that take effect on the day `on`."""
 
-    def __init__(self, uow: UnitOfWork, on: date, progress: Progress = untold) -> None:
+    def __init__(self, uow: UnitOfWork, on: date, progress: Progress = iter_without_progress) -> None:
         self._progress = progress
         self._uow, self._on, self._today = uow, on, local_day(uow.now)
-        self._present = current_definitions(uow)
-        self._hours = uow.store(WorkingHoursStore).all()
-        self._versions = {each.key: each for each in uow.store(Versions).all()}
+        self._present = load_current_definitions(uow)
+        self._hours = uow.store(WorkingHoursStore).load_all()
+        self._versions = {each.key: each for each in uow.store(Versions).load_all()}
         self._histories = {
-            (each[0].kind, each[0].code): each for each in versions_by_code(self._versions.values())
+            (each[0].kind, each[0].code): each for each in group_by_code(self._versions.values())
         }
 
-    def before(self, kind: ReferenceKind, code: str) -> Any:
+    def find_previous(self, kind: ReferenceKind, code: str) -> Any:
         """Return the definition in force on the effective date before these changes; None for a new code."""
-        begun = [each for each in self._versions_of(kind, code) if each.since <= self._on]
-        return begun[-1].definition if begun else self._current_definition(kind, code)
+        begun = [each for each in self._list_versions(kind, code) if each.since <= self._on]
+        return begun[-1].definition if begun else self._find_current_definition(kind, code)
 
-    def definitions(self, type_: type[D]) -> dict[str, D]:
+    def list_definitions(self, type_: type[D]) -> dict[str, D]:
         """Return the definitions of one type on the effective date, with those that begin later."""
         present = {
             code: each for held in self._present for code, each in held.items() if isinstance(each, type_)
         }
-        planned = in_force_on(date.max, present, type_, self._versions.values())
-        return planned | in_force_on(self._on, present, type_, self._versions.values())
+        planned = find_in_force(date.max, present, type_, self._versions.values())
+        return planned | find_in_force(self._on, present, type_, self._versions.values())
 
     def change(self, definition: Definition, *consequences: Definition) -> ReferenceChange:
-        """Store a definition and what follows from it as `save` does, and return its change.
+        """Store one definition as `save` does, and return its change.
 
         If the definition is unchanged, the result lists no fields.
         """
         saved = self.save([definition, *consequences])
         if saved:
             return saved[0]
-        number = self._uow.store(Versions).last_number()
+        number = self._uow.store(Versions).get_last_number()
         unchanged = msgspec.structs.replace(self._build_version(definition, self._on), number=number)
-        return unchanged.view(definition)
+        return unchanged.to_view(definition)
 
-    def save(self, given: Iterable[Definition]) -> list[ReferenceChange]:
+    def save(self, definitions: Iterable[Definition]) -> list[ReferenceChange]:
         """Store the definitions that differ, and publish those that take effect today or earlier.
 
-        Raises: Invalid, UnfitReference.
+        Raises: Invalid, InvalidReference.
         """
-        new = list(self._new_versions(given))
+        new = list(self._iter_new_versions(definitions))
         self._check_renamed([each.definition for each in new if isinstance(each.definition, Place)])
         return self._validate_and_store(new)
 
     def save_district(self, district: Place) -> None:
-        """Store the top of the tree, which alone may get a new code. Raises: UnfitReference."""
-        old = self.before(ReferenceKind.PLACE, district.code)
-        new = changing.as_next_version(district, old, on=self._on)
+        """Store the district's place. This is the only way to change a place's code.
+
+        Raises: InvalidReference.
+        """
+        old = self.find_previous(ReferenceKind.PLACE, district.code)
+        new = changing.make_next_version(district, old, on=self._on)
         if new != old:
             self._validate_and_store([self._build_version(new, self._on)])
 
     def save_reorganised(self, places: Iterable[Place]) -> None:
-        """Store the places changed by a reorganisation, which alone may move grids.
+        """Store the places changed by a reorganisation. This is the only way to move a grid.
 
-        Raises: UnfitReference.
+        Raises: InvalidReference.
         """
         self._validate_and_store([self._build_version(each, self._on) for each in places])
 
     def save_department(self, department: Department) -> None:
-        """Store a department that is added, removed or given a queue, which no file or form does.
+        """Store a department that is added, removed or given a queue; `save` refuses such changes.
 
-        Raises: UnfitReference.
+        Raises: InvalidReference.
         """
-        if department != self.before(ReferenceKind.DEPARTMENT, department.code):
+        if department != self.find_previous(ReferenceKind.DEPARTMENT, department.code):
             self._validate_and_store([self._build_version(department, self._on)])
 
     def _validate_and_store(self, new: list[Version]) -> list[ReferenceChange]:
-        befores = {each.key: self._previous_definition(each) for each in new}
-        first = [each for version in new for each in self._baseline_version(version)]
+        befores = {each.key: self._find_previous_definition(each) for each in new}
+        first = [each for version in new for each in self._iter_baseline_version(version)]
         later = [each for version in new for each in self._rebase_later_versions(version)]
         stored = {each.key: each for each in (*first, *later, *new)}
         try:
-            check(self._present, (self._versions | stored).values(), since=self._today)
+            check_versions(self._present, (self._versions | stored).values(), since=self._today)
         except ReferenceDataError as error:
-            raise UnfitReference.because(error) from error
+            raise InvalidReference.from_error(error) from error
         # Before they are stored: one of them may replace the change with the last number.
-        last = self._uow.store(Versions).last_number()
+        last = self._uow.store(Versions).get_last_number()
         for key, each in stored.items():
             self._uow.store(Versions).put(key, each)
         due = [each for each in new if each.since <= self._today]
         published = publish_versions(due, self._uow, last=last, progress=self._progress)
-        return [published.get(each.key, each).view(befores[each.key]) for each in new]
+        return [published.get(each.key, each).to_view(befores[each.key]) for each in new]
 
-    def _new_versions(self, given: Iterable[Definition]) -> Iterator[Version]:
-        for each in iter_yielding(given):
-            old = self.before(KINDS[type(each)], each.code)
-            new = changing.as_next_version(each, old, on=self._on)
+    def _iter_new_versions(self, definitions: Iterable[Definition]) -> Iterator[Version]:
+        for each in iter_yielding(definitions):
+            old = self.find_previous(KINDS[type(each)], each.code)
+            new = changing.make_next_version(each, old, on=self._on)
             if new != old:
                 self._check_names(new)
                 self._check_day(new, old)
                 self._check_department(new, old)
                 yield self._build_version(new, self._on)
                 if isinstance(new, Place) and new.valid_to is not None and new.tier is Tier.GRID:
-                    yield from self._versions_of_moved_buildings(new, new.valid_to)
+                    yield from self._move_buildings(new, new.valid_to)
 
-    def _versions_of_moved_buildings(self, closed: Place, on: date) -> Iterator[Version]:
-        places = in_force_on(on, self._present.places, Place, self._versions.values())
+    def _move_buildings(self, closed: Place, on: date) -> Iterator[Version]:
+        places = find_in_force(on, self._present.places, Place, self._versions.values())
         for building in changing.move_buildings(places.values(), closed):
             yield self._build_version(building, on)
 
     def _check_names(self, new: Definition) -> None:
-        """Check that the names are printable and of valid length. Raises: UnfitReference."""
+        """Check that the names are printable and of valid length. Raises: InvalidReference."""
         names = [getattr(new, name, "-") for name in ("name_zh", "name_en")]
         names.append(getattr(new, "street", None) or "-")
-        if not all(is_words(each, _LONGEST_NAME) for each in names):
-            raise UnfitReference.because(ReferenceDataError(new.code, "unfit_name", longest=_LONGEST_NAME))
+        if not all(is_words(each, _MAX_NAME_LENGTH) for each in names):
+            raise InvalidReference.from_error(
+                ReferenceDataError(new.code, "unfit_name", longest=_MAX_NAME_LENGTH)
+            )
 
     def _check_renamed(self, changed: list[Place]) -> None:
-        """Check that no place takes the name of another beside it. Raises: UnfitReference."""
+        """Check that no renamed place has the name of another place with the same parent.
+
+        Raises: InvalidReference.
+        """
         renamed = [
             each
             for each in changed
-            if (old := self.before(ReferenceKind.PLACE, each.code)) and old.name_zh != each.name_zh
+            if (old := self.find_previous(ReferenceKind.PLACE, each.code)) and old.name_zh != each.name_zh
         ]
         if not renamed:
             return
-        places = self.definitions(Place) | {each.code: each for each in changed}
+        places = self.list_definitions(Place) | {each.code: each for each in changed}
         names = Counter((each.parent, each.name_zh) for each in places.values() if each.exists_on(self._on))
         for each in renamed:
             if names[each.parent, each.name_zh] > 1:
-                raise UnfitReference.because(ReferenceDataError(each.name_zh, "name_taken"))
+                raise InvalidReference.from_error(ReferenceDataError(each.name_zh, "name_taken"))
 
     def _check_department(self, new: Definition, old: Definition | None) -> None:
-        """Check that no category is given to a removed or a local department. Raises: UnfitReference."""
+        """Check that no category is given to a removed or a local department. Raises: InvalidReference."""
         if not isinstance(new, Category) or (new.valid_to is not None and new.valid_to <= self._on):
             return
         is_as_before = isinstance(old, Category) and (old.department, old.valid_to) == (
@@ -174,23 +182,25 @@ class Draft:
         )
         named = self._present.departments.get(new.department or "")
         if named is not None and named.removed and not is_as_before:
-            raise UnfitReference.because(ReferenceDataError(new.code, "names_removed_department"))
+            raise InvalidReference.from_error(ReferenceDataError(new.code, "names_removed_department"))
         if named is not None and named.is_local:
-            raise UnfitReference.because(ReferenceDataError(new.code, "names_local_department"))
+            raise InvalidReference.from_error(ReferenceDataError(new.code, "names_local_department"))
 
     def _check_day(self, new: Definition, old: Definition | None) -> None:
-        """Check that a change does not alter the past. Raises: Invalid, UnfitReference."""
+        """Check that a change does not alter the past. Raises: Invalid, InvalidReference."""
         if old is None:
             if KINDS[type(new)] is ReferenceKind.DEPARTMENT:
-                raise UnfitReference.because(ReferenceDataError(new.code, "new_department"))
+                raise InvalidReference.from_error(ReferenceDataError(new.code, "new_department"))
             if isinstance(new, Place) and new.tier is Tier.DISTRICT and self._has_district():
-                raise UnfitReference.because(ReferenceDataError(new.code, "second_district"))
+                raise InvalidReference.from_error(ReferenceDataError(new.code, "second_district"))
             return
         if self._on < self._today:
             raise Invalid("what exists can only change from today on", field="on")
         end = getattr(new, "valid_to", None)
         if end is not None and end != getattr(old, "valid_to", None) and end < self._on:
-            raise UnfitReference.because(ReferenceDataError(new.code, "ends_in_the_past", day=str(self._on)))
+            raise InvalidReference.from_error(
+                ReferenceDataError(new.code, "ends_in_the_past", day=str(self._on))
+            )
 
     def _has_district(self) -> bool:
         return any(each.tier is Tier.DISTRICT for each in self._present.places.values())
@@ -200,29 +210,29 @@ class Draft:
         kind = KINDS[type(definition)]
         return Version(kind=kind, code=definition.code, since=since, definition=definition, by=by)
 
-    def _baseline_version(self, new: Version) -> Iterator[Version]:
+    def _iter_baseline_version(self, new: Version) -> Iterator[Version]:
         """Yield a baseline version before a code's first change, so that earlier days keep the old value."""
-        held = self._current_definition(new.kind, new.code)
-        if held is not None and not self._versions_of(new.kind, new.code):
+        held = self._find_current_definition(new.kind, new.code)
+        if held is not None and not self._list_versions(new.kind, new.code):
             yield msgspec.structs.replace(new, since=ALWAYS, definition=held, by=SYSTEM, number=0)
 
     def _rebase_later_versions(self, new: Version) -> Iterator[Version]:
         """Yield the versions scheduled for later days, rebased so that they do not undo this change."""
-        old, latest = self._previous_definition(new), new.definition
-        for each in self._versions_of(new.kind, new.code):
+        old, latest = self._find_previous_definition(new), new.definition
+        for each in self._list_versions(new.kind, new.code):
             if each.since > new.since:
                 definition: Any = changing.rebase(each.definition, old, latest, on=each.since)
                 old, latest = each.definition, definition
                 yield msgspec.structs.replace(each, definition=definition)
 
-    def _previous_definition(self, new: Version) -> Any:
-        begun = [each for each in self._versions_of(new.kind, new.code) if each.since <= new.since]
-        return begun[-1].definition if begun else self._current_definition(new.kind, new.code)
+    def _find_previous_definition(self, new: Version) -> Any:
+        begun = [each for each in self._list_versions(new.kind, new.code) if each.since <= new.since]
+        return begun[-1].definition if begun else self._find_current_definition(new.kind, new.code)
 
-    def _versions_of(self, kind: ReferenceKind, code: str) -> list[Version]:
+    def _list_versions(self, kind: ReferenceKind, code: str) -> list[Version]:
         return self._histories.get((kind, code), [])
 
-    def _current_definition(self, kind: ReferenceKind, code: str) -> Any:
+    def _find_current_definition(self, kind: ReferenceKind, code: str) -> Any:
         held: dict[ReferenceKind, Any] = {
             ReferenceKind.PLACE: self._present.places,
             ReferenceKind.DEPARTMENT: self._present.departments,

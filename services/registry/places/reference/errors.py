@@ -4,7 +4,7 @@ from chassis.refusal import Refusal
 from services.registry.places.organisation.errors import ReferenceDataError
 
 
-class UnfitReference(Refusal):
+class InvalidReference(Refusal):
     """A change contradicts other reference data; `item` names the code, or the row of a file.
 
     `why` gives the reason as a code word, and `row` the row in which the code stands.
@@ -15,10 +15,10 @@ class UnfitReference(Refusal):
     code = "unfit_reference"
 
     @classmethod
-    def because(cls, error: ReferenceDataError) -> "UnfitReference":
+    def from_error(cls, error: ReferenceDataError) -> "InvalidReference":
         """Build the refusal for an error in reference data."""
         return cls(str(error), item=error.code, **error.faults)
 
-    def in_row(self, row: int | None) -> "UnfitReference":
+    def add_row(self, row: int | None) -> "InvalidReference":
         """Return this refusal with the row of the file in which its item stands, if it does."""
-        return self if row is None else UnfitReference(f"row {row}: {self.detail}", row=row, **self.fields)
+        return self if row is None else InvalidReference(f"row {row}: {self.detail}", row=row, **self.fields)

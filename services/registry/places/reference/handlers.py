@@ -31,10 +31,10 @@ from contracts.registry.views.reference import (
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
 from services.registry.places.calendar.handlers import publish_year
-from services.registry.places.calendar.notice import changed_days, notice_of, years_after
-from services.registry.places.calendar.published import provisional_year
-from services.registry.places.calendar.queries import view
-from services.registry.places.calendar.repository import YearStore, district_hours
+from services.registry.places.calendar.notice import apply_notice, list_changed_days, parse_notice
+from services.registry.places.calendar.published import build_provisional_year
+from services.registry.places.calendar.queries import build_year_view
+from services.registry.places.calendar.repository import YearStore, find_working_hours
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError
@@ -42,52 +42,57 @@ from services.registry.places.organisation.hours import WorkingHours, is_hours
 from services.registry.places.organisation.place import ABOVE, Place
 from services.registry.places.organisation.repository import lock_definitions
 from services.registry.places.organisation.version import Definition
-from services.registry.places.organisation.version_repository import Versions, is_due, last_number
+from services.registry.places.organisation.version_repository import Versions, find_last_number, is_due
 from services.registry.places.outlines.formats import has_outlines
-from services.registry.places.outlines.positions import positioned
+from services.registry.places.outlines.positions import convert_positions
 from services.registry.places.reference import buildings, change, communities, outline_files
-from services.registry.places.reference.adding import Tree, category_code
+from services.registry.places.reference.adding import Tree, find_free_category_code
 from services.registry.places.reference.draft import Draft
-from services.registry.places.reference.errors import UnfitReference
-from services.registry.places.reference.progress import Progress, untold
+from services.registry.places.reference.errors import InvalidReference
+from services.registry.places.reference.progress import Progress, iter_without_progress
 from services.registry.places.reference.publishing import publish_versions
-from services.registry.places.reference.tables import definitions_of, has_codes, has_positions, table_of
+from services.registry.places.reference.tables import (
+    has_codes,
+    has_positions,
+    parse_definitions,
+    read_reference_table,
+)
 
 # The tiers whose places people add and find by name.
 _NAMED = (Tier.COMMUNITY, Tier.GRID)
 
 
 def define_place(command: asks.DefinePlace, uow: UnitOfWork) -> ReferenceChange:
-    """Add, change or close a place. Raises: Forbidden, Invalid, UnfitReference."""
-    draft = _draft(uow, command.on)
-    places = draft.definitions(Place)
+    """Add, change or close a place. Raises: Forbidden, Invalid, InvalidReference."""
+    draft = _start_draft(uow, command.on)
+    places = draft.list_definitions(Place)
     tree = Tree(places, command.on)
     if command.code is None:
-        with _refusing():
-            new = _new_place(command, tree, places)
-        return draft.change(change.place(new, replace(command, name_zh=None), new.code))
-    before = draft.before(ReferenceKind.PLACE, command.code)
-    after = change.place(before, command, command.code)
+        with _convert_errors():
+            new = _build_place(command, tree, places)
+        return draft.change(change.apply_to_place(new, replace(command, name_zh=None), new.code))
+    before = draft.find_previous(ReferenceKind.PLACE, command.code)
+    after = change.apply_to_place(before, command, command.code)
     if before is None:
         return draft.change(after)
     if before.tier is not Tier.BUILDING:
-        return draft.change(after, *tree.renamed_grids(before, after))
-    parts = buildings.parts_of(before, places, command.on)
-    changed = draft.change(after, *buildings.renamed_parts(before, after, parts))
+        return draft.change(after, *tree.rename_grids(before, after))
+    parts = buildings.list_parts(before, places, command.on)
+    changed = draft.change(after, *buildings.rename_parts(before, after, parts))
     buildings.rename_group(uow.connection, before, after)
     return changed
 
 
-def _new_place(command: asks.DefinePlace, tree: Tree, places: Mapping[str, Place]) -> Place:
+def _build_place(command: asks.DefinePlace, tree: Tree, places: Mapping[str, Place]) -> Place:
     """Return a community or grid under the next free code. Raises: Invalid, ReferenceDataError."""
     name = (command.name_zh or "").strip()
     if not name or command.tier not in _NAMED:
         raise Invalid("a new one needs this", field="code" if name else "name_zh")
-    district = tree.district(name)
+    district = tree.require_district(name)
     parent = district if command.tier is Tier.COMMUNITY else places.get(command.parent or "")
     if parent is None or parent.tier is not ABOVE[command.tier]:
         raise Invalid("a new one needs this", field="parent")
-    if tree.called(parent, name):
+    if tree.find_by_name(parent, name):
         raise ReferenceDataError(name, "name_taken")
     return tree.add(parent, name)
 
@@ -95,25 +100,25 @@ def _new_place(command: asks.DefinePlace, tree: Tree, places: Mapping[str, Place
 def remove_place(command: asks.RemovePlace, uow: UnitOfWork) -> ReferenceChanges:
     """End a community or grid that has no buildings, or an empty building.
 
-    Raises: Forbidden, NotFound, UnfitReference.
+    Raises: Forbidden, NotFound, InvalidReference.
     """
     today = local_day(uow.now)
-    draft = _draft(uow, today)
-    places = {code: each for code, each in draft.definitions(Place).items() if each.exists_on(today)}
+    draft = _start_draft(uow, today)
+    places = {code: each for code, each in draft.list_definitions(Place).items() if each.exists_on(today)}
     place = places.get(command.code)
     if place is None or place.tier not in (*_NAMED, Tier.BUILDING):
         raise NotFound
-    with _refusing():
+    with _convert_errors():
         if place.tier is Tier.BUILDING:
-            parts = buildings.parts_of(place, places, today)
+            parts = buildings.list_parts(place, places, today)
             buildings.vacate(uow.connection, place, parts, today)
         else:
-            parts = _empty_grids(place, places)
+            parts = _list_empty_grids(place, places)
     items = tuple(draft.save(replace(each, valid_to=today) for each in (place, *parts)))
-    return ReferenceChanges(version=uow.store(Versions).last_number(), items=items)
+    return ReferenceChanges(version=uow.store(Versions).get_last_number(), items=items)
 
 
-def _empty_grids(place: Place, places: Mapping[str, Place]) -> list[Place]:
+def _list_empty_grids(place: Place, places: Mapping[str, Place]) -> list[Place]:
     """Return the grids of a community, and none for a grid. Raises: ReferenceDataError for any building."""
     grids = [each for each in places.values() if each.tier is Tier.GRID and each.parent == place.code]
     ending = {each.code for each in (place, *grids)}
@@ -123,34 +128,36 @@ def _empty_grids(place: Place, places: Mapping[str, Place]) -> list[Place]:
 
 
 def define_category(command: asks.DefineCategory, uow: UnitOfWork) -> ReferenceChange:
-    """Add, change or close a category. Raises: Forbidden, Invalid, UnfitReference."""
-    draft = _draft(uow, command.on)
+    """Add, change or close a category. Raises: Forbidden, Invalid, InvalidReference."""
+    draft = _start_draft(uow, command.on)
     code = command.code
     if code is None:
-        known, parent, name = draft.definitions(Category), command.parent or None, command.name_zh or ""
-        with _refusing():
+        known, parent, name = draft.list_definitions(Category), command.parent or None, command.name_zh or ""
+        with _convert_errors():
             if any(
                 (each.parent, each.name_zh, each.valid_to) == (parent, name, None) for each in known.values()
             ):
                 raise ReferenceDataError(name, "name_taken")
-            code = category_code(known, parent=parent or "", name=name)
-    return draft.change(change.category(draft.before(ReferenceKind.CATEGORY, code), command, code))
+            code = find_free_category_code(known, parent=parent or "", name=name)
+    return draft.change(
+        change.apply_to_category(draft.find_previous(ReferenceKind.CATEGORY, code), command, code)
+    )
 
 
 def define_department(command: asks.DefineDepartment, uow: UnitOfWork) -> ReferenceChange:
-    """Rename a department. Raises: Forbidden, UnknownDepartment, UnfitReference."""
-    draft = _draft(uow, command.on)
-    known = draft.before(ReferenceKind.DEPARTMENT, command.code)
+    """Rename a department. Raises: Forbidden, UnknownDepartment, InvalidReference."""
+    draft = _start_draft(uow, command.on)
+    known = draft.find_previous(ReferenceKind.DEPARTMENT, command.code)
     if known is None:
         raise UnknownDepartment(department=command.code)
-    return draft.change(change.department(known, command))
+    return draft.change(change.apply_to_department(known, command))
 
 
 def set_working_hours(command: asks.SetWorkingHours, uow: UnitOfWork) -> ReferenceChange:
     """Change the working hours. Raises: Forbidden, Invalid."""
     if not is_hours(command.hours):
         raise Invalid("write working hours as 08:30-12:00,14:00-18:00", field="hours")
-    return _draft(uow, command.on).change(WorkingHours(hours=command.hours))
+    return _start_draft(uow, command.on).change(WorkingHours(hours=command.hours))
 
 
 def publish(command: asks.PublishYear, uow: UnitOfWork) -> CalendarView:
@@ -162,30 +169,32 @@ def publish(command: asks.PublishYear, uow: UnitOfWork) -> CalendarView:
     except ValueError as error:
         raise Invalid(str(error), field="holidays") from error
     publish_year(year, uow)
-    return view(year, hours=district_hours(uow.connection))
+    return build_year_view(year, hours=find_working_hours(uow.connection))
 
 
 def load_year(command: asks.LoadYear, uow: UnitOfWork) -> CalendarView:
-    """Publish what a notice of holidays says. Raises: Forbidden, UnfitReference."""
+    """Publish what a notice of holidays says. Raises: Forbidden, InvalidReference."""
     _authorize(uow)
-    with _refusing():
-        notice = notice_of(command.content)
+    with _convert_errors():
+        notice = parse_notice(command.content)
 
     def known(number: int) -> Year:
         stored = uow.store(YearStore).get(number)
-        return provisional_year(number) if stored is None else stored.value
+        return build_provisional_year(number) if stored is None else stored.value
 
-    years = years_after(notice, known)
-    changes = tuple(ChangedDay(day=day, works=works) for day, works in changed_days(years, known).items())
+    years = apply_notice(notice, known)
+    changes = tuple(
+        ChangedDay(day=day, works=works) for day, works in list_changed_days(years, known).items()
+    )
     for year in years:
         publish_year(year, uow)
-    published = view(years[-1], hours=district_hours(uow.connection))
+    published = build_year_view(years[-1], hours=find_working_hours(uow.connection))
     return msgspec.structs.replace(published, changes=changes, is_partial=not notice.is_whole)
 
 
 def load(command: asks.LoadReference, uow: UnitOfWork) -> ReferenceChanges:
-    """Add and update the reference data in an uploaded file. Raises: Forbidden, Invalid, UnfitReference."""
-    return load_file(command, uow, untold)[0]
+    """Add and update the reference data in an uploaded file. Raises: Forbidden, Invalid, InvalidReference."""
+    return load_file(command, uow, iter_without_progress)[0]
 
 
 def load_file(
@@ -195,40 +204,44 @@ def load_file(
     on = command.on or local_day(uow.now)
     if has_outlines(command.content):
         return _load_outlines(command, uow, on=on), ()
-    draft = _draft(uow, on, progress)
-    table = table_of(command.content)
-    with _refusing():
-        found = _rows_of(table, draft, on=on, progress=progress)
+    draft = _start_draft(uow, on, progress)
+    table = read_reference_table(command.content)
+    with _convert_errors():
+        found = _parse_rows(table, draft, on=on, progress=progress)
         if has_positions(table):
             places = {row: each for each, row in found if isinstance(each, Place)}
-            placed = positioned(places, draft.definitions(Place), command.coordinates, uow.connection)
+            placed = convert_positions(
+                places, draft.list_definitions(Place), command.coordinates, uow.connection
+            )
             found = [(placed.get(row, each), row) for each, row in found]
     try:
         items = tuple(draft.save(each for each, _ in found))
-    except UnfitReference as refusal:
+    except InvalidReference as refusal:
         rows = {each.code: row for each, row in found}
-        raise refusal.in_row(rows.get(str(refusal.fields["item"]))) from None
-    unused = () if has_codes(table) else communities.unused_columns(table)
-    return ReferenceChanges(version=uow.store(Versions).last_number(), items=items), unused
+        raise refusal.add_row(rows.get(str(refusal.fields["item"]))) from None
+    unused = () if has_codes(table) else communities.list_unused_columns(table)
+    return ReferenceChanges(version=uow.store(Versions).get_last_number(), items=items), unused
 
 
-def _rows_of(table: Table, draft: Draft, *, on: date, progress: Progress) -> list[tuple[Definition, int]]:
+def _parse_rows(table: Table, draft: Draft, *, on: date, progress: Progress) -> list[tuple[Definition, int]]:
     """Return what a table defines, each with its row. Raises: ReferenceDataError."""
     if not has_codes(table):
-        entries = progress(ImportState.CHECKING, list(iter_yielding(communities.entries_of(table))))
-        return list(communities.places_of(entries, Tree(draft.definitions(Place), on)).items())
-    departments = draft.definitions(Department).values()
-    found = definitions_of(table, on=on, known=draft.before, departments=departments, progress=progress)
+        entries = progress(ImportState.CHECKING, list(iter_yielding(communities.parse_entries(table))))
+        return list(communities.build_places(entries, Tree(draft.list_definitions(Place), on)).items())
+    departments = draft.list_definitions(Department).values()
+    found = parse_definitions(
+        table, on=on, known=draft.find_previous, departments=departments, progress=progress
+    )
     return [(each, row) for row, each in found.items()]
 
 
 @contextmanager
-def _refusing() -> Iterator[None]:
-    """Turn an error in reference data into a refusal. Raises: UnfitReference."""
+def _convert_errors() -> Iterator[None]:
+    """Turn an error in reference data into a refusal. Raises: InvalidReference."""
     try:
         yield
     except ReferenceDataError as error:
-        raise UnfitReference.because(error) from error
+        raise InvalidReference.from_error(error) from error
 
 
 def _load_outlines(command: asks.LoadReference, uow: UnitOfWork, *, on: date) -> ReferenceChanges:
@@ -248,12 +261,12 @@ def apply_due(database: Database) -> int:
     with database.writing(Context.for_system()) as uow:
         lock_definitions(uow.connection)
         today = local_day(uow.now)
-        versions = uow.store(Versions).all()
+        versions = uow.store(Versions).load_all()
         due = [each for each in versions if each.number is None and each.since <= today]
-        return len(publish_versions(due, uow, last=last_number(versions)))
+        return len(publish_versions(due, uow, last=find_last_number(versions)))
 
 
-def _draft(uow: UnitOfWork, on: date, progress: Progress = untold) -> Draft:
+def _start_draft(uow: UnitOfWork, on: date, progress: Progress = iter_without_progress) -> Draft:
     """Authorize the caller and return a new draft. Raises: Forbidden."""
     _authorize(uow)
     return Draft(uow, on, progress)

@@ -1,4 +1,4 @@
-"""How the loading of a file tells its progress. Pure."""
+"""The interface by which the loading of a file reports its progress. Pure."""
 
 from collections.abc import Iterator, Sequence
 from typing import Protocol, TypeVar
@@ -16,6 +16,6 @@ class Progress(Protocol):
         """Yield the items, and let the service's other work go on meanwhile."""
 
 
-def untold(_state: ImportState, items: Sequence[T], /) -> Iterator[T]:
-    """Yield the items without telling anybody."""
+def iter_without_progress(_state: ImportState, items: Sequence[T], /) -> Iterator[T]:
+    """Yield the items without reporting progress."""
     return iter_yielding(items)

@@ -11,7 +11,7 @@ from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import ReferenceKind
 from services.registry.definitions import DefinitionStore
 from services.registry.places.calendar.repository import WorkingHoursStore
-from services.registry.places.organisation.community import bodies_of
+from services.registry.places.organisation.community import build_bodies
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import (
     Bodies,
@@ -21,7 +21,7 @@ from services.registry.places.organisation.repository import (
 )
 from services.registry.places.organisation.version import Definition, Version
 from services.registry.places.organisation.version_repository import Versions
-from services.registry.places.reference.progress import Progress, untold
+from services.registry.places.reference.progress import Progress, iter_without_progress
 
 # Parts are published after what they belong to.
 _ORDER = list(Tier)
@@ -34,24 +34,24 @@ _STORES: dict[ReferenceKind, tuple[type[DefinitionStore[str, Any]], str]] = {
 
 
 def publish_versions(
-    due: Iterable[Version], uow: UnitOfWork, *, last: int, progress: Progress = untold
+    due: Iterable[Version], uow: UnitOfWork, *, last: int, progress: Progress = iter_without_progress
 ) -> dict[tuple[str, str, Any], Version]:
     """Apply and publish due versions; return them by key, numbered after `last`."""
     number, published = last, {}
-    ordered = sorted(due, key=lambda each: (each.since, _publication_order(each.definition), each.code))
+    ordered = sorted(due, key=lambda each: (each.since, _rank_for_publication(each.definition), each.code))
     uow.store(PlaceStore).prefetch(each.code for each in ordered if each.kind is ReferenceKind.PLACE)
     for each in progress(ImportState.WRITING, ordered):
         store, subject = _STORES[each.kind]
         value: Any = each.definition
-        uow.store(store).define(each.code, value, value.event(), subject=f"{subject}:{each.code}")
+        uow.store(store).define(each.code, value, value.to_event(), subject=f"{subject}:{each.code}")
         number += 1
         published[each.key] = msgspec.structs.replace(each, number=number)
         uow.store(Versions).put(each.key, published[each.key])
         if isinstance(value, Place):
-            for body in bodies_of([value]):
+            for body in build_bodies([value]):
                 uow.store(Bodies).append(body)
     return published
 
 
-def _publication_order(definition: Definition) -> int:
+def _rank_for_publication(definition: Definition) -> int:
     return _ORDER.index(definition.tier) if isinstance(definition, Place) else len(_ORDER)

@@ -21,11 +21,15 @@ from contracts.registry.queries.reference import (
 )
 from contracts.registry.views.reference import CalendarView, ReferenceChanges, ReferenceKind, ReferenceTable
 from contracts.vocabulary import Role
-from services.registry.places.organisation.repository import all_categories, all_departments, places_on
-from services.registry.places.organisation.version import Definition, changes
-from services.registry.places.organisation.version_repository import all_versions, last_number
+from services.registry.places.organisation.repository import (
+    list_all_categories,
+    list_all_departments,
+    list_places_on,
+)
+from services.registry.places.organisation.version import Definition, list_version_changes
+from services.registry.places.organisation.version_repository import find_last_number, list_versions
 from services.registry.places.reference import communities, handlers
-from services.registry.places.reference.tables import text_of
+from services.registry.places.reference.tables import format_csv
 
 # The numbered parts of buildings; their register is that of the flats.
 _NOT_LISTED = (Tier.DOORWAY, Tier.HOUSEHOLD)
@@ -36,14 +40,14 @@ def list_changes(database: Database, principal: Principal, _query: ListReference
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
-        found = all_versions(connection)
-    return ReferenceChanges(version=last_number(found), items=tuple(changes(found)))
+        found = list_versions(connection)
+    return ReferenceChanges(version=find_last_number(found), items=tuple(list_version_changes(found)))
 
 
 def check_reference(database: Database, context: Context, query: CheckReference) -> ReferenceChanges:
     """Return the changes that a table would make, without saving them.
 
-    Raises: Forbidden, Invalid, UnfitReference.
+    Raises: Forbidden, Invalid, InvalidReference.
     """
     command = LoadReference(
         command_id=uuid7(), on=query.on, content=query.content, coordinates=query.coordinates
@@ -54,7 +58,7 @@ def check_reference(database: Database, context: Context, query: CheckReference)
 
 
 def check_year(database: Database, context: Context, query: CheckYear) -> CalendarView:
-    """Return the calendar year that a table contains. Raises: Forbidden, UnfitReference."""
+    """Return the calendar year that a table contains. Raises: Forbidden, InvalidReference."""
     command = LoadYear(command_id=uuid7(), content=query.content)
     with database.transaction(context) as uow:
         return handlers.load_year(command, uow)
@@ -65,7 +69,7 @@ def export_reference(database: Database, principal: Principal, query: ExportRefe
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
-        return ReferenceTable(content=text_of(query.kind, _current_items(connection, query.kind)))
+        return ReferenceTable(content=format_csv(query.kind, _load_current_items(connection, query.kind)))
 
 
 def export_communities(database: Database, principal: Principal, _query: ExportCommunities) -> ReferenceTable:
@@ -76,19 +80,19 @@ def export_communities(database: Database, principal: Principal, _query: ExportC
         places = [
             each
             for tier in (Tier.COMMUNITY, Tier.GRID)
-            for each in places_on(connection, None, parent=None, tier=tier, ended=False)
+            for each in list_places_on(connection, None, parent=None, tier=tier, ended=False)
         ]
-    return ReferenceTable(content=communities.text_of(places))
+    return ReferenceTable(content=communities.format_csv(places))
 
 
-def _current_items(connection: Connection, kind: ReferenceKind) -> Sequence[Definition]:
+def _load_current_items(connection: Connection, kind: ReferenceKind) -> Sequence[Definition]:
     match kind:
         case ReferenceKind.CATEGORY:
-            return all_categories(connection)
+            return list_all_categories(connection)
         case ReferenceKind.DEPARTMENT:
-            return all_departments(connection)
+            return list_all_departments(connection)
         case ReferenceKind.PLACE:
-            places = places_on(connection, None, parent=None, tier=None, ended=True)
+            places = list_places_on(connection, None, parent=None, tier=None, ended=True)
             return [each for each in places if each.tier not in _NOT_LISTED]
         case ReferenceKind.WORKING_HOURS:
             raise NotFound

@@ -25,15 +25,15 @@ from services.registry.places import reference_data
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableCellError
-from services.registry.places.organisation.names import street_name
+from services.registry.places.organisation.names import normalise_street_name
 from services.registry.places.organisation.version import Definition
 from services.registry.places.reference import communities
-from services.registry.places.reference.progress import Progress, untold
+from services.registry.places.reference.progress import Progress, iter_without_progress
 
 _PLACE = ("tier", "parent", "zh", "en", "fictional", "valid_from", "valid_to", "successor")
 _POSITION = ("longitude_deg", "latitude_deg")
 # Projected metres have at most eight digits, with the number of their zone.
-_LARGEST_COORDINATE = 100_000_000
+_MAX_COORDINATE = 100_000_000
 _CATEGORY = ("parent", "zh", "en", "kind", "dept", "urgency", "limit", "small", "photos")
 COLUMNS: dict[ReferenceKind, tuple[str, ...]] = {
     ReferenceKind.PLACE: ("code", *_PLACE, *_POSITION, "street"),
@@ -64,13 +64,13 @@ LAYOUT = Layout(
     },
     needed=("code",),
 )
-_MOST_ROWS, LARGEST_BYTES = 10_000, 5 * 1024 * 1024
+_MAX_ROWS, MAX_BYTES = 10_000, 5 * 1024 * 1024
 _NAMED_OTHERWISE = {"zh": "name_zh", "en": "name_en", "dept": "department"}
 _CATEGORY_CODE, _DEPARTMENT_CODE = re.compile(r"\d{1,4}"), re.compile(r"[A-Z]+")
 _READ: dict[ReferenceKind, Callable[[dict[str, str]], Definition]] = {
-    ReferenceKind.PLACE: reference_data.place_of,
-    ReferenceKind.DEPARTMENT: reference_data.department_of,
-    ReferenceKind.CATEGORY: reference_data.category_of,
+    ReferenceKind.PLACE: reference_data.parse_place,
+    ReferenceKind.DEPARTMENT: reference_data.parse_department,
+    ReferenceKind.CATEGORY: reference_data.parse_category,
 }
 _DAYS, _FLAGS = ("valid_from", "valid_to"), ("fictional", "small", "photos")
 # Letters and codes that are stored as capitals; people type them either way.
@@ -115,7 +115,7 @@ _AMOUNTS = {"两": 2, "十五": 15, "二十": 20, "三十": 30, "六十": 60} | 
 _LIMIT = re.compile(rf"(?P<amount>[0-9]+|{'|'.join(_AMOUNTS)})个?(?P<unit>{'|'.join(_LIMIT_UNITS)})以?内?")
 
 
-def table_of(content: bytes) -> Table:
+def read_reference_table(content: bytes) -> Table:
     """Read a file with codes, or else a list of communities and grids by name. Raises: InvalidFile."""
     coded = _read_with(content, LAYOUT)
     # A list by name may have a column of the district's own codes, and one of street offices.
@@ -135,7 +135,7 @@ def table_of(content: bytes) -> Table:
 def _read_with(content: bytes, layout: Layout) -> Table | InvalidFile:
     """Return the table, or the refusal if it lacks a column. Raises: InvalidFile."""
     try:
-        return read(content, layout, max_rows=_MOST_ROWS, max_bytes=LARGEST_BYTES)
+        return read(content, layout, max_rows=_MAX_ROWS, max_bytes=MAX_BYTES)
     except InvalidFile as error:
         if error.fields["file"] != "column_missing":
             raise
@@ -148,17 +148,17 @@ def has_codes(table: Table) -> bool:
 
 
 def has_positions(table: Table) -> bool:
-    """Return whether a table states positions, which `definitions_of` leaves in the table's system."""
+    """Return whether a table states positions, which `parse_definitions` leaves in the table's system."""
     return any(column.name in _POSITION for column in table.columns)
 
 
-def definitions_of(
+def parse_definitions(
     table: Table,
     *,
     on: date,
     known: Callable[[ReferenceKind, str], Definition | None],
     departments: Iterable[Department] = (),
-    progress: Progress = untold,
+    progress: Progress = iter_without_progress,
 ) -> dict[int, Definition]:
     """Parse a table with codes into definitions, by the numbers of their rows.
 
@@ -182,7 +182,7 @@ def definitions_of(
     return found
 
 
-def text_of(kind: ReferenceKind, definitions: Iterable[Definition]) -> str:
+def format_csv(kind: ReferenceKind, definitions: Iterable[Definition]) -> str:
     """Return definitions as CSV, which can be changed in a spreadsheet and loaded again."""
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\r\n")
@@ -201,14 +201,14 @@ def _parse_definition(
     row = dict.fromkeys(COLUMNS[kind], "") | {"valid_from": on.isoformat()}
     if before is not None:
         row |= {column: _format_cell(before, column) for column in COLUMNS[kind]}
-    given = {column: _read_cell(line, column) for column in columns if column in row}
-    if not given.get("valid_from", "x"):
-        del given["valid_from"]
-    if kind is ReferenceKind.PLACE and not (row | given)["tier"]:
+    cells = {column: _read_cell(line, column) for column in columns if column in row}
+    if not cells.get("valid_from", "x"):
+        del cells["valid_from"]
+    if kind is ReferenceKind.PLACE and not (row | cells)["tier"]:
         raise ReferenceDataError(f"row {line.number}", "tier_missing", code=code)
-    row |= given
+    row |= cells
     # What has no English name goes by its Chinese one, also after it is renamed.
-    is_untranslated = before is not None and "en" not in given and row["en"] == _format_cell(before, "zh")
+    is_untranslated = before is not None and "en" not in cells and row["en"] == _format_cell(before, "zh")
     if not row["en"] or is_untranslated:
         row["en"] = row["zh"]
     return _READ[kind](row | {"code": code})
@@ -242,7 +242,7 @@ def _normalise_cell(column: str, text: str) -> str:
     if column in ("code", "parent", "successor"):
         return _parse_code(text)[1] if text else ""
     if column in ("zh", "en", "former", "street"):
-        return street_name(text) if column == "street" else normalise_name(text)
+        return normalise_street_name(text) if column == "street" else normalise_name(text)
     if column in _POSITION:
         return _normalise_coordinate(text) if text else ""
     plain = compact(text)
@@ -263,7 +263,7 @@ def normalise_limit(text: str) -> str:
 def _normalise_coordinate(text: str) -> str:
     plain = normalise_number(text)
     try:
-        is_right = abs(float(plain)) < _LARGEST_COORDINATE
+        is_right = abs(float(plain)) < _MAX_COORDINATE
     except ValueError:
         is_right = False
     if not is_right:

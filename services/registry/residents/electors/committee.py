@@ -26,42 +26,48 @@ class Committee(msgspec.Struct, frozen=True, kw_only=True):
     community: str
     members: tuple[Member, ...]
 
-    def member(self, person_id: UUID | None) -> Member | None:
+    def find_member(self, person_id: UUID | None) -> Member | None:
         """Return the member who is this person, or None."""
         return next((each for each in self.members if each.person_id == person_id), None)
 
 
-def after_change(before: Committee | None, event: ElectionCommitteeChanged) -> Committee:
+def apply_change(before: Committee | None, event: ElectionCommitteeChanged) -> Committee:
     """Return a committee with its new members; those who stay keep the time at which they joined."""
-    members = tuple((before and before.member(each)) or Member(each, event.at) for each in event.members)
+    members = tuple((before and before.find_member(each)) or Member(each, event.at) for each in event.members)
     return Committee(election_id=event.election_id, community=event.community, members=members)
 
 
-def presides(principal: Principal, committees: Iterable[Committee]) -> bool:
-    """Return whether the caller is a member of one of these, in a session that staff cannot have opened."""
+def is_verified_member(principal: Principal, committees: Iterable[Committee]) -> bool:
+    """Return whether the caller is a member of one of these committees, with a proven identity.
+
+    A session that staff could have opened does not count: one from a window code, or from a phone number that
+    was entered after the member joined and is not confirmed yet.
+    """
     if not principal.has(Role.RESIDENT) or not principal.is_proven or principal.window_reports is not None:
         return False
     since = principal.unconfirmed_since
-    members = (each.member(principal.account) for each in committees)
+    members = (each.find_member(principal.account) for each in committees)
     return any(each is not None and (since is None or since < each.joined_at) for each in members)
 
 
 def require_member(principal: Principal, committee: Committee) -> UUID:
     """Return the caller's id if they act for this committee. Raises: Forbidden."""
-    if principal.account is None or not presides(principal, [committee]):
-        raise _refusal(principal, [committee], "only the election committee rules on the roll; ask a member")
+    if principal.account is None or not is_verified_member(principal, [committee]):
+        raise _build_refusal(
+            principal, [committee], "only the election committee rules on the roll; ask a member"
+        )
     return principal.account
 
 
 def require_organiser(principal: Principal, community: str | None, committees: list[Committee]) -> None:
     """Check that the caller runs votes in a community, whose `committees` are given. Raises: Forbidden."""
     is_staff = principal.has(Role.COMMITTEE, Role.CLERK) and community in principal.communities
-    if not (is_staff or principal.has(Role.DISPATCHER) or presides(principal, committees)):
-        raise _refusal(principal, committees, "you may not do this in this community")
+    if not (is_staff or principal.has(Role.DISPATCHER) or is_verified_member(principal, committees)):
+        raise _build_refusal(principal, committees, "you may not do this in this community")
 
 
-def _refusal(principal: Principal, committees: list[Committee], otherwise: str) -> Forbidden:
-    if not any(each.member(principal.account) for each in committees):
+def _build_refusal(principal: Principal, committees: list[Committee], otherwise: str) -> Forbidden:
+    if not any(each.find_member(principal.account) for each in committees):
         return Forbidden(otherwise)
     if principal.unconfirmed_since is not None:
         return Forbidden("your number is not confirmed yet; ask the guidance centre to confirm it")

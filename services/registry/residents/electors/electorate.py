@@ -9,9 +9,9 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from services.registry.residents.electors import repository
-from services.registry.residents.electors.namesakes import NamedAdult, published_names
+from services.registry.residents.electors.namesakes import NamedAdult, make_unique_names
 from services.registry.residents.people.sealed import decrypt_column
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 _ADULTS = sa.text("""
 WITH RECURSIVE below AS (
@@ -33,39 +33,44 @@ WHERE p.birthday <= CAST(CAST(:day AS date) - interval '18 years' AS date)
 
 
 class Electorate(NamedTuple):
-    """A community's adults and added persons by id, and those of them who may vote.
+    """The adults of a community and the persons added to its roll, and which of them may vote.
 
-    `households` has the home of each who may vote; it is None for somebody who lives elsewhere.
+    `households` has the home of each person who may vote; it is None for somebody who lives elsewhere.
     """
 
     adults: dict[UUID, NamedAdult]
     households: dict[UUID, str | None]
 
-    def published_names(self) -> dict[UUID, str]:
-        """Return the published names. Those struck count as namesakes, so that striking renames nobody."""
-        return published_names(self.adults.values())
+    def build_published_names(self) -> dict[UUID, str]:
+        """Return the name under which each elector is published.
+
+        Removed electors still count as duplicates, so that the other names do not change.
+        """
+        return make_unique_names(self.adults.values())
 
 
-def electorate_of(connection: Connection, community: str, *, today: date) -> Electorate:
+def load_electorate(connection: Connection, community: str, *, today: date) -> Electorate:
     """Return who may vote in a community on the roll day of its open election, or else today."""
-    for committee in repository.open_committees(connection, community):
-        day = repository.roll_day(connection, committee.election_id) or today
-        return electorate_in(connection, committee.election_id, community, day=day)
-    return _select(connection, community, day=today, added=(), excluded=())
+    for committee in repository.list_open_committees(connection, community):
+        day = repository.find_roll_day(connection, committee.election_id) or today
+        return load_election_electorate(connection, committee.election_id, community, day=day)
+    return _select_electorate(connection, community, day=today, added=(), excluded=())
 
 
-def electorate_in(connection: Connection, election_id: UUID, community: str, *, day: date) -> Electorate:
-    """Return who may vote in an election; whoever another open election has added votes there."""
-    rulings = repository.standing_rulings(connection, election_id)
+def load_election_electorate(
+    connection: Connection, election_id: UUID, community: str, *, day: date
+) -> Electorate:
+    """Load who may vote in an election. Persons added by another open election are left out."""
+    rulings = repository.load_unrevoked_rulings(connection, election_id)
     added = {person_id for person_id, is_addition in rulings.items() if is_addition}
-    excluded = (rulings.keys() - added) | repository.added_elsewhere(connection, election_id)
-    return _select(connection, community, day=day, added=added, excluded=excluded)
+    excluded = (rulings.keys() - added) | repository.list_added_elsewhere(connection, election_id)
+    return _select_electorate(connection, community, day=day, added=added, excluded=excluded)
 
 
-def _select(
+def _select_electorate(
     connection: Connection, community: str, *, day: date, added: Collection[UUID], excluded: Collection[UUID]
 ) -> Electorate:
-    vault, found = person_settings().vault, Electorate({}, {})
+    vault, found = get_person_settings().vault, Electorate({}, {})
     rows = connection.execute(_ADULTS, {"community": community, "day": day, "added": list(added)})
     for person_id, sealed, birthday, household, *address in rows:
         name = decrypt_column(sealed, person_id, "name", vault)

@@ -19,61 +19,80 @@ from contracts.registry.commands.rulings import (
 from contracts.registry.views.electors import ADDING_GROUNDS, RulingGround, RulingReceipt
 from services.registry.residents.electors import repository
 from services.registry.residents.electors.committee import Committee, require_member
-from services.registry.residents.electors.electorate import electorate_in
+from services.registry.residents.electors.electorate import load_election_electorate
 from services.registry.residents.electors.repository import Committees, Rulings
 from services.registry.residents.electors.ruling import Grounds, Ruling, check_addition, revoke
 from services.registry.residents.people import id_number as numbers
 from services.registry.residents.people.caller import parse_phone
-from services.registry.residents.people.documents import number_of
-from services.registry.residents.people.errors import UnfitPerson
-from services.registry.residents.people.handlers import today
+from services.registry.residents.people.documents import normalise_number
+from services.registry.residents.people.errors import InvalidPerson
+from services.registry.residents.people.handlers import get_today
 from services.registry.residents.people.persistence import save_person
-from services.registry.residents.people.person import Person, check
+from services.registry.residents.people.person import Person, check_person
 from services.registry.residents.people.phone_changes import PhoneChange, PhoneChangeStore
-from services.registry.residents.people.repository import PersonStore, persons_by_id_number
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.repository import PersonStore, find_by_id_number
+from services.registry.residents.people.settings import get_person_settings
 from services.wording import fit_text
 
 _WITHOUT_NUMBER = "WHERE birthday = %(birthday)s AND id_number IS NULL AND died_on IS NULL"
 
 
 def add_elector(message: AddElector, uow: UnitOfWork) -> RulingReceipt:
-    """补登选民. Raises: NotFound, Forbidden, Invalid, UnfitPerson, Conflict, TextTooShort, TextTooLong."""
-    committee, by = _begin(message, uow)
-    grounds, day = _grounds(message), _roll_day(committee, uow)
-    stated = _stated_person(message, uow)
+    """补登选民: add a person to an election's roll.
+
+    Raises: NotFound, Forbidden, Invalid, InvalidPerson, Conflict, TextTooShort, TextTooLong.
+    """
+    committee, by = _authorize_and_lock(message, uow)
+    grounds, day = _build_grounds(message), _get_roll_day(committee, uow)
+    stated = _build_person(message, uow)
     check_addition(grounds, birthday=stated.birthday, roll_day=day)
     person_id = _find_on_register(stated, uow) or _register(stated, uow)
     _check_no_ruling(person_id, committee, uow)
-    if person_id in electorate_in(uow.connection, committee.election_id, committee.community, day=day).adults:
+    if (
+        person_id
+        in load_election_electorate(
+            uow.connection, committee.election_id, committee.community, day=day
+        ).adults
+    ):
         raise Conflict("this person lives in the community and needs no addition", field="name")
     _check_on_no_other_roll(person_id, committee, uow)
-    return _rule(message, person_id, grounds, committee=committee, by=by, uow=uow)
+    return _save_ruling(message, person_id, grounds, committee=committee, by=by, uow=uow)
 
 
 def strike_elector(message: StrikeElector, uow: UnitOfWork) -> RulingReceipt:
-    """不予登记. Raises: NotFound, Forbidden, Invalid, Conflict, TextTooShort, TextTooLong."""
-    committee, by = _begin(message, uow)
-    grounds, day = _grounds(message), _roll_day(committee, uow)
+    """不予登记: remove a person from an election's roll.
+
+    Raises: NotFound, Forbidden, Invalid, Conflict, TextTooShort, TextTooLong.
+    """
+    committee, by = _authorize_and_lock(message, uow)
+    grounds, day = _build_grounds(message), _get_roll_day(committee, uow)
     _check_no_ruling(message.person_id, committee, uow)
-    electorate = electorate_in(uow.connection, committee.election_id, committee.community, day=day)
+    electorate = load_election_electorate(uow.connection, committee.election_id, committee.community, day=day)
     if message.person_id not in electorate.adults:
         raise NotFound("the register no longer has this person here; compile the roll again")
-    return _rule(message, message.person_id, grounds, committee=committee, by=by, uow=uow)
+    return _save_ruling(message, message.person_id, grounds, committee=committee, by=by, uow=uow)
 
 
 def revoke_ruling(message: RevokeRuling, uow: UnitOfWork) -> RulingReceipt:
-    """撤销决定. Raises: NotFound, Forbidden, Conflict, TextTooShort, TextTooLong."""
-    _, by = _begin(message, uow)
+    """撤销决定: revoke an addition or a removal.
+
+    Raises: NotFound, Forbidden, Conflict, TextTooShort, TextTooLong.
+    """
+    _, by = _authorize_and_lock(message, uow)
     ruling = uow.store(Rulings).get(message.ruling_id)
     if ruling is None or ruling.election_id != message.election_id:
         raise NotFound
-    uow.store(Rulings).put(ruling.ruling_id, revoke(ruling, reason=_reason(message), by=by, now=uow.now))
+    uow.store(Rulings).put(
+        ruling.ruling_id, revoke(ruling, reason=_validate_reason(message), by=by, now=uow.now)
+    )
     return RulingReceipt(ruling_id=ruling.ruling_id, person_id=ruling.person_id)
 
 
-def _begin(message: RulingCommand, uow: UnitOfWork) -> tuple[Committee, UUID]:
-    """Return the committee and the member who rules for it. Raises: NotFound, Forbidden."""
+def _authorize_and_lock(message: RulingCommand, uow: UnitOfWork) -> tuple[Committee, UUID]:
+    """Check that the caller is a committee member and lock the rolls; return the committee and their id.
+
+    Raises: NotFound, Forbidden.
+    """
     committee = uow.store(Committees).get(message.election_id)
     if committee is None:
         raise NotFound
@@ -82,44 +101,44 @@ def _begin(message: RulingCommand, uow: UnitOfWork) -> tuple[Committee, UUID]:
     return committee, by
 
 
-def _reason(message: RulingCommand) -> str:
+def _validate_reason(message: RulingCommand) -> str:
     return fit_text(message.reason, "reason", MIN_REASON_LENGTH, MAX_REASON_LENGTH)
 
 
-def _grounds(message: AddElector | StrikeElector) -> Grounds:
+def _build_grounds(message: AddElector | StrikeElector) -> Grounds:
     fitting = ADDING_GROUNDS if isinstance(message, AddElector) else set(RulingGround) - ADDING_GROUNDS
     if message.ground not in fitting:
         raise Invalid(f"ground is one of {', '.join(sorted(fitting))}", field="ground")
     ground = RulingGround(message.ground)
     is_worker = ground is RulingGround.COMMUNITY_WORKER
     since = message.working_since if is_worker and isinstance(message, AddElector) else None
-    return Grounds(ground=ground, reason=_reason(message), working_since=since)
+    return Grounds(ground=ground, reason=_validate_reason(message), working_since=since)
 
 
-def _roll_day(committee: Committee, uow: UnitOfWork) -> date:
-    return repository.roll_day(uow.connection, committee.election_id) or today(uow)
+def _get_roll_day(committee: Committee, uow: UnitOfWork) -> date:
+    return repository.find_roll_day(uow.connection, committee.election_id) or get_today(uow)
 
 
-def _stated_person(message: AddElector, uow: UnitOfWork) -> Person:
-    """Return the person as the committee has entered them. Raises: UnfitPerson, Invalid."""
-    number, demo = number_of(message.id_number), person_settings().demo
-    if fault := numbers.fault_of(number, demo=demo, today=today(uow)):
-        raise UnfitPerson({"id_number": fault})
+def _build_person(message: AddElector, uow: UnitOfWork) -> Person:
+    """Build the person from the details that the committee has entered. Raises: InvalidPerson, Invalid."""
+    number, demo = normalise_number(message.id_number), get_person_settings().demo
+    if fault := numbers.find_fault(number, demo=demo, today=get_today(uow)):
+        raise InvalidPerson({"id_number": fault})
     person = Person(
         person_id=uuid4(),
         name=normalise_name(message.name),
-        birthday=numbers.birthday_of(number),
+        birthday=numbers.extract_birthday(number),
         id_number=number,
         phone=parse_phone(message.phone, demo=demo) if message.phone else None,
     )
-    check(person, demo=demo, today=today(uow))
+    check_person(person, demo=demo, today=get_today(uow))
     return person
 
 
 def _find_on_register(stated: Person, uow: UnitOfWork) -> UUID | None:
     """Return the id of the person with this identity number, or None for a new one. Raises: Conflict."""
-    indexes = person_settings().vault.list_person_indexes(stated.id_number or "", column="id_number")
-    ids = persons_by_id_number(uow.connection, indexes).values()
+    indexes = get_person_settings().vault.list_person_indexes(stated.id_number or "", column="id_number")
+    ids = find_by_id_number(uow.connection, indexes).values()
     for known in PersonStore.find(uow.connection, ids).values():
         if normalise_name(known.name) != stated.name or known.died_on is not None:
             raise Conflict(
@@ -138,7 +157,10 @@ def _find_on_register(stated: Person, uow: UnitOfWork) -> UUID | None:
 
 
 def _register(person: Person, uow: UnitOfWork) -> UUID:
-    """Enter a person without a home. Their phone awaits confirmation: it could be a member's own."""
+    """Register a person without a home.
+
+    Their phone must be confirmed, because a committee member could have entered their own number.
+    """
     save_person(person, uow)
     if person.phone is not None:
         change = PhoneChange(
@@ -154,12 +176,14 @@ def _register(person: Person, uow: UnitOfWork) -> UUID:
 
 
 def _check_no_ruling(person_id: UUID, committee: Committee, uow: UnitOfWork) -> None:
-    if any(each.election_id == committee.election_id for each in uow.store(Rulings).standing_on(person_id)):
+    if any(
+        each.election_id == committee.election_id for each in uow.store(Rulings).lock_unrevoked(person_id)
+    ):
         raise Conflict("there is a ruling on this person already; revoke it first")
 
 
 def _check_on_no_other_roll(person_id: UUID, committee: Committee, uow: UnitOfWork) -> None:
-    additions = (each for each in uow.store(Rulings).standing_on(person_id) if each.is_addition)
+    additions = (each for each in uow.store(Rulings).lock_unrevoked(person_id) if each.is_addition)
     others = (uow.store(Committees).get(each.election_id) for each in additions)
     is_added = any(each is not None and each.members for each in others)
     if is_added or repository.is_on_other_roll(uow.connection, committee.election_id, person_id):
@@ -168,7 +192,7 @@ def _check_on_no_other_roll(person_id: UUID, committee: Committee, uow: UnitOfWo
         )
 
 
-def _rule(
+def _save_ruling(
     message: RulingCommand,
     person_id: UUID,
     grounds: Grounds,

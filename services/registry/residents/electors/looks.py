@@ -1,4 +1,4 @@
-"""Records looks at electors, with one entry of the log for all of them (ADR 0070)."""
+"""Logs access to electors' data, with one log entry for all of them (ADR 0070)."""
 
 from collections.abc import Iterable
 from uuid import UUID
@@ -18,8 +18,8 @@ SELECT :caller, CAST(:fields AS text[]), :reason, array_agg(person_id ORDER BY p
 """)
 
 
-def log_looks(uow: UnitOfWork, person_ids: Iterable[UUID], *, fields: tuple[str, ...], reason: str) -> None:
-    """Log that the caller saw these persons, except those seen for the same reason within a day."""
-    given = {"caller": uow.principal.subject, "fields": list(fields), "reason": reason, "ids": [*person_ids]}
-    if uow.connection.execute(_LOG, given).rowcount:
+def log_access(uow: UnitOfWork, person_ids: Iterable[UUID], *, fields: tuple[str, ...], reason: str) -> None:
+    """Log that the caller saw these persons. Access is logged once per person, reason and day."""
+    params = {"caller": uow.principal.subject, "fields": list(fields), "reason": reason, "ids": [*person_ids]}
+    if uow.connection.execute(_LOG, params).rowcount:
         uow.after_commit(metrics.REVEALS.inc)

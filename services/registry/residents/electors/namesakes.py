@@ -9,7 +9,7 @@ from uuid import UUID
 from chassis.tables.values import normalise_name
 from contracts.vocabulary import Name
 
-# In the place of the address of somebody whom a ruling has added.
+# Shown instead of the address of somebody whom a ruling has added.
 LIVES_ELSEWHERE = Name(zh="不在本社区居住", en="Lives elsewhere")
 
 
@@ -24,30 +24,33 @@ class NamedAdult(NamedTuple):
     home_en: str
 
 
-def published_names(adults: Iterable[NamedAdult]) -> dict[UUID, str]:
-    """Return a different name for each adult, which discloses no more than it must, in whatever order."""
+def make_unique_names(adults: Iterable[NamedAdult]) -> dict[UUID, str]:
+    """Return a unique name for each adult, adding as little personal detail as possible.
+
+    The result does not depend on the order of the adults.
+    """
     by_name: dict[str, list[NamedAdult]] = defaultdict(list)
     for each in adults:
         by_name[normalise_name(each.name)].append(each)
     names: dict[UUID, str] = {}
     for group in by_name.values():
-        names |= {group[0].person_id: group[0].name} if len(group) == 1 else _tell_apart(group)
+        names |= {group[0].person_id: group[0].name} if len(group) == 1 else _distinguish(group)
     return names
 
 
-def _tell_apart(namesakes: list[NamedAdult]) -> dict[UUID, str]:
-    """Give each namesake the first of their marks that is theirs alone, or else a number by age."""
-    holders = Counter(mark for each in namesakes for mark in set(_marks(each)))
+def _distinguish(namesakes: list[NamedAdult]) -> dict[UUID, str]:
+    """Add to each duplicate name the first detail that is unique to the person, or else a number by age."""
+    holders = Counter(mark for each in namesakes for mark in set(_list_distinguishing_details(each)))
     numbers = Counter[str]()
     names = {}
     for each in sorted(namesakes, key=lambda adult: (adult.birthday, adult.person_id)):
-        marks = _marks(each)
+        marks = _list_distinguishing_details(each)
         numbers[marks[-1]] += 1
         own = next((mark for mark in marks if holders[mark] == 1), f"{marks[-1]}，{numbers[marks[-1]]}")
         names[each.person_id] = f"{each.name}（{own}）"
     return names
 
 
-def _marks(adult: NamedAdult) -> tuple[str, ...]:
+def _list_distinguishing_details(adult: NamedAdult) -> tuple[str, ...]:
     building, born = adult.building or LIVES_ELSEWHERE.zh, f"{adult.birthday.year}年生"
     return building, f"{building}，{born}", f"{adult.home_zh or building}，{born}"

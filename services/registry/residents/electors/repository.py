@@ -67,8 +67,8 @@ class Rulings(SealedStore[UUID, Ruling], table=rulings, lock="UPDATE", upsert=Tr
     as_json: ClassVar[tuple[str, ...]] = ("grounds",)
     block_bytes: ClassVar[int] = 256
 
-    def standing_on(self, person_id: UUID) -> list[Ruling]:
-        """Return the unrevoked rulings on a person in all elections, with those of this unit of work."""
+    def lock_unrevoked(self, person_id: UUID) -> list[Ruling]:
+        """Lock and return the unrevoked rulings on a person in all elections, including unflushed ones."""
         stored = self.lock_where("WHERE person_id = %(id)s FOR UPDATE", {"id": person_id})
         known = {each.ruling_id: each for each in stored} | self._kept
         return [each for each in known.values() if each.person_id == person_id and each.revoked_at is None]
@@ -79,14 +79,14 @@ def lock_rolls(connection: Connection) -> None:
     connection.execute(_LOCK, {"key": _LOCK_KEY})
 
 
-def open_committees(connection: Connection, community: str | None) -> list[Committee]:
+def list_open_committees(connection: Connection, community: str | None) -> list[Committee]:
     """Return the committee of a community's open election, if it has one."""
     if community is None or "\0" in community:
         return []
     return Committees.read(connection, "WHERE community = %(code)s AND members <> '[]'", {"code": community})
 
 
-def roll_day(connection: Connection, election_id: UUID) -> date | None:
+def find_roll_day(connection: Connection, election_id: UUID) -> date | None:
     """Return the day of an election's latest roll, or None before the first."""
     found: date | None = connection.scalar(_ROLL_DAY, {"id": election_id})
     return found
@@ -97,7 +97,7 @@ def count_rulings(connection: Connection, election_id: UUID) -> int:
     return int(connection.scalar(_COUNT, {"id": election_id}))
 
 
-def standing_rulings(connection: Connection, election_id: UUID) -> dict[UUID, bool]:
+def load_unrevoked_rulings(connection: Connection, election_id: UUID) -> dict[UUID, bool]:
     """Return, for each person with an unrevoked ruling in an election, whether it adds them."""
     return {row[0]: row[1] for row in connection.execute(_STANDING, {"id": election_id})}
 
@@ -117,7 +117,7 @@ def _select_other_elections(election_id: UUID) -> sa.CTE:
     )
 
 
-def added_elsewhere(connection: Connection, election_id: UUID) -> set[UUID]:
+def list_added_elsewhere(connection: Connection, election_id: UUID) -> set[UUID]:
     """Return the persons whom the committees of other open elections have added."""
     other, ruling = _select_other_elections(election_id), rulings.c
     # A revoked addition counts until the roll that has it is compiled again.
@@ -139,13 +139,13 @@ def is_on_other_roll(connection: Connection, election_id: UUID, person_id: UUID)
     return bool(connection.scalar(sa.select(is_on_roll)))
 
 
-def rulings_in(connection: Connection, election_id: UUID) -> list[Ruling]:
+def list_election_rulings(connection: Connection, election_id: UUID) -> list[Ruling]:
     """Return the rulings of an election, newest first."""
     clause = "WHERE election_id = %(id)s ORDER BY made_at DESC, ruling_id"
     return Rulings.read(connection, clause, {"id": election_id})
 
 
-def rulings_on(connection: Connection, person_id: UUID) -> list[Ruling]:
+def list_person_rulings(connection: Connection, person_id: UUID) -> list[Ruling]:
     """Return the rulings on a person, newest first."""
     clause = "WHERE person_id = %(id)s ORDER BY made_at DESC, ruling_id"
     return Rulings.read(connection, clause, {"id": person_id})

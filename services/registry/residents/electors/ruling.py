@@ -41,13 +41,13 @@ class Ruling(msgspec.Struct, frozen=True, kw_only=True):
 
 def check_addition(grounds: Grounds, *, birthday: date, roll_day: date) -> None:
     """Check that somebody is of age and has worked here long enough by the roll day. Raises: Invalid."""
-    if _months_between(birthday, roll_day) < _OF_AGE * 12:
+    if _count_months(birthday, roll_day) < _OF_AGE * 12:
         raise Invalid("this person is under 18 on election day; check the identity number", field="id_number")
     if grounds.ground is not RulingGround.COMMUNITY_WORKER:
         return
     if grounds.working_since is None or grounds.working_since <= birthday:
         raise Invalid("give the day on which they began to work in this community", field="working_since")
-    if _months_between(grounds.working_since, roll_day) < _MONTHS_OF_WORK:
+    if _count_months(grounds.working_since, roll_day) < _MONTHS_OF_WORK:
         raise Invalid(
             "a community worker needs six months here by election day; check the first day of work",
             field="working_since",
@@ -55,13 +55,13 @@ def check_addition(grounds: Grounds, *, birthday: date, roll_day: date) -> None:
 
 
 def revoke(ruling: Ruling, *, reason: str, by: UUID, now: datetime) -> Ruling:
-    """Return a ruling that no longer holds. Raises: Conflict."""
+    """Return the ruling marked as revoked. Raises: Conflict."""
     if ruling.revoked_at is not None:
         raise Conflict("this ruling has been revoked already; reload the page")
     grounds = ruling.grounds and msgspec.structs.replace(ruling.grounds, revocation_reason=reason)
     return msgspec.structs.replace(ruling, grounds=grounds, revoked_by=by, revoked_at=now)
 
 
-def _months_between(first: date, last: date) -> int:
+def _count_months(first: date, last: date) -> int:
     """Return the number of whole months from one day to another."""
     return (last.year - first.year) * 12 + last.month - first.month - (last.day < first.day)

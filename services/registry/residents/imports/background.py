@@ -24,15 +24,15 @@ from services.registry.residents.imports.excerpts import open_excerpts
 from services.registry.residents.imports.job import MAX_BYTES, MAX_ROWS
 from services.registry.residents.imports.job_repository import Jobs
 from services.registry.residents.imports.runner import match_encrypted_file
-from services.registry.residents.people.authority import imported_community
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.authority import require_import_community
+from services.registry.residents.people.settings import get_person_settings
 
 
 def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
     """导入: validate a file and queue its import. Raises: Forbidden, InvalidFile, TooManyImports."""
-    community = imported_community(uow.principal, correct=command.correct)
+    community = require_import_community(uow.principal, correct=command.correct)
     choice = command.choice or NO_CHOICE
-    remembered = mappings.remembered(uow.connection, choice, kind=command.kind, community=community)
+    remembered = mappings.load_column_mappings(uow.connection, choice, kind=command.kind, community=community)
     match = match_encrypted_file(command.content, command.kind, choice, remembered)
     rows = (
         len(build_aligned_table(match, max_rows=MAX_ROWS).lines) if match.is_settled or not choice.ask else 0
@@ -45,7 +45,7 @@ def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
 
 def get_import_key(_database: Database, _principal: Principal, _query: GetImportKey) -> ImportKey:
     """Return the public key with which uploaded files are encrypted."""
-    return ImportKey(public=person_settings().vault.recipient().public)
+    return ImportKey(public=get_person_settings().vault.recipient().public)
 
 
 def get_import(database: Database, principal: Principal, query: GetImport) -> ImportView:
@@ -70,7 +70,7 @@ def get_import_file(database: Database, principal: Principal, query: GetImportFi
         raise NotFound
     if job.result is None:
         raise NotFinished(state=job.state)
-    content = person_settings().vault.open_file(job.result, max_bytes=2 * MAX_BYTES)
+    content = get_person_settings().vault.open_file(job.result, max_bytes=2 * MAX_BYTES)
     return ImportFile(content=seal_for(query.reader, content))
 
 

@@ -8,10 +8,10 @@ import msgspec
 from contracts.registry.views.facts import PersonFacts
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.newcomer import Newcomer
-from services.registry.residents.people.correction import Earlier, ended_by_death, replaced_values
-from services.registry.residents.people.facts import known_facts
+from services.registry.residents.people.correction import Earlier, adjust_to_death, collect_replaced_values
+from services.registry.residents.people.facts import get_known_facts
 from services.registry.residents.people.identity import RegisteredPerson
-from services.registry.residents.people.person import Person, Residence, faults_of, merge_details
+from services.registry.residents.people.person import Person, Residence, find_faults, merge_details
 
 _CONTACT = frozenset({"emergency_name", "emergency_phone"})
 
@@ -25,7 +25,7 @@ class Change(NamedTuple):
     earlier: Earlier
 
 
-def change_of(each: Newcomer, found: RegisteredPerson, faults: Faults) -> Change | None:
+def build_correction(each: Newcomer, found: RegisteredPerson, faults: Faults) -> Change | None:
     """Return the correction that a row makes to a person on record, or None; record any faults.
 
     Values that the row omits are left unchanged.
@@ -33,32 +33,37 @@ def change_of(each: Newcomer, found: RegisteredPerson, faults: Faults) -> Change
     assert found.latest is not None, "whoever lives somewhere has a residence"
     person = merge_details(found.person, each.person)
     relation = each.relation if each.has_relation else found.latest.relation
-    residence = ended_by_death(
+    residence = adjust_to_death(
         msgspec.structs.replace(found.latest, household=each.household, relation=relation),
         found.latest,
         died=found.person.died_on,
         dies=person.died_on,
     )
-    earlier = replaced_values(found.person, person) | replaced_values(found.latest, residence)
+    earlier = collect_replaced_values(found.person, person) | collect_replaced_values(found.latest, residence)
     if not earlier:
         return None
     # Each cell is valid by itself; the number on record and another birthday are not.
-    for column, code in faults_of(person, demo=True, today=person.birthday.max).items():
+    for column, code in find_faults(person, demo=True, today=person.birthday.max).items():
         faults.add(each.row, column, code)
     return Change(person, found.latest, residence, earlier)
 
 
-def completion_of(each: Newcomer, found: RegisteredPerson, once_known: Collection[str]) -> Change | None:
-    """Return the change that gives a resident the facts of a row that the record never had, or None."""
-    known = known_facts(found.person.facts)
+def build_completion(each: Newcomer, found: RegisteredPerson, once_known: Collection[str]) -> Change | None:
+    """Return the change that adds a row's facts to a resident's record, or None if it adds nothing.
+
+    Facts that the record has, or that were removed from it (`once_known`), are not taken.
+    """
+    known = get_known_facts(found.person.facts)
     erased = set(once_known) - known.keys()
     if erased & _CONTACT:
         erased |= _CONTACT
-    stated = {field: value for field, value in known_facts(each.person.facts).items() if field not in erased}
+    stated = {
+        field: value for field, value in get_known_facts(each.person.facts).items() if field not in erased
+    }
     if any(stated.get(field) != known[field] for field in known.keys() & _CONTACT):
         # One contact's name must not get another's phone.
         stated = {field: value for field, value in stated.items() if field not in _CONTACT}
     if found.latest is None or stated.keys() <= known.keys():
         return None
     person = msgspec.structs.replace(found.person, facts=PersonFacts(**stated | known))
-    return Change(person, found.latest, found.latest, replaced_values(found.person, person))
+    return Change(person, found.latest, found.latest, collect_replaced_values(found.person, person))

@@ -11,7 +11,7 @@ from chassis.tables.values import normalise_id_number
 from contracts.registry.views.people import IdKind, RowFault, UnitUse
 from services.registry.residents.imports.facts import FACT_COLUMNS
 from services.registry.residents.people import documents
-from services.registry.residents.people.id_number import in_present_form
+from services.registry.residents.people.id_number import convert_to_18_digits
 
 T = TypeVar("T")
 
@@ -33,7 +33,7 @@ _NAMES = frozenset({"name", "address", "owner_name", "owner_organisation"})
 
 
 class Faults:
-    """The faults in the rows of a file, and the warnings, which keep no row out."""
+    """Collects the faults and warnings in a file. A row with only warnings is still imported."""
 
     def __init__(self) -> None:
         self.found: list[RowFault] = []
@@ -48,15 +48,15 @@ class Faults:
             self._cells.add((row, column))
 
     def warn(self, row: int, column: str, code: str) -> None:
-        """Record that a row is imported although one of its cells is left out or needs a look."""
+        """Record a warning: the row is imported, but a cell is ignored or should be checked."""
         self._warnings.append(RowFault(row=row, column=column, code=code))
 
-    def warnings(self) -> tuple[RowFault, ...]:
-        """Return the warnings about rows without a fault; the many about plain remarks come last."""
-        found = (each for each in self._warnings if not self.of(each.row))
+    def list_warnings(self) -> tuple[RowFault, ...]:
+        """Return the warnings about rows without a fault. Those about ordinary remarks come last."""
+        found = (each for each in self._warnings if not self.has_fault(each.row))
         return tuple(sorted(found, key=lambda each: each.code == "remark_left_out"))
 
-    def of(self, row: int, *columns: str) -> bool:
+    def has_fault(self, row: int, *columns: str) -> bool:
         """Return whether a row has a fault; if `columns` are given, only faults in those columns count."""
         return any((row, column) in self._cells for column in columns) if columns else row in self._rows
 
@@ -72,7 +72,7 @@ class Faults:
             elif column in _NAMES and _LOST.search(cell.text):
                 self.add(line.number, column, "character_lost")
 
-    def required(self, line: Line, column: str, read: Callable[[str], str] = str) -> str:
+    def read_required(self, line: Line, column: str, read: Callable[[str], str] = str) -> str:
         """Return the content of a column, and record a fault if it is empty."""
         text = line.text(column)
         if text is None:
@@ -91,11 +91,11 @@ class Faults:
             self.add(line.number, column, code)
         return value
 
-    def id_kind(self, line: Line, column: str) -> IdKind:
+    def read_id_kind(self, line: Line, column: str) -> IdKind:
         """Return the kind of document that a cell names; an empty one means the identity card."""
-        return self.read(line, column, documents.kind_of, "not_a_document") or IdKind.IDENTITY_CARD
+        return self.read(line, column, documents.parse_id_kind, "not_a_document") or IdKind.IDENTITY_CARD
 
-    def id_number(self, line: Line, column: str, kind: IdKind = IdKind.IDENTITY_CARD) -> str | None:
+    def read_id_number(self, line: Line, column: str, kind: IdKind = IdKind.IDENTITY_CARD) -> str | None:
         """Return the identity number in a cell, or None.
 
         A numeric cell is recorded as a fault, because spreadsheets drop the last digits of long numbers.
@@ -105,18 +105,18 @@ class Faults:
         if cell is None:
             return None
         written = normalise_id_number(cell.text)
-        number = in_present_form(written)
+        number = convert_to_18_digits(written)
         is_whole = number != written or len(number) == documents.USUAL_DIGITS.get(kind)
         if (cell.numeric and not is_whole) or _POWER.fullmatch(compact(cell.text)):
             self.add(line.number, column, "numeric_cell")
             return None
         return number
 
-    def ordered(self) -> tuple[RowFault, ...]:
+    def list_faults(self) -> tuple[RowFault, ...]:
         """Return the faults in the order of the rows."""
         return tuple(sorted(self.found, key=lambda each: (each.row, each.column)))
 
 
-def use_of(text: str) -> UnitUse | None:
+def parse_use(text: str) -> UnitUse | None:
     """Return the use of a unit that a word stands for, or None."""
     return USES.get(compact(text).lower())

@@ -34,7 +34,7 @@ class AmbiguityResolver:
         self._birthdays = {(household, birthday) for household, _, birthday in self._numbers}
         self._register, self._households = register, households
 
-    def is_meant(self, each: Newcomer, doubt: DoubtfulPerson) -> bool:
+    def is_correction(self, each: Newcomer, doubt: DoubtfulPerson) -> bool:
         """Return whether a row corrects the identity number, birthday or name of a person on record.
 
         If the name differs, everything else must match and neither name may belong to another member of the
@@ -52,10 +52,10 @@ class AmbiguityResolver:
             each.has_relation
             and known.latest.relation is each.relation
             and (each.household, normalise_name(known.person.name)) not in self._names
-            and not self._register.at_home(each.household, each.person.name)
+            and not self._register.find_by_name(each.household, each.person.name)
         )
 
-    def are_two(self, each: Newcomer, doubt: DoubtfulPerson) -> bool:
+    def are_different_persons(self, each: Newcomer, doubt: DoubtfulPerson) -> bool:
         """Return whether a row and its namesake on record are two different persons.
 
         They are if their birthdays differ and the file has a separate row for the namesake in that household.
@@ -63,7 +63,7 @@ class AmbiguityResolver:
         known = doubt.namesake
         return doubt.column == "birthday" and known is not None and self._is_listed(known, each.household)
 
-    def lives_there(self, each: Newcomer, known: RegisteredPerson) -> bool:
+    def corrects_household(self, each: Newcomer, known: RegisteredPerson) -> bool:
         """Return whether a row corrects the household on record, rather than describing a move.
 
         A correction has the same community and the same start date. A different date means that the person
@@ -78,7 +78,7 @@ class AmbiguityResolver:
             and before.community == self._households[each.household].community
             and not each.has_unclear_date
             and each.since in (None, known.latest.valid_from)
-            and self._households[each.household].stands_until(known.latest.valid_from)
+            and self._households[each.household].has_not_ended_by(known.latest.valid_from)
         )
 
     def may_be_renamed(self, each: Newcomer, done: set[UUID]) -> bool:
@@ -89,7 +89,7 @@ class AmbiguityResolver:
             and each.may_be(known.latest.relation)
             and None in (each.person.id_number, known.person.id_number)
             and not self._is_listed(known, each.household)
-            for known in self._register.of_age(each.household, each.person.birthday)
+            for known in self._register.find_by_birthday(each.household, each.person.birthday)
         )
 
     def _is_listed(self, known: RegisteredPerson, household: str) -> bool:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from chassis.refusal import Refusal
 from contracts.registry.views.people import RowFault
 
-_MOST_NAMED = 50
+_MAX_LISTED = 50
 
 
 class BrokenRows(Refusal):
@@ -17,7 +17,7 @@ class BrokenRows(Refusal):
     code = "broken_rows"
 
     def __init__(self, faults: Sequence[RowFault]) -> None:
-        named = {f"{each.row}.{each.column}": each.code for each in faults[:_MOST_NAMED]}
+        named = {f"{each.row}.{each.column}": each.code for each in faults[:_MAX_LISTED]}
         super().__init__(f"{len(faults)} faults", **named)
 
 

@@ -14,29 +14,29 @@ from chassis.tables.reader import Line, Table
 from contracts.registry.views.imports import RowMention, RowQuote
 from contracts.registry.views.people import ImportReport
 from services.registry.residents.imports.job import MAX_BYTES, Excerpts
-from services.registry.residents.imports.presence import read_as
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.imports.presence import get_column_role
+from services.registry.residents.people.settings import get_person_settings
 
 _ALL = sa.text(
     "SELECT import_id, excerpts FROM import_job WHERE excerpts IS NOT NULL ORDER BY import_id FOR UPDATE"
 )
 _SAVE = sa.text("UPDATE import_job SET excerpts = :excerpts WHERE import_id = :import_id")
-_LONGEST_QUOTE = 64
+_MAX_QUOTE_LENGTH = 64
 _LONG_NUMBER = re.compile(r"(\d{3})\d{4,}(\d{4})")
 
 
-def quotes_in(table: Table, lines: Iterable[Line], report: ImportReport) -> tuple[RowQuote, ...]:
+def collect_quotes(table: Table, lines: Iterable[Line], report: ImportReport) -> tuple[RowQuote, ...]:
     """Return the name and the cell for each fault and warning. Long numbers are masked."""
     by_row = {line.number: line for line in lines}
 
     def quote(line: Line, column: str) -> RowQuote:
-        positions = (each.position for each in table.columns if read_as(each) == column)
+        positions = (each.position for each in table.columns if get_column_role(each) == column)
         words = line.text(column) or " ".join(line.row[at].text for at in positions if at < len(line.row))
         return RowQuote(
             row=line.number,
             column=column,
-            name=(line.text("name") or line.text("owner_name") or "")[:_LONGEST_QUOTE],
-            words=_LONG_NUMBER.sub(r"\1****\2", words.strip())[:_LONGEST_QUOTE],
+            name=(line.text("name") or line.text("owner_name") or "")[:_MAX_QUOTE_LENGTH],
+            words=_LONG_NUMBER.sub(r"\1****\2", words.strip())[:_MAX_QUOTE_LENGTH],
         )
 
     return tuple(quote(by_row[each.row], each.column) for each in (*report.faults, *report.warnings))
@@ -44,14 +44,14 @@ def quotes_in(table: Table, lines: Iterable[Line], report: ImportReport) -> tupl
 
 def seal_excerpts(excerpts: Excerpts) -> bytes:
     """Encrypt excerpts."""
-    return seal_for(person_settings().vault.recipient().public, msgspec.json.encode(excerpts))
+    return seal_for(get_person_settings().vault.recipient().public, msgspec.json.encode(excerpts))
 
 
 def open_excerpts(sealed: bytes | None) -> Excerpts:
     """Decrypt excerpts; there are none if their key has been retired since."""
     if sealed is not None:
         with suppress(UnreadableFileError):
-            opened = person_settings().vault.open_file(sealed, max_bytes=MAX_BYTES)
+            opened = get_person_settings().vault.open_file(sealed, max_bytes=MAX_BYTES)
             return msgspec.json.decode(opened, type=Excerpts)
     return Excerpts()
 

@@ -82,7 +82,7 @@ def parse_facts(line: Line, *, demo: bool) -> tuple[PersonFacts, list[str]]:
 
 
 def split_remark(text: str) -> tuple[dict[str, str], str]:
-    """Return the words that open a remark and plainly state a fact, by field, and the rest of it."""
+    """Split a remark into the facts that its first words state, by field, and the remaining text."""
     words = [word for word in _SEPARATORS.split(text) if word]
     stated: dict[str, str] = {}
     if not _DOUBTED.search(text) and not any(map(_ENDED.search, words)):

@@ -22,11 +22,11 @@ from services.registry.residents.imports import repository
 from services.registry.residents.imports.addresses import repository as addresses
 from services.registry.residents.imports.changes import Change
 from services.registry.residents.imports.errors import BrokenRows
-from services.registry.residents.imports.plan import Plan, plan
-from services.registry.residents.imports.units import Deed, ExistingProperty, Owner, owner_id_of
-from services.registry.residents.people.authority import managed_community
+from services.registry.residents.imports.plan import Plan, plan_import
+from services.registry.residents.imports.units import Deed, ExistingProperty, Owner, find_owner_id
+from services.registry.residents.people.authority import require_managed_community
 from services.registry.residents.people.correction import Correction
-from services.registry.residents.people.documents import birthday_in
+from services.registry.residents.people.documents import extract_birthday
 from services.registry.residents.people.identity import RegisteredPerson
 from services.registry.residents.people.persistence import queue_account_review, save_person
 from services.registry.residents.people.person import Person
@@ -36,30 +36,30 @@ from services.registry.residents.people.repository import (
     ResidenceStore,
     correct_residence,
 )
-from services.registry.residents.property.buildings import mark_flats, marked_flats
+from services.registry.residents.property.buildings import list_vacant_flats, mark_flats
 from services.registry.residents.property.repository import OrganisationStore, Ownerships, UnitStore
-from services.registry.residents.property.unit import Ownership, Unit, organisation_id_of, unit_id_of
+from services.registry.residents.property.unit import Ownership, Unit, derive_organisation_id, derive_unit_id
 
 _BY_FILE = "导入文件更正"
-_PERSONS_AT_ONCE = 1000
+_PERSON_BATCH_SIZE = 1000
 
 
 def check_rows(database: Database, context: Context, query: CheckRows) -> ImportReport:
     """试导入: return the changes that a file would make, and its faults. Raises: Forbidden, InvalidFile."""
-    community = managed_community(context.required())
+    community = require_managed_community(context.required())
     with database.transaction(context) as uow:
         today = local_day(uow.now)
-        return plan(uow.connection, query, community=community, today=today).report
+        return plan_import(uow.connection, query, community=community, today=today).report
 
 
 def import_rows(message: ImportRows, uow: UnitOfWork) -> ImportReport:
     """导入: import a file within the command. Raises: Forbidden, InvalidFile, BrokenRows, Unavailable."""
-    community = managed_community(uow.principal)
+    community = require_managed_community(uow.principal)
     if not repository.try_lock_imports(uow.connection):
         # Waiting would keep every other command waiting too.
         raise Unavailable("another file is being imported; try again in a minute")
     today = local_day(uow.now)
-    found = plan(uow.connection, message, community=community, today=today)
+    found = plan_import(uow.connection, message, community=community, today=today)
     if found.report.faults:
         raise BrokenRows(found.report.faults)
     write(found, uow)
@@ -83,8 +83,8 @@ def write(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Any]], Iterable[
 
 def _prefetch_persons(person_ids: list[UUID], uow: UnitOfWork) -> None:
     """Load and lock the existing persons in batches, so that other work can run between statements."""
-    for start in range(0, len(person_ids), _PERSONS_AT_ONCE):
-        uow.store(PersonStore).prefetch(person_ids[start : start + _PERSONS_AT_ONCE])
+    for start in range(0, len(person_ids), _PERSON_BATCH_SIZE):
+        uow.store(PersonStore).prefetch(person_ids[start : start + _PERSON_BATCH_SIZE])
 
 
 def _demote_changed_heads(changes: Iterable[Change], uow: UnitOfWork) -> None:
@@ -123,14 +123,14 @@ def _save_newcomers(newcomers: Iterable[RegisteredPerson], uow: UnitOfWork) -> N
 def _save_vacancies(plan: Plan, uow: UnitOfWork) -> None:
     """Mark the empty flats, and remove the marks of those that get residents."""
     if homes := {each.household for each in plan.newcomers}:
-        marked = marked_flats(uow.connection)
+        marked = list_vacant_flats(uow.connection)
         mark_flats({flat: marked[flat] for flat in marked if flat in homes}, uow, is_vacant=False)
     mark_flats(plan.vacant, uow, is_vacant=True)
 
 
 def _save_deeds(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Deed]], Iterable[Deed]]) -> None:
     """Add new units, and transfer the ownership of existing ones."""
-    known = repository.property_of(uow.connection, plan.deeds, plan.placed.new_households())
+    known = repository.load_property(uow.connection, plan.deeds, plan.placed.list_new_households())
     persons = dict(known.persons)
     for deed in pace(plan.deeds):
         for owner in deed.owners:
@@ -138,8 +138,8 @@ def _save_deeds(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Deed]], It
         unit = known.units.get(deed.code)
         since = deed.since or known.began[deed.place]
         if unit is None:
-            uow.store(UnitStore).put(unit_id_of(deed.code), _build_unit(deed, known))
-        new = {owner_id_of(owner, persons): owner for owner in deed.owners}
+            uow.store(UnitStore).put(derive_unit_id(deed.code), _build_unit(deed, known))
+        new = {find_owner_id(owner, persons): owner for owner in deed.owners}
         before = [] if unit is None else known.ownerships[unit.unit_id]
         for each in before:
             if each.owner_id not in new:
@@ -156,12 +156,12 @@ def _save_deeds(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Deed]], It
 def _ensure_owner(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> None:
     """Add an owner who is not on record yet; owners who live elsewhere have no household here."""
     if owner.id_number is None:
-        uow.store(OrganisationStore).put(organisation_id_of(owner.name), owner.name)
+        uow.store(OrganisationStore).put(derive_organisation_id(owner.name), owner.name)
     elif owner.id_number not in persons:
         person = Person(
             person_id=uuid4(),
             name=owner.name,
-            birthday=birthday_in(owner.id_kind, owner.id_number),
+            birthday=extract_birthday(owner.id_kind, owner.id_number),
             id_kind=owner.id_kind,
             id_number=owner.id_number,
         )
@@ -171,7 +171,7 @@ def _ensure_owner(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> No
 
 def _build_unit(deed: Deed, known: ExistingProperty) -> Unit:
     return Unit(
-        unit_id=unit_id_of(deed.code),
+        unit_id=derive_unit_id(deed.code),
         code=deed.code,
         place=deed.place,
         use=deed.use,
@@ -181,7 +181,7 @@ def _build_unit(deed: Deed, known: ExistingProperty) -> Unit:
 
 
 def _build_ownership(deed: Deed, owner: Owner, owner_id: UUID | None, *, since: date) -> Ownership:
-    unit_id = unit_id_of(deed.code)
+    unit_id = derive_unit_id(deed.code)
     if owner.id_number is None:
         return Ownership(unit_id=unit_id, organisation_id=owner_id, valid_from=since)
     return Ownership(unit_id=unit_id, person_id=owner_id, valid_from=since)

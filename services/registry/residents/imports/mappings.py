@@ -1,4 +1,4 @@
-"""The columns that were last matched by hand, for each form of a file in a community or the district."""
+"""Saves the column mappings that users chose, for each file layout in a community or the district."""
 
 import re
 
@@ -21,19 +21,19 @@ _READ = sa.text(
 _PERSONAL = re.compile(r"\d{7}")
 
 
-def remembered(
+def load_column_mappings(
     connection: Connection, choice: TableChoice, *, kind: str, community: str | None = None
 ) -> Forms:
-    """Return the known forms. A program that does not `ask` is not affected by what people chose."""
+    """Return the saved column mappings. They are empty for an API client that does not set `ask`."""
     if not choice.ask:
         return {}
     return {row[0]: row[1] for row in connection.execute(_READ, {"kind": kind, "scope": community or ""})}
 
 
-def remember(
+def save_column_mapping(
     connection: Connection, match: Match, choice: TableChoice, *, kind: str, community: str | None = None
 ) -> None:
-    """Keep the unusual headings of an imported file for the next one."""
+    """Save the mapping of an imported file's unusual headings for the next import."""
     if (
         choice.ask
         and match.overrides

@@ -6,7 +6,7 @@ from chassis.tables.cells import Cell
 from chassis.tables.errors import Unreadable
 from chassis.tables.reader import Line
 from contracts.registry.views.people import Relation
-from services.registry.residents.imports.relations import relation_of
+from services.registry.residents.imports.relations import parse_relation
 
 _HOUSEHOLD = "household"
 
@@ -28,10 +28,10 @@ def fill_households(lines: Sequence[Line]) -> list[Line]:
 def _is_merged(lines: Sequence[Line]) -> bool:
     """Return whether every code appears once, in a head's row, and every head has a code."""
     codes = [line.text(_HOUSEHOLD) for line in lines]
-    given = [code for code in codes if code is not None]
+    filled = [code for code in codes if code is not None]
     return (
-        len(given) < len(codes)
-        and len(set(given)) == len(given)
+        len(filled) < len(codes)
+        and len(set(filled)) == len(filled)
         and all(is_head(line) == (_HOUSEHOLD in line.cells) for line in lines)
     )
 
@@ -39,6 +39,6 @@ def _is_merged(lines: Sequence[Line]) -> bool:
 def is_head(line: Line) -> bool:
     """Return whether a row is that of a household's head."""
     try:
-        return relation_of(line.text("relation") or "") is Relation.HEAD
+        return parse_relation(line.text("relation") or "") is Relation.HEAD
     except Unreadable:
         return False

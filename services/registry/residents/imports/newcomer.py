@@ -10,9 +10,9 @@ from chassis.tables.values import normalise_code, normalise_name, normalise_phon
 from contracts.registry.views.people import IdKind, Relation
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.facts import parse_facts
-from services.registry.residents.imports.relations import relation_of
+from services.registry.residents.imports.relations import parse_relation
 from services.registry.residents.people import id_number as numbers
-from services.registry.residents.people.person import Person, faults_of
+from services.registry.residents.people.person import Person, find_faults
 
 _NOBODY = UUID(int=0)
 
@@ -42,26 +42,26 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
     """Parse a row into a person and their household, recording any faults."""
     faults.check(line)
     household, name = (
-        faults.required(line, "household", normalise_code),
-        faults.required(line, "name", normalise_name),
+        faults.read_required(line, "household", normalise_code),
+        faults.read_required(line, "name", normalise_name),
     )
-    relation = faults.read(line, "relation", relation_of, "not_one_of_these")
-    kind = faults.id_kind(line, "id_kind")
-    number = faults.id_number(line, "id_number", kind)
+    relation = faults.read(line, "relation", parse_relation, "not_one_of_these")
+    kind = faults.read_id_kind(line, "id_kind")
+    number = faults.read_id_number(line, "id_number", kind)
     # Also a number that is refused because it belongs to nobody contains a birthday.
-    is_valid = number is not None and numbers.fault_of(number, demo=True, today=today) is None
+    is_valid = number is not None and numbers.find_fault(number, demo=True, today=today) is None
     birthday = _parse_birthday(line, faults, number if is_valid else None)
-    since = _clear_day(line, "since")
+    since = _parse_day_or_none(line, "since")
     if is_unclear := since is None and "since" in line.cells:
         faults.warn(line.number, "since", "date_left_out")
     died_on = faults.read(line, "died_on", parse_day, "not_a_date")
     phone = faults.read(line, "phone", normalise_phone, "not_a_phone")
-    if number is None and phone is None and birthday is None and not faults.of(line.number):
+    if number is None and phone is None and birthday is None and not faults.has_fault(line.number):
         faults.add(line.number, "id_number", "number_or_phone")
     if (
         birthday is None
         and (number is None or kind is not IdKind.IDENTITY_CARD)
-        and not faults.of(line.number)
+        and not faults.has_fault(line.number)
     ):
         faults.add(line.number, "birthday", "required")
     facts, unread = parse_facts(line, demo=demo)
@@ -79,8 +79,8 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
         died_on=died_on,
         facts=facts,
     )
-    if not faults.of(line.number):
-        for column, code in faults_of(person, demo=demo, today=today).items():
+    if not faults.has_fault(line.number):
+        for column, code in find_faults(person, demo=demo, today=today).items():
             faults.add(line.number, column, code)
         if since is not None and since < person.birthday:
             faults.add(line.number, "since", "before_birth")
@@ -93,10 +93,10 @@ def _parse_birthday(line: Line, faults: Faults, number: str | None) -> date | No
     """Return the birthday from its column, or else from the row's identity number if that is valid."""
     if number is None:
         return faults.read(line, "birthday", parse_day, "not_a_date")
-    return _clear_day(line, "birthday") or numbers.birthday_of(number)
+    return _parse_day_or_none(line, "birthday") or numbers.extract_birthday(number)
 
 
-def _clear_day(line: Line, column: str) -> date | None:
+def _parse_day_or_none(line: Line, column: str) -> date | None:
     try:
         return parse_day(line.text(column) or "")
     except Unreadable:

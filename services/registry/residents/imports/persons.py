@@ -10,7 +10,7 @@ import msgspec
 
 from chassis.yielding import iter_yielding
 from contracts.registry.views.people import Relation
-from services.registry.residents.imports.changes import Change, change_of, completion_of
+from services.registry.residents.imports.changes import Change, build_completion, build_correction
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.doubts import AmbiguityResolver
 from services.registry.residents.imports.newcomer import Newcomer
@@ -40,7 +40,7 @@ class Outcome(NamedTuple):
     completions: list[Change]
 
 
-def check(
+def compare_with_register(
     newcomers: Sequence[Newcomer],
     known: ExistingRecords,
     faults: Faults,
@@ -62,16 +62,16 @@ def check(
     completions: dict[UUID, Change] = {}
     doubts = AmbiguityResolver(newcomers, known.register, known.households, correct=correct)
     for each in newcomers:
-        if faults.of(each.row):
+        if faults.has_fault(each.row):
             continue
         _check_household(each, known, faults, community=community, today=today)
         found = _find_match(each, known.register, done, faults, doubts)
-        if faults.of(each.row):
+        if faults.has_fault(each.row):
             continue
-        if fault := _match_fault(each, found, done, doubts):
+        if fault := _find_match_fault(each, found, done, doubts):
             faults.add(each.row, *fault)
         elif found is not None and (found.household is not None or found.person.died_on is not None):
-            change = change_of(each, found, faults) if correct else None
+            change = build_correction(each, found, faults) if correct else None
             if change is not None:
                 changes[each.row] = change
                 done.add(found.person.person_id)
@@ -81,30 +81,30 @@ def check(
                 community
                 and not correct
                 and (
-                    completion := completion_of(
+                    completion := build_completion(
                         each, found, known.former_facts.get(found.person.person_id, ())
                     )
                 )
             ):
                 completions.setdefault(found.person.person_id, completion)
         else:
-            arrival = _with_new_residence(each, found, known.households[each.household], faults, today=today)
+            arrival = _add_residence(each, found, known.households[each.household], faults, today=today)
             fresh[each.row] = arrival
             done.add(arrival.person.person_id)
             known.register.add(arrival)
     _check_heads(fresh, changes, set(known.heads), faults)
     related = fresh.keys() | {row for row, each in changes.items() if each.residence != each.before}
-    for rows in iter_yielding(_by_home(newcomers)):
+    for rows in iter_yielding(_group_by_home(newcomers)):
         _check_relatives(rows, related, known, faults, is_previewed=is_previewed)
     return Outcome([*fresh.values()], [*changes.values()], other_phones, [*completions.values()])
 
 
 def warn_of_occupied_homes(rows: Sequence[Newcomer], register: Register, faults: Faults) -> None:
     """Warn about each row whose home has residents on record, none of whom the file names."""
-    occupied = register.households() - {
+    occupied = register.list_households() - {
         each.household
         for each in rows
-        for known in register.at_home(each.household, each.person.name)
+        for known in register.find_by_name(each.household, each.person.name)
         if known.household == each.household
     }
     for each in rows:
@@ -112,7 +112,7 @@ def warn_of_occupied_homes(rows: Sequence[Newcomer], register: Register, faults:
             faults.warn(each.row, "home", "home_occupied")
 
 
-def _match_fault(
+def _find_match_fault(
     each: Newcomer, found: RegisteredPerson | None, done: set[UUID], doubts: AmbiguityResolver
 ) -> tuple[str, str] | None:
     """Return the column and fault code if a row conflicts with its match on record, else None.
@@ -129,7 +129,7 @@ def _match_fault(
         return each.known_by, "has_died"
     if found.latest is not None and found.latest.household == each.household:
         return None
-    return None if doubts.lives_there(each, found) else (each.known_by, "on_record_elsewhere")
+    return None if doubts.corrects_household(each, found) else (each.known_by, "on_record_elsewhere")
 
 
 def _check_heads(
@@ -151,7 +151,7 @@ def _check_heads(
         heads.add(residence.household)
 
 
-def _by_home(newcomers: Sequence[Newcomer]) -> list[list[Newcomer]]:
+def _group_by_home(newcomers: Sequence[Newcomer]) -> list[list[Newcomer]]:
     homes = defaultdict[str, list[Newcomer]](list)
     for each in newcomers:
         homes[each.household].append(each)
@@ -166,18 +166,19 @@ def _check_relatives(
     *,
     is_previewed: bool,
 ) -> None:
-    """Record a fault for each row of one home that would become the relative of a stranger.
+    """Record a fault for each row of a home that would be saved as a relative of the wrong head.
 
-    A row's own head is the nearest above it. `related` are the rows whose relation would be saved.
+    A row's head is the nearest head above it in the file. `related` are the rows whose relation would be
+    saved.
     """
     home, heads = rows[0].household, [each for each in rows if each.relation is Relation.HEAD]
-    accepted = {each.person.name for each in heads if not faults.of(each.row)}
+    accepted = {each.person.name for each in heads if not faults.has_fault(each.row)}
     if not accepted and home not in known.heads:
         return
     names = accepted or {
         each.person.name
         for each in rows
-        for found in known.register.at_home(home, each.person.name)
+        for found in known.register.find_by_name(home, each.person.name)
         if found.person.person_id == known.heads[home]
     }
     own = heads[0] if heads else rows[0]
@@ -205,15 +206,15 @@ def _find_match(
         ):
             # Two rows of a file with numbers of their own are two persons.
             return None
-        if doubts.are_two(each, doubt):
+        if doubts.are_different_persons(each, doubt):
             return None
-        if doubts.is_meant(each, doubt):
+        if doubts.is_correction(each, doubt):
             return doubt.namesake
         faults.add(each.row, doubt.column, doubt.code)
         return None
 
 
-def _with_new_residence(
+def _add_residence(
     each: Newcomer, found: RegisteredPerson | None, household: Household, faults: Faults, *, today: date
 ) -> RegisteredPerson:
     """Return a person with their new residence.
@@ -240,5 +241,5 @@ def _check_household(
     household = known.households.get(each.household)
     if household is None or community not in (None, household.community):
         faults.add(each.row, "household", "unknown_household")
-    elif each.since is not None and (each.since > today or not household.stands_until(each.since)):
+    elif each.since is not None and (each.since > today or not household.has_not_ended_by(each.since)):
         faults.add(each.row, "since", "out_of_range")

@@ -16,7 +16,7 @@ from contracts.registry.queries.people import CheckRows
 from contracts.registry.views.people import ColumnRead, ImportKind, ImportReport, RowFault
 from services.registry.residents.imports import persons, repository, units
 from services.registry.residents.imports.addresses.merged import fill_addresses
-from services.registry.residents.imports.addresses.preview import preview
+from services.registry.residents.imports.addresses.preview import preview_new_places
 from services.registry.residents.imports.addresses.rows import Placed, place_rows
 from services.registry.residents.imports.changes import Change
 from services.registry.residents.imports.columns import Faults
@@ -24,19 +24,19 @@ from services.registry.residents.imports.layouts import LAYOUTS
 from services.registry.residents.imports.merged import fill_households
 from services.registry.residents.imports.newcomer import Newcomer, parse_newcomer
 from services.registry.residents.imports.persons import ExistingRecords
-from services.registry.residents.imports.presence import read_as
+from services.registry.residents.imports.presence import get_column_role
 from services.registry.residents.imports.salvage import salvage
 from services.registry.residents.imports.screening import screen_owners, screen_residents
 from services.registry.residents.imports.units import Deed
-from services.registry.residents.imports.vacancies import flats_to_mark
+from services.registry.residents.imports.vacancies import find_newly_vacant_flats
 from services.registry.residents.people import repository as people
 from services.registry.residents.people.identity import RegisteredPerson
 from services.registry.residents.people.person import Household
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
-LARGEST_BYTES, MOST_ROWS = 5 * 1024 * 1024, 10_000
+MAX_BYTES, MAX_ROWS = 5 * 1024 * 1024, 10_000
 T = TypeVar("T")
-# Passes on what it is given, and may tell how many there were.
+# Yields the items that it is given, and may report how many there were.
 Pace = Callable[[Iterable[T]], Iterable[T]]
 
 
@@ -69,15 +69,17 @@ class Plan(NamedTuple):
     vacant: Mapping[str, str] = {}
 
 
-def plan(connection: Connection, asked: ImportRows | CheckRows, *, community: str, today: date) -> Plan:
+def plan_import(
+    connection: Connection, asked: ImportRows | CheckRows, *, community: str, today: date
+) -> Plan:
     """Read a file and return the changes that it would make in a community. Raises: InvalidFile."""
-    table = read(asked.content, LAYOUTS[asked.kind], max_rows=MOST_ROWS, max_bytes=LARGEST_BYTES)
+    table = read(asked.content, LAYOUTS[asked.kind], max_rows=MAX_ROWS, max_bytes=MAX_BYTES)
     terms = ImportOptions(asked.kind, asked.correct, community, today, frozenset(asked.present_rows))
-    return compare_rows(connection, table, lines_of(table, asked.kind), terms)
+    return compare_rows(connection, table, fill_lines(table, asked.kind), terms)
 
 
-def lines_of(table: Table, kind: ImportKind, *, grid: str | None = None) -> list[Line]:
-    """Return the rows of a file, each with what merged cells say of its home; `grid` is the default."""
+def fill_lines(table: Table, kind: ImportKind, *, grid: str | None = None) -> list[Line]:
+    """Return the rows of a file with the values of merged cells filled in. `grid` is the default grid."""
     is_roster = kind is ImportKind.PERSONS
     lines = fill_addresses(fill_households(table.lines) if is_roster else table.lines, homes=is_roster)
     if grid is None:
@@ -103,7 +105,9 @@ def compare_rows(
     found = compare(connection, table, placed, terms, faults, pace=pace)
     if placed.directory is None or found.report.faults:
         return found
-    return found._replace(report=msgspec.structs.replace(found.report, new_places=preview(placed.directory)))
+    return found._replace(
+        report=msgspec.structs.replace(found.report, new_places=preview_new_places(placed.directory))
+    )
 
 
 def _compare_units(
@@ -116,10 +120,10 @@ def _compare_units(
     pace: Pace[Line],
 ) -> Plan:
     lines = screen_owners(pace(placed.lines), table.columns, faults, present_rows=terms.present_rows)
-    parsed = units.parse_deeds(lines, faults, demo=person_settings().demo, today=terms.today)
+    parsed = units.parse_deeds(lines, faults, demo=get_person_settings().demo, today=terms.today)
     deeds = YieldingList(each._replace(place=placed.homes.get(each.place, each.place)) for each in parsed)
-    known = repository.property_of(connection, deeds, placed.new_households())
-    fresh = units.check(deeds, known, faults, community=terms.community)
+    known = repository.load_property(connection, deeds, placed.list_new_households())
+    fresh = units.compare_deeds(deeds, known, faults, community=terms.community)
     return Plan(_build_report(table, len(fresh), len(deeds), faults, terms), [], [], fresh, placed)
 
 
@@ -132,7 +136,7 @@ def _compare_persons(
     *,
     pace: Pace[Line],
 ) -> Plan:
-    today, demo = terms.today, person_settings().demo
+    today, demo = terms.today, get_person_settings().demo
     lines = screen_residents(
         pace(placed.lines),
         table.columns,
@@ -147,10 +151,10 @@ def _compare_persons(
     newcomers = YieldingList(
         each._replace(household=placed.homes.get(each.household, each.household)) for each in parsed
     )
-    known = _load_existing(connection, newcomers, placed.new_households())
+    known = _load_existing(connection, newcomers, placed.list_new_households())
     if terms.is_previewed:
         persons.warn_of_occupied_homes(newcomers, known.register, faults)
-    new, changes, other_phones, completions = persons.check(
+    new, changes, other_phones, completions = persons.compare_with_register(
         newcomers,
         known,
         faults,
@@ -160,7 +164,7 @@ def _compare_persons(
         is_previewed=terms.is_previewed,
     )
     completions = completions if terms.is_previewed else []
-    vacant = flats_to_mark(connection, placed, faults)
+    vacant = find_newly_vacant_flats(connection, placed, faults)
     report = _build_report(table, len(new), len(newcomers), faults, terms, corrected=len(changes))
     passed_over = tuple(sorted((*report.passed_over, *(line.number for line in placed.vacant))))
     report = msgspec.structs.replace(report, other_phones=tuple(other_phones), passed_over=passed_over)
@@ -181,7 +185,7 @@ def compare_valid_rows(
         faulty = {each.row for each in part.report.faults}
         found += part.report.faults
         if terms.kind is ImportKind.UNITS:
-            rest = _other_rows_of_faulty_units(part.placed.lines, faulty)
+            rest = _find_other_rows_of_faulty_units(part.placed.lines, faulty)
             found += [RowFault(row=row, column="code", code="rest_of_unit") for row in rest]
             faulty |= rest
         lines = [line for line in lines if line.number not in faulty]
@@ -189,7 +193,7 @@ def compare_valid_rows(
     return part._replace(report=msgspec.structs.replace(part.report, faults=faults))
 
 
-def _other_rows_of_faulty_units(lines: Sequence[Line], faulty: set[int]) -> set[int]:
+def _find_other_rows_of_faulty_units(lines: Sequence[Line], faulty: set[int]) -> set[int]:
     """Return the other rows of each unit that has a faulty row.
 
     A unit is imported with all of its owners or not at all.
@@ -201,7 +205,7 @@ def _other_rows_of_faulty_units(lines: Sequence[Line], faulty: set[int]) -> set[
 def _build_report(
     table: Table, new: int, read_: int, faults: Faults, terms: ImportOptions, *, corrected: int = 0
 ) -> ImportReport:
-    found, warnings = faults.ordered(), faults.warnings()
+    found, warnings = faults.list_faults(), faults.list_warnings()
     return ImportReport(
         kind=terms.kind,
         rows=len(table.lines),
@@ -211,24 +215,26 @@ def _build_report(
         faults=found,
         warnings=warnings,
         warned=len({each.row for each in warnings}),
-        columns=columns_of(table),
+        columns=describe_columns(table),
         passed_over=table.passed_over,
     )
 
 
-def columns_of(table: Table) -> tuple[ColumnRead, ...]:
+def describe_columns(table: Table) -> tuple[ColumnRead, ...]:
     """Return how each column of a file was read."""
-    return tuple(ColumnRead(heading=each.heading[:60], read_as=read_as(each)) for each in table.columns)
+    return tuple(
+        ColumnRead(heading=each.heading[:60], read_as=get_column_role(each)) for each in table.columns
+    )
 
 
 def _load_existing(
     connection: Connection, newcomers: list[Newcomer], new: dict[str, Household]
 ) -> ExistingRecords:
     households = {each.household for each in newcomers} - new.keys()
-    register = people.register_of(connection, [each.person for each in newcomers], households)
+    register = people.load_register(connection, [each.person for each in newcomers], households)
     return ExistingRecords(
-        households=people.households(connection, households | register.households()) | new,
-        heads=people.heads(connection, [code for code in households if "\0" not in code]),
+        households=people.load_households(connection, households | register.list_households()) | new,
+        heads=people.find_heads(connection, [code for code in households if "\0" not in code]),
         register=register,
-        former_facts=people.former_facts(connection, register.households()),
+        former_facts=people.list_former_facts(connection, register.list_households()),
     )

@@ -22,7 +22,7 @@ _STATUS = re.compile(
 _REMARK = re.compile(
     r"备注|说明|附注|(户籍|户口|居住|人员|健康|工作)(状态|情况|状况|类别|类型)|(变动|注销)(类型|原因)|remark|^notes?$"
 )
-# Whoever is gone has a "no" under these headings, and anything else under the next ones.
+# A person who is gone has a "no" under these headings, and anything else under the next ones.
 _IF_PRESENT = re.compile(r"是否(健在|在世|在职|在岗)")
 _IF_GONE = re.compile(r"是否已?(死亡|去世|迁出|注销|离职)|(迁出|注销|离职)(日期|时间)")
 # The same for a column that somebody has chosen as the status.
@@ -36,7 +36,7 @@ _EMPTY = frozenset({"", "无", "暂无", "不详", "null", "n/a"})
 _LENIENT = ("relation", "phone", "post", "email")
 _BRACKET = re.compile(r"[(\[【]")
 _SIGNS = " ()[]【】-—,、/.。"
-_LONGEST_READ = 500
+_MAX_READ_LENGTH = 500
 NOTES = ("status", "remark")
 
 
@@ -61,24 +61,24 @@ class Absence(NamedTuple):
     is_certain: bool
 
 
-def read_as(column: Column) -> str | None:
+def get_column_role(column: Column) -> str | None:
     """Return the name under which a column is read, including `status` and `remark`.
 
     These two are not among a line's cells: a file may have several of each, and they alone make no person.
     """
-    return column.name or _kind_of_note(column)
+    return column.name or _classify_note_column(column)
 
 
-def _kind_of_note(column: Column) -> str | None:
+def _classify_note_column(column: Column) -> str | None:
     if column.name in NOTES:
         return column.name
-    heading = _bare_heading(column)
+    heading = _simplify_heading(column)
     if any(each.fullmatch(heading) for each in (_STATUS, _IF_PRESENT, _IF_GONE)):
         return "status"
     return "remark" if _REMARK.search(heading) else None
 
 
-def _bare_heading(column: Column) -> str:
+def _simplify_heading(column: Column) -> str:
     return _BRACKET.split(compact(column.heading).lower())[0].strip("*:")
 
 
@@ -88,24 +88,26 @@ class PresenceReader:
     def __init__(self, columns: Iterable[Column], wording: Wording, name: str = "name") -> None:
         self._wording, self._name = wording, name
         self._columns = [
-            (each.position, kind, _bare_heading(each)) for each in columns if (kind := _kind_of_note(each))
+            (each.position, kind, _simplify_heading(each))
+            for each in columns
+            if (kind := _classify_note_column(each))
         ]
 
     def read(self, line: Line) -> tuple[Line, Absence | None]:
-        """Return the row without such a note after its name, and the clearest sign of an absence."""
-        texts = [*self.notes(line), *((each, line.text(each) or "") for each in _LENIENT)]
+        """Return the row without any note after its name, and the clearest sign that the person is gone."""
+        texts = [*self.iter_notes(line), *((each, line.text(each) or "") for each in _LENIENT)]
         name, note = self._split_name(line.text(self._name) or "")
         if note:
             line = line._replace(cells={**line.cells, self._name: Cell(name)})
             texts.append((self._name, note))
-        found = filter(None, (self._absence_in(column, text) for column, text in texts if text))
+        found = filter(None, (self._find_absence(column, text) for column, text in texts if text))
         return line, max(
-            (*found, *self._unclear_statuses(line)), key=lambda each: each.is_certain, default=None
+            (*found, *self._iter_unclear_statuses(line)), key=lambda each: each.is_certain, default=None
         )
 
-    def notes(self, line: Line) -> Iterator[tuple[str, str]]:
+    def iter_notes(self, line: Line) -> Iterator[tuple[str, str]]:
         """Yield the kind and text of each status and remark; 是 under 是否死亡 becomes 死亡."""
-        for kind, heading, text, plain in self._filled_cells(line):
+        for kind, heading, text, plain in self._iter_filled_cells(line):
             if plain in _NO:
                 if present := _PRESENT_FLAG.fullmatch(heading):
                     yield kind, "已故" if present[1] in {"健在", "在世"} else f"不{present[1]}"
@@ -115,16 +117,16 @@ class PresenceReader:
             else:
                 yield kind, text
 
-    def _filled_cells(self, line: Line) -> Iterator[tuple[str, str, str, str]]:
+    def _iter_filled_cells(self, line: Line) -> Iterator[tuple[str, str, str, str]]:
         """Yield the kind, heading, text and bare text of each status and remark."""
         for position, kind, heading in self._columns:
-            text = line.row[position].text[:_LONGEST_READ] if position < len(line.row) else ""
+            text = line.row[position].text[:_MAX_READ_LENGTH] if position < len(line.row) else ""
             if (plain := compact(text).lower().strip(_SIGNS)) not in _EMPTY:
                 yield kind, heading, text, plain
 
-    def _unclear_statuses(self, line: Line) -> Iterator[Absence]:
+    def _iter_unclear_statuses(self, line: Line) -> Iterator[Absence]:
         """Yield a question for each status that depends on a heading which is not understood."""
-        for kind, heading, text, plain in self._filled_cells(line):
+        for kind, heading, text, plain in self._iter_filled_cells(line):
             if kind != "status" or any(
                 each.fullmatch(heading) for each in (_STATUS, _IF_GONE, _PRESENT_FLAG, _GONE_FLAG)
             ):
@@ -133,7 +135,7 @@ class PresenceReader:
                 yield Absence(kind, f"{heading}：{text}", is_certain=False)
 
     def _split_name(self, text: str) -> tuple[str, str]:
-        text = to_half_width(text[:_LONGEST_READ])
+        text = to_half_width(text[:_MAX_READ_LENGTH])
         mention = self._wording.mention.search(text.lower())
         if mention is None:
             return text, ""
@@ -144,7 +146,7 @@ class PresenceReader:
         start = (bracket or mention).start()
         return text[:start].strip(_SIGNS) or text[mention.end() :].strip(_SIGNS), text[start:]
 
-    def _absence_in(self, column: str, text: str) -> Absence | None:
+    def _find_absence(self, column: str, text: str) -> Absence | None:
         plain = compact(text).lower().strip(_SIGNS)
         if not self._wording.mention.search(plain):
             return None

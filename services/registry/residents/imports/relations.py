@@ -14,7 +14,7 @@ _ASK = "ask"
 _CODE = re.compile(r"(\d{1,2})?[-.、:]?(\D*)", re.ASCII)
 
 
-def relation_of(text: str) -> Relation | None:
+def parse_relation(text: str) -> Relation | None:
     """Return the relation for a word or code used in household registers, or None if it is unknown.
 
     Raises: Unreadable for an ambiguous word.
@@ -23,14 +23,14 @@ def relation_of(text: str) -> Relation | None:
     if found is None:
         return None
     code, word = found.groups()
-    relation = _relations_by_word().get(word or f"{int(code or 0):02d}")
+    relation = _load_relations().get(word or f"{int(code or 0):02d}")
     if relation == _ASK:
         raise Unreadable("several_relations")
     return None if relation is None else Relation(relation)
 
 
 @lru_cache(maxsize=1)
-def _relations_by_word() -> dict[str, str]:
+def _load_relations() -> dict[str, str]:
     text = resources.files("services.registry").joinpath("data", "relations.csv").read_text(encoding="utf-8")
     known = {each.value: each.value for each in Relation}
     for row in csv.DictReader(text.splitlines()):

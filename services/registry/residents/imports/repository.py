@@ -13,7 +13,7 @@ from sqlalchemy import Connection
 from services.registry.residents.imports.units import Deed, ExistingProperty
 from services.registry.residents.people import repository as people
 from services.registry.residents.people.person import Household
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.residents.property.unit import Ownership, Unit
 
 _IS_ALONE = sa.text("SELECT pg_try_advisory_xact_lock(20120602)")
@@ -45,22 +45,23 @@ def try_lock_imports(connection: Connection) -> bool:
 
 
 def prefer_indexes(connection: Connection) -> None:
-    """Make the rest of the transaction use indexes.
+    """Make the planner use indexes for the rest of the transaction.
 
-    A plan that was made for a nearly empty table reads all of it for each foreign key, however it grows.
+    A plan made while a table was nearly empty would scan the whole table for each foreign key check, even
+    after the import has filled it.
     """
     connection.execute(_BY_INDEX)
     connection.execute(_PLAN_ANEW)
 
 
-def property_of(
+def load_property(
     connection: Connection, deeds: Sequence[Deed], new: Mapping[str, Household]
 ) -> ExistingProperty:
     """Return the units and owners on record that a file refers to; `new` are the homes that it adds."""
-    rows = connection.execute(_PLACES, {"codes": _well_formed_codes(each.place for each in deeds)})
+    rows = connection.execute(_PLACES, {"codes": _filter_well_formed_codes(each.place for each in deeds)})
     places = {row[0]: _PlaceInfo(row[1], row[2]) for row in rows}
     places |= {code: _PlaceInfo(each.community, each.valid_from) for code, each in new.items()}
-    codes = _well_formed_codes(each.code for each in deeds)
+    codes = _filter_well_formed_codes(each.code for each in deeds)
     found = [msgspec.convert(row, Unit) for row in connection.execute(_UNITS, {"codes": codes}).mappings()]
     owned: dict[UUID, list[Ownership]] = defaultdict(list)
     ids = {"ids": [each.unit_id for each in found]}
@@ -70,25 +71,25 @@ def property_of(
         communities={code: standing.community for code, standing in places.items()},
         units={each.code: each for each in found},
         ownerships={each.unit_id: owned[each.unit_id] for each in found},
-        persons=persons_of(connection, deeds),
+        persons=find_owner_ids(connection, deeds),
         began={code: standing.began for code, standing in places.items()},
     )
 
 
-def persons_of(connection: Connection, deeds: Sequence[Deed]) -> dict[str, UUID]:
+def find_owner_ids(connection: Connection, deeds: Sequence[Deed]) -> dict[str, UUID]:
     """Return the ids of the owners in `deeds` who are on record, by identity number."""
-    vault = person_settings().vault
+    vault = get_person_settings().vault
     numbers = {owner.id_number for deed in deeds for owner in deed.owners if owner.id_number is not None}
     indexes = {
         index: number for number in numbers for index in vault.list_person_indexes(number, column="id_number")
     }
     return {
         indexes[index]: person_id
-        for index, person_id in people.persons_by_id_number(connection, indexes.keys()).items()
+        for index, person_id in people.find_by_id_number(connection, indexes.keys()).items()
         if index in indexes
     }
 
 
-def _well_formed_codes(codes: Iterable[str]) -> list[str]:
+def _filter_well_formed_codes(codes: Iterable[str]) -> list[str]:
     """Return the codes without null characters, which PostgreSQL rejects even in comparisons."""
     return sorted({code for code in codes if "\0" not in code})

@@ -18,7 +18,7 @@ from contracts.registry.views.people import ImportReport, RowFault
 from contracts.row_faults import COLUMNS, row_fault
 from contracts.text import Text
 from services.registry.residents.imports.job import Job
-from services.registry.residents.imports.presence import read_as
+from services.registry.residents.imports.presence import get_column_role
 
 # Spreadsheets keep fifteen digits of a number.
 _DIGITS = 15
@@ -38,7 +38,7 @@ _REFUSED = Text(
 _TRIED = Text("Checked only, nothing was imported. ", "仅核对，没有导入。")
 
 
-def result_file(table: Table, lines: Iterable[Line], report: ImportReport, job: Job) -> bytes:
+def build_result_file(table: Table, lines: Iterable[Line], report: ImportReport, job: Job) -> bytes:
     """Return a CSV file that spreadsheets open; `lines` are the rows of the table, as they were read."""
     chinese = job.language is Language.ZH
     faults: dict[int, list[RowFault]] = defaultdict(list)
@@ -46,7 +46,7 @@ def result_file(table: Table, lines: Iterable[Line], report: ImportReport, job: 
         faults[each.row].append(each)
     stream = io.StringIO()
     write = csv.writer(stream, lineterminator="\r\n").writerow
-    write([_summary_text(report, len(faults) - report.warned, job, chinese=chinese)])
+    write([_format_summary(report, len(faults) - report.warned, job, chinese=chinese)])
     write([_READ_AS[chinese], "", *(_describe_column(column, chinese=chinese) for column in table.columns)])
     write([_NUMBER[chinese], _WRONG[chinese], *(format_cell(column.heading) for column in table.columns)])
     for line in lines:
@@ -54,25 +54,25 @@ def result_file(table: Table, lines: Iterable[Line], report: ImportReport, job: 
             wrong = ("；" if chinese else "; ").join(
                 row_fault(each.column, each.code, chinese=chinese) for each in faults[line.number]
             )
-            write([line.number, wrong, *(_cell_text(line, column) for column in table.columns)])
+            write([line.number, wrong, *(_get_cell_text(line, column) for column in table.columns)])
     return (_MARK + stream.getvalue()).encode()
 
 
-def _summary_text(report: ImportReport, faulty: int, job: Job, *, chinese: bool) -> str:
+def _format_summary(report: ImportReport, faulty: int, job: Job, *, chinese: bool) -> str:
     said = _REFUSED if faulty and not job.skip_faulty else _DONE
     counts = {name: getattr(report, name) for name in ("rows", "new", "corrected", "known")}
     return (_TRIED[chinese] if job.dry_run else "") + said[chinese].format(faulty=faulty, **counts)
 
 
 def _describe_column(column: Column, *, chinese: bool) -> str:
-    if (name := read_as(column)) is None:
+    if (name := get_column_role(column)) is None:
         return _IGNORED[chinese]
     return _QUOTED[chinese].format(COLUMNS[name][chinese])
 
 
-def _cell_text(line: Line, column: Column) -> str:
+def _get_cell_text(line: Line, column: Column) -> str:
     """Return a cell's original text or, if it was empty, the value taken from a merged cell."""
-    found = _cell_at(line.row, column.position)
+    found = _get_cell(line.row, column.position)
     if not found.text and column.name is not None:
         found = line.cells.get(column.name, found)
     if found.numeric and found.text.isdigit() and len(found.text) > _DIGITS:
@@ -81,5 +81,5 @@ def _cell_text(line: Line, column: Column) -> str:
     return format_cell(found.text)
 
 
-def _cell_at(row: Sequence[Cell], position: int) -> Cell:
+def _get_cell(row: Sequence[Cell], position: int) -> Cell:
     return row[position] if position < len(row) else Cell("")

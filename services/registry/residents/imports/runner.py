@@ -23,7 +23,7 @@ from contracts.registry.views.people import ImportKind
 from contracts.tables import TableChoice
 from services.registry.residents.imports import job as imports
 from services.registry.residents.imports import job_repository, mappings, repository
-from services.registry.residents.imports.excerpts import quotes_in, seal_excerpts
+from services.registry.residents.imports.excerpts import collect_quotes, seal_excerpts
 from services.registry.residents.imports.handlers import write
 from services.registry.residents.imports.job import MAX_BYTES, MAX_ROWS, Excerpts, Job
 from services.registry.residents.imports.job_repository import Jobs
@@ -33,13 +33,13 @@ from services.registry.residents.imports.plan import (
     Plan,
     compare_rows,
     compare_valid_rows,
-    lines_of,
+    fill_lines,
 )
-from services.registry.residents.imports.presence import read_as
-from services.registry.residents.imports.result_file import result_file
-from services.registry.residents.imports.screening import QUESTION, mentions_in
-from services.registry.residents.people.authority import imported_community
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.imports.presence import get_column_role
+from services.registry.residents.imports.result_file import build_result_file
+from services.registry.residents.imports.screening import QUESTION, collect_mentions
+from services.registry.residents.people.authority import require_import_community
+from services.registry.residents.people.settings import get_person_settings
 
 log = structlog.get_logger()
 T = TypeVar("T")
@@ -48,7 +48,7 @@ T = TypeVar("T")
 def match_encrypted_file(content: bytes, kind: ImportKind, choice: TableChoice, remembered: Forms) -> Match:
     """Decrypt a file, and match its columns to the layout of its kind. Raises: InvalidFile."""
     try:
-        found = person_settings().vault.open_file(content, max_bytes=MAX_BYTES + 1)
+        found = get_person_settings().vault.open_file(content, max_bytes=MAX_BYTES + 1)
     except UnreadableFileError as error:
         raise Invalid("the file was not encrypted for registry", field="file") from error
     if len(found) > MAX_BYTES:
@@ -85,13 +85,13 @@ def _import_file(job: Job, uow: UnitOfWork, database: Database) -> Job:
         return lambda rows: iter_with_progress(rows, save_progress)
 
     assert job.content is not None, "a finished import is never claimed"
-    community = imported_community(job.principal, correct=job.correct)
-    remembered = mappings.remembered(uow.connection, job.choice, kind=job.kind, community=community)
+    community = require_import_community(job.principal, correct=job.correct)
+    remembered = mappings.load_column_mappings(uow.connection, job.choice, kind=job.kind, community=community)
     match = match_encrypted_file(job.content, job.kind, job.choice, remembered)
     if not match.is_settled:
         return imports.refuse(_add_excerpts(job, match))
     table = build_aligned_table(match, max_rows=MAX_ROWS)
-    lines = lines_of(table, job.kind, grid=job.grid)
+    lines = fill_lines(table, job.kind, grid=job.grid)
     options = ImportOptions(
         job.kind,
         job.correct,
@@ -106,12 +106,14 @@ def _import_file(job: Job, uow: UnitOfWork, database: Database) -> Job:
     if not job.dry_run and (job.skip_faulty or not plan.report.faults):
         repository.prefer_indexes(uow.connection)
         write(plan, uow, track(ImportState.WRITING))
-        mappings.remember(uow.connection, match, job.choice, kind=job.kind, community=community)
-    result = seal_for(person_settings().vault.recipient().public, result_file(table, lines, plan.report, job))
+        mappings.save_column_mapping(uow.connection, match, job.choice, kind=job.kind, community=community)
+    result = seal_for(
+        get_person_settings().vault.recipient().public, build_result_file(table, lines, plan.report, job)
+    )
     asked = {*job.present_rows, *(each.row for each in plan.report.faults if each.code == QUESTION)}
-    mentions = mentions_in(table, job.kind, asked) if job.dry_run else ()
+    mentions = collect_mentions(table, job.kind, asked) if job.dry_run else ()
     ended = imports.finish(job, plan.report, result, now=uow.now)
-    return _add_excerpts(ended, match, mentions, quotes_in(table, lines, ended.report or plan.report))
+    return _add_excerpts(ended, match, mentions, collect_quotes(table, lines, ended.report or plan.report))
 
 
 def _add_excerpts(
@@ -120,7 +122,7 @@ def _add_excerpts(
     """Add the encrypted excerpts for the preview to a job, if its caller asked for a preview."""
     if not job.choice.ask:
         return job
-    excerpts = Excerpts(match=match.view(read_as), mentions=mentions, quotes=quotes)
+    excerpts = Excerpts(match=match.view(get_column_role), mentions=mentions, quotes=quotes)
     return msgspec.structs.replace(job, excerpts=seal_excerpts(excerpts))
 
 

@@ -9,7 +9,7 @@ from chassis.tables.heading import Column
 from chassis.tables.reader import Line
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.facts import mentions_care, split_remark
-from services.registry.residents.imports.presence import RESIDENTS, PresenceReader, read_as
+from services.registry.residents.imports.presence import RESIDENTS, PresenceReader, get_column_role
 from services.registry.residents.imports.screening import SOMEBODY_ELSE
 
 # 1941.1 is unclear: a spreadsheet shortens 1941.10 to it.
@@ -19,9 +19,14 @@ _MONTH = re.compile(r"((?:19|20)\d\d)(?!\.1$)[-./年](0?[1-9]|1[0-2])月?")
 def salvage(
     lines: Iterable[Line], columns: Sequence[Column], faults: Faults, *, correct: bool
 ) -> Iterator[Line]:
-    """Yield a roster's rows with the facts of their remarks, whole birthdays and no damaged numbers."""
+    """Yield a roster's rows with incomplete cells repaired, and record a warning for each repair.
+
+    Facts are taken from remarks, a birthday without a day gets one, and a damaged identity number is removed.
+    """
     remarks = [
-        (each.heading, PresenceReader([each], RESIDENTS)) for each in columns if read_as(each) == "remark"
+        (each.heading, PresenceReader([each], RESIDENTS))
+        for each in columns
+        if get_column_role(each) == "remark"
     ]
     for line in lines:
         cells = dict(line.cells)
@@ -36,7 +41,7 @@ def salvage(
         rest = "".join(
             text if SOMEBODY_ELSE.search(heading + text) else _take_facts(text, cells)
             for heading, reader in remarks
-            for _, text in reader.notes(line)
+            for _, text in reader.iter_notes(line)
         )
         if rest:
             faults.warn(line.number, "remark", "care_left_out" if mentions_care(rest) else "remark_left_out")
@@ -45,8 +50,8 @@ def salvage(
 
 def _has_damaged_number(line: Line) -> bool:
     trial = Faults()
-    trial.id_number(line, "id_number", trial.id_kind(line, "id_kind"))
-    return trial.of(line.number, "id_number")
+    trial.read_id_number(line, "id_number", trial.read_id_kind(line, "id_kind"))
+    return trial.has_fault(line.number, "id_number")
 
 
 def _take_facts(remark: str, cells: dict[str, Cell]) -> str:

@@ -27,17 +27,17 @@ _WIDTH = 22
 _TEXT = "@"
 
 
-def sample(kind: ImportKind) -> bytes:
+def build_sample(kind: ImportKind) -> bytes:
     """Return the template workbook (.xlsx) for a kind of import."""
     rows = [row for row in _load_sample_rows() if row["kind"] == kind]
     explained = [
         [LAYOUTS[kind].get_heading(row["column"]), row["zh"], row["en"], row["first"], row["second"]]
         for row in rows
     ]
-    return workbook_of(_TITLES[kind], explained)
+    return build_workbook(_TITLES[kind], explained)
 
 
-def workbook_of(title: str, explained: Sequence[Sequence[str]]) -> bytes:
+def build_workbook(title: str, explained: Sequence[Sequence[str]]) -> bytes:
     """Return a template from each column's heading, its explanation in both languages and two examples.
 
     The examples stand in columns on the second sheet, so that nobody imports them by mistake.
@@ -75,9 +75,9 @@ def _fill_sheet(sheet: "Worksheet", rows: Sequence[Sequence[str]], widths: Seque
     sheet.freeze_panes = "A2"
 
 
-def import_sample(_database: Database, _principal: Principal, query: GetImportSample) -> ImportSample:
+def get_import_sample(_database: Database, _principal: Principal, query: GetImportSample) -> ImportSample:
     """Handle the query for an import's template workbook."""
-    return ImportSample(content=sample(query.kind))
+    return ImportSample(content=build_sample(query.kind))
 
 
-QUERIES = (answer(GetImportSample, import_sample),)
+QUERIES = (answer(GetImportSample, get_import_sample),)

@@ -1,4 +1,4 @@
-"""Screens rows before they are parsed: keeps out whoever is gone, and drops untidy optional cells. Pure."""
+"""Screens rows before parsing: rejects people who are gone, and drops invalid optional cells. Pure."""
 
 import re
 from collections.abc import Container, Iterable, Iterator, Sequence
@@ -12,10 +12,10 @@ from contracts.registry.views.imports import RowMention
 from contracts.registry.views.people import ImportKind
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.presence import OWNERS, RESIDENTS, Absence, PresenceReader
-from services.registry.residents.imports.relations import relation_of
+from services.registry.residents.imports.relations import parse_relation
 
 QUESTION = "may_be_gone"
-_LONGEST_NAME = 64
+_MAX_NAME_LENGTH = 64
 _OWN = re.compile(r"本人:?")
 _OTHERS = (
     "儿子|女儿|子女|[长次其][子女]|儿媳|女婿|[孙侄][子女]"
@@ -34,7 +34,7 @@ def screen_owners(
     reader = PresenceReader(columns, OWNERS, "owner_name")
     for line, absence in map(reader.read, lines):
         if absence is not None:
-            _record(absence, line.number, faults, code="owner_died", present_rows=present_rows)
+            _record_absence(absence, line.number, faults, code="owner_died", present_rows=present_rows)
         yield line
 
 
@@ -58,19 +58,19 @@ def screen_residents(
     for line, absence in map(reader.read, lines):
         # A row with a date of death never makes a resident, and may record the death of one.
         if absence is not None and "died_on" not in line.cells:
-            _record(absence, line.number, faults, code="gone", present_rows=present_rows)
+            _record_absence(absence, line.number, faults, code="gone", present_rows=present_rows)
         cells = dict(line.cells)
         if "relation" in cells and not _is_relation(cells["relation"].text):
             del cells["relation"]
             faults.warn(line.number, "relation", "relation_left_out")
         if (cell := cells.pop("phone", None)) is not None:
-            phone = _usable_phone(cell.text, demo=demo)
+            phone = _parse_phone_or_none(cell.text, demo=demo)
             is_borrowed = _is_borrowed(line, phone, reader, of_others)
             if phone is not None and not is_borrowed:
                 cells["phone"] = Cell(phone)
             elif "id_number" in cells or "birthday" in cells:
                 code = "phone_of_another" if is_borrowed else "phone_left_out"
-                contact = _contact_in(cell.text, demo=demo) if takes_contacts and is_borrowed else {}
+                contact = _parse_contact(cell.text, demo=demo) if takes_contacts and is_borrowed else {}
                 if contact and cells.keys().isdisjoint({"emergency_name", "emergency_phone"}):
                     cells, code = cells | contact, "phone_as_contact"
                 faults.warn(line.number, "phone", code)
@@ -82,30 +82,32 @@ def screen_residents(
         yield line._replace(cells=cells)
 
 
-def mentions_in(table: Table, kind: ImportKind, rows: Container[int]) -> tuple[RowMention, ...]:
-    """Return who these rows are about, and the words that raise a question."""
+def collect_mentions(table: Table, kind: ImportKind, rows: Container[int]) -> tuple[RowMention, ...]:
+    """Return the name in each of these rows, and the text which suggests that the person is gone."""
     wording, name = (RESIDENTS, "name") if kind is ImportKind.PERSONS else (OWNERS, "owner_name")
     reader = PresenceReader(table.columns, wording, name)
     return tuple(
-        RowMention(row=line.number, name=(line.text(name) or "")[:_LONGEST_NAME], words=absence.text)
+        RowMention(row=line.number, name=(line.text(name) or "")[:_MAX_NAME_LENGTH], words=absence.text)
         for line, absence in (reader.read(each) for each in table.lines if each.number in rows)
         if absence is not None and not absence.is_certain
     )
 
 
-def _record(absence: Absence, row: int, faults: Faults, *, code: str, present_rows: Container[int]) -> None:
+def _record_absence(
+    absence: Absence, row: int, faults: Faults, *, code: str, present_rows: Container[int]
+) -> None:
     if absence.is_certain or row not in present_rows:
         faults.add(row, absence.column, code if absence.is_certain else QUESTION)
 
 
 def _is_relation(text: str) -> bool:
     try:
-        return relation_of(text) is not None
+        return parse_relation(text) is not None
     except Unreadable:
         return False
 
 
-def _usable_phone(text: str, *, demo: bool) -> str | None:
+def _parse_phone_or_none(text: str, *, demo: bool) -> str | None:
     try:
         phone = normalise_phone(_OWN.sub("", compact(text)))
     except Unreadable:
@@ -113,10 +115,10 @@ def _usable_phone(text: str, *, demo: bool) -> str | None:
     return phone if is_phone(phone, demo=demo) else None
 
 
-def _contact_in(text: str, *, demo: bool) -> dict[str, Cell]:
-    """Return the cells of an emergency contact, if a text is one number and at most whose it is."""
+def _parse_contact(text: str, *, demo: bool) -> dict[str, Cell]:
+    """Parse a text with one phone number and optionally its owner into the cells of an emergency contact."""
     text = compact(text)
-    phone = _usable_phone(_HOLDER.sub("", text, count=1), demo=demo)
+    phone = _parse_phone_or_none(_HOLDER.sub("", text, count=1), demo=demo)
     if phone is None:
         return {}
     holder = _HOLDER.search(text)
@@ -124,13 +126,14 @@ def _contact_in(text: str, *, demo: bool) -> dict[str, Cell]:
 
 
 def _is_borrowed(line: Line, phone: str | None, reader: PresenceReader, of_others: Sequence[int]) -> bool:
-    """Return whether its cell, its heading or a remark says that the phone is somebody else's.
+    """Return whether the cell, its heading or a remark says that a phone belongs to somebody else.
 
-    Its holder could sign in and vote as this person. `of_others` are the columns with such a heading.
+    Such a phone is not stored, because its owner could sign in and vote as this person. `of_others` are the
+    columns with such a heading.
     """
     cell = line.cells["phone"]
     if SOMEBODY_ELSE.search(cell.text) or any(cell in line.row[at : at + 1] for at in of_others):
         return True
-    remarks = (compact(text).replace("-", "") for _, text in reader.notes(line))
+    remarks = (compact(text).replace("-", "") for _, text in reader.iter_notes(line))
     # A remark with another number is about that number.
     return any(_BORROWED.search(each) and set(_NUMBER.findall(each)) <= {phone} for each in remarks)

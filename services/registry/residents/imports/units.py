@@ -9,10 +9,10 @@ from chassis.tables.reader import Line
 from chassis.tables.values import normalise_code, normalise_name, normalise_number, parse_day
 from contracts.registry.views.people import IdKind, UnitUse
 from services.registry.places.organisation.place import is_code
-from services.registry.residents.imports.columns import Faults, use_of
+from services.registry.residents.imports.columns import Faults, parse_use
 from services.registry.residents.people import documents
-from services.registry.residents.people.person import LONGEST_NAME
-from services.registry.residents.property.unit import Ownership, Unit, area_of, organisation_id_of
+from services.registry.residents.people.person import MAX_NAME_LENGTH
+from services.registry.residents.property.unit import Ownership, Unit, derive_organisation_id, parse_area
 from services.wording import is_words
 
 _OF_UNIT = ("area_m2", "place", "since", "use")
@@ -61,7 +61,7 @@ def parse_deeds(lines: Iterable[Line], faults: Faults, *, demo: bool, today: dat
             found[each.code] = each
             continue
         differ = before._replace(rows=(), owners=frozenset()) != each._replace(rows=(), owners=frozenset())
-        if differ and not any(faults.of(row, *_OF_UNIT) for row in (*before.rows, line.number)):
+        if differ and not any(faults.has_fault(row, *_OF_UNIT) for row in (*before.rows, line.number)):
             faults.add(line.number, "code", "rows_differ")
         if before.owners & each.owners:
             faults.add(line.number, "owner_name", "twice_in_the_file")
@@ -73,12 +73,12 @@ def parse_deeds(lines: Iterable[Line], faults: Faults, *, demo: bool, today: dat
 
 def _parse_deed(line: Line, faults: Faults, *, demo: bool, today: date) -> Deed:
     faults.check(line)
-    code = faults.required(line, "code", normalise_code)
+    code = faults.read_required(line, "code", normalise_code)
     if code and not is_code(code):
         faults.add(line.number, "code", "not_a_code")
-    faults.required(line, "area_m2")
-    area = faults.read(line, "area_m2", lambda text: area_of(normalise_number(text)), "not_an_area")
-    use = faults.read(line, "use", use_of, "not_one_of_these")
+    faults.read_required(line, "area_m2")
+    area = faults.read(line, "area_m2", lambda text: parse_area(normalise_number(text)), "not_an_area")
+    use = faults.read(line, "use", parse_use, "not_one_of_these")
     since = faults.read(line, "since", parse_day, "not_a_date")
     if since is not None and since > today:
         faults.add(line.number, "since", "out_of_range")
@@ -95,8 +95,8 @@ def _parse_deed(line: Line, faults: Faults, *, demo: bool, today: date) -> Deed:
 
 def _parse_owner(line: Line, faults: Faults, *, demo: bool, today: date) -> Owner:
     organisation, name = (_parse_name(line, column) for column in ("owner_organisation", "owner_name"))
-    kind = faults.id_kind(line, "owner_id_kind") if organisation is None else IdKind.IDENTITY_CARD
-    number = faults.id_number(line, "owner_id_number", kind)
+    kind = faults.read_id_kind(line, "owner_id_kind") if organisation is None else IdKind.IDENTITY_CARD
+    number = faults.read_id_number(line, "owner_id_number", kind)
     if organisation is not None:
         if name is not None or number is not None:
             faults.add(line.number, "owner_organisation", "person_or_organisation")
@@ -104,9 +104,9 @@ def _parse_owner(line: Line, faults: Faults, *, demo: bool, today: date) -> Owne
         return Owner(None, organisation)
     if name is None or number is None:
         column = "owner_name" if name is None else "owner_id_number"
-        if not faults.of(line.number):
+        if not faults.has_fault(line.number):
             faults.add(line.number, column, "required")
-    elif fault := documents.fault_of(kind, number, demo=demo, today=today):
+    elif fault := documents.find_fault(kind, number, demo=demo, today=today):
         faults.add(line.number, "owner_id_number", fault)
     _check_name(line, "owner_name", name or "", faults)
     return Owner(number, name or "", kind)
@@ -118,11 +118,11 @@ def _parse_name(line: Line, column: str) -> str | None:
 
 
 def _check_name(line: Line, column: str, name: str, faults: Faults) -> None:
-    if not faults.of(line.number) and not is_words(name, LONGEST_NAME):
+    if not faults.has_fault(line.number) and not is_words(name, MAX_NAME_LENGTH):
         faults.add(line.number, column, "length")
 
 
-def check(
+def compare_deeds(
     found: Sequence[Deed], known: ExistingProperty, faults: Faults, *, community: str | None
 ) -> list[Deed]:
     """Return the new units and those with new owners; faults are recorded."""
@@ -151,10 +151,10 @@ def _is_same_unit(unit: Unit, deed: Deed) -> bool:
 
 def _has_same_owners(unit: Unit, deed: Deed, known: ExistingProperty) -> bool:
     return {each.owner_id for each in known.ownerships[unit.unit_id]} == {
-        owner_id_of(owner, known.persons) for owner in deed.owners
+        find_owner_id(owner, known.persons) for owner in deed.owners
     }
 
 
-def owner_id_of(owner: Owner, persons: Mapping[str, UUID]) -> UUID | None:
+def find_owner_id(owner: Owner, persons: Mapping[str, UUID]) -> UUID | None:
     """Return the id of an owner, or None for a person who is not on record."""
-    return organisation_id_of(owner.name) if owner.id_number is None else persons.get(owner.id_number)
+    return derive_organisation_id(owner.name) if owner.id_number is None else persons.get(owner.id_number)

@@ -7,13 +7,13 @@ from chassis.tables.reader import Line
 from contracts.registry.events import Tier
 from services.registry.residents.imports.addresses.rows import SAYS_VACANT, Placed
 from services.registry.residents.imports.columns import Faults
-from services.registry.residents.property.buildings import marked_flats
+from services.registry.residents.property.buildings import list_vacant_flats
 
 _INHABITED = sa.text("SELECT household FROM residence WHERE household = ANY(:homes) AND valid_to IS NULL")
 
 
-def flats_to_mark(connection: Connection, placed: Placed, faults: Faults) -> dict[str, str]:
-    """Return the building of each flat that is newly found empty, and warn where somebody lives in one."""
+def find_newly_vacant_flats(connection: Connection, placed: Placed, faults: Faults) -> dict[str, str]:
+    """Return the building of each flat that the file newly calls empty; warn if somebody lives in one."""
     for line in filter(_says_vacant, placed.lines):
         faults.warn(line.number, "home", "vacancy_left_out")
     # A row with nothing but an address may only mean that nobody has called there yet.
@@ -29,9 +29,9 @@ def flats_to_mark(connection: Connection, placed: Placed, faults: Faults) -> dic
     for row, home in homes.items():
         if home in inhabited:
             faults.warn(row, "home", "vacancy_left_out")
-    marked = marked_flats(connection)
+    marked = list_vacant_flats(connection)
     return {
-        home: directory.above(directory.sites[home], Tier.BUILDING).code
+        home: directory.find_ancestor(directory.sites[home], Tier.BUILDING).code
         for home in homes.values()
         if home not in inhabited and home not in marked
     }

@@ -34,20 +34,22 @@ def move(message: MovePerson, uow: UnitOfWork) -> PersonReceipt:
     return receipt
 
 
-def members_of(connection: Connection, household: str) -> list[Person]:
+def list_household_members(connection: Connection, household: str) -> list[Person]:
     """Return the persons who live in a household."""
     return list(PersonStore.find(connection, connection.scalars(_MEMBERS, {"household": household})).values())
 
 
-def lone_members(connection: Connection, household: str) -> tuple[UUID, ...]:
+def list_lone_members(connection: Connection, household: str) -> tuple[UUID, ...]:
     """Return the members of a household who are on record as living alone."""
-    return tuple(each.person_id for each in members_of(connection, household) if each.facts.lives_alone)
+    return tuple(
+        each.person_id for each in list_household_members(connection, household) if each.facts.lives_alone
+    )
 
 
 def _clear_outdated_facts(moved: PersonReceipt, uow: UnitOfWork) -> None:
     change_facts(moved.person_id, uow, tenure=None, lives_alone=None)
     if moved.household is not None:
-        for host in lone_members(uow.connection, moved.household):
+        for host in list_lone_members(uow.connection, moved.household):
             change_facts(host, uow, lives_alone=None)
         mark_occupied(moved.household, uow)
 

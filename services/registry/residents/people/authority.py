@@ -8,7 +8,7 @@ _KEEPERS = (Role.COMMITTEE, Role.CLERK)
 _OVERSEERS = (Role.DISPATCHER, Role.INSPECTOR)
 
 
-def managed_community(principal: Principal) -> str:
+def require_managed_community(principal: Principal) -> str:
     """Return the community whose personal records the caller maintains. Raises: Forbidden."""
     community = principal.scope.get("community") if principal.has(*_KEEPERS) else None
     if community is None:
@@ -16,23 +16,23 @@ def managed_community(principal: Principal) -> str:
     return community
 
 
-def served_community(principal: Principal) -> str:
+def require_served_community(principal: Principal) -> str:
     """Return the community in whose service centre the caller works. Raises: Forbidden."""
     if not principal.has(Role.CLERK):
         raise Forbidden
-    return managed_community(principal)
+    return require_managed_community(principal)
 
 
-def imported_community(principal: Principal, *, correct: bool) -> str | None:
+def require_import_community(principal: Principal, *, correct: bool) -> str | None:
     """Return the community that the caller imports files for; None for the whole district.
 
     An operator adds people anywhere, but neither reads nor corrects their records. Raises: Forbidden.
     """
-    return None if principal.has(Role.OPERATOR) and not correct else managed_community(principal)
+    return None if principal.has(Role.OPERATOR) and not correct else require_managed_community(principal)
 
 
 def may_view(principal: Principal, community: str | None) -> bool:
     """Return whether the caller may see the masked persons of a community. Raises: Forbidden."""
     if principal.has(*_OVERSEERS):
         return True
-    return managed_community(principal) == community
+    return require_managed_community(principal) == community

@@ -9,7 +9,7 @@ from chassis.refusal import Invalid
 from chassis.tables.errors import Unreadable
 from chassis.tables.values import is_phone, normalise_name, normalise_phone
 from contracts.retention import period_of
-from services.registry.residents.people.person import LONGEST_NAME
+from services.registry.residents.people.person import MAX_NAME_LENGTH
 from services.wording import is_words
 
 KEPT_FOR = period_of("registry", "noted_caller")
@@ -42,12 +42,12 @@ def parse_phone(text: str, *, demo: bool) -> str:
     return digits
 
 
-def new_caller(
+def build_caller(
     caller_id: UUID, *, phone: str | None, name: str | None, by: str, demo: bool, now: datetime
 ) -> Caller:
     """Return a new caller. Raises: Invalid for a malformed phone number or name."""
     digits = "" if phone is None and name else parse_phone(phone or "", demo=demo)
-    given = None if name is None else normalise_name(name)
-    if given is not None and not is_words(given, LONGEST_NAME):
+    normalised = None if name is None else normalise_name(name)
+    if normalised is not None and not is_words(normalised, MAX_NAME_LENGTH):
         raise Invalid(field="name", reason="length")
-    return Caller(caller_id=caller_id, phone=digits, name=given, noted_by=by, expires_at=now + KEPT_FOR)
+    return Caller(caller_id=caller_id, phone=digits, name=normalised, noted_by=by, expires_at=now + KEPT_FOR)

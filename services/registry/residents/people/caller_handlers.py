@@ -14,10 +14,10 @@ from contracts.registry.views.people import CallerNoted, PersonRevealed, Reveala
 from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.residents.people import caller_repository, reads
-from services.registry.residents.people.caller import Caller, new_caller
+from services.registry.residents.people.caller import Caller, build_caller
 from services.registry.residents.people.caller_repository import Callers
 from services.registry.residents.people.errors import UnknownPerson
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 log = structlog.get_logger()
 _KEPT = (Revealable.NAME, Revealable.PHONE)
@@ -29,19 +29,19 @@ def note_caller(command: NoteCaller, uow: UnitOfWork) -> CallerNoted:
         raise Forbidden
     if reads.was_deleted(uow.connection, command.caller_id):
         raise Conflict(caller_id=str(command.caller_id))
-    caller = new_caller(
+    caller = build_caller(
         command.caller_id,
         phone=command.phone,
         name=command.name,
         by=uow.principal.subject,
-        demo=person_settings().demo,
+        demo=get_person_settings().demo,
         now=uow.now,
     )
     uow.store(Callers).put(caller.caller_id, caller)
     return CallerNoted(caller=caller.caller_id, kept_until=caller.expires_at)
 
 
-def kept(uow: UnitOfWork, caller_id: UUID) -> Caller | None:
+def find_unexpired_caller(uow: UnitOfWork, caller_id: UUID) -> Caller | None:
     """Return a noted caller, unless their retention period is over."""
     caller = uow.store(Callers).get(caller_id)
     return None if caller is None or caller.expires_at <= uow.now else caller
@@ -54,7 +54,7 @@ def reveal(uow: UnitOfWork, query: RevealPerson, reason: str) -> PersonRevealed:
     """
     if not uow.principal.has(Role.CLERK, Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
-    caller = kept(uow, query.person_id)
+    caller = find_unexpired_caller(uow, query.person_id)
     if caller is None:
         raise UnknownPerson
     fields = sorted({*query.fields} & {*_KEPT})
@@ -71,10 +71,10 @@ def reveal(uow: UnitOfWork, query: RevealPerson, reason: str) -> PersonRevealed:
     )
 
 
-def forget_old_callers(database: Database) -> None:
+def delete_expired_callers(database: Database) -> None:
     """Delete the callers who are past their retention period."""
     with database.engine.begin() as connection:
-        number = caller_repository.drop_expired(connection)
+        number = caller_repository.delete_expired(connection)
     if number:
         log.info("callers.forgotten", callers=number)
 

@@ -25,7 +25,7 @@ callers = sa.Table(
     sa.Index("noted_caller_guest", "guest_index", postgresql_where=sa.text("guest_index IS NOT NULL")),
 )
 
-_DROP_EXPIRED = sa.text("DELETE FROM noted_caller WHERE expires_at <= cell_now()")
+_DELETE_EXPIRED = sa.text("DELETE FROM noted_caller WHERE expires_at <= cell_now()")
 _REVEAL = sa.text(
     "INSERT INTO caller_reveal (caller_id, revealed_to, fields, reason) "
     "VALUES (:caller_id, :revealed_to, :fields, :reason)"
@@ -42,11 +42,11 @@ def log_reveal(
     connection: Connection, *, caller_id: UUID, revealed_to: str, fields: Sequence[str], reason: str
 ) -> None:
     """Log that a caller's data was revealed to an account."""
-    given = {"caller_id": caller_id, "revealed_to": revealed_to, "fields": list(fields), "reason": reason}
-    connection.execute(_REVEAL, given)
+    params = {"caller_id": caller_id, "revealed_to": revealed_to, "fields": list(fields), "reason": reason}
+    connection.execute(_REVEAL, params)
 
 
-def callers_with(connection: Connection, *, phone: str | None, name: str | None) -> tuple[UUID, ...]:
+def find_callers(connection: Connection, *, phone: str | None, name: str | None) -> tuple[UUID, ...]:
     """Return the ids of the callers who have this phone number, and this name if both are known.
 
     The whole table is scanned, because phone numbers have no index.
@@ -58,12 +58,12 @@ def callers_with(connection: Connection, *, phone: str | None, name: str | None)
     )
 
 
-def guest_with(connection: Connection, guest_index: str) -> Caller | None:
+def find_guest_by_index(connection: Connection, guest_index: str) -> Caller | None:
     """Return the guest whose phone has this keyed hash, unless their retention period is over."""
     clause = "WHERE guest_index = %(index)s AND expires_at > cell_now()"
     return next(iter(Callers.read(connection, clause, {"index": guest_index})), None)
 
 
-def drop_expired(connection: Connection) -> int:
+def delete_expired(connection: Connection) -> int:
     """Delete the callers who are past their retention period; return how many."""
-    return connection.execute(_DROP_EXPIRED).rowcount
+    return connection.execute(_DELETE_EXPIRED).rowcount

@@ -14,12 +14,12 @@ from contracts.procedures import CENTRE
 from contracts.registry.queries.people import CheckCasePersons, RevealCasePersons
 from contracts.registry.views.people import CasePersonName, CasePersonNames
 from services.registry import metrics
-from services.registry.places.locating import joined_name
+from services.registry.places.locating import join_names
 from services.registry.residents.people import caller_handlers, caller_repository, reads, repository
 from services.registry.residents.people.caller_repository import Callers
 from services.registry.residents.people.errors import UnknownPerson
-from services.registry.residents.people.sealed import person_of
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.sealed import decrypt_person
+from services.registry.residents.people.settings import get_person_settings
 
 _HOME = sa.text("""
 SELECT name_zh FROM place JOIN unnest(ARRAY[
@@ -28,39 +28,39 @@ SELECT name_zh FROM place JOIN unnest(ARRAY[
 """)
 
 
-def check(database: Database, principal: Principal, query: CheckCasePersons) -> bool:
+def check_case_persons(database: Database, principal: Principal, query: CheckCasePersons) -> bool:
     """Check that local staff name only noted callers and their own residents. Raises: UnknownPerson."""
     with database.reading() as connection:
         own = {
             *principal.communities,
-            *(reads.community_of_place(connection, each) for each in principal.grids),
+            *(reads.find_place_community(connection, each) for each in principal.grids),
         }
         for person_id in set(query.person_ids) - Callers.find(connection, query.person_ids).keys():
-            community = reads.community_of(connection, person_id)
+            community = reads.find_person_community(connection, person_id)
             if community is None or not (community in own or principal.has(*CENTRE)):
                 raise UnknownPerson
     return True
 
 
-def reveal(database: Database, context: Context, query: RevealCasePersons) -> CasePersonNames:
+def reveal_case_persons(database: Database, context: Context, query: RevealCasePersons) -> CasePersonNames:
     """Return the persons of a case, and log each disclosure. The gateway has asked intake for permission."""
     with database.writing(context) as uow:
-        found = [_revealed(uow, each, query) for each in query.person_ids]
+        found = [_reveal_person(uow, each, query) for each in query.person_ids]
     return CasePersonNames(items=tuple(filter(None, found)))
 
 
-def _revealed(uow: UnitOfWork, person_id: UUID, query: RevealCasePersons) -> CasePersonName | None:
+def _reveal_person(uow: UnitOfWork, person_id: UUID, query: RevealCasePersons) -> CasePersonName | None:
     connection, principal = uow.connection, uow.principal
-    row = reads.person(connection, person_id)
-    if row is not None and query.community not in {None, reads.community_of(connection, person_id)}:
+    row = reads.find_person(connection, person_id)
+    if row is not None and query.community not in {None, reads.find_person_community(connection, person_id)}:
         return None
-    person = None if row is None else person_of(row, person_settings().vault)
-    known = person or caller_handlers.kept(uow, person_id)
+    person = None if row is None else decrypt_person(row, get_person_settings().vault)
+    known = person or caller_handlers.find_unexpired_caller(uow, person_id)
     if known is None:
         return None
     shown: dict[str, Any] = {"name": known.name or ""}
     if query.with_contact:
-        home = row and joined_name(connection.execute(_HOME, {"home": row["household"]}).scalars())
+        home = row and join_names(connection.execute(_HOME, {"home": row["household"]}).scalars())
         shown |= {"phone": known.phone or None, "address": home or (person and person.address)}
     if query.with_identity and person is not None:
         shown["id_number"] = person.id_number
@@ -78,4 +78,7 @@ def _revealed(uow: UnitOfWork, person_id: UUID, query: RevealCasePersons) -> Cas
     return CasePersonName(person_id=person_id, **shown)
 
 
-QUERIES = (answer(CheckCasePersons, check), answer_in_context(RevealCasePersons, reveal))
+QUERIES = (
+    answer(CheckCasePersons, check_case_persons),
+    answer_in_context(RevealCasePersons, reveal_case_persons),
+)

@@ -9,17 +9,17 @@ import msgspec
 from contracts.registry.commands.people import CorrectPerson
 from contracts.registry.views.people import UNKNOWN_BIRTHDAY, IdKind
 from services.registry.residents.people import masking
-from services.registry.residents.people.documents import number_of
+from services.registry.residents.people.documents import normalise_number
 from services.registry.residents.people.facts import FACTS, encode_facts
 from services.registry.residents.people.person import Person, Residence
 
 _OF_PERSON = ("name", "birthday", "id_number", "phone", "address", "died_on")
 _OF_RESIDENCE = {"household": "household", "relation": "relation", "since": "valid_from"}
 _MASKS = {
-    "name": masking.name,
-    "id_number": masking.id_number,
-    "phone": masking.phone,
-    "address": masking.address,
+    "name": masking.mask_name,
+    "id_number": masking.mask_id_number,
+    "phone": masking.mask_phone,
+    "address": masking.mask_address,
     FACTS: lambda _: "****",
 }
 
@@ -36,16 +36,16 @@ class Correction(msgspec.Struct, frozen=True, kw_only=True):
     earlier: Earlier
 
 
-def corrected_person(person: Person, command: CorrectPerson) -> Person:
+def apply_to_person(person: Person, command: CorrectPerson) -> Person:
     """Return a person with a command's corrections applied."""
     said = {name: getattr(command, name) for name in _OF_PERSON if getattr(command, name) is not None}
     if command.id_number is not None:
-        said["id_number"] = number_of(command.id_number)
+        said["id_number"] = normalise_number(command.id_number)
         said["id_kind"] = command.id_kind or IdKind.IDENTITY_CARD
     return msgspec.structs.replace(person, **said | dict.fromkeys(map(str, command.remove)))
 
 
-def corrected_residence(
+def apply_to_residence(
     latest: Residence, command: CorrectPerson, *, died: date | None, dies: date | None
 ) -> Residence:
     """Return the latest residence with a command's corrections applied.
@@ -53,25 +53,27 @@ def corrected_residence(
     `died` is the date of death before the correction, `dies` the one after it; the residence ends
     accordingly.
     """
-    said = {name: getattr(command, given) for given, name in _OF_RESIDENCE.items()}
+    said = {name: getattr(command, field) for field, name in _OF_RESIDENCE.items()}
     after = msgspec.structs.replace(latest, **{name: each for name, each in said.items() if each is not None})
-    return ended_by_death(after, latest, died=died, dies=dies)
+    return adjust_to_death(after, latest, died=died, dies=dies)
 
 
-def ended_by_death(after: Residence, latest: Residence, *, died: date | None, dies: date | None) -> Residence:
+def adjust_to_death(
+    after: Residence, latest: Residence, *, died: date | None, dies: date | None
+) -> Residence:
     """Return a corrected residence with its end adjusted to a corrected date of death."""
-    had_ended_so = died is not None and latest.valid_to == _last_day(latest, died)
+    had_ended_so = died is not None and latest.valid_to == _compute_valid_to(latest, died)
     if died == dies or (latest.valid_to is not None and not had_ended_so):
         return after
-    return msgspec.structs.replace(after, valid_to=None if dies is None else _last_day(after, dies))
+    return msgspec.structs.replace(after, valid_to=None if dies is None else _compute_valid_to(after, dies))
 
 
-def replaced_values(before: Person | Residence, after: Person | Residence) -> Earlier:
+def collect_replaced_values(before: Person | Residence, after: Person | Residence) -> Earlier:
     """Return the old values of the fields that differ."""
     names = _OF_PERSON if isinstance(before, Person) else _OF_RESIDENCE.values()
     found = {name: getattr(before, name) for name in names if getattr(before, name) != getattr(after, name)}
     if isinstance(before, Person) and isinstance(after, Person) and before.facts != after.facts:
-        # All of them together, so that the record's length does not tell which has changed.
+        # All of them together, so that the record's length does not reveal which has changed.
         found[FACTS] = encode_facts(before.facts)
     return {name: None if value in {None, UNKNOWN_BIRTHDAY} else str(value) for name, value in found.items()}
 
@@ -84,6 +86,6 @@ def mask_value(field: str, value: str | None) -> str | None:
     return str(mask(value))
 
 
-def _last_day(residence: Residence, died_on: date) -> date:
+def _compute_valid_to(residence: Residence, died_on: date) -> date:
     """Return the `valid_to` of a residence that is ended by death."""
     return max(died_on, residence.valid_from + timedelta(days=1))

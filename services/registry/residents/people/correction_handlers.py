@@ -18,46 +18,46 @@ from contracts.registry.views.people import (
 )
 from services.registry.places.organisation.repository import PlaceStore
 from services.registry.residents.people import reads, repository
-from services.registry.residents.people.authority import managed_community, may_view
+from services.registry.residents.people.authority import may_view, require_managed_community
 from services.registry.residents.people.correction import (
     Correction,
     Earlier,
-    corrected_person,
-    corrected_residence,
+    apply_to_person,
+    apply_to_residence,
+    collect_replaced_values,
     mask_value,
-    replaced_values,
 )
 from services.registry.residents.people.errors import HeadKnown, MovedBefore, PersonKnown, UnknownPerson
-from services.registry.residents.people.handlers import check_household, today
+from services.registry.residents.people.handlers import check_household, get_today
 from services.registry.residents.people.persistence import save_person
-from services.registry.residents.people.person import Person, Residence, check, validate_reason
+from services.registry.residents.people.person import Person, Residence, check_person, validate_reason
 from services.registry.residents.people.repository import Corrections, PersonStore
-from services.registry.residents.people.sealed import indexes
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.sealed import compute_indexes
+from services.registry.residents.people.settings import get_person_settings
 
-MOST = 100
+MAX_CORRECTIONS = 100
 
 
 def correct_person(message: CorrectPerson, uow: UnitOfWork) -> PersonReceipt:
     """更正: correct a person's record.
 
-    Raises: Forbidden, UnknownPerson, UnfitPerson, PersonKnown, UnknownHousehold, HeadKnown, MovedBefore.
+    Raises: Forbidden, UnknownPerson, InvalidPerson, PersonKnown, UnknownHousehold, HeadKnown, MovedBefore.
     """
-    community, reason = managed_community(uow.principal), validate_reason(message.reason)
+    community, reason = require_managed_community(uow.principal), validate_reason(message.reason)
     before = uow.store(PersonStore).get(message.person_id)
-    if before is None or reads.community_of(uow.connection, message.person_id) != community:
+    if before is None or reads.find_person_community(uow.connection, message.person_id) != community:
         raise UnknownPerson
-    person = corrected_person(before, message)
-    check(person, demo=person_settings().demo, today=today(uow), before=before)
+    person = apply_to_person(before, message)
+    check_person(person, demo=get_person_settings().demo, today=get_today(uow), before=before)
     _check_number(person, uow)
-    earlier, lives_in = replaced_values(before, person), None
-    residences = repository.residences_of(uow.connection, person.person_id)
+    earlier, lives_in = collect_replaced_values(before, person), None
+    residences = repository.lock_residences(uow.connection, person.person_id)
     if residences:
-        latest = corrected_residence(residences[0], message, died=before.died_on, dies=person.died_on)
+        latest = apply_to_residence(residences[0], message, died=before.died_on, dies=person.died_on)
         if latest != residences[0]:
             _check_residence(latest, residences[1:], person, community, uow)
             repository.correct_residence(uow.connection, residences[0], latest)
-            earlier |= replaced_values(residences[0], latest)
+            earlier |= collect_replaced_values(residences[0], latest)
         lives_in = latest.household if latest.valid_to is None else None
     save_person(person, uow)
     _record_correction(message, earlier, reason, uow)
@@ -66,8 +66,8 @@ def correct_person(message: CorrectPerson, uow: UnitOfWork) -> PersonReceipt:
 
 def _check_number(person: Person, uow: UnitOfWork) -> None:
     """Check that nobody else has the identity number. Raises: PersonKnown."""
-    holders = repository.persons_by_id_number(
-        uow.connection, indexes(person, person_settings().vault).get("id_number", ())
+    holders = repository.find_by_id_number(
+        uow.connection, compute_indexes(person, get_person_settings().vault).get("id_number", ())
     )
     if set(holders.values()) - {person.person_id}:
         raise PersonKnown("somebody else has this identity number", field="id_number")
@@ -85,7 +85,7 @@ def _check_residence(
         or latest.valid_from >= (latest.valid_to or latest.valid_from.max)
     ):
         raise MovedBefore
-    heads = set(repository.heads(uow.connection, [latest.household]).values())
+    heads = set(repository.find_heads(uow.connection, [latest.household]).values())
     if latest.relation is Relation.HEAD and latest.valid_to is None and heads - {person.person_id}:
         raise HeadKnown
 
@@ -108,9 +108,9 @@ def list_corrections(database: Database, principal: Principal, query: ListCorrec
     Raises: Forbidden, UnknownPerson.
     """
     with database.reading() as connection:
-        if not may_view(principal, reads.community_of(connection, query.person_id)):
+        if not may_view(principal, reads.find_person_community(connection, query.person_id)):
             raise UnknownPerson
-        found = repository.corrections_of(connection, query.person_id, limit=MOST)
+        found = repository.list_corrections(connection, query.person_id, limit=MAX_CORRECTIONS)
         homes = PlaceStore.find(connection, {home for _, each in found if (home := each.get("household"))})
     names = {("household", code): each.value.name for code, each in homes.items()}
     return CorrectionPage(

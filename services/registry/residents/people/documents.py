@@ -31,24 +31,24 @@ _NAMES = {
 }
 
 
-def kind_of(text: str) -> IdKind | None:
+def parse_id_kind(text: str) -> IdKind | None:
     """Return the kind of document that a word stands for, or None."""
     word = compact(text).lower()[:40]
     return next((kind for kind, names in _NAMES.items() if word == kind or names.fullmatch(word)), None)
 
 
-def number_of(text: str) -> str:
+def normalise_number(text: str) -> str:
     """Return a typed number as it is stored and searched."""
-    return numbers.in_present_form(normalise_id_number(text))
+    return numbers.convert_to_18_digits(normalise_id_number(text))
 
 
-def fault_of(kind: IdKind, number: str, *, demo: bool, today: date) -> str | None:
+def find_fault(kind: IdKind, number: str, *, demo: bool, today: date) -> str | None:
     """Return a code word for what is wrong with the number of a document, or None if it is valid."""
     if kind is IdKind.IDENTITY_CARD:
-        return numbers.fault_of(number, demo=demo, today=today)
+        return numbers.find_fault(number, demo=demo, today=today)
     return None if _FORMS[kind].fullmatch(number) else _FAULTS[kind]
 
 
-def birthday_in(kind: IdKind, number: str) -> date:
+def extract_birthday(kind: IdKind, number: str) -> date:
     """Return the birthday that a valid number contains; only an identity number has one."""
-    return numbers.birthday_of(number) if kind is IdKind.IDENTITY_CARD else UNKNOWN_BIRTHDAY
+    return numbers.extract_birthday(number) if kind is IdKind.IDENTITY_CARD else UNKNOWN_BIRTHDAY

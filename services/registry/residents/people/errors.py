@@ -15,7 +15,7 @@ class UnknownHousehold(Refusal):
     code = "unknown_household"
 
 
-class UnfitPerson(Invalid):
+class InvalidPerson(Invalid):
     """Some of the person's data is invalid; `fields` has a code word for each invalid field."""
 
     def __init__(self, fields: dict[str, str]) -> None:

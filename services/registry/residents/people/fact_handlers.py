@@ -18,14 +18,14 @@ from contracts.registry.views.facts import MAX_CONTACT_NAME_LENGTH, PersonFacts
 from contracts.registry.views.people import PersonReceipt
 from services.registry import metrics
 from services.registry.residents.people import reads
-from services.registry.residents.people.authority import served_community
+from services.registry.residents.people.authority import require_served_community
 from services.registry.residents.people.caller import parse_phone
-from services.registry.residents.people.correction import Correction, replaced_values
-from services.registry.residents.people.errors import UnfitPerson, UnknownPerson
+from services.registry.residents.people.correction import Correction, collect_replaced_values
+from services.registry.residents.people.errors import InvalidPerson, UnknownPerson
 from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import Corrections, PersonStore, ResidenceStore, log_reveal
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from services.wording import is_words
 
 # Reasons are stored in plain text and the district reads them, so a typed one could give a need away.
@@ -48,9 +48,9 @@ def reveal_facts(database: Database, context: Context, query: RevealPersonFacts)
 
 
 def correct_facts(message: CorrectPersonFacts, uow: UnitOfWork) -> PersonReceipt:
-    """Change a person's facts, and record the earlier ones. Raises: Forbidden, UnknownPerson, UnfitPerson."""
+    """Change a person's facts, and record the old ones. Raises: Forbidden, UnknownPerson, InvalidPerson."""
     person = _load_person(message.person_id, uow)
-    change_facts(person.person_id, uow, **asdict(_corrected(person.facts, message)))
+    change_facts(person.person_id, uow, **asdict(_apply_changes(person.facts, message)))
     residence = uow.store(ResidenceStore).get(person.person_id)
     return PersonReceipt(person_id=person.person_id, household=residence.household if residence else None)
 
@@ -61,7 +61,7 @@ def change_facts(person_id: UUID, uow: UnitOfWork, **changes: object) -> None:
     if before is None:
         return
     person = replace(before, facts=replace(before.facts, **changes))
-    if earlier := replaced_values(before, person):
+    if earlier := collect_replaced_values(before, person):
         uow.store(PersonStore).put(person_id, person)
         correction = Correction(
             correction_id=uuid7(),
@@ -74,24 +74,24 @@ def change_facts(person_id: UUID, uow: UnitOfWork, **changes: object) -> None:
 
 
 def _load_person(person_id: UUID, uow: UnitOfWork) -> Person:
-    community = served_community(uow.principal)
+    community = require_served_community(uow.principal)
     person = uow.store(PersonStore).get(person_id)
-    if person is None or reads.community_of(uow.connection, person_id) != community:
+    if person is None or reads.find_person_community(uow.connection, person_id) != community:
         raise UnknownPerson
     return person
 
 
-def _corrected(facts: PersonFacts, message: CorrectPersonFacts) -> PersonFacts:
+def _apply_changes(facts: PersonFacts, message: CorrectPersonFacts) -> PersonFacts:
     changes = {field: getattr(message, field) for field in PersonFacts.__struct_fields__}
     if isinstance(name := message.emergency_name, str):
         if not is_words(name, MAX_CONTACT_NAME_LENGTH):
-            raise UnfitPerson({"emergency_name": "length"})
+            raise InvalidPerson({"emergency_name": "length"})
         changes["emergency_name"] = name.strip()
     if isinstance(phone := message.emergency_phone, str):
         try:
-            changes["emergency_phone"] = parse_phone(phone, demo=person_settings().demo)
+            changes["emergency_phone"] = parse_phone(phone, demo=get_person_settings().demo)
         except Invalid as error:
-            raise UnfitPerson({"emergency_phone": "not_a_phone"}) from error
+            raise InvalidPerson({"emergency_phone": "not_a_phone"}) from error
     return replace(facts, **{field: value for field, value in changes.items() if value is not UNSET})
 
 

@@ -1,4 +1,4 @@
-"""Merges a person's facts, and encodes them in a text whose length tells nothing about them. Pure."""
+"""Merges a person's facts, and encodes them in a text whose length reveals nothing about them. Pure."""
 
 from collections.abc import Mapping
 from functools import cache
@@ -54,7 +54,7 @@ def _decode_digits(digits: str) -> PersonFacts:
     )
 
 
-def known_facts(facts: PersonFacts) -> dict[str, Any]:
+def get_known_facts(facts: PersonFacts) -> dict[str, Any]:
     """Return the fields that have a value."""
     return {field: value for field, value in asdict(facts).items() if value is not None}
 
@@ -63,7 +63,7 @@ def expand_facts(earlier: Mapping[str, str | None]) -> dict[str, str | None]:
     """Return the values that a correction replaced, with the encoded facts as readable fields."""
     expanded = dict(earlier)
     if FACTS in expanded:
-        known = known_facts(decode_facts(expanded.pop(FACTS)))
+        known = get_known_facts(decode_facts(expanded.pop(FACTS)))
         for field, value in known.items():
             expanded[field] = str(value).lower() if field in CARE_NEEDS else str(value)
         if not known:

@@ -11,7 +11,7 @@ from services.registry.residents.people import (
     queries,
     search,
 )
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 PEOPLE = Feature(
     commands=(*caller_handlers.COMMANDS, *correction_handlers.COMMANDS, *fact_handlers.COMMANDS),
@@ -23,7 +23,7 @@ PEOPLE = Feature(
         *correction_handlers.QUERIES,
         *fact_handlers.QUERIES,
     ),
-    timers=(Every("forget_old_callers", caller_handlers.forget_old_callers, seconds=3600.0),),
+    timers=(Every("forget_old_callers", caller_handlers.delete_expired_callers, seconds=3600.0),),
     tables=(
         erased("noted_caller", "person", "person_correction", "phone_change", "residence", "sign_out"),
         kept("caller_reveal", "reveal"),
@@ -51,5 +51,5 @@ PEOPLE = Feature(
             "UPDATE phone_change SET old_number = NULL WHERE old_number < :oldest",
         ),
     ),
-    startup_checks=(person_settings,),
+    startup_checks=(get_person_settings,),
 )

@@ -9,8 +9,8 @@ from contracts.registry.commands.people import MovePerson, RegisterPerson
 from contracts.registry.views.people import IdKind, PersonReceipt, Relation
 from contracts.registry.views.sessions import SignOutCause
 from services.registry.residents.people import reads, repository
-from services.registry.residents.people.authority import managed_community
-from services.registry.residents.people.documents import number_of
+from services.registry.residents.people.authority import require_managed_community
+from services.registry.residents.people.documents import normalise_number
 from services.registry.residents.people.errors import (
     HeadKnown,
     MovedBefore,
@@ -20,12 +20,19 @@ from services.registry.residents.people.errors import (
 )
 from services.registry.residents.people.identity import DoubtfulPerson, RegisteredPerson
 from services.registry.residents.people.persistence import queue_account_review, save_person
-from services.registry.residents.people.person import Person, Residence, Resident, check, merge_details, move
+from services.registry.residents.people.person import (
+    Person,
+    Residence,
+    Resident,
+    check_person,
+    merge_details,
+    move,
+)
 from services.registry.residents.people.repository import EndedResidences, PersonStore, ResidenceStore
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 
-def today(uow: UnitOfWork) -> date:
+def get_today(uow: UnitOfWork) -> date:
     """Return today's date on the cell clock."""
     return local_day(uow.now)
 
@@ -33,21 +40,21 @@ def today(uow: UnitOfWork) -> date:
 def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:
     """登记居民: register a resident; a returning one keeps their id.
 
-    Raises: Forbidden, Conflict, UnfitPerson, UnknownHousehold, HeadKnown, PersonKnown, MovedBefore.
+    Raises: Forbidden, Conflict, InvalidPerson, UnknownHousehold, HeadKnown, PersonKnown, MovedBefore.
     """
-    community = managed_community(uow.principal)
+    community = require_managed_community(uow.principal)
     person = Person(
         person_id=message.person_id,
         name=message.name,
         birthday=message.birthday,
-        id_number=message.id_number and number_of(message.id_number),
+        id_number=message.id_number and normalise_number(message.id_number),
         id_kind=message.id_kind or IdKind.IDENTITY_CARD,
         phone=message.phone,
         address=message.address,
     )
     if reads.was_deleted(uow.connection, person.person_id):
         raise Conflict(person_id=str(person.person_id))
-    check(person, demo=person_settings().demo, today=today(uow))
+    check_person(person, demo=get_person_settings().demo, today=get_today(uow))
     check_household(uow, message.household, community, message.since, born=person.birthday)
     _check_head(uow, message.household, message.relation)
     known = _find_former_resident(person, message.household, uow)
@@ -72,7 +79,7 @@ def _find_former_resident(person: Person, household: str, uow: UnitOfWork) -> Re
     Raises: PersonKnown.
     """
     try:
-        known = repository.register_of(uow.connection, [person], [household]).find(person, household)
+        known = repository.load_register(uow.connection, [person], [household]).find(person, household)
     except DoubtfulPerson as doubt:
         raise PersonKnown("somebody like this is already on record", field=doubt.column) from doubt
     if known is None and uow.store(PersonStore).get(person.person_id) is None:
@@ -87,9 +94,9 @@ def move_person(message: MovePerson, uow: UnitOfWork) -> PersonReceipt:
 
     Raises: Forbidden, UnknownPerson, UnknownHousehold, HeadKnown, MovedBefore.
     """
-    community = managed_community(uow.principal)
+    community = require_managed_community(uow.principal)
     person = uow.store(PersonStore).get(message.person_id)
-    if person is None or reads.community_of(uow.connection, message.person_id) != community:
+    if person is None or reads.find_person_community(uow.connection, message.person_id) != community:
         raise UnknownPerson
     if person.died_on is not None:
         raise MovedBefore("this person has died")
@@ -99,10 +106,10 @@ def move_person(message: MovePerson, uow: UnitOfWork) -> PersonReceipt:
     resident = Resident(
         person=person,
         residence=uow.store(ResidenceStore).get(message.person_id),
-        left=repository.left_on(uow.connection, message.person_id),
+        left=repository.find_move_out_date(uow.connection, message.person_id),
     )
     for residence in move(
-        resident, to=message.household, relation=message.relation, on=message.on, today=today(uow)
+        resident, to=message.household, relation=message.relation, on=message.on, today=get_today(uow)
     ):
         if residence.valid_to is None:
             uow.store(ResidenceStore).put(message.person_id, residence)
@@ -118,15 +125,15 @@ def check_household(uow: UnitOfWork, code: str, community: str | None, on: date,
 
     The day may be before the household was put on record.
     """
-    found = repository.households(uow.connection, [code]).get(code)
+    found = repository.load_households(uow.connection, [code]).get(code)
     if found is None or community not in (None, found.community):
         raise UnknownHousehold(household=code)
-    if not found.exists_on(on) and not born <= on < found.valid_from <= today(uow):
+    if not found.exists_on(on) and not born <= on < found.valid_from <= get_today(uow):
         raise UnknownHousehold(household=code)
-    if on > today(uow):
+    if on > get_today(uow):
         raise UnknownHousehold("a residence cannot begin in the future", household=code)
 
 
 def _check_head(uow: UnitOfWork, code: str, relation: Relation) -> None:
-    if relation is Relation.HEAD and repository.heads(uow.connection, [code]):
+    if relation is Relation.HEAD and repository.find_heads(uow.connection, [code]):
         raise HeadKnown(household=code)

@@ -11,10 +11,10 @@ from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
 from contracts.registry.queries.people import FindHomes, GetOwnHome, ListHomes
 from contracts.registry.views.people import Homes, HomeView
-from services.registry.residents.people.authority import managed_community, may_view
-from services.registry.residents.people.reads import community_of_place
+from services.registry.residents.people.authority import may_view, require_managed_community
+from services.registry.residents.people.reads import find_place_community
 
-MOST_FOUND, MOST_WITHIN = 50, 1_000
+MAX_RESULTS, MAX_HOMES_WITHIN = 50, 1_000
 _PARTS = re.compile(r"[0-9]+|[^\W\d_]+")
 _BUILDING = "(号楼|栋|幢|座)"
 _IS_BUILDING = re.compile(_BUILDING)
@@ -44,20 +44,25 @@ WHERE r.person_id = :person AND r.valid_to IS NULL ORDER BY p.tier = 'household'
 
 def find_homes(database: Database, principal: Principal, query: FindHomes) -> Homes:
     """Return the homes in the caller's community that match an address. Raises: Forbidden, Invalid."""
-    return _load_homes(database, managed_community(principal), pattern_of(query.address), limit=MOST_FOUND)
+    return _load_homes(
+        database,
+        require_managed_community(principal),
+        build_address_pattern(query.address),
+        limit=MAX_RESULTS,
+    )
 
 
 def list_homes(database: Database, principal: Principal, query: ListHomes) -> Homes:
     """Return a home with the doorways and households inside it. Raises: Forbidden, NotFound."""
     with database.reading() as connection:
-        community = community_of_place(connection, query.place)
+        community = find_place_community(connection, query.place)
     if not may_view(principal, community) or community is None:
         raise NotFound
-    return _load_homes(database, query.place, "", limit=MOST_WITHIN)
+    return _load_homes(database, query.place, "", limit=MAX_HOMES_WITHIN)
 
 
-def own_home(database: Database, principal: Principal, _query: GetOwnHome) -> Homes:
-    """Return the caller's building and household; nothing to somebody who only shares their phone."""
+def get_own_home(database: Database, principal: Principal, _query: GetOwnHome) -> Homes:
+    """Return the caller's building and household. The result is empty unless their identity is proven."""
     if not principal.is_proven:
         return Homes(items=(), more=False)
     with database.reading() as connection:
@@ -65,14 +70,14 @@ def own_home(database: Database, principal: Principal, _query: GetOwnHome) -> Ho
     return Homes(items=tuple(HomeView(**row) for row in rows), more=False)
 
 
-def households_at(database: Database, community: str, address: str) -> set[str]:
+def find_households(database: Database, community: str, address: str) -> set[str]:
     """Return the codes of all homes of a community that match an address. Raises: Invalid."""
-    given = {"place": community, "like": pattern_of(address), "limit": None}
+    params = {"place": community, "like": build_address_pattern(address), "limit": None}
     with database.reading() as connection:
-        return set(connection.scalars(_HOMES, given))
+        return set(connection.scalars(_HOMES, params))
 
 
-def pattern_of(address: str) -> str:
+def build_address_pattern(address: str) -> str:
     """Return a regular expression for an address: its words and its whole numbers, in this order.
 
     `四矿1-2-101`, `1号楼101` and `1栋2单元101室` all match `四矿小区1号楼2单元101`. Raises: Invalid.
@@ -82,10 +87,10 @@ def pattern_of(address: str) -> str:
         parts.pop()
     if not parts:
         raise Invalid("a word or a number", field="address")
-    return ".*".join(_pattern_of_part(each) for each in parts)
+    return ".*".join(_build_part_pattern(each) for each in parts)
 
 
-def _pattern_of_part(part: str) -> str:
+def _build_part_pattern(part: str) -> str:
     """Return the regular expression for one word or number of an address."""
     if part.isdecimal():
         return f"(?<![0-9]){part}(?![0-9])"
@@ -93,10 +98,10 @@ def _pattern_of_part(part: str) -> str:
 
 
 def _load_homes(database: Database, place: str, like: str, *, limit: int) -> Homes:
-    given = {"place": place, "like": like, "limit": limit + 1}
+    params = {"place": place, "like": like, "limit": limit + 1}
     with database.reading() as connection:
-        rows = connection.execute(_HOMES, given).mappings().all()
+        rows = connection.execute(_HOMES, params).mappings().all()
     return Homes(items=tuple(HomeView(**row) for row in rows[:limit]), more=len(rows) > limit)
 
 
-QUERIES = (answer(FindHomes, find_homes), answer(ListHomes, list_homes), answer(GetOwnHome, own_home))
+QUERIES = (answer(FindHomes, find_homes), answer(ListHomes, list_homes), answer(GetOwnHome, get_own_home))

@@ -11,30 +11,30 @@ _CHECK = "10X98765432"
 DEMO_PREFIX = "99"
 
 
-def check_digit(first_seventeen: str) -> str:
+def compute_check_digit(first_seventeen: str) -> str:
     """Return the eighteenth character according to ISO 7064 MOD 11-2."""
     total = sum(int(digit) * weight for digit, weight in zip(first_seventeen, _WEIGHTS, strict=True))
     return _CHECK[total % 11]
 
 
-def in_present_form(text: str) -> str:
-    """Return an old number of 15 digits with its century and check digit, and any other text as it is.
+def convert_to_18_digits(text: str) -> str:
+    """Convert an old 15-digit number to 18 digits, and return any other text unchanged.
 
-    Fifteen digits that also read as the beginning of a present number may have been cut off, and stay.
+    Fifteen digits that could also be a truncated 18-digit number are not converted.
     """
-    if not _OLD_FORM.fullmatch(text) or (text[6:8] in {"19", "20"} and _birthday_or_none(text)):
+    if not _OLD_FORM.fullmatch(text) or (text[6:8] in {"19", "20"} and _try_extract_birthday(text)):
         return text
     longer = f"{text[:6]}19{text[6:]}"
-    return longer + check_digit(longer) if _birthday_or_none(longer) else text
+    return longer + compute_check_digit(longer) if _try_extract_birthday(longer) else text
 
 
-def fault_of(text: str, *, demo: bool, today: date) -> str | None:
+def find_fault(text: str, *, demo: bool, today: date) -> str | None:
     """Return a code word for what is wrong with an identity number, or None if it is valid."""
     if not _FORM.fullmatch(text):
         return "not_an_id_number"
-    if check_digit(text[:17]) != text[17]:
+    if compute_check_digit(text[:17]) != text[17]:
         return "check_digit"
-    birthday = _birthday_or_none(text)
+    birthday = _try_extract_birthday(text)
     if birthday is None or not date(1880, 1, 1) <= birthday <= today:
         return "no_such_birthday"
     if text.startswith(DEMO_PREFIX) and not demo:
@@ -42,13 +42,13 @@ def fault_of(text: str, *, demo: bool, today: date) -> str | None:
     return None
 
 
-def birthday_of(number: str) -> date:
+def extract_birthday(number: str) -> date:
     """Return the birthday contained in a valid number."""
     return date.fromisoformat(number[6:14])
 
 
-def _birthday_or_none(text: str) -> date | None:
+def _try_extract_birthday(text: str) -> date | None:
     try:
-        return birthday_of(text)
+        return extract_birthday(text)
     except ValueError:
         return None

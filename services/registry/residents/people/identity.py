@@ -60,15 +60,15 @@ class Register:
         if known.household is not None:
             self._by_age[known.household, person.birthday].append(known)
 
-    def at_home(self, household: str, name: str) -> Sequence[RegisteredPerson]:
+    def find_by_name(self, household: str, name: str) -> Sequence[RegisteredPerson]:
         """Return the persons with this name who have ever lived in a household."""
         return self._by_home.get((household, normalise_name(name)), ())
 
-    def of_age(self, household: str, birthday: date) -> Sequence[RegisteredPerson]:
+    def find_by_birthday(self, household: str, birthday: date) -> Sequence[RegisteredPerson]:
         """Return a household's current residents with this birthday."""
         return self._by_age.get((household, birthday), ())
 
-    def households(self) -> set[str]:
+    def list_households(self) -> set[str]:
         """Return the current households of the indexed persons."""
         return {household for household, _ in self._by_age}
 

@@ -4,23 +4,23 @@ _ID_HEAD, _ID_TAIL, _ID_LENGTH = 6, 4, 15
 _PHONE_HEAD, _PHONE_TAIL = 3, 4
 
 
-def name(text: str) -> str:
-    """`张三` -> `张*`, which does not show the length of the name either."""
+def mask_name(text: str) -> str:
+    """Mask a name, including its length: `张三` -> `张*`."""
     return f"{text[:1]}*"
 
 
-def id_number(text: str | None) -> str | None:
-    """`140303199001011234` -> `140303********1234`; of passports and permits, `H******01`."""
+def mask_id_number(text: str | None) -> str | None:
+    """Mask a document's number: `140303199001011234` -> `140303********1234`, a passport `H******01`."""
     if text is not None and len(text) < _ID_LENGTH:
         return f"{text[:1]}******{text[-2:]}"
     return None if text is None else f"{text[:_ID_HEAD]}********{text[-_ID_TAIL:]}"
 
 
-def phone(text: str | None) -> str | None:
-    """`13800000001` -> `138****0001`."""
+def mask_phone(text: str | None) -> str | None:
+    """Mask a phone number: `13800000001` -> `138****0001`."""
     return None if text is None else f"{text[:_PHONE_HEAD]}****{text[-_PHONE_TAIL:]}"
 
 
-def address(text: str | None) -> str | None:
+def mask_address(text: str | None) -> str | None:
     """Show only that there is an address."""
     return None if text is None else "****"

@@ -7,18 +7,21 @@ from contracts.envelope import uuid7
 from contracts.registry.views.sessions import SignOutCause
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.phone_changes import PhoneChange, PhoneChangeStore
-from services.registry.residents.people.register_change import RegisterChange, cause_of
+from services.registry.residents.people.register_change import RegisterChange, find_sign_out_cause
 from services.registry.residents.people.repository import PersonStore, RegisterChanges
 
 
 def save_person(person: Person, uow: UnitOfWork) -> None:
-    """Store a person; a death signs them out, and so does another number, which awaits confirmation."""
+    """Store a person.
+
+    A death or a changed phone number signs them out, and a new number awaits confirmation.
+    """
     persons = uow.store(PersonStore)
     before = persons.get(person.person_id)
     persons.put(person.person_id, person)
     if before is None:
         return
-    queue_account_review(person.person_id, uow, cause=cause_of(before, person))
+    queue_account_review(person.person_id, uow, cause=find_sign_out_cause(before, person))
     if person.phone != before.phone:
         change = PhoneChange(
             change_id=uuid7(),

@@ -11,12 +11,12 @@ from contracts.registry.views.facts import PersonFacts
 from contracts.registry.views.people import UNKNOWN_BIRTHDAY, IdKind, Relation
 from services.registry.residents.people import documents
 from services.registry.residents.people import id_number as numbers
-from services.registry.residents.people.errors import MovedBefore, ReasonMissing, UnfitPerson
-from services.registry.residents.people.facts import FACTS, NO_FACTS, known_facts
+from services.registry.residents.people.errors import InvalidPerson, MovedBefore, ReasonMissing
+from services.registry.residents.people.facts import FACTS, NO_FACTS, get_known_facts
 from services.wording import is_words
 
-LONGEST_NAME, LONGEST_ADDRESS = 64, 200
-SHORTEST_REASON, LONGEST_REASON = 5, 200
+MAX_NAME_LENGTH, MAX_ADDRESS_LENGTH = 64, 200
+MIN_REASON_LENGTH, MAX_REASON_LENGTH = 5, 200
 
 
 class Person(msgspec.Struct, frozen=True, kw_only=True):
@@ -64,10 +64,13 @@ class Household(NamedTuple):
 
     def exists_on(self, day: date) -> bool:
         """Return whether the household exists on `day`."""
-        return self.valid_from <= day and self.stands_until(day)
+        return self.valid_from <= day and self.has_not_ended_by(day)
 
-    def stands_until(self, day: date) -> bool:
-        """Return whether the household has not ended by `day`. Homes are older than their records."""
+    def has_not_ended_by(self, day: date) -> bool:
+        """Return whether the household has not ended by `day`.
+
+        Its start is ignored, because a home may be older than its record.
+        """
         return self.valid_to is None or day < self.valid_to
 
 
@@ -76,58 +79,60 @@ def merge_details(person: Person, update: Person) -> Person:
     said_now = {name: value for name, value in msgspec.structs.asdict(update).items() if value is not None}
     if update.id_number is None:
         del said_now["id_kind"]
-    said_now[FACTS] = msgspec.structs.replace(person.facts, **known_facts(update.facts))
+    said_now[FACTS] = msgspec.structs.replace(person.facts, **get_known_facts(update.facts))
     return msgspec.structs.replace(person, **said_now | {"person_id": person.person_id})
 
 
-def check(person: Person, *, demo: bool, today: date, before: Person | None = None) -> None:
-    """Check a person's data; a birthday that was unknown `before` may stay so. Raises: UnfitPerson."""
-    faults = faults_of(person, demo=demo, today=today)
+def check_person(person: Person, *, demo: bool, today: date, before: Person | None = None) -> None:
+    """Check a person's data; a birthday that was unknown `before` may stay so. Raises: InvalidPerson."""
+    faults = find_faults(person, demo=demo, today=today)
     is_unknown = before is not None and before.birthday == person.birthday == UNKNOWN_BIRTHDAY
     if is_unknown and (person.id_number is None or person.id_kind is not IdKind.IDENTITY_CARD):
         del faults["birthday"]
     if faults:
-        raise UnfitPerson(faults)
+        raise InvalidPerson(faults)
 
 
-def faults_of(person: Person, *, demo: bool, today: date) -> dict[str, str]:
+def find_faults(person: Person, *, demo: bool, today: date) -> dict[str, str]:
     """Return a code word for each invalid field, for clients to translate."""
     number, kind = person.id_number, person.id_kind
     found = {
-        "name": None if is_words(person.name, LONGEST_NAME) else "length",
-        "birthday": _birthday_fault(person, today=today),
-        "died_on": _death_fault(person, today=today),
-        "id_number": None if number is None else documents.fault_of(kind, number, demo=demo, today=today),
+        "name": None if is_words(person.name, MAX_NAME_LENGTH) else "length",
+        "birthday": _find_birthday_fault(person, today=today),
+        "died_on": _find_death_fault(person, today=today),
+        "id_number": None if number is None else documents.find_fault(kind, number, demo=demo, today=today),
         "phone": None if person.phone is None or is_phone(person.phone, demo=demo) else "not_a_phone",
-        "address": None if person.address is None or is_words(person.address, LONGEST_ADDRESS) else "length",
+        "address": None
+        if person.address is None or is_words(person.address, MAX_ADDRESS_LENGTH)
+        else "length",
     }
     return {field: fault for field, fault in found.items() if fault is not None}
 
 
-def _death_fault(person: Person, *, today: date) -> str | None:
+def _find_death_fault(person: Person, *, today: date) -> str | None:
     is_possible = person.died_on is None or person.birthday <= person.died_on <= today
     return None if is_possible else "out_of_range"
 
 
-def _birthday_fault(person: Person, *, today: date) -> str | None:
+def _find_birthday_fault(person: Person, *, today: date) -> str | None:
     if person.birthday == UNKNOWN_BIRTHDAY:
         return "required"
     if not date(1880, 1, 1) <= person.birthday <= today:
         return "out_of_range"
     number = person.id_number
-    if number is None or numbers.fault_of(number, demo=True, today=today) is not None:
+    if number is None or numbers.find_fault(number, demo=True, today=today) is not None:
         return None
-    return None if numbers.birthday_of(number) == person.birthday else "differs_from_id_number"
+    return None if numbers.extract_birthday(number) == person.birthday else "differs_from_id_number"
 
 
 def move(resident: Resident, *, to: str | None, relation: Relation, on: date, today: date) -> list[Residence]:
     """搬家: return the residences that a move changes: the old one, if any, and the new one, if any.
 
-    `to` is None for a person who leaves the district. Raises: MovedBefore; UnfitPerson for an owner who
+    `to` is None for a person who leaves the district. Raises: MovedBefore; InvalidPerson for an owner who
     moves in without a birthday, on which the right to vote depends.
     """
     if to is not None and resident.person.birthday == UNKNOWN_BIRTHDAY:
-        raise UnfitPerson({"birthday": "required"})
+        raise InvalidPerson({"birthday": "required"})
     before = resident.residence
     back_before = resident.left is not None and on < resident.left
     if on > today or back_before or (before is not None and on <= before.valid_from):
@@ -142,6 +147,6 @@ def move(resident: Resident, *, to: str | None, relation: Relation, on: date, to
 def validate_reason(text: str) -> str:
     """Validate and return the stated reason for seeing personal data. Raises: ReasonMissing."""
     reason = text.strip()
-    if len(reason) < SHORTEST_REASON or not is_words(reason, LONGEST_REASON):
+    if len(reason) < MIN_REASON_LENGTH or not is_words(reason, MAX_REASON_LENGTH):
         raise ReasonMissing
     return reason

@@ -28,7 +28,7 @@ _LATEST = "WHERE person_id = %(person_id)s ORDER BY position DESC LIMIT 1 FOR UP
 
 
 class PhoneChange(msgspec.Struct, frozen=True, kw_only=True):
-    """A number that was added, changed or removed. `old_number` is kept until it has been told."""
+    """A phone number that was added, changed or removed. `old_number` is kept until it has been notified."""
 
     change_id: UUID
     person_id: UUID
@@ -48,14 +48,14 @@ class PhoneChangeStore(SealedStore[UUID, PhoneChange], table=phone_changes, lock
     flush_order: ClassVar[int] = 7
     sealed: ClassVar[tuple[str, ...]] = ("old_number",)
 
-    def latest_of(self, person_id: UUID) -> PhoneChange | None:
-        """Return the last change of a locked person, which may be of this unit of work."""
+    def lock_latest(self, person_id: UUID) -> PhoneChange | None:
+        """Return a person's latest change, including unflushed ones. The person must be locked."""
         unsaved = [each for each in self._kept.values() if each.person_id == person_id]
         found = unsaved or self.lock_where(_LATEST, {"person_id": person_id})
         return found[-1] if found else None
 
 
-def unconfirmed_since(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, datetime]:
+def find_unconfirmed(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, datetime]:
     """Return when the number was entered, for those persons whose number awaits confirmation."""
     if not person_ids:
         return {}

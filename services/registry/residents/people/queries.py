@@ -33,32 +33,32 @@ from contracts.registry.views.people import (
 )
 from contracts.vocabulary import Role
 from services.registry import metrics
-from services.registry.places.organisation.repository import home_grid_of
+from services.registry.places.organisation.repository import find_home_grid
 from services.registry.residents.people import caller_handlers as callers
 from services.registry.residents.people import caller_repository, masking, reads, repository
-from services.registry.residents.people.authority import managed_community, may_view
+from services.registry.residents.people.authority import may_view, require_managed_community
 from services.registry.residents.people.caller import parse_phone
-from services.registry.residents.people.caller_repository import callers_with
+from services.registry.residents.people.caller_repository import find_callers
 from services.registry.residents.people.errors import NoPhone, SeveralPersons, UnknownPerson
 from services.registry.residents.people.person import validate_reason
-from services.registry.residents.people.reads import phone_holders
-from services.registry.residents.people.sealed import person_of
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.reads import find_phone_holders
+from services.registry.residents.people.sealed import decrypt_person
+from services.registry.residents.people.settings import get_person_settings
 
-MOST_PERSONS, MOST_REVEALS = 100, 100
+MAX_PERSONS, MAX_REVEALS = 100, 100
 _CURSOR = re.compile(r"([A-Za-z0-9-]{1,32})~([0-9a-f-]{36})")
 _FIRST = ("", UUID(int=0))
 
 
-def person(database: Database, principal: Principal, query: GetPerson) -> PersonView:
+def get_person(database: Database, principal: Principal, query: GetPerson) -> PersonView:
     """Return a person's masked data. Raises: Forbidden, UnknownPerson."""
     with database.reading() as connection:
-        if not may_view(principal, reads.community_of(connection, query.person_id)):
+        if not may_view(principal, reads.find_person_community(connection, query.person_id)):
             raise UnknownPerson
-        row = reads.person(connection, query.person_id)
+        row = reads.find_person(connection, query.person_id)
     if row is None:
         raise UnknownPerson
-    return view_of(row)
+    return build_person_view(row)
 
 
 def list_persons(database: Database, principal: Principal, query: ListPersons) -> PersonPage:
@@ -67,15 +67,15 @@ def list_persons(database: Database, principal: Principal, query: ListPersons) -
     Raises: Forbidden, NotFound, MalformedCursor.
     """
     place, limit = query.place, query.limit
-    if not 1 <= limit <= MOST_PERSONS:
-        raise Invalid(f"1 to {MOST_PERSONS}", field="limit")
+    if not 1 <= limit <= MAX_PERSONS:
+        raise Invalid(f"1 to {MAX_PERSONS}", field="limit")
     after = _FIRST if query.cursor is None else _parse_cursor(query.cursor)
     with database.reading() as connection:
-        community = reads.community_of_place(connection, place)
+        community = reads.find_place_community(connection, place)
         if not may_view(principal, community) or community is None:
             raise NotFound
-        rows = reads.page(connection, place, after=after, limit=limit + 1)
-    items = tuple(view_of(row) for row in rows[:limit])
+        rows = reads.list_page(connection, place, after=after, limit=limit + 1)
+    items = tuple(build_person_view(row) for row in rows[:limit])
     further = len(rows) > limit
     return PersonPage(
         items=items, next_cursor=f"{items[-1].household}~{items[-1].person_id}" if further else None
@@ -89,16 +89,16 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
     """
     principal, person_id = context.required(), query.person_id
     is_for_confidential = _is_for_confidential_case(principal, query)
-    community = None if is_for_confidential else managed_community(principal)
+    community = None if is_for_confidential else require_managed_community(principal)
     wanted = sorted(set(query.fields))
     if not wanted:
         raise Invalid("at least one", field="fields")
     why = validate_reason(query.reason)
     with database.writing(context) as uow:
-        row = reads.person(uow.connection, person_id)
+        row = reads.find_person(uow.connection, person_id)
         if row is None:
             return callers.reveal(uow, query, why)
-        if not is_for_confidential and reads.community_of(uow.connection, person_id) != community:
+        if not is_for_confidential and reads.find_person_community(uow.connection, person_id) != community:
             raise UnknownPerson
         repository.log_reveal(
             uow.connection,
@@ -108,10 +108,10 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
             reason=why,
             confidential=is_for_confidential,
         )
-    # Only what is on record is told.
     metrics.REVEALS.inc()
-    found = person_of(row, person_settings().vault)
+    found = decrypt_person(row, get_person_settings().vault)
     known: dict[str, Any] = {each: getattr(found, each) for each in wanted}
+    # The placeholder for an unknown birthday is left out.
     return PersonRevealed(person_id=person_id, **{k: v for k, v in known.items() if v != UNKNOWN_BIRTHDAY})
 
 
@@ -122,10 +122,17 @@ def reveal_phone(database: Database, context: Context, query: RevealPhone) -> Ph
     user may have them. Raises: Forbidden, NoPhone.
     """
     principal = context.required()
-    record: dict[str, Any] = {"revealed_to": principal.subject, "reason": _reason_to_ring(principal, query)}
+    record: dict[str, Any] = {
+        "revealed_to": principal.subject,
+        "reason": _describe_call_reason(principal, query),
+    }
     with database.writing(context) as uow:
-        row = reads.person(uow.connection, query.person_id)
-        found = callers.kept(uow, query.person_id) if row is None else person_of(row, person_settings().vault)
+        row = reads.find_person(uow.connection, query.person_id)
+        found = (
+            callers.find_unexpired_caller(uow, query.person_id)
+            if row is None
+            else decrypt_person(row, get_person_settings().vault)
+        )
         phone = (found.phone if found else None) or query.stated_phone
         if phone is None:
             raise NoPhone
@@ -142,7 +149,7 @@ def reveal_phone(database: Database, context: Context, query: RevealPhone) -> Ph
     return PhoneRevealed(phone=phone, stated_phone=stated_phone, name=name or UNSET)
 
 
-def _reason_to_ring(principal: Principal, query: RevealPhone) -> str:
+def _describe_call_reason(principal: Principal, query: RevealPhone) -> str:
     """Return the reason that is logged for the disclosure of a phone number. Raises: Forbidden."""
     if query.danger and principal.has(Role.DISPATCHER, Role.GRID_WORKER):
         return f"生命危险案件 {query.number}"
@@ -177,11 +184,13 @@ def find_caller(database: Database, principal: Principal, query: FindCaller) -> 
     """
     if not principal.has(Role.HOTLINE, Role.CLERK):
         raise Forbidden
-    phone, vault = parse_phone(query.phone, demo=True), person_settings().vault
+    phone, vault = parse_phone(query.phone, demo=True), get_person_settings().vault
     with database.reading() as connection:
         found = [
-            person_of(reads.person(connection, each), vault)
-            for each in phone_holders(connection, b"".join(vault.list_person_indexes(phone, column="phone")))
+            decrypt_person(reads.find_person(connection, each), vault)
+            for each in find_phone_holders(
+                connection, b"".join(vault.list_person_indexes(phone, column="phone"))
+            )
         ]
         if len(found) > 1 and query.name is None:
             raise SeveralPersons
@@ -192,31 +201,31 @@ def find_caller(database: Database, principal: Principal, query: FindCaller) -> 
         ]
         if not named:
             raise UnknownPerson
-        grid = home_grid_of(connection, named[0].person_id)
-    return CallerFound(account_id=named[0].person_id, name=masking.name(named[0].name), grid=grid)
+        grid = find_home_grid(connection, named[0].person_id)
+    return CallerFound(account_id=named[0].person_id, name=masking.mask_name(named[0].name), grid=grid)
 
 
 def list_callers(database: Database, principal: Principal, query: ListCallers) -> tuple[UUID, ...]:
-    """Return everybody for whom staff may have taken a call from a number. Raises: Forbidden."""
+    """Return the ids of the residents and noted callers who have a phone number. Raises: Forbidden."""
     if not principal.has(Role.HOTLINE, Role.CLERK):
         raise Forbidden
     try:
         phone = parse_phone(query.phone, demo=True)
     except Invalid:
         return ()
-    indexes = b"".join(person_settings().vault.list_person_indexes(phone, column="phone"))
+    indexes = b"".join(get_person_settings().vault.list_person_indexes(phone, column="phone"))
     with database.reading() as connection:
-        return (*phone_holders(connection, indexes), *callers_with(connection, phone=phone, name=None))
+        return (*find_phone_holders(connection, indexes), *find_callers(connection, phone=phone, name=None))
 
 
-def reveals(database: Database, principal: Principal, query: ListReveals) -> RevealPage:
+def list_reveals(database: Database, principal: Principal, query: ListReveals) -> RevealPage:
     """Return the log of disclosures of a person's data. Raises: Forbidden, UnknownPerson."""
     with database.reading() as connection:
-        if not may_view(principal, reads.community_of(connection, query.person_id)):
+        if not may_view(principal, reads.find_person_community(connection, query.person_id)):
             raise UnknownPerson
         audits = principal.has(Role.INSPECTOR)
         return RevealPage(
-            items=reads.reveals(connection, query.person_id, limit=MOST_REVEALS, confidential=audits)
+            items=reads.list_reveals(connection, query.person_id, limit=MAX_REVEALS, confidential=audits)
         )
 
 
@@ -230,16 +239,16 @@ def _parse_cursor(cursor: str) -> tuple[str, UUID]:
         raise MalformedCursor from error
 
 
-def view_of(row: Any) -> PersonView:
+def build_person_view(row: Any) -> PersonView:
     """Convert a row to a person's masked view."""
-    found = person_of(row, person_settings().vault)
+    found = decrypt_person(row, get_person_settings().vault)
     return PersonView(
         person_id=found.person_id,
-        name=masking.name(found.name),
+        name=masking.mask_name(found.name),
         born_in=found.birthday.year,
-        id_number=masking.id_number(found.id_number),
-        phone=masking.phone(found.phone),
-        address=masking.address(found.address),
+        id_number=masking.mask_id_number(found.id_number),
+        phone=masking.mask_phone(found.phone),
+        address=masking.mask_address(found.address),
         household=row["household"],
         relation=row["relation"],
         since=row["since"],
@@ -250,11 +259,11 @@ def view_of(row: Any) -> PersonView:
 
 
 QUERIES = (
-    answer(GetPerson, person),
+    answer(GetPerson, get_person),
     answer(ListPersons, list_persons),
     answer_in_context(RevealPerson, reveal),
     answer_in_context(RevealPhone, reveal_phone),
-    answer(ListReveals, reveals),
+    answer(ListReveals, list_reveals),
     answer(FindCaller, find_caller),
     answer(ListCallers, list_callers),
 )

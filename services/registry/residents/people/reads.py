@@ -67,7 +67,7 @@ SELECT seen.*, display_name AS name FROM seen
 LEFT JOIN account ON account_id = CASE WHEN revealed_to ~ '^[0-9a-f-]{36}$' THEN revealed_to::uuid END
 ORDER BY at DESC
 """)
-# Until then the result of a vote stands, whatever objections, extensions and recounts there are.
+# The result of a vote is final within this time, including objections, extensions and recounts.
 VOTE_LASTS = timedelta(days=180)
 # People who no longer live or own property here can sign in while they are on the roll of a vote.
 _HOLDERS = sa.text(
@@ -81,12 +81,12 @@ _HOLDERS = sa.text(
 )
 
 
-def person(connection: Connection, person_id: UUID) -> Any | None:
+def find_person(connection: Connection, person_id: UUID) -> Any | None:
     """Return a person's row with their residence."""
     return connection.execute(_ONE, {"person_id": person_id}).mappings().one_or_none()
 
 
-def page(
+def list_page(
     connection: Connection, place: str, *, after: tuple[str, UUID], limit: int
 ) -> Sequence[sa.RowMapping]:
     """Return the persons who live within a place, ordered by household and starting after `after`."""
@@ -95,13 +95,13 @@ def page(
     return connection.execute(query.order_by(*order).limit(limit)).mappings().all()
 
 
-def names(connection: Connection, place: str) -> Iterator[tuple[UUID, bytes]]:
+def iter_encrypted_names(connection: Connection, place: str) -> Iterator[tuple[UUID, bytes]]:
     """Yield the encrypted names of everyone who has lived or owned property within a place."""
     for person_id, name in connection.execute(_NAMES, {"place": place}):
         yield person_id, bytes(name)
 
 
-def with_number(connection: Connection, indexes: Iterable[bytes]) -> Sequence[UUID]:
+def find_by_number(connection: Connection, indexes: Iterable[bytes]) -> Sequence[UUID]:
     """Return the ids of the persons whose phone or identity number has one of these keyed hashes."""
     return connection.execute(_WITH_NUMBER, {"indexes": list(indexes)}).scalars().all()
 
@@ -111,28 +111,28 @@ def was_deleted(connection: Connection, person_id: UUID) -> bool:
     return bool(connection.scalar(_WAS_DELETED, {"person_id": person_id}))
 
 
-def community_of(connection: Connection, person_id: UUID) -> str | None:
+def find_person_community(connection: Connection, person_id: UUID) -> str | None:
     """Return the community that a person belongs to."""
     found: str | None = connection.execute(_COMMUNITY, {"person_id": person_id}).scalar_one_or_none()
     return found
 
 
-def community_of_place(connection: Connection, code: str) -> str | None:
+def find_place_community(connection: Connection, code: str) -> str | None:
     """Return the community of a place; None for the district or an unknown place."""
     found: str | None = connection.execute(_COMMUNITY_OF_PLACE, {"code": code}).scalar_one_or_none()
     return found
 
 
-def reveals(
+def list_reveals(
     connection: Connection, person_id: UUID, *, limit: int, confidential: bool
 ) -> tuple[RevealView, ...]:
     """Return a person's disclosure log, newest first; `confidential` includes confidential cases."""
-    given = {"person_id": person_id, "limit": limit, "confidential": confidential}
-    rows = connection.execute(_REVEALS, given).mappings()
+    params = {"person_id": person_id, "limit": limit, "confidential": confidential}
+    rows = connection.execute(_REVEALS, params).mappings()
     return tuple(msgspec.convert(row, RevealView) for row in rows)
 
 
-def phone_holders(
+def find_phone_holders(
     connection: Connection, phone_index: bytes, *, on: date = date.max
 ) -> dict[UUID, str | None]:
     """Return the household by person id for everyone with this phone, oldest person first.
@@ -140,5 +140,5 @@ def phone_holders(
     With `on`, former residents are included while they can still take part in a vote on that day.
     """
     indexes = [phone_index[start : start + HASH_BYTES] for start in range(0, len(phone_index), HASH_BYTES)]
-    given = {"indexes": indexes, "voted_after": on - VOTE_LASTS}
-    return {row[0]: row[1] for row in connection.execute(_HOLDERS, given)}
+    params = {"indexes": indexes, "voted_after": on - VOTE_LASTS}
+    return {row[0]: row[1] for row in connection.execute(_HOLDERS, params)}

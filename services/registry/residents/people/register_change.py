@@ -16,7 +16,7 @@ class RegisterChange(msgspec.Struct, frozen=True):
     changed_by: str = ""
 
 
-def cause_of(before: Person, after: Person) -> SignOutCause | None:
+def find_sign_out_cause(before: Person, after: Person) -> SignOutCause | None:
     """Return the reason why a change signs a person out, or None if it does not."""
     if before.died_on is None and after.died_on is not None:
         return SignOutCause.DIED

@@ -16,13 +16,13 @@ from chassis.data.table_store import TableJournal, TableStore
 from chassis.yielding import iter_yielding
 from services.registry.hooks import SIGN_OUT
 from services.registry.residents.people.correction import Correction, Earlier
-from services.registry.residents.people.facts import FACTS, decode_facts, known_facts
+from services.registry.residents.people.facts import FACTS, decode_facts, get_known_facts
 from services.registry.residents.people.identity import Register, RegisteredPerson
 from services.registry.residents.people.models import corrections, persons, residences
 from services.registry.residents.people.person import Household, Person, Residence
 from services.registry.residents.people.register_change import RegisterChange
-from services.registry.residents.people.sealed import indexes, person_of, row_of
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.sealed import compute_indexes, decrypt_person, encrypt_person
+from services.registry.residents.people.settings import get_person_settings
 
 _LIVING = sa.text(
     "SELECT person_id, household, relation, valid_from, valid_to FROM residence "
@@ -99,7 +99,7 @@ class Corrections(TableJournal[Correction], table=corrections):
     def to_row(cls, value: Correction) -> dict[str, Any]:
         """Encrypt the earlier values."""
         text = msgspec.json.encode(value.earlier).decode()
-        sealed = person_settings().vault.seal(text, _EARLIER._replace(row=value.correction_id))
+        sealed = get_person_settings().vault.seal(text, _EARLIER._replace(row=value.correction_id))
         return super().to_row(value) | {"earlier": sealed}
 
 
@@ -111,12 +111,12 @@ class PersonStore(TableStore[UUID, Person], table=persons, lock="UPDATE", upsert
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> Person:
         """Decrypt a person. Raises: UnsealableError."""
-        return person_of(row, person_settings().vault)
+        return decrypt_person(row, get_person_settings().vault)
 
     @classmethod
     def to_row(cls, value: Person) -> dict[str, Any]:
         """Encrypt a person."""
-        return row_of(value, person_settings().vault)
+        return encrypt_person(value, get_person_settings().vault)
 
 
 class ResidenceStore(Store[UUID, Residence]):
@@ -149,44 +149,44 @@ def _upsert_residences(connection: Connection, values: Sequence[Residence]) -> N
     bulk.insert(connection, residences, rows, on_conflict=_END)
 
 
-def households(connection: Connection, codes: Collection[str]) -> dict[str, Household]:
+def load_households(connection: Connection, codes: Collection[str]) -> dict[str, Household]:
     """Return the households with these codes."""
     rows = connection.execute(_HOUSEHOLDS, {"codes": [code for code in codes if "\0" not in code]})
     return {row.code: Household(*row) for row in rows}
 
 
-def persons_by_id_number(connection: Connection, numbers: Collection[bytes]) -> dict[bytes, UUID]:
+def find_by_id_number(connection: Connection, numbers: Collection[bytes]) -> dict[bytes, UUID]:
     """Return the person id for each of these keyed hashes of identity numbers."""
     rows = connection.execute(_HOLDERS, {"indexes": list(numbers)})
     return {bytes(index): person_id for index, person_id in rows}
 
 
-def register_of(connection: Connection, persons: Iterable[Person], households: Collection[str]) -> Register:
+def load_register(connection: Connection, persons: Iterable[Person], households: Collection[str]) -> Register:
     """Load the persons of these households, and those with the same numbers or phones as `persons`."""
-    vault = person_settings().vault
+    vault = get_person_settings().vault
     found = {
         index
         for person in iter_yielding(persons)
-        for each in indexes(person, vault).values()
+        for each in compute_indexes(person, vault).values()
         for index in each
     }
-    given = {"indexes": list(found), "households": [code for code in households if "\0" not in code]}
-    rows = connection.execute(_KNOWN_BY, given).mappings()
-    return Register(_registered_person_from_row(row) for row in iter_yielding(rows))
+    params = {"indexes": list(found), "households": [code for code in households if "\0" not in code]}
+    rows = connection.execute(_KNOWN_BY, params).mappings()
+    return Register(_decrypt_registered_person(row) for row in iter_yielding(rows))
 
 
-def _registered_person_from_row(row: sa.RowMapping) -> RegisteredPerson:
-    person = person_of(row, person_settings().vault)
+def _decrypt_registered_person(row: sa.RowMapping) -> RegisteredPerson:
+    person = decrypt_person(row, get_person_settings().vault)
     latest = None if row["household"] is None else msgspec.convert(dict(row), Residence)
     return RegisteredPerson(person, latest, frozenset(row["homes"]))
 
 
-def heads(connection: Connection, codes: Collection[str]) -> dict[str, UUID]:
+def find_heads(connection: Connection, codes: Collection[str]) -> dict[str, UUID]:
     """Return the person id of each household's head, by household code."""
     return {row[0]: row[1] for row in connection.execute(_HEADS, {"households": list(codes)})}
 
 
-def residences_of(connection: Connection, person_id: UUID) -> list[Residence]:
+def lock_residences(connection: Connection, person_id: UUID) -> list[Residence]:
     """Return and lock all residences of a person, newest first."""
     rows = connection.execute(_RESIDENCES, {"person_id": person_id}).mappings()
     return [msgspec.convert(dict(row), Residence) for row in rows]
@@ -197,7 +197,7 @@ def correct_residence(connection: Connection, before: Residence, after: Residenc
     connection.execute(_CORRECT_RESIDENCE, msgspec.structs.asdict(after) | {"before": before.valid_from})
 
 
-def corrections_of(
+def list_corrections(
     connection: Connection, person_id: UUID, *, limit: int
 ) -> list[tuple[sa.Row[Any], Earlier]]:
     """Return the corrections of a person with what they replaced, newest first."""
@@ -205,21 +205,21 @@ def corrections_of(
     return [(row, _open_earlier(row)) for row in rows]
 
 
-def former_facts(connection: Connection, homes: Collection[str]) -> dict[UUID, set[str]]:
+def list_former_facts(connection: Connection, homes: Collection[str]) -> dict[UUID, set[str]]:
     """Return, for the residents of these homes, which facts had a value before any correction."""
     found: dict[UUID, set[str]] = {}
     for row in connection.execute(_CORRECTIONS_AT_HOME, {"homes": list(homes)}):
         facts = decode_facts(_open_earlier(row).get(FACTS))
-        found.setdefault(row.person_id, set()).update(known_facts(facts))
+        found.setdefault(row.person_id, set()).update(get_known_facts(facts))
     return found
 
 
 def _open_earlier(row: sa.Row[Any]) -> Earlier:
-    text = person_settings().vault.open(bytes(row.earlier), _EARLIER._replace(row=row.correction_id))
+    text = get_person_settings().vault.open(bytes(row.earlier), _EARLIER._replace(row=row.correction_id))
     return msgspec.json.decode(text, type=Earlier)
 
 
-def left_on(connection: Connection, person_id: UUID) -> date | None:
+def find_move_out_date(connection: Connection, person_id: UUID) -> date | None:
     """Return when a person last moved out, or None."""
     found: date | None = connection.execute(_LEFT, {"person_id": person_id}).scalar_one()
     return found
@@ -244,8 +244,8 @@ def log_reveal(
 
     `confidential` is true if the data was revealed for a confidential case.
     """
-    given = {"person_id": person_id, "revealed_to": revealed_to, "fields": list(fields), "reason": reason}
-    connection.execute(_REVEAL, given | {"confidential": confidential or None})
+    params = {"person_id": person_id, "revealed_to": revealed_to, "fields": list(fields), "reason": reason}
+    connection.execute(_REVEAL, params | {"confidential": confidential or None})
 
 
 _REVISE = """
@@ -268,7 +268,7 @@ class RegisterChanges(Journal[RegisterChange]):
         """Queue reviews of the persons' accounts, and sign out those whose change has a cause."""
         direct.execute(self.connection, _QUEUE_REVIEWS, {"rows": msgspec.json.encode(rows).decode()})
         if signed_out := [each for each in rows if each.cause is not None]:
-            given = {"rows": msgspec.json.encode(signed_out).decode()}
+            params = {"rows": msgspec.json.encode(signed_out).decode()}
             for statement in (_SIGN_OUT, *SIGN_OUT.collect()):
-                direct.execute(self.connection, statement, given)
+                direct.execute(self.connection, statement, params)
             advance_revision(self.connection)

@@ -13,7 +13,7 @@ SEALED = ("name", "id_number", "phone", "address")
 FOUND = ("id_number", "phone")
 
 
-def row_of(person: Person, vault: Vault) -> dict[str, Any]:
+def encrypt_person(person: Person, vault: Vault) -> dict[str, Any]:
     """Convert a person to an encrypted row."""
     row: dict[str, Any] = {
         "person_id": person.person_id,
@@ -31,7 +31,7 @@ def row_of(person: Person, vault: Vault) -> dict[str, Any]:
     return row
 
 
-def person_of(row: Any, vault: Vault) -> Person:
+def decrypt_person(row: Any, vault: Vault) -> Person:
     """Convert an encrypted row to a person. Raises: UnsealableError."""
     return Person(
         person_id=row["person_id"],
@@ -48,7 +48,7 @@ def decrypt_column(sealed: bytes | None, person_id: UUID | str, column: str, vau
     return None if sealed is None else vault.open(bytes(sealed), ColumnRef(TABLE, person_id, column))
 
 
-def indexes(person: Person, vault: Vault) -> dict[str, tuple[bytes, ...]]:
+def compute_indexes(person: Person, vault: Vault) -> dict[str, tuple[bytes, ...]]:
     """Return the keyed hashes to find a person by, per column."""
     return {
         column: vault.list_person_indexes(text, column=column)

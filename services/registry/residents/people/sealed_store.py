@@ -7,7 +7,7 @@ import msgspec
 
 from chassis.crypto.sealing import ColumnRef
 from chassis.data.table_store import TableStore
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -28,11 +28,11 @@ class SealedStore(TableStore[K, V], Generic[K, V]):
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> V:
         """Decrypt a value. Raises: UnsealableError."""
-        vault = person_settings().vault
+        vault = get_person_settings().vault
         opened = {}
         for column in cls.sealed:
             sealed = row[column]
-            text = None if sealed is None else vault.open(bytes(sealed), cls._column_ref(row, column))
+            text = None if sealed is None else vault.open(bytes(sealed), cls._make_column_ref(row, column))
             opened[column] = msgspec.json.decode(text) if text and column in cls.as_json else text
         return super().from_row({**row, **opened})
 
@@ -40,18 +40,18 @@ class SealedStore(TableStore[K, V], Generic[K, V]):
     def to_row(cls, value: Any) -> dict[str, Any]:
         """Encrypt a value."""
         row = super().to_row(value)
-        vault = person_settings().vault
+        vault = get_person_settings().vault
         for column in cls.sealed:
             if row[column] is not None:
-                text = cls._padded_json(row[column]) if column in cls.as_json else row[column]
-                row[column] = vault.seal(text, cls._column_ref(row, column))
+                text = cls._encode_padded(row[column]) if column in cls.as_json else row[column]
+                row[column] = vault.seal(text, cls._make_column_ref(row, column))
         return row
 
     @classmethod
-    def _padded_json(cls, value: Any) -> str:
+    def _encode_padded(cls, value: Any) -> str:
         encoded = msgspec.json.encode(value)
         return encoded.decode() + " " * (-len(encoded) % cls.block_bytes)
 
     @classmethod
-    def _column_ref(cls, row: Mapping[str, Any], column: str) -> ColumnRef:
+    def _make_column_ref(cls, row: Mapping[str, Any], column: str) -> ColumnRef:
         return ColumnRef(cls.table.name, row[next(iter(cls.table.primary_key)).name], column)

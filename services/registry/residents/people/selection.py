@@ -14,7 +14,7 @@ from contracts.registry.views.facts import PersonFacts, Sex
 from contracts.registry.views.lists import PeopleFilter
 from services.registry.residents.people.facts import FACTS, decode_facts
 from services.registry.residents.people.sealed import decrypt_column
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
 _ID_NUMBER_LENGTH = 18
 # OFFSET 0 keeps the planner to the indexes: it would otherwise scan the whole district.
@@ -58,38 +58,38 @@ def select_people(
     `within` are the places that the caller may see, such as a community or some grids. A filter for a place
     outside them selects nobody.
     """
-    vault, day = person_settings().vault, wanted.age_on or today
-    given = {
+    vault, day = get_person_settings().vault, wanted.age_on or today
+    params = {
         "within": list(within),
         "place": wanted.place,
         "by_sex": bool(wanted.sex),
         "first_year": 0 if wanted.max_age is None else day.year - wanted.max_age - 1,
         "last_year": day.year - (wanted.min_age or 0),
     }
-    rows = connection.execute(_RESIDENTS, given).all()
+    rows = connection.execute(_RESIDENTS, params).all()
     selected = []
     for key, household, grid, birthday, sealed, id_number in iter_yielding(rows):
-        age = age_on(birthday, day)
+        age = compute_age(birthday, day)
         if age < (wanted.min_age or 0) or (wanted.max_age is not None and age > wanted.max_age):
             continue
         # Decryption needs the id as text; the standard library's conversions would cost as much again.
         person_id = msgspec.convert(key, UUID)
         facts = decode_facts(decrypt_column(sealed, key, FACTS, vault))
         if wanted.sex and facts.sex is None:
-            facts = replace(facts, sex=sex_by_number(id_number, person_id))
+            facts = replace(facts, sex=read_sex_from_number(id_number, person_id))
         if has_facts(facts, wanted):
             selected.append(SelectedPerson(person_id, household, grid, age, facts))
     return selected
 
 
-def age_on(birthday: date, day: date) -> int:
+def compute_age(birthday: date, day: date) -> int:
     """周岁: return the completed years of life; negative before the birth."""
     return day.year - birthday.year - ((day.month, day.day) < (birthday.month, birthday.day))
 
 
-def sex_by_number(sealed: bytes | None, person_id: UUID) -> Sex | None:
+def read_sex_from_number(sealed: bytes | None, person_id: UUID) -> Sex | None:
     """Return the sex that an encrypted identity number states (GB 11643-1999); other documents state none."""
-    number = decrypt_column(sealed, person_id, "id_number", person_settings().vault)
+    number = decrypt_column(sealed, person_id, "id_number", get_person_settings().vault)
     if number is None or len(number) != _ID_NUMBER_LENGTH:
         return None
     return Sex.MALE if number[-2] in "13579" else Sex.FEMALE

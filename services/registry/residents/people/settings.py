@@ -19,7 +19,7 @@ class PersonSettings(NamedTuple):
 
 
 @lru_cache(maxsize=1)
-def person_settings() -> PersonSettings:
+def get_person_settings() -> PersonSettings:
     """Return this process's settings. Raises: NoSealingKeysError."""
     settings = Settings.from_env()
     vault = Vault.parse(settings.sealing_keys, settings.index_key, settings.period_keys)

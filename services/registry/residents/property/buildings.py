@@ -24,9 +24,9 @@ from chassis.yielding import iter_yielding
 from contracts.registry.commands.facts import RemoveBuildingPremises, SaveBuildingPremises, SetVacancy
 from contracts.registry.queries.people import GetBuildingFacts
 from contracts.registry.views.facts import BuildingFacts, BuildingPremises, BuildingReceipt
-from services.registry.residents.people.authority import served_community
+from services.registry.residents.people.authority import require_served_community
 from services.registry.residents.people.models import building_records
-from services.registry.residents.people.repository import households
+from services.registry.residents.people.repository import load_households
 from services.registry.residents.people.sealed_store import SealedStore
 
 _BUILDING = sa.text(
@@ -58,17 +58,17 @@ class BuildingRecords(SealedStore[UUID, BuildingRecord], table=building_records,
     sealed = as_json = ("vacant", "premises")
 
 
-def blank_record(building: str) -> BuildingRecord:
+def make_blank_record(building: str) -> BuildingRecord:
     """Return the record of a building about which nothing is noted."""
     return BuildingRecord(
         record_id=uuid5(NAMESPACE_URL, f"urn:qiaotou:building:{building}"), building=building
     )
 
 
-def building_facts(database: Database, principal: Principal, query: GetBuildingFacts) -> BuildingFacts:
+def get_building_facts(database: Database, principal: Principal, query: GetBuildingFacts) -> BuildingFacts:
     """Return a building's empty flats and its premises. Raises: Forbidden, NotFound."""
     with database.reading() as connection:
-        blank = blank_record(_find_building(connection, principal, query.place))
+        blank = make_blank_record(_find_building(connection, principal, query.place))
         record = BuildingRecords.find(connection, [blank.record_id]).get(blank.record_id, blank)
         arrivals = connection.execute(_LAST_ARRIVALS, {"households": list(record.vacant)})
         occupied = {household for household, day in arrivals if day > record.vacant[household]}
@@ -78,13 +78,13 @@ def building_facts(database: Database, principal: Principal, query: GetBuildingF
 def set_vacancy(message: SetVacancy, uow: UnitOfWork) -> BuildingReceipt:
     """Mark a flat as empty, or remove the mark. Raises: Forbidden, NotFound."""
     building = _find_building(uow.connection, uow.principal, message.household)
-    if not households(uow.connection, [message.household]):
+    if not load_households(uow.connection, [message.household]):
         raise NotFound
     mark_flats({message.household: building}, uow, is_vacant=message.is_vacant)
     return BuildingReceipt(building=building)
 
 
-def marked_flats(connection: Connection) -> dict[str, str]:
+def list_vacant_flats(connection: Connection) -> dict[str, str]:
     """Return the building of each flat in the district that has been marked as empty."""
     records = iter_yielding(BuildingRecords.read(connection, "", {}))
     return {flat: each.building for each in records for flat in each.vacant}
@@ -100,14 +100,14 @@ def mark_flats(buildings: Mapping[str, str], uow: UnitOfWork, *, is_vacant: bool
         _save_record(replace(record, vacant=vacant), uow)
 
 
-def building_of(connection: Connection, household: str) -> str:
+def find_building(connection: Connection, household: str) -> str:
     """Return the code of a household's building."""
     return str(connection.scalar(_BUILDING_OF, {"place": household}))
 
 
 def is_vacant(connection: Connection, household: str) -> bool:
     """Return whether a flat was found empty, and nobody has moved in since."""
-    blank = blank_record(building_of(connection, household))
+    blank = make_blank_record(find_building(connection, household))
     record = BuildingRecords.find(connection, [blank.record_id]).get(blank.record_id, blank)
     arrivals = connection.execute(_LAST_ARRIVALS, {"households": [household]}).all()
     return household in record.vacant and all(day <= record.vacant[household] for _, day in arrivals)
@@ -115,9 +115,9 @@ def is_vacant(connection: Connection, household: str) -> bool:
 
 def mark_occupied(household: str, uow: UnitOfWork) -> None:
     """Remove a flat's mark as empty, if it has one."""
-    building = building_of(uow.connection, household)
+    building = find_building(uow.connection, household)
     uow.connection.execute(_LOCK, {"building": building})
-    record = uow.store(BuildingRecords).get(blank_record(building).record_id)
+    record = uow.store(BuildingRecords).get(make_blank_record(building).record_id)
     if record is not None and household in record.vacant:
         others = {code: day for code, day in record.vacant.items() if code != household}
         _save_record(replace(record, vacant=others), uow)
@@ -145,7 +145,7 @@ def remove_premises(message: RemoveBuildingPremises, uow: UnitOfWork) -> Buildin
 
 def _find_building(connection: Connection, principal: Principal, place: str) -> str:
     building: str | None = connection.scalar(
-        _BUILDING, {"place": place, "community": served_community(principal)}
+        _BUILDING, {"place": place, "community": require_served_community(principal)}
     )
     if building is None:
         raise NotFound
@@ -157,7 +157,7 @@ def _load_record(place: str, uow: UnitOfWork) -> BuildingRecord:
 
 
 def _lock_record(building: str, uow: UnitOfWork) -> BuildingRecord:
-    blank = blank_record(building)
+    blank = make_blank_record(building)
     uow.connection.execute(_LOCK, {"building": blank.building})
     return uow.store(BuildingRecords).get(blank.record_id) or blank
 
@@ -173,4 +173,4 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(SaveBuildingPremises, save_premises),
     command(RemoveBuildingPremises, remove_premises),
 )
-QUERIES = (answer(GetBuildingFacts, building_facts),)
+QUERIES = (answer(GetBuildingFacts, get_building_facts),)

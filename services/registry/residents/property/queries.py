@@ -13,12 +13,12 @@ from contracts.registry.views.people import OwnerView, UnitPage, UnitView
 from services.registry.places.organisation.place import is_code
 from services.registry.residents.people import masking
 from services.registry.residents.people.authority import may_view
-from services.registry.residents.people.reads import community_of_place
+from services.registry.residents.people.reads import find_place_community
 from services.registry.residents.people.sealed import decrypt_column
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.residents.property import repository
 
-MOST_UNITS = 100
+MAX_UNITS = 100
 
 
 def list_units(database: Database, principal: Principal, query: ListUnits) -> UnitPage:
@@ -27,27 +27,27 @@ def list_units(database: Database, principal: Principal, query: ListUnits) -> Un
     Raises: Forbidden, NotFound, Invalid, MalformedCursor.
     """
     place, cursor, limit = query.place, query.cursor, query.limit
-    if not 1 <= limit <= MOST_UNITS:
-        raise Invalid(f"1 to {MOST_UNITS}", field="limit")
+    if not 1 <= limit <= MAX_UNITS:
+        raise Invalid(f"1 to {MAX_UNITS}", field="limit")
     if cursor is not None and not is_code(cursor):
         raise MalformedCursor
     with database.reading() as connection:
-        community = community_of_place(connection, place)
+        community = find_place_community(connection, place)
         if not may_view(principal, community) or community is None:
             raise NotFound
-        rows = repository.page(connection, place, after=cursor or "", limit=limit + 1)
-        owners = repository.owners(connection, [row["unit_id"] for row in rows])
+        rows = repository.list_page(connection, place, after=cursor or "", limit=limit + 1)
+        owners = repository.list_owners(connection, [row["unit_id"] for row in rows])
     owned: dict[UUID, list[OwnerView]] = defaultdict(list)
     for row in owners:
-        owned[row["unit_id"]].append(_owner_view(row))
+        owned[row["unit_id"]].append(_build_owner_view(row))
     items = tuple(UnitView(**row, owners=tuple(owned[row["unit_id"]])) for row in rows[:limit])
     return UnitPage(items=items, next_cursor=items[-1].code if len(rows) > limit else None)
 
 
-def _owner_view(row: Any) -> OwnerView:
+def _build_owner_view(row: Any) -> OwnerView:
     organisation = row["organisation"]
-    name = organisation or masking.name(
-        decrypt_column(row["person"], row["owner_id"], "name", person_settings().vault)
+    name = organisation or masking.mask_name(
+        decrypt_column(row["person"], row["owner_id"], "name", get_person_settings().vault)
     )
     return OwnerView(
         owner_id=row["owner_id"], name=name, organisation=organisation is not None, since=row["valid_from"]

@@ -95,15 +95,15 @@ class Ownerships(Journal[Ownership]):
     def write_many(self, rows: list[Ownership]) -> None:
         """Insert new ownerships and end old ones."""
         ordered = sorted(rows, key=lambda each: each.valid_to is None)
-        given = [{**msgspec.structs.asdict(each), "owner_id": each.owner_id} for each in ordered]
-        bulk.insert(self.connection, ownerships, given, on_conflict=_END)
+        records = [{**msgspec.structs.asdict(each), "owner_id": each.owner_id} for each in ordered]
+        bulk.insert(self.connection, ownerships, records, on_conflict=_END)
 
 
-def page(connection: Connection, place: str, *, after: str, limit: int) -> Sequence[sa.RowMapping]:
+def list_page(connection: Connection, place: str, *, after: str, limit: int) -> Sequence[sa.RowMapping]:
     """Return the units within a place, ordered by code and starting after `after`."""
     return connection.execute(_PAGE, {"place": place, "after": after, "limit": limit}).mappings().all()
 
 
-def owners(connection: Connection, unit_ids: Collection[UUID]) -> Sequence[sa.RowMapping]:
+def list_owners(connection: Connection, unit_ids: Collection[UUID]) -> Sequence[sa.RowMapping]:
     """Return the present owners of these units; the names of persons are encrypted."""
     return connection.execute(_OWNERS, {"ids": list(unit_ids)}).mappings().all()

@@ -8,7 +8,7 @@ import msgspec
 
 from contracts.registry.views.people import UnitUse
 
-LARGEST_AREA = 100_000_000  # a square kilometre, in 0.01 m2
+MAX_AREA_HUNDREDTHS_M2 = 100_000_000  # a square kilometre, in 0.01 m2
 _AREA = re.compile(r"([0-9]{1,6})(?:\.([0-9]{1,2}))?")
 
 
@@ -41,20 +41,20 @@ class Ownership(msgspec.Struct, frozen=True, kw_only=True):
         return owner
 
 
-def unit_id_of(code: str) -> UUID:
+def derive_unit_id(code: str) -> UUID:
     """Return the id of a unit, which depends only on its code."""
     return uuid5(NAMESPACE_URL, f"urn:qiaotou:unit:{code}")
 
 
-def organisation_id_of(name: str) -> UUID:
+def derive_organisation_id(name: str) -> UUID:
     """Return the id of an organisation, which depends only on its name."""
     return uuid5(NAMESPACE_URL, f"urn:qiaotou:organisation:{name}")
 
 
-def area_of(text: str) -> int | None:
+def parse_area(text: str) -> int | None:
     """Parse an area in 0.01 m2: `68.25` -> 6825. Returns None if `text` is not an area."""
     found = _AREA.fullmatch(text)
     if found is None:
         return None
     area = int(found[1]) * 100 + int((found[2] or "0").ljust(2, "0"))
-    return area if 0 < area <= LARGEST_AREA else None
+    return area if 0 < area <= MAX_AREA_HUNDREDTHS_M2 else None

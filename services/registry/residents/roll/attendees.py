@@ -13,12 +13,12 @@ from contracts.registry.queries.people import FindAdults, RevealNames
 from contracts.registry.views.people import AdultResident, NamedPerson, NamedPersons, Revealable
 from services.registry import metrics
 from services.registry.residents.people import reads
-from services.registry.residents.people.authority import managed_community
+from services.registry.residents.people.authority import require_managed_community
 from services.registry.residents.people.repository import log_reveal
 from services.registry.residents.people.sealed import decrypt_column
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 
-MOST_NAMES = 500
+MAX_NAMES = 500
 REASON = "居民代表名册或会议签到"
 _ADULTS = sa.text("""
 SELECT r.person_id, r.household FROM residence r JOIN person p USING (person_id)
@@ -37,23 +37,28 @@ WHERE p.person_id = ANY(:ids) ORDER BY r.household, p.person_id
 
 
 def find_adults(database: Database, principal: Principal, query: FindAdults) -> tuple[AdultResident, ...]:
-    """Return those of some persons who are on the community's roll of adults today. Raises: Forbidden."""
-    given = {"ids": list(query.person_ids), "community": managed_community(principal)}
+    """Return which of the given persons are on the community's roll of adults today. Raises: Forbidden."""
+    params = {"ids": list(query.person_ids), "community": require_managed_community(principal)}
     with database.reading() as connection:
-        rows = connection.execute(_ADULTS, {**given, "today": local_day(cell_now(connection))})
+        rows = connection.execute(_ADULTS, {**params, "today": local_day(cell_now(connection))})
         return tuple(AdultResident(**row) for row in rows.mappings())
 
 
 def reveal_names(database: Database, context: Context, query: RevealNames) -> NamedPersons:
-    """Return the names of persons of the caller's community, and log the look. Raises: Forbidden, Invalid."""
-    principal, vault = context.required(), person_settings().vault
-    community = managed_community(principal)
-    if len(query.person_ids) > MOST_NAMES:
-        raise Invalid(f"1 to {MOST_NAMES}", field="person_ids")
-    given = {"ids": list(query.person_ids), "caller": principal.subject, "reason": REASON}
+    """Return the names of persons of the caller's community, and log the access.
+
+    Raises: Forbidden, Invalid.
+    """
+    principal, vault = context.required(), get_person_settings().vault
+    community = require_managed_community(principal)
+    if len(query.person_ids) > MAX_NAMES:
+        raise Invalid(f"1 to {MAX_NAMES}", field="person_ids")
+    params = {"ids": list(query.person_ids), "caller": principal.subject, "reason": REASON}
     with database.writing(context) as uow:
-        found = uow.connection.execute(_NAMES, given).all()
-        own = [row for row in found if reads.community_of(uow.connection, row.person_id) == community]
+        found = uow.connection.execute(_NAMES, params).all()
+        own = [
+            row for row in found if reads.find_person_community(uow.connection, row.person_id) == community
+        ]
         unlogged = [row.person_id for row in own if not row.is_logged]
         for each in unlogged:
             log_reveal(

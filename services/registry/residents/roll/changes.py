@@ -24,7 +24,7 @@ class Elector(NamedTuple):
     joined: bool
 
 
-def reason_of(elector: Elector, before: date, *, made_on: date, owners: bool) -> RollReason:
+def explain_change(elector: Elector, before: date, *, made_on: date, owners: bool) -> RollReason:
     """Return why a person is on only one of two rolls.
 
     The earlier roll was compiled on the day `made_on`, and lists the electors as of the day `before`.

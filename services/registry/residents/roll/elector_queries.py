@@ -31,17 +31,17 @@ from contracts.registry.views.people import IdKind
 from contracts.vocabulary import Name
 from services.registry.places.organisation.place import is_code
 from services.registry.residents.electors.committee import require_organiser
-from services.registry.residents.electors.electorate import Electorate, electorate_of
-from services.registry.residents.electors.looks import log_looks
+from services.registry.residents.electors.electorate import Electorate, load_electorate
+from services.registry.residents.electors.looks import log_access
 from services.registry.residents.electors.namesakes import LIVES_ELSEWHERE, NamedAdult
-from services.registry.residents.electors.repository import open_committees
-from services.registry.residents.people.homes import pattern_of
+from services.registry.residents.electors.repository import list_open_committees
+from services.registry.residents.people.homes import build_address_pattern
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore
 from services.registry.residents.roll import repository
-from services.registry.residents.roll.queries import DELETED, community_of_roll
+from services.registry.residents.roll.queries import DELETED, find_roll_community
 
-MOST_FOUND = 20
+MAX_RESULTS = 20
 _SEARCH = "查找选民 looking up an elector"
 _PUBLICATION = "选举中记录或公布姓名 naming somebody in an election"
 _SIGNING_LIST = "投票签到名册 the signing list of a ballot box"
@@ -49,19 +49,21 @@ _NUMBERS = re.compile(r"[0-9]+")
 
 
 def search_electors(database: Database, context: Context, query: SearchElectors) -> FoundElectors:
-    """Return the first electors whose name or address matches, and log the look.
+    """Return the first electors whose name or address matches, and log the access.
 
     Raises: Forbidden, NotFound.
     """
     with database.writing(context) as uow:
         electorate = _load_electorate(uow, query.community)
-        entitlements = _entitlements(uow.connection, query)
-        matches = filter(_matcher(query.q), _searchable(uow.connection, electorate, set(entitlements)))
+        entitlements = _load_entitlements(uow.connection, query)
+        matches = filter(
+            _make_matcher(query.q), _iter_searchable(uow.connection, electorate, set(entitlements))
+        )
         found = sorted(matches, key=lambda each: _rank(each, query.q))
-        shown = found[:MOST_FOUND]
+        shown = found[:MAX_RESULTS]
         ids = (each.person_id for each in shown)
-        log_looks(uow, ids, fields=("birthday", "household", "name"), reason=_SEARCH)
-    names = electorate.published_names()
+        log_access(uow, ids, fields=("birthday", "household", "name"), reason=_SEARCH)
+    names = electorate.build_published_names()
     items = tuple(
         FoundElector(
             person_id=each.person_id,
@@ -79,13 +81,16 @@ def search_electors(database: Database, context: Context, query: SearchElectors)
 def describe_electors(
     database: Database, context: Context, query: DescribeElectors
 ) -> tuple[PublishedPerson, ...]:
-    """Return those of some persons who may vote, in the order asked, and log the look. Raises: Forbidden."""
+    """Return which of the given persons may vote, in the order asked, and log the access.
+
+    Raises: Forbidden.
+    """
     with database.writing(context) as uow:
         electorate = _load_electorate(uow, query.community)
         ids = [each for each in dict.fromkeys(query.person_ids) if each in electorate.households]
         persons = PersonStore.find(uow.connection, ids)
-        log_looks(uow, persons, fields=("name",), reason=_PUBLICATION)
-    names = electorate.published_names()
+        log_access(uow, persons, fields=("name",), reason=_PUBLICATION)
+    names = electorate.build_published_names()
     return tuple(
         PublishedPerson(person_id=each, name=names[each], is_woman=_is_woman(persons[each]))
         for each in ids
@@ -98,50 +103,62 @@ def find_entitlements_at(
 ) -> tuple[tuple[UUID, ...], ...]:
     """Return the entitlements within each group of places. Raises: Forbidden, NotFound."""
     with database.reading() as connection:
-        _require_organiser(connection, principal, community_of_roll(connection, query.roll_id))
-        entries = repository.entries(connection, query.roll_id)
-        areas = [repository.places_within(connection, list(filter(is_code, each))) for each in query.groups]
+        _require_organiser(connection, principal, find_roll_community(connection, query.roll_id))
+        entries = repository.list_entries(connection, query.roll_id)
+        areas = [
+            repository.list_places_within(connection, list(filter(is_code, each))) for each in query.groups
+        ]
     return tuple(
         tuple(each.entitlement_id for each in entries if not area.isdisjoint(each.places)) for area in areas
     )
 
 
 def reveal_signing_list(database: Database, context: Context, query: RevealSigningList) -> SigningList:
-    """签到名册: return entries with full names by address, and log the look. Raises: Forbidden, NotFound."""
+    """签到名册: return entries with full names by address, and log the access.
+
+    Raises: Forbidden, NotFound.
+    """
     with database.writing(context) as uow:
-        electorate = _load_electorate(uow, community_of_roll(uow.connection, query.roll_id) or "")
-        wanted, on_roll = set(query.entitlements), repository.entries(uow.connection, query.roll_id)
+        electorate = _load_electorate(uow, find_roll_community(uow.connection, query.roll_id) or "")
+        wanted, on_roll = set(query.entitlements), repository.list_entries(uow.connection, query.roll_id)
         entries = [each for each in on_roll if each.entitlement_id in wanted]
-        names = repository.names(uow.connection, entries) | electorate.published_names()
-        addresses = repository.addresses(uow.connection, entries)
+        names = repository.load_names(uow.connection, entries) | electorate.build_published_names()
+        addresses = repository.load_addresses(uow.connection, entries)
         electors = (each for entry in entries for each in entry.electors)
-        log_looks(uow, electors, fields=("household", "name"), reason=_SIGNING_LIST)
-    lines = (_signing_line(each, names, addresses) for each in entries)
-    return SigningList(items=tuple(sorted(lines, key=lambda line: (_in_order(line.home_zh), line.names))))
+        log_access(uow, electors, fields=("household", "name"), reason=_SIGNING_LIST)
+    lines = (_build_signing_line(each, names, addresses) for each in entries)
+    return SigningList(
+        items=tuple(sorted(lines, key=lambda line: (_make_address_sort_key(line.home_zh), line.names)))
+    )
 
 
 def _require_organiser(connection: Connection, principal: Principal, community: str | None) -> None:
-    require_organiser(principal, community, open_committees(connection, community))
+    require_organiser(principal, community, list_open_committees(connection, community))
 
 
 def _load_electorate(uow: UnitOfWork, community: str) -> Electorate:
-    """Return who may vote in a community, to somebody who runs its votes. Raises: Forbidden, NotFound."""
+    """Load who may vote in a community, after checking that the caller runs its votes.
+
+    Raises: Forbidden, NotFound.
+    """
     _require_organiser(uow.connection, uow.principal, community)
     if not is_code(community):
         raise NotFound
-    return electorate_of(uow.connection, community, today=local_day(uow.now))
+    return load_electorate(uow.connection, community, today=local_day(uow.now))
 
 
-def _entitlements(connection: Connection, query: SearchElectors) -> dict[UUID, UUID]:
+def _load_entitlements(connection: Connection, query: SearchElectors) -> dict[UUID, UUID]:
     """Return each person's entitlement on the roll that is asked about. Raises: NotFound."""
     if query.roll_id is None:
         return {}
-    if community_of_roll(connection, query.roll_id) != query.community:
+    if find_roll_community(connection, query.roll_id) != query.community:
         raise NotFound
-    return repository.entitlements_by_person(connection, query.roll_id)
+    return repository.load_entitlements(connection, query.roll_id)
 
 
-def _searchable(connection: Connection, electorate: Electorate, on_roll: set[UUID]) -> Iterator[NamedAdult]:
+def _iter_searchable(
+    connection: Connection, electorate: Electorate, on_roll: set[UUID]
+) -> Iterator[NamedAdult]:
     """Yield those who may vote, and the others on the roll: owners, and people who have moved since."""
     yield from (
         each for key, each in electorate.adults.items() if key in electorate.households or key in on_roll
@@ -150,26 +167,26 @@ def _searchable(connection: Connection, electorate: Electorate, on_roll: set[UUI
         yield NamedAdult(each.person_id, each.name, each.birthday, "", "", "")
 
 
-def _matcher(text: str) -> Callable[[NamedAdult], bool]:
-    """Return a test for a part of a name, of an address, or of a name and then an address."""
+def _make_matcher(text: str) -> Callable[[NamedAdult], bool]:
+    """Return a predicate that matches part of a name, part of an address, or a name and then an address."""
     try:
-        search = re.compile(pattern_of(text), re.IGNORECASE).search
+        search = re.compile(build_address_pattern(text), re.IGNORECASE).search
     except Invalid:
         return lambda _: False
     return lambda each: any(search(f"{each.name} {home}") for home in (each.home_zh, each.home_en))
 
 
 def _rank(adult: NamedAdult, text: str) -> tuple[object, ...]:
-    return adult.name != text.strip(), _in_order(adult.home_zh), adult.birthday, adult.person_id
+    return adult.name != text.strip(), _make_address_sort_key(adult.home_zh), adult.birthday, adult.person_id
 
 
-def _in_order(address: str) -> tuple[bool, str]:
+def _make_address_sort_key(address: str) -> tuple[bool, str]:
     """Return a key that puts building 2 before building 10, and those who live elsewhere last."""
     return address in {"", LIVES_ELSEWHERE.zh}, _NUMBERS.sub(lambda number: number[0].zfill(8), address)
 
 
 def _is_woman(person: Person) -> bool | None:
-    """Return the sex on record, else that of the identity number, whose 17th digit is even for a woman."""
+    """Return whether a person is a woman, by the record or else by the identity number's even 17th digit."""
     if person.facts.sex is not None:
         return person.facts.sex is Sex.FEMALE
     if person.id_number is None or person.id_kind is not IdKind.IDENTITY_CARD:
@@ -177,7 +194,7 @@ def _is_woman(person: Person) -> bool | None:
     return person.id_number[-2] in "02468"
 
 
-def _signing_line(
+def _build_signing_line(
     entry: repository.StoredRollEntry, names: dict[UUID, str], addresses: dict[str, Name]
 ) -> SigningLine:
     homes = [addresses[each] for each in entry.places]

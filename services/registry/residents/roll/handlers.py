@@ -7,7 +7,7 @@ from chassis.processing.events import EventRoute, on
 from contracts.governance.events import RollRequested
 from contracts.vocabulary import RollKind
 from services.registry import metrics
-from services.registry.residents.electors.electorate import electorate_in
+from services.registry.residents.electors.electorate import load_election_electorate
 from services.registry.residents.electors.repository import count_rulings, lock_rolls
 from services.registry.residents.roll import repository
 from services.registry.residents.roll.repository import (
@@ -19,16 +19,16 @@ from services.registry.residents.roll.repository import (
 )
 from services.registry.residents.roll.roll import (
     Line,
-    adults,
-    households,
-    of_election,
-    owners,
+    compile_adults,
+    compile_election,
+    compile_households,
+    compile_owners,
     split_into_chunks,
     summarise,
 )
 
 
-def roll_requested(event: RollRequested, uow: UnitOfWork) -> None:
+def compile_roll(event: RollRequested, uow: UnitOfWork) -> None:
     """名册: compile the requested roll from the current register, and publish it.
 
     People who move afterwards do not change the roll.
@@ -47,7 +47,7 @@ def roll_requested(event: RollRequested, uow: UnitOfWork) -> None:
     for person_id in {elector for entry in entries for elector in entry.electors}:
         uow.store(Electors).append(RollMembership(person_id, roll.roll_id))
     for line in lines:
-        uow.store(RollEntries).append(StoredRollEntry.of(roll.roll_id, line))
+        uow.store(RollEntries).append(StoredRollEntry.from_line(roll.roll_id, line))
     subject = str(roll.roll_id)
     for chunk in split_into_chunks(roll, entries):
         uow.outbox.event(chunk, subject=subject, sequence=chunk.chunk, ordering_key=subject)
@@ -57,16 +57,18 @@ def roll_requested(event: RollRequested, uow: UnitOfWork) -> None:
 def _compile_lines(event: RollRequested, uow: UnitOfWork) -> list[Line]:
     # The ids are random: ids derived from a person or a time would reveal who is behind an entry.
     if event.kind is RollKind.OWNERS:
-        return owners(repository.shares(uow.connection, event.place, event.places, as_of=event.as_of), uuid4)
+        return compile_owners(
+            repository.list_shares(uow.connection, event.place, event.places, as_of=event.as_of), uuid4
+        )
     if event.election_id:
-        electorate = electorate_in(uow.connection, event.election_id, event.place, day=event.as_of)
-        return of_election(event, electorate.households, uuid4)
-    found = repository.adults(uow.connection, event.place, event.places, as_of=event.as_of)
+        electorate = load_election_electorate(uow.connection, event.election_id, event.place, day=event.as_of)
+        return compile_election(event, electorate.households, uuid4)
+    found = repository.list_adults(uow.connection, event.place, event.places, as_of=event.as_of)
     if event.kind is RollKind.REPRESENTATIVES:
-        return of_election(event, {each.person_id: each.household for each in found}, uuid4)
-    return adults(found, uuid4) if event.kind is RollKind.ADULTS else households(found, uuid4)
+        return compile_election(event, {each.person_id: each.household for each in found}, uuid4)
+    return compile_adults(found, uuid4) if event.kind is RollKind.ADULTS else compile_households(found, uuid4)
 
 
 EVENTS: tuple[EventRoute, ...] = (
-    on(RollRequested, roll_requested, loads=((RollStore, lambda event: event.roll_id),)),
+    on(RollRequested, compile_roll, loads=((RollStore, lambda event: event.roll_id),)),
 )

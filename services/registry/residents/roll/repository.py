@@ -23,7 +23,7 @@ from services.registry.places.organisation.repository import select_places_withi
 from services.registry.residents.electors.namesakes import LIVES_ELSEWHERE
 from services.registry.residents.people import models
 from services.registry.residents.people.sealed import decrypt_column
-from services.registry.residents.people.settings import person_settings
+from services.registry.residents.people.settings import get_person_settings
 from services.registry.residents.property.repository import ownerships, units
 from services.registry.residents.roll.changes import Elector
 from services.registry.residents.roll.roll import Adult, Line, Roll, Share
@@ -127,7 +127,7 @@ class StoredRollEntry(msgspec.Struct, frozen=True, kw_only=True):
     area_hundredths_m2: int
 
     @classmethod
-    def of(cls, roll_id: UUID, line: Line) -> "StoredRollEntry":
+    def from_line(cls, roll_id: UUID, line: Line) -> "StoredRollEntry":
         """Convert a line of a roll to its stored form."""
         return cls(
             roll_id=roll_id,
@@ -163,23 +163,23 @@ def find_comparison(connection: Connection, roll_id: UUID) -> RollComparison | N
     return None if row is None else RollComparison(*row)
 
 
-def changed_electors(connection: Connection, roll_id: UUID, before: UUID) -> list[Elector]:
+def list_changed_electors(connection: Connection, roll_id: UUID, before: UUID) -> list[Elector]:
     """Return the persons who are on only one of two rolls, those who joined first."""
-    given = {"roll_id": str(roll_id), "roll_ids": [roll_id, before]}
-    vault = person_settings().vault
+    params = {"roll_id": str(roll_id), "roll_ids": [roll_id, before]}
+    vault = get_person_settings().vault
     return [
         Elector(row[0], decrypt_column(row[1], row[0], "name", vault), *row[2:])
-        for row in connection.execute(_CHANGED, given)
+        for row in connection.execute(_CHANGED, params)
     ]
 
 
-def place_of(connection: Connection, roll_id: UUID) -> str | None:
+def find_place(connection: Connection, roll_id: UUID) -> str | None:
     """Return the place of a roll, None if there is no such roll."""
     found: str | None = connection.scalar(_PLACE, {"roll_id": roll_id})
     return found
 
 
-def entries_page(
+def list_page(
     connection: Connection,
     roll_id: UUID,
     *,
@@ -200,7 +200,7 @@ def entries_page(
     return RollEntries.fetch(connection, query.order_by(*order).limit(limit))
 
 
-def entries(connection: Connection, roll_id: UUID) -> list[StoredRollEntry]:
+def list_entries(connection: Connection, roll_id: UUID) -> list[StoredRollEntry]:
     """Return all entries of a roll, for the caller to filter.
 
     The planner takes a new roll for a small one, and a join with thousands of ids or places takes seconds.
@@ -208,17 +208,17 @@ def entries(connection: Connection, roll_id: UUID) -> list[StoredRollEntry]:
     return RollEntries.read(connection, "WHERE roll_id = %(id)s ORDER BY entitlement_id", {"id": roll_id})
 
 
-def places_within(connection: Connection, places: list[str]) -> set[str]:
+def list_places_within(connection: Connection, places: list[str]) -> set[str]:
     """Return the codes of these places and of all places within them."""
     return set(connection.scalars(sa.select(select_places_within(places))))
 
 
-def entitlements_by_person(connection: Connection, roll_id: UUID) -> dict[UUID, UUID]:
+def load_entitlements(connection: Connection, roll_id: UUID) -> dict[UUID, UUID]:
     """Return an entitlement of each person on a roll; only an owner can have several."""
     return {row[0]: row[1] for row in connection.execute(_BY_PERSON, {"roll_id": roll_id})}
 
 
-def addresses(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[str, Name]:
+def load_addresses(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[str, Name]:
     """Return the addresses of the entries' places by code."""
     rows = connection.execute(_ADDRESSES, {"codes": list({each for entry in found for each in entry.places})})
     return {
@@ -227,9 +227,9 @@ def addresses(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[
     }
 
 
-def names(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[UUID, str]:
+def load_names(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[UUID, str]:
     """Return the full names of persons and organisations by id."""
-    listed, vault = list(found), person_settings().vault
+    listed, vault = list(found), get_person_settings().vault
     person_ids = [each for entry in listed for each in entry.electors]
     others = [each for entry in listed for each in entry.organisations]
     persons = connection.execute(_PERSONS, {"ids": person_ids})
@@ -238,12 +238,14 @@ def names(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[UUID
     }
 
 
-def unlogged(connection: Connection, people: list[UUID], *, caller: str, reason: str) -> Sequence[UUID]:
-    """Return those of some persons whom the caller has not looked at for this reason within a day."""
+def filter_unlogged(
+    connection: Connection, people: list[UUID], *, caller: str, reason: str
+) -> Sequence[UUID]:
+    """Return the persons for whom no access by this caller, for this reason, was logged in the last day."""
     return connection.scalars(_UNLOGGED, {"ids": people, "caller": caller, "reason": reason}).all()
 
 
-def adults(connection: Connection, place: str, parts: Sequence[str] = (), *, as_of: date) -> list[Adult]:
+def list_adults(connection: Connection, place: str, parts: Sequence[str] = (), *, as_of: date) -> list[Adult]:
     """Return the adults who lived within a place, or within these `parts` of it, on a day."""
     chosen, residence, person = _select_chosen_places(place, parts), models.residences.c, models.persons.c
     query = sa.select(residence.household, residence.person_id).where(
@@ -255,7 +257,7 @@ def adults(connection: Connection, place: str, parts: Sequence[str] = (), *, as_
     return [Adult(*row) for row in connection.execute(query)]
 
 
-def shares(connection: Connection, place: str, parts: Sequence[str] = (), *, as_of: date) -> list[Share]:
+def list_shares(connection: Connection, place: str, parts: Sequence[str] = (), *, as_of: date) -> list[Share]:
     """Return the ownerships within a place or these `parts` of it on a day, excluding parking spaces."""
     chosen, unit, ownership = _select_chosen_places(place, parts), units.c, ownerships.c
     query = sa.select(

@@ -60,16 +60,16 @@ class Share(NamedTuple):
     person_id: UUID | None
 
 
-def adults(found: Iterable[Adult], new_id: NewId) -> list[Line]:
-    """成年居民: one entry per person."""
+def compile_adults(found: Iterable[Adult], new_id: NewId) -> list[Line]:
+    """成年居民: compile one entry per person."""
     return [
         Line(RollEntry(entitlement_id=new_id(), electors=(each.person_id,)), (each.household,))
         for each in found
     ]
 
 
-def households(found: Iterable[Adult], new_id: NewId) -> list[Line]:
-    """户: one entry per household, which any of its adults may use."""
+def compile_households(found: Iterable[Adult], new_id: NewId) -> list[Line]:
+    """户: compile one entry per household, which any of its adults may use."""
     homes: dict[str, list[UUID]] = defaultdict(list)
     for each in found:
         homes[each.household].append(each.person_id)
@@ -79,21 +79,21 @@ def households(found: Iterable[Adult], new_id: NewId) -> list[Line]:
     ]
 
 
-def of_election(request: RollRequested, homes: Mapping[UUID, str | None], new_id: NewId) -> list[Line]:
-    """选民名单: the entries of those who may vote, given with their homes.
+def compile_election(request: RollRequested, homes: Mapping[UUID, str | None], new_id: NewId) -> list[Line]:
+    """选民名单: compile the entries of an election from the electors and their homes.
 
-    Whoever lives elsewhere has an entry of their own in every form, whose place is the community.
+    An elector who lives elsewhere always gets an entry of their own, whose place is the community.
     """
     if request.kind is RollKind.REPRESENTATIVES:
         homes = {each: homes[each] for each in request.representatives or () if each in homes}
     residents = [Adult(home, person_id) for person_id, home in homes.items() if home is not None]
     added = [Adult(request.place, person_id) for person_id, home in homes.items() if home is None]
-    entries_of = households if request.kind is RollKind.HOUSEHOLDS else adults
-    return entries_of(residents, new_id) + adults(added, new_id)
+    entries_of = compile_households if request.kind is RollKind.HOUSEHOLDS else compile_adults
+    return entries_of(residents, new_id) + compile_adults(added, new_id)
 
 
-def owners(found: Iterable[Share], new_id: NewId) -> list[Line]:
-    """业主: one entry per set of owners, with the total area of the units that they own together.
+def compile_owners(found: Iterable[Share], new_id: NewId) -> list[Line]:
+    """业主: compile one entry per set of owners, with the total area of the units that they own together.
 
     An organisation has no account: its entry counts, and it votes on paper. Source: Civil Code art. 278; the
     Supreme People's Court's interpretation, articles 8 and 9.

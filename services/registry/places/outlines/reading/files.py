@@ -8,12 +8,12 @@ from pathlib import PurePosixPath
 
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.outlines.formats import SHAPEFILE, ZIP, is_geojson, is_kml
-from services.registry.places.outlines.reading.geojson import geojson_layer
-from services.registry.places.outlines.reading.kml import kml_layer
+from services.registry.places.outlines.reading.geojson import read_geojson
+from services.registry.places.outlines.reading.kml import read_kml
 from services.registry.places.outlines.reading.layer import Layer, check_count
-from services.registry.places.outlines.reading.shapes import shapefile_layer
+from services.registry.places.outlines.reading.shapes import read_shapefile
 
-_LARGEST_UNPACKED, _MOST_FILES = 20 * 1024 * 1024, 1_000
+_MAX_UNPACKED_BYTES, _MAX_FILES = 20 * 1024 * 1024, 1_000
 _READ = (".shp", ".shx", ".dbf", ".prj", ".kml", ".geojson", ".json")
 _ENTRY = b"PK\x01\x02"
 _ENCRYPTED, _NAMED_IN_UTF8 = 0x1, 0x800
@@ -21,9 +21,11 @@ _ENCRYPTED, _NAMED_IN_UTF8 = 0x1, 0x800
 _METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
 
 
-def layers_of(content: bytes) -> list[Layer]:
+def read_layers(content: bytes) -> list[Layer]:
     """Return the layers with their areas; points and lines are left out. Raises: ReferenceDataError."""
-    found = list(_layers_among(_unpack(content))) if content.startswith(ZIP) else [_layer_of(content)]
+    found = (
+        list(_read_unpacked_layers(_unpack(content))) if content.startswith(ZIP) else [_read_layer(content)]
+    )
     check_count(sum(len(layer.features) for layer in found))
     areas = [layer._replace(features=[each for each in layer.features if each.polygons]) for layer in found]
     if not any(layer.features for layer in areas):
@@ -31,25 +33,25 @@ def layers_of(content: bytes) -> list[Layer]:
     return [layer for layer in areas if layer.features]
 
 
-def _layer_of(content: bytes) -> Layer:
+def _read_layer(content: bytes) -> Layer:
     if is_geojson(content):
-        return geojson_layer(content)
+        return read_geojson(content)
     if is_kml(content):
-        return kml_layer(content)
+        return read_kml(content)
     if content.startswith(SHAPEFILE):
         raise ReferenceDataError("the file", "part_missing")
     raise ReferenceDataError("the file", "no_map_file")
 
 
-def _layers_among(files: Mapping[PurePosixPath, bytes]) -> Iterator[Layer]:
+def _read_unpacked_layers(files: Mapping[PurePosixPath, bytes]) -> Iterator[Layer]:
     for path, content in files.items():
         if path.suffix == ".shp":
             shx, dbf, prj = (files.get(path.with_suffix(each)) for each in (".shx", ".dbf", ".prj"))
             if dbf is None:
                 raise ReferenceDataError(path.name, "part_missing")
-            layer = shapefile_layer(path.name, shp=content, shx=shx, dbf=dbf, prj=prj or b"")
+            layer = read_shapefile(path.name, shp=content, shx=shx, dbf=dbf, prj=prj or b"")
         elif path.suffix in (".kml", ".geojson") or (path.suffix == ".json" and b'"Feature' in content):
-            layer = _layer_of(content)
+            layer = _read_layer(content)
         else:
             continue
         above = (path.stem, *reversed(path.parent.parts))
@@ -58,11 +60,11 @@ def _layers_among(files: Mapping[PurePosixPath, bytes]) -> Iterator[Layer]:
 
 
 def _unpack(content: bytes) -> dict[PurePosixPath, bytes]:
-    if content.count(_ENTRY) > _MOST_FILES:
-        raise ReferenceDataError("the file", "too_many_files", most=_MOST_FILES)
+    if content.count(_ENTRY) > _MAX_FILES:
+        raise ReferenceDataError("the file", "too_many_files", most=_MAX_FILES)
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as packed:
-            entries = {path: each for each in packed.infolist() if _is_read(path := _path_of(each))}
+            entries = {path: each for each in packed.infolist() if _is_supported(path := _decode_path(each))}
             _check_entries(entries.values())
             return {path: packed.open(each).read(each.file_size) for path, each in entries.items()}
     except ReferenceDataError:
@@ -72,17 +74,17 @@ def _unpack(content: bytes) -> dict[PurePosixPath, bytes]:
 
 
 def _check_entries(entries: Collection[zipfile.ZipInfo]) -> None:
-    if sum(each.file_size for each in entries) > _LARGEST_UNPACKED:
-        raise ReferenceDataError("the file", "too_large_unpacked", most_mb=_LARGEST_UNPACKED >> 20)
+    if sum(each.file_size for each in entries) > _MAX_UNPACKED_BYTES:
+        raise ReferenceDataError("the file", "too_large_unpacked", most_mb=_MAX_UNPACKED_BYTES >> 20)
     if any(each.flag_bits & _ENCRYPTED or each.compress_type not in _METHODS for each in entries):
         raise ReferenceDataError("the file", "no_zip")
 
 
-def _is_read(path: PurePosixPath) -> bool:
+def _is_supported(path: PurePosixPath) -> bool:
     return path.suffix in _READ and "__macosx" not in path.parts and not path.name.startswith(".")
 
 
-def _path_of(entry: zipfile.ZipInfo) -> PurePosixPath:
+def _decode_path(entry: zipfile.ZipInfo) -> PurePosixPath:
     """Return a file's path in lower case; Windows writes it in GBK, and macOS in UTF-8 without saying so."""
     name = entry.orig_filename
     if not entry.flag_bits & _NAMED_IN_UTF8:

@@ -12,9 +12,9 @@ from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.outlines.reading.layer import (
     Feature,
     Layer,
-    attributes_of,
     check_count,
-    text_of,
+    decode_text,
+    filter_attributes,
 )
 
 # GeoJSON of 2008 has `urn:ogc:def:crs:EPSG::4526`, `EPSG:4526` or `{"type": "EPSG", … "code": 4526}`.
@@ -76,26 +76,26 @@ class _Collection(msgspec.Struct, tag_field="type", tag="FeatureCollection"):
     crs: object = None
 
 
-def geojson_layer(content: bytes) -> Layer:
+def read_geojson(content: bytes) -> Layer:
     """Return the features of a file. Raises: ReferenceDataError."""
     try:
-        document = depth_checked(text_of(content))
+        document = depth_checked(decode_text(content))
         read: _Collection | _Feature = msgspec.json.Decoder(_Collection | _Feature).decode(document)
         stated = _EPSG.search(str(read.crs))
     except NestingError as error:
         raise ReferenceDataError("the file", "too_deep") from error
     except msgspec.MsgspecError as error:
         raise ReferenceDataError("the file", "no_geojson", cause=str(error)) from error
-    given = read.features if isinstance(read, _Collection) else [read]
-    check_count(len(given))
+    parsed_features = read.features if isinstance(read, _Collection) else [read]
+    check_count(len(parsed_features))
     features = [
-        Feature(number, attributes_of((each.properties or {}).items()), _polygons_of(each.geometry))
-        for number, each in enumerate(given, start=1)
+        Feature(number, filter_attributes((each.properties or {}).items()), _collect_polygons(each.geometry))
+        for number, each in enumerate(parsed_features, start=1)
     ]
     return Layer(features, f"EPSG:{stated[1]}" if stated else "")
 
 
-def _polygons_of(geometry: _Geometry | None) -> list[_Polygon]:
+def _collect_polygons(geometry: _Geometry | None) -> list[_Polygon]:
     found: list[_Polygon] = []
     waiting = deque([geometry])
     while waiting:

@@ -14,9 +14,9 @@ from services.registry.places.outlines.reading.layer import (
     Feature,
     GivenPolygon,
     Layer,
-    attributes_of,
     check_count,
-    text_of,
+    decode_text,
+    filter_attributes,
 )
 
 _DEEPEST = 50
@@ -24,14 +24,14 @@ _DEEPEST = 50
 _ROW = re.compile(r"<t[dh][^<>]*>([^<>]*)</t[dh]>\s*<td[^<>]*>([^<>]*)</td>", re.IGNORECASE)
 
 
-def kml_layer(content: bytes) -> Layer:
+def read_kml(content: bytes) -> Layer:
     """Return the placemarks of a file. Raises: ReferenceDataError."""
     try:
-        placemarks = list(_placemarks_in(_parse(text_of(content)), ()))
+        placemarks = list(_iter_placemarks(_parse(decode_text(content)), ()))
         check_count(len(placemarks))
         return Layer(
             [
-                Feature(number, _attributes_of(each), _polygons_of(each), folders)
+                Feature(number, _read_attributes(each), _read_polygons(each), folders)
                 for number, (each, folders) in enumerate(placemarks, start=1)
             ]
         )
@@ -42,7 +42,7 @@ def kml_layer(content: bytes) -> Layer:
 
 
 def _parse(text: str) -> Element:
-    """Return the root, with the namespaces taken from all tags."""
+    """Parse KML and return its root element, with the namespaces removed from all tags."""
     depth, element = 0, Element("kml")
     for event, element in iterparse(io.StringIO(text.lstrip()), events=("start", "end")):
         depth += 1 if event == "start" else -1
@@ -52,33 +52,33 @@ def _parse(text: str) -> Element:
     return element
 
 
-def _placemarks_in(folder: Element, above: tuple[str, ...]) -> Iterator[tuple[Element, tuple[str, ...]]]:
+def _iter_placemarks(folder: Element, above: tuple[str, ...]) -> Iterator[tuple[Element, tuple[str, ...]]]:
     folders = (folder.findtext("name", ""), *above)
     for each in folder:
         if each.tag == "Placemark":
             yield each, folders
         elif each.tag in ("Document", "Folder"):
-            yield from _placemarks_in(each, folders)
+            yield from _iter_placemarks(each, folders)
 
 
-def _attributes_of(placemark: Element) -> dict[str, str]:
-    data = attributes_of(_data_of(placemark))
-    named = attributes_of([("placemark", placemark.findtext("name"))])
+def _read_attributes(placemark: Element) -> dict[str, str]:
+    data = filter_attributes(_iter_data(placemark))
+    named = filter_attributes([("placemark", placemark.findtext("name"))])
     # Map programs name a placemark after any of its attributes, whose own name says more.
     return data | {key: name for key, name in named.items() if name not in data.values()}
 
 
-def _data_of(placemark: Element) -> Iterator[tuple[str, str | None]]:
+def _iter_data(placemark: Element) -> Iterator[tuple[str, str | None]]:
     for name, value in _ROW.findall(placemark.findtext("description", "")):
         yield html.unescape(name), html.unescape(value).replace("<Null>", "").replace("<空>", "")
     yield from ((each.get("name", ""), each.text) for each in placemark.iter("SimpleData"))
     yield from ((each.get("name", ""), each.findtext("value")) for each in placemark.iter("Data"))
 
 
-def _polygons_of(placemark: Element) -> list[GivenPolygon]:
+def _read_polygons(placemark: Element) -> list[GivenPolygon]:
     return [
         [
-            _ring_of(each.text or "")
+            _parse_ring(each.text or "")
             for side in ("outerBoundaryIs", "innerBoundaryIs")
             for each in polygon.iterfind(f"{side}/LinearRing/coordinates")
         ]
@@ -86,6 +86,6 @@ def _polygons_of(placemark: Element) -> list[GivenPolygon]:
     ]
 
 
-def _ring_of(text: str) -> list[tuple[float, float]]:
+def _parse_ring(text: str) -> list[tuple[float, float]]:
     positions = (each.split(",") for each in ",".join(map(str.strip, text.split(","))).split())
     return [(float(x), float(y)) for x, y, *_ in positions]

@@ -8,8 +8,8 @@ from chassis.tables.errors import InvalidFile
 from chassis.tables.text_file import decode
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableTableError
 
-MOST_FEATURES = 5_000
-_MOST_ATTRIBUTES, _LONGEST = 100, 120
+MAX_FEATURES = 5_000
+_MAX_ATTRIBUTES, _MAX_VALUE_LENGTH = 100, 120
 
 # Rings, of which one within another is a hole. A position may have a height, which no map shows.
 GivenPolygon = Sequence[Sequence[Sequence[float]]]
@@ -32,23 +32,23 @@ class Layer(NamedTuple):
     name: str = ""
 
 
-def attributes_of(given: Iterable[tuple[str, object]]) -> dict[str, str]:
+def filter_attributes(attributes: Iterable[tuple[str, object]]) -> dict[str, str]:
     """Return the attributes that could be a name or a code, by their names in lower case."""
     texts = (
         (compact(name).lower(), compact(str(value).removesuffix(".0")))
-        for name, value in given
+        for name, value in attributes
         if isinstance(value, str | int | float)
     )
-    return dict([each for each in texts if 0 < len(each[1]) <= _LONGEST][:_MOST_ATTRIBUTES])
+    return dict([each for each in texts if 0 < len(each[1]) <= _MAX_VALUE_LENGTH][:_MAX_ATTRIBUTES])
 
 
 def check_count(features: int) -> None:
     """Check that a file has no more features than a district has places. Raises: ReferenceDataError."""
-    if features > MOST_FEATURES:
-        raise ReferenceDataError("the file", "too_many_features", most=MOST_FEATURES)
+    if features > MAX_FEATURES:
+        raise ReferenceDataError("the file", "too_many_features", most=MAX_FEATURES)
 
 
-def text_of(content: bytes) -> str:
+def decode_text(content: bytes) -> str:
     """Decode a file in any common encoding. Raises: UnreadableTableError."""
     try:
         return decode(content)

@@ -28,7 +28,7 @@ _LIKE_A_GRID = re.compile(r".*(第.+|[0-9一二三四五六七八九十]号?)网
 
 
 class Match(NamedTuple):
-    """What a feature calls itself, and its place or why it has none."""
+    """A feature's label, and the place that it matches or the reason why it matches none."""
 
     label: str
     place: Place | None = None
@@ -41,11 +41,13 @@ class Matcher:
     def __init__(self, places: Sequence[Place], features: Iterable[Feature]) -> None:
         names = PlaceNames(places)
         self._by_code = {each.code.lower(): each for each in places}
-        self._communities, self._grids = cache(names.communities), cache(names.grids)
+        self._communities, self._grids = cache(names.find_communities), cache(names.find_grids)
         communities, grids = defaultdict[str, set[str]](set), set[str]()
         for feature in features:
-            above = next((each.code for each in self._named_above(feature, feature.attributes)), None)
-            for key, value in _words_of(feature).items():
+            above = next(
+                (each.code for each in self._find_named_communities(feature, feature.attributes)), None
+            )
+            for key, value in _get_text_attributes(feature).items():
                 if self._communities(value):
                     communities[key].add(value)
                 elif _LIKE_A_GRID.fullmatch(value) or self._grids(value, community=above):
@@ -58,55 +60,59 @@ class Matcher:
 
     def match(self, feature: Feature) -> Match:
         """Return the place of a feature: a grid if it names one, even an unknown one, or else a community."""
-        coded = self._coded(feature)
+        coded = self._find_by_code(feature)
         if coded is not None:
             return Match(coded.name_zh, coded)
-        stated = _values(feature, _COMMUNITY_NAME)[:1]
-        above = self._communities(stated[0]) if stated else self._named_above(feature, self._of_communities)
-        labels = self._grid_labels(feature, is_community=bool(above or stated))
+        stated = _get_values(feature, _COMMUNITY_NAME)[:1]
+        above = (
+            self._communities(stated[0])
+            if stated
+            else self._find_named_communities(feature, self._of_communities)
+        )
+        labels = self._list_grid_labels(feature, is_community=bool(above or stated))
         if not labels:
-            words = [*stated, *_values(feature, _OWN_NAME), *_values(feature, _OWN_CODE)]
-            label = next(iter(words or _words_of(feature).values()), "")
-            return _match_among(above, label)
+            words = [*stated, *_get_values(feature, _OWN_NAME), *_get_values(feature, _OWN_CODE)]
+            label = next(iter(words or _get_text_attributes(feature).values()), "")
+            return _choose_match(above, label)
         if not (stated or above):
             above = next(filter(None, map(self._communities, feature.folders)), [])
         within = [each.code for each in above] if stated or above else [None]
         found = ([grid for each in within for grid in self._grids(label, community=each)] for label in labels)
         community = next(iter(stated or [each.name_zh for each in above]), "")
         label = labels[0] if labels[0].startswith(community) else f"{community} {labels[0]}"
-        return _match_among(next(filter(None, found), []), label)
+        return _choose_match(next(filter(None, found), []), label)
 
-    def _coded(self, feature: Feature) -> Place | None:
-        """Return the grid whose code a feature has, or else the community whose code it has as its own."""
-        own = _values(feature, _OWN_CODE)
-        for value in (*own, *_words_of(feature).values()):
+    def _find_by_code(self, feature: Feature) -> Place | None:
+        """Find a grid by a code in any attribute, or a community by the feature's own code."""
+        own = _get_values(feature, _OWN_CODE)
+        for value in (*own, *_get_text_attributes(feature).values()):
             place = self._by_code.get(value.lower())
             if place is not None and (place.tier is Tier.GRID or value in own):
                 return place
         return None
 
-    def _named_above(self, feature: Feature, keys: Iterable[str]) -> list[Place]:
-        words = _words_of(feature)
+    def _find_named_communities(self, feature: Feature, keys: Iterable[str]) -> list[Place]:
+        words = _get_text_attributes(feature)
         named = (self._communities(words[key]) for key in keys if key in words)
         return next(filter(None, named), [])
 
-    def _grid_labels(self, feature: Feature, *, is_community: bool) -> list[str]:
+    def _list_grid_labels(self, feature: Feature, *, is_community: bool) -> list[str]:
         """Return what could be the name of a feature's grid, the likeliest first."""
         others = [
             value
-            for key, value in _words_of(feature).items()
+            for key, value in _get_text_attributes(feature).items()
             if (key in self._of_grids or (is_community and _OWN_NAME.fullmatch(key)))
             and not self._communities(value)
-            and value not in _values(feature, _COMMUNITY_NAME)
+            and value not in _get_values(feature, _COMMUNITY_NAME)
         ]
         if not is_community and any(map(self._communities, feature.folders)):
-            others += _values(feature, _OWN_NAME)
-        named = [*_values(feature, _GRID_NAME), *others]
+            others += _get_values(feature, _OWN_NAME)
+        named = [*_get_values(feature, _GRID_NAME), *others]
         # An unknown name is not made up for by a number, which may count something else.
-        return named or [each for each in _values(feature, _GRID_NUMBER) if each != "0"]
+        return named or [each for each in _get_values(feature, _GRID_NUMBER) if each != "0"]
 
 
-def _words_of(feature: Feature) -> dict[str, str]:
+def _get_text_attributes(feature: Feature) -> dict[str, str]:
     """Return the attributes that may name a place; a mere number, such as `OBJECTID`, does not."""
     return {
         key: value
@@ -115,11 +121,11 @@ def _words_of(feature: Feature) -> dict[str, str]:
     }
 
 
-def _values(feature: Feature, called: re.Pattern[str]) -> list[str]:
+def _get_values(feature: Feature, called: re.Pattern[str]) -> list[str]:
     return [value for key, value in feature.attributes.items() if called.fullmatch(key)]
 
 
-def _match_among(found: Sequence[Place], label: str) -> Match:
+def _choose_match(found: Sequence[Place], label: str) -> Match:
     if len(found) == 1:
         return Match(label, found[0])
     if found:

@@ -8,7 +8,7 @@ from pyproj import CRS
 
 from contracts.registry.views.outlines import MeridianChoice, Position, PreviewedOutline
 from services.registry.places.organisation.errors import ReferenceDataError
-from services.registry.places.outlines.degrees import from_degrees, is_in_metres
+from services.registry.places.outlines.degrees import convert_degrees, is_in_metres
 from services.registry.places.outlines.jobs import (
     OutlinesRead,
     ReadOutlines,
@@ -18,60 +18,60 @@ from services.registry.places.outlines.jobs import (
 from services.registry.places.outlines.reading import projection
 from services.registry.places.outlines.reading.layer import Feature, Layer
 from services.registry.places.outlines.reading.matching import Match, Matcher
-from services.registry.places.outlines.reading.thinning import thinned
+from services.registry.places.outlines.reading.thinning import simplify_polygons
 
 _Convert = Callable[[str, Position], Position]
 _Polygon = list[list[Position]]
 
 
-def outlines_of(layers: Sequence[Layer], job: ReadOutlines) -> OutlinesRead:
+def build_outlines(layers: Sequence[Layer], job: ReadOutlines) -> OutlinesRead:
     """Return the outlines in some layers; several features of one place make one.
 
     Raises: ReferenceDataError.
     """
-    systems = [projection.stated_system(each.system, each.name or "the file") for each in layers]
-    samples = [_middle_position(each) for each in layers]
-    choices = _choices_for(list(zip(samples, systems, strict=True)))
-    meridian = (job.meridian_deg or projection.meridian_near(choices, job.known)) if choices else None
+    systems = [projection.parse_system(each.system, each.name or "the file") for each in layers]
+    samples = [_find_middle_position(each) for each in layers]
+    choices = _list_meridian_choices(list(zip(samples, systems, strict=True)))
+    meridian = (job.meridian_deg or projection.find_meridian_near(choices, job.known)) if choices else None
     if choices and meridian is None:
         return OutlinesRead(in_metres=True, meridians=choices)
     converters: list[_Convert] = [
         projection.Unprojection(system, meridian)
         if is_in_metres(sample)
-        else partial(from_degrees, coordinates=job.coordinates)
+        else partial(convert_degrees, coordinates=job.coordinates)
         for sample, system in zip(samples, systems, strict=True)
     ]
     return OutlinesRead(
-        outlines=tuple(_outlines_in(layers, converters, job)),
+        outlines=tuple(_iter_outlines(layers, converters, job)),
         in_metres=all(map(is_in_metres, samples)),
         meridian_deg=meridian,
         meridians=choices,
     )
 
 
-def unprojected(job: Unproject) -> Unprojected:
+def unproject_positions(job: Unproject) -> Unprojected:
     """Return the positions of a table in WGS-84. Raises: ReferenceDataError."""
-    choices = _choices_for([(position, None) for _, position in job.positions])
-    convert = projection.Unprojection(None, projection.meridian_near(choices, job.known))
+    choices = _list_meridian_choices([(position, None) for _, position in job.positions])
+    convert = projection.Unprojection(None, projection.find_meridian_near(choices, job.known))
     return Unprojected(positions=tuple(convert(*each) for each in job.positions))
 
 
-def _choices_for(positions: Sequence[tuple[Position, CRS | None]]) -> tuple[MeridianChoice, ...]:
+def _list_meridian_choices(positions: Sequence[tuple[Position, CRS | None]]) -> tuple[MeridianChoice, ...]:
     """Return the central meridians to choose from; none if every position's zone is known."""
     unzoned = sorted(
         position for position, system in positions if projection.needs_meridian(position, system)
     )
-    return projection.meridian_choices(unzoned[len(unzoned) // 2]) if unzoned else ()
+    return projection.list_meridian_choices(unzoned[len(unzoned) // 2]) if unzoned else ()
 
 
-def _middle_position(layer: Layer) -> Position:
+def _find_middle_position(layer: Layer) -> Position:
     """Return a position that is typical of a layer, even if some of its features are astray."""
     rings = (ring for feature in layer.features for polygon in feature.polygons for ring in polygon if ring)
     firsts = sorted((ring[0][0], ring[0][1]) for ring in rings)
     return firsts[len(firsts) // 2] if firsts else (0, 0)
 
 
-def _outlines_in(
+def _iter_outlines(
     layers: Sequence[Layer], converters: Sequence[_Convert], job: ReadOutlines
 ) -> Iterator[PreviewedOutline]:
     found: dict[str, tuple[Match, list[_Polygon]]] = {}
@@ -85,12 +85,12 @@ def _outlines_in(
                 # Features of one name may be grids of different communities, so each is assigned separately.
                 unmatched[subject] += 1
                 subject += f" ({unmatched[subject]})" if unmatched[subject] > 1 else ""
-                match = _assigned(subject, job) or match
+                match = _find_assigned_match(subject, job) or match
             key = subject if match.place is None else f"#{match.place.code}"
             _, polygons = found.setdefault(key, (match._replace(label=subject), []))
-            polygons += _converted(feature, partial(convert, subject))
+            polygons += _convert_polygons(feature, partial(convert, subject))
     for match, polygons in found.values():
-        kept, place = thinned(polygons), match.place
+        kept, place = simplify_polygons(polygons), match.place
         if place is not None and not kept:
             raise ReferenceDataError(match.label, "no_area")
         yield PreviewedOutline(
@@ -102,7 +102,7 @@ def _outlines_in(
         )
 
 
-def _assigned(label: str, job: ReadOutlines) -> Match | None:
+def _find_assigned_match(label: str, job: ReadOutlines) -> Match | None:
     """Return the match that the operator has chosen for a feature, if any. Raises: ReferenceDataError."""
     if label not in job.assigned:
         return None
@@ -112,5 +112,5 @@ def _assigned(label: str, job: ReadOutlines) -> Match | None:
     return Match(label, place)
 
 
-def _converted(feature: Feature, convert: Callable[[Position], Position]) -> list[_Polygon]:
+def _convert_polygons(feature: Feature, convert: Callable[[Position], Position]) -> list[_Polygon]:
     return [[[convert((each[0], each[1])) for each in ring] for ring in rings] for rings in feature.polygons]

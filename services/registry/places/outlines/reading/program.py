@@ -11,7 +11,7 @@ import msgspec
 
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.outlines.jobs import WITHIN_S, ReadOutlines, Refused, Unproject
-from services.registry.places.outlines.reading.files import layers_of
+from services.registry.places.outlines.reading.files import read_layers
 
 _MEMORY_BYTES = 1024 * 1024 * 1024
 
@@ -23,20 +23,24 @@ def main(input_fd: int, output_fd: int) -> None:
     with os.fdopen(input_fd, "rb") as stream:
         job = msgspec.msgpack.Decoder(ReadOutlines | Unproject).decode(stream.read())
     try:
-        answer = carry_out(job)
+        answer = run_job(job)
     except ReferenceDataError as error:
         answer = Refused(subject=error.code, faults=error.faults)
     with os.fdopen(output_fd, "wb") as stream:
         stream.write(msgspec.msgpack.encode(answer))
 
 
-def carry_out(job: ReadOutlines | Unproject) -> msgspec.Struct:
+def run_job(job: ReadOutlines | Unproject) -> msgspec.Struct:
     """Return the answer to a job. Raises: ReferenceDataError."""
-    layers = layers_of(job.content) if isinstance(job, ReadOutlines) else []
+    layers = read_layers(job.content) if isinstance(job, ReadOutlines) else []
     # Its libraries take longer to load than a file takes to be refused.
     from services.registry.places.outlines.reading import outlining  # noqa: PLC0415
 
-    return outlining.outlines_of(layers, job) if isinstance(job, ReadOutlines) else outlining.unprojected(job)
+    return (
+        outlining.build_outlines(layers, job)
+        if isinstance(job, ReadOutlines)
+        else outlining.unproject_positions(job)
+    )
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ from pyproj.exceptions import CRSError
 
 from contracts.registry.views.outlines import MERIDIANS_DEG, MeridianChoice, Position
 from services.registry.places.organisation.errors import ReferenceDataError
-from services.registry.places.outlines.extent import as_text, check_in_china, is_in_china, is_near
+from services.registry.places.outlines.extent import check_in_china, format_position, is_in_china, is_near
 
 _ZONE_M, _FALSE_EASTING_M = 1_000_000, 500_000
 _ZONES = {zone: 6 * zone - 3 for zone in range(13, 24)} | {zone: 3 * zone for zone in range(24, 46)}
@@ -22,7 +22,7 @@ _OLD_RADII_M = (6_378_245, 6_378_140)
 _FALSE_EASTING = "8806"
 
 
-def stated_system(text: str, subject: str) -> CRS | None:
+def parse_system(text: str, subject: str) -> CRS | None:
     """Return the system that a file states, or None if it cannot be read. Raises: ReferenceDataError."""
     try:
         system = CRS.from_epsg(text[5:]) if text.startswith("EPSG:") else CRS.from_wkt(text)
@@ -33,14 +33,16 @@ def stated_system(text: str, subject: str) -> CRS | None:
     return system
 
 
-def needs_meridian(given: Position, system: CRS | None) -> bool:
+def needs_meridian(projected: Position, system: CRS | None) -> bool:
     """Return whether a position is of Gauss-Krüger, and neither it nor its system says in which zone."""
-    return _is_gauss_kruger(given) and max(given) < _NORTH_M and not (system and system.is_projected)
+    return _is_gauss_kruger(projected) and max(projected) < _NORTH_M and not (system and system.is_projected)
 
 
-def meridian_choices(given: Position) -> tuple[MeridianChoice, ...]:
+def list_meridian_choices(projected: Position) -> tuple[MeridianChoice, ...]:
     """Return where a position without a zone would lie with each central meridian."""
-    places = ((each, _inverse(_gauss_kruger(each), *_easting_first(given))) for each in MERIDIANS_DEG)
+    places = (
+        (each, _unproject(_make_gauss_kruger(each), *_put_easting_first(projected))) for each in MERIDIANS_DEG
+    )
     return tuple(
         MeridianChoice(meridian_deg=meridian, longitude_deg=round(at[0], 4), latitude_deg=round(at[1], 4))
         for meridian, at in places
@@ -48,7 +50,7 @@ def meridian_choices(given: Position) -> tuple[MeridianChoice, ...]:
     )
 
 
-def meridian_near(choices: Iterable[MeridianChoice], known: Sequence[Position]) -> int | None:
+def find_meridian_near(choices: Iterable[MeridianChoice], known: Sequence[Position]) -> int | None:
     """Return the only central meridian that puts a position near the known ones."""
     near = [each for each in choices if is_near((each.longitude_deg, each.latitude_deg), known)]
     return near[0].meridian_deg if len(near) == 1 else None
@@ -75,44 +77,44 @@ class Unprojection:
                 false_easting = next(each.value for each in operation.params if each.code == _FALSE_EASTING)
                 self._zone = int(false_easting) // _ZONE_M
 
-    def __call__(self, subject: str, given: Position) -> Position:
+    def __call__(self, subject: str, projected: Position) -> Position:
         """Return longitude and latitude of a position. Raises: ReferenceDataError."""
-        found = self._convert(subject, given)
-        check_in_china(subject, found, given)
+        found = self._convert(subject, projected)
+        check_in_china(subject, found, projected)
         return found
 
-    def _convert(self, subject: str, given: Position) -> Position:
-        is_usual = _is_gauss_kruger(given)
+    def _convert(self, subject: str, projected: Position) -> Position:
+        is_usual = _is_gauss_kruger(projected)
         if self._stated is not None and (self._zone is None or not is_usual):
-            return _inverse(self._stated, *given)
+            return _unproject(self._stated, *projected)
         if not is_usual:
-            raise ReferenceDataError(subject, "unknown_system", at=as_text(given))
-        easting, northing = _easting_first(given)
+            raise ReferenceDataError(subject, "unknown_system", at=format_position(projected))
+        easting, northing = _put_easting_first(projected)
         zone, within = divmod(easting, _ZONE_M)
         if self._stated is not None and self._zone is not None and zone in (0, self._zone):
-            return _inverse(self._stated, self._zone * _ZONE_M + within, northing)
+            return _unproject(self._stated, self._zone * _ZONE_M + within, northing)
         meridian = _ZONES.get(int(zone), self._meridian_deg)
         if meridian is None:
-            raise ReferenceDataError(subject, "zone_missing", at=as_text(given))
-        return _inverse(_gauss_kruger(meridian), within, northing)
+            raise ReferenceDataError(subject, "zone_missing", at=format_position(projected))
+        return _unproject(_make_gauss_kruger(meridian), within, northing)
 
 
-def _inverse(projection: Proj, easting: float, northing: float) -> Position:
+def _unproject(projection: Proj, easting: float, northing: float) -> Position:
     longitude, latitude = projection(easting, northing, inverse=True)
     return longitude, latitude
 
 
-def _easting_first(given: Position) -> Position:
-    return (given[1], given[0]) if _SOUTH_M < given[0] < _NORTH_M else given
+def _put_easting_first(projected: Position) -> Position:
+    return (projected[1], projected[0]) if _SOUTH_M < projected[0] < _NORTH_M else projected
 
 
-def _is_gauss_kruger(given: Position) -> bool:
-    easting, northing = _easting_first(given)
+def _is_gauss_kruger(projected: Position) -> bool:
+    easting, northing = _put_easting_first(projected)
     zone, within = divmod(easting, _ZONE_M)
     is_easting = (zone == 0 or zone in _ZONES) and abs(within - _FALSE_EASTING_M) < _WIDEST_M
     return is_easting and _SOUTH_M < northing < _NORTH_M
 
 
 @cache
-def _gauss_kruger(meridian_deg: int) -> Proj:
+def _make_gauss_kruger(meridian_deg: int) -> Proj:
     return Proj(proj="tmerc", lon_0=meridian_deg, x_0=_FALSE_EASTING_M, ellps="GRS80")

@@ -10,23 +10,23 @@ from services.registry.places.outlines.reading.layer import (
     Feature,
     GivenPolygon,
     Layer,
-    attributes_of,
     check_count,
+    filter_attributes,
 )
 
 _AREAS = (shapefile.POLYGON, shapefile.POLYGONM, shapefile.POLYGONZ)
 _CHINESE, _LOST = re.compile("[\u4e00-\u9fff]"), "\ufffd"
 
 
-def shapefile_layer(name: str, *, shp: bytes, shx: bytes | None, dbf: bytes, prj: bytes) -> Layer:
+def read_shapefile(name: str, *, shp: bytes, shx: bytes | None, dbf: bytes, prj: bytes) -> Layer:
     """Return the features of a layer; none if it has points or lines. Raises: ReferenceDataError."""
     try:
         reader = shapefile.Reader(shp=io.BytesIO(shp), shx=io.BytesIO(shx) if shx else None)
         if reader.shapeType not in _AREAS:
             return Layer([])
-        rows = zip(reader.iterShapes(), _records_of(dbf), strict=True)
+        rows = zip(reader.iterShapes(), _read_records(dbf), strict=True)
         features = [
-            Feature(number, attributes, _polygons_of(shape))
+            Feature(number, attributes, _read_polygons(shape))
             for number, (shape, attributes) in enumerate(rows, start=1)
             if attributes is not None and shape is not None and shape.points
         ]
@@ -37,7 +37,7 @@ def shapefile_layer(name: str, *, shp: bytes, shx: bytes | None, dbf: bytes, prj
     return Layer(features, prj.decode("utf-8-sig", errors="replace").strip())
 
 
-def _records_of(dbf: bytes) -> list[dict[str, str] | None]:
+def _read_records(dbf: bytes) -> list[dict[str, str] | None]:
     """Return each record's attributes, or None if it is deleted.
 
     The text itself shows its encoding, as a `.cpg` is often missing or wrong.
@@ -52,10 +52,10 @@ def _decode(dbf: bytes, encoding: str) -> list[dict[str, str] | None]:
     reader = shapefile.Reader(dbf=io.BytesIO(dbf), encoding=encoding, encodingErrors="replace")
     check_count(len(reader))
     records = (reader.record(each) for each in range(len(reader)))
-    return [None if each is None else attributes_of(each.as_dict().items()) for each in records]
+    return [None if each is None else filter_attributes(each.as_dict().items()) for each in records]
 
 
-def _polygons_of(shape: shapefile.Shape) -> list[GivenPolygon]:
+def _read_polygons(shape: shapefile.Shape) -> list[GivenPolygon]:
     """Return all rings as one polygon: many programs ignore the direction that marks a hole."""
     ends = [*shape.parts[1:], len(shape.points)]
     return [[shape.points[first:end] for first, end in zip(shape.parts, ends, strict=True)]]

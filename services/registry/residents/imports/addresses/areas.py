@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from chassis.tables.addresses import normalise_address
 from contracts.registry.events import Tier
-from services.registry.places.organisation.names import PlaceNames, short_community_key
+from services.registry.places.organisation.names import PlaceNames, make_short_community_key
 from services.registry.places.organisation.place import Place
 
 _STREET = re.compile("^-?.{2,8}?街道(办事处)?")
@@ -18,7 +18,7 @@ class Areas:
     def __init__(self, places: Sequence[Place]) -> None:
         self.names = PlaceNames(each for each in places if not each.street_office)
         self.communities = {
-            each.code: normalise_address(short_community_key(each.name_zh)) + "社区"
+            each.code: normalise_address(make_short_community_key(each.name_zh)) + "社区"
             for each in places
             if each.tier is Tier.COMMUNITY and not each.street_office
         }
@@ -32,7 +32,7 @@ class Areas:
         self._district = re.compile(f"^(.*[省市州盟]-?)?({names})(?!小区)")
 
     def split(self, address: str) -> tuple[list[str], str]:
-        """Return the communities that a plain address begins with, and what follows them in it."""
+        """Split a normalised address into the communities that its beginning names, and the rest."""
         address = _STREET.sub("", self._district.sub("", address)).lstrip("-")
         name, word, rest = address.partition("社区")
         found = [code for code, each in self.communities.items() if each == name + word] if word else []

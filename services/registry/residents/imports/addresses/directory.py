@@ -11,17 +11,17 @@ from chassis.tables import addresses
 from chassis.tables.addresses import Address, make_estate_key, normalise_address
 from chassis.tables.errors import Unreadable
 from contracts.registry.events import Tier
-from services.registry.places.organisation.place import LONGEST_CODE
+from services.registry.places.organisation.place import MAX_CODE_LENGTH
 from services.registry.residents.imports.addresses.areas import Areas
 
 # The code of a building leaves room for those of its doorways and homes.
-_LONGEST_GRID_CODE = 16
+_MAX_GRID_CODE_LENGTH = 16
 _SHORT_NUMBER = re.compile("[0-9]{1,4}")
 _BEFORE_THE_FLAT = re.compile(".*(单元|号楼|[栋幢座排]|平房)-?")
 
 
 class Site(NamedTuple):
-    """A place as far as addresses need it; `closes` if its end is decided."""
+    """The fields of a place that address matching needs. `closes` is true if its end is scheduled."""
 
     code: str
     tier: str
@@ -60,27 +60,27 @@ class Directory:
         return addresses.parse_building(self.areas.split(normalise_address(name))[1])
 
     def _index(self, building: Site, estate: str, number: str) -> None:
-        community = self.community_of(building)
+        community = self.find_community(building)
         self.estates[building.code] = estate
         for within in (community, ""):
             self._by_name[within, f"{make_estate_key(estate)} {number}"].append(building)
             self._by_number[within, number].append(building)
 
-    def above(self, site: Site, tier: Tier) -> Site:
-        """Return the place of a tier that a place lies in, or is."""
+    def find_ancestor(self, site: Site, tier: Tier) -> Site:
+        """Return the place of this tier that contains a place, which may be the place itself."""
         while site.tier != tier:
             site = self.sites[site.parent]
         return site
 
-    def community_of(self, site: Site) -> str:
+    def find_community(self, site: Site) -> str:
         """Return the code of the community that a place lies in."""
-        return self.above(site, Tier.COMMUNITY).code
+        return self.find_ancestor(site, Tier.COMMUNITY).code
 
-    def buildings(self, address: Address, community: str | None) -> list[Site]:
+    def find_buildings(self, address: Address, community: str | None) -> list[Site]:
         """Return the buildings with the estate and number of an address, in a community or in all."""
         return self._by_name.get((community or "", f"{make_estate_key(address.estate)} {address.number}"), [])
 
-    def numbered(self, number: str, community: str | None) -> list[Site]:
+    def find_by_number(self, number: str, community: str | None) -> list[Site]:
         """Return the buildings of any estate that have a number."""
         return self._by_number.get((community or "", number), [])
 
@@ -96,37 +96,37 @@ class Directory:
         if self._read(names[0]) != (address.estate, address.number):
             # The next file would not find it again.
             raise Unreadable("not_an_address")
-        start = f"{grid.code}-b" if len(grid.code) <= _LONGEST_GRID_CODE else "b"
-        building = self._add(Tier.BUILDING, grid, self._free_code(start, digits=3), *names)
+        start = f"{grid.code}-b" if len(grid.code) <= _MAX_GRID_CODE_LENGTH else "b"
+        building = self._add(Tier.BUILDING, grid, self._find_free_code(start, digits=3), *names)
         self._index(building, address.estate, address.number)
         return building
 
-    def parts_of(self, whole: Site) -> dict[str, list[Site]]:
+    def get_parts(self, whole: Site) -> dict[str, list[Site]]:
         """Return the doorways of a building, or the homes of a doorway, by their numbers."""
         if whole.code not in self._parts:
             self._parts[whole.code] = parts = dict[str, list[Site]]()
             for each in self._below.get(whole.code, ()):
-                parts.setdefault(_number_of(each, whole), []).append(each)
+                parts.setdefault(_parse_part_number(each, whole), []).append(each)
         return self._parts[whole.code]
 
-    def home(self, building: Site, address: Address) -> Site:
+    def find_or_add_home(self, building: Site, address: Address) -> Site:
         """Return the home at an address in a building, which is added if need be. Raises: Unreadable."""
         way, flat = address.doorway, address.flat
         names = (f"{way}{'排' if address.is_bungalow else '单元'}", f", doorway {way}") if way else ("", "")
-        doorway = self._part(Tier.DOORWAY, building, way, *names)
+        doorway = self._find_or_add_part(Tier.DOORWAY, building, way, *names)
         is_house = not address.number and flat[-1].isdigit()
         name = re.sub("(?<=[0-9])附", "号附", flat) + "号" if is_house else flat
-        return self._part(Tier.HOUSEHOLD, doorway, flat, name, f", {flat}")
+        return self._find_or_add_part(Tier.HOUSEHOLD, doorway, flat, name, f", {flat}")
 
-    def _part(self, tier: Tier, whole: Site, number: str, zh: str, en: str) -> Site:
-        parts = self.parts_of(whole)
+    def _find_or_add_part(self, tier: Tier, whole: Site, number: str, zh: str, en: str) -> Site:
+        parts = self.get_parts(whole)
         if number not in parts:
             start = f"{whole.code}-{tier.value[0]}"
             code = start + number
             if not _SHORT_NUMBER.fullmatch(number) or not self._is_free(code):
-                code = self._free_code(f"{start}x", digits=2)
-            if len(code) > LONGEST_CODE:
-                code = self._free_code(tier.value[0], digits=6)
+                code = self._find_free_code(f"{start}x", digits=2)
+            if len(code) > MAX_CODE_LENGTH:
+                code = self._find_free_code(tier.value[0], digits=6)
             parts[number] = [self._add(tier, whole, code, whole.name_zh + zh, whole.name_en + en)]
         if len(parts[number]) > 1:
             raise Unreadable("several_homes")
@@ -145,12 +145,12 @@ class Directory:
     def _is_free(self, code: str) -> bool:
         return code.lower() not in self._taken
 
-    def _free_code(self, start: str, *, digits: int) -> str:
+    def _find_free_code(self, start: str, *, digits: int) -> str:
         return next(filter(self._is_free, (f"{start}{each:0{digits}d}" for each in self._counters[start])))
 
 
-def _number_of(part: Site, whole: Site) -> str:
-    """Return the number of a doorway or home on record, whose name may or may not repeat the whole's."""
+def _parse_part_number(part: Site, whole: Site) -> str:
+    """Extract the number from the name of a doorway or home, which may begin with its parent's name."""
     name = normalise_address(part.name_zh)
     own = name.removeprefix(normalise_address(whole.name_zh)).strip("-")
     if part.tier == Tier.DOORWAY:

@@ -25,7 +25,7 @@ def fill_addresses(lines: Sequence[Line], *, homes: bool) -> list[Line]:
     used = [name for name in ADDRESS if any(name in line.cells for line in lines)]
     if not used:
         return lines
-    merged = _merged_columns(lines, used)
+    merged = _find_merged_columns(lines, used)
     shares_homes = homes and _shares_homes(lines, merged)
     merged -= set(_LOWEST)
     filled, above = YieldingList[Line](), dict[str, Cell]()
@@ -45,7 +45,7 @@ def fill_addresses(lines: Sequence[Line], *, homes: bool) -> list[Line]:
     return filled
 
 
-def _merged_columns(lines: Sequence[Line], used: Sequence[str]) -> set[str]:
+def _find_merged_columns(lines: Sequence[Line], used: Sequence[str]) -> set[str]:
     """Return the columns in which no value stands directly below itself within the same larger place."""
     merged = set(used)
     for upper, lower in iter_yielding(pairwise(lines)):

@@ -1,4 +1,4 @@
-"""Decides which home each row of a file means. What could mean several is a fault. Pure."""
+"""Decides which home each row of a file means. An ambiguous address is a fault. Pure."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -36,6 +36,8 @@ class Written(NamedTuple):
 
 
 class _Wanted(NamedTuple):
+    """The parsed address of a row, with its community and grid."""
+
     address: Address
     community: str | None
     grid: str | None
@@ -53,7 +55,7 @@ class _Unplaced(Unreadable):
         self.column = column
 
 
-def place(
+def resolve_homes(
     rows: Mapping[int, Written],
     directory: Directory,
     faults: Faults,
@@ -75,9 +77,9 @@ def place(
             refused[written] = error
     finder, homes = _Finder(directory, wanted.values()), dict[Written, str]()
     # Rows that say more come first, so that the order of the rows makes no difference.
-    for written in iter_yielding(sorted(wanted, key=lambda each: _gaps(wanted[each]))):
+    for written in iter_yielding(sorted(wanted, key=lambda each: _rank_by_missing_parts(wanted[each]))):
         try:
-            homes[written] = finder.home(wanted[written]).code
+            homes[written] = finder.find_home(wanted[written]).code
         except Unreadable as error:
             refused[written] = error
     for row, written in iter_yielding(rows.items()):
@@ -86,57 +88,57 @@ def place(
     return {row: homes[written] for row, written in iter_yielding(rows.items()) if written in homes}
 
 
-def _gaps(wanted: _Wanted) -> tuple[bool, ...]:
+def _rank_by_missing_parts(wanted: _Wanted) -> tuple[bool, ...]:
     return not wanted.address.estate, wanted.grid is None, not wanted.address.doorway
 
 
 def _read(written: Written, areas: Areas, own: str | None, estates: Mapping[str, str]) -> _Wanted:
-    named, address = _address(written, areas)
+    named, address = _parse_address(written, areas)
     if meant := estates.get(address.estate):
-        address = address._replace(estate=_printable(meant))
+        address = address._replace(estate=_join_cells(meant))
     if written.community:
-        named = [each.code for each in areas.names.communities(written.community[:MAX_ADDRESS_CHARS])]
+        named = [each.code for each in areas.names.find_communities(written.community[:MAX_ADDRESS_CHARS])]
         if not named:
             raise _Unplaced(COMMUNITY, "no_such_community")
     if own is not None and named and own not in named:
         raise _Unplaced(COMMUNITY, "another_community")
-    community = own or _only(named) or _only(list(areas.communities))
+    community = own or _get_if_single(named) or _get_if_single(list(areas.communities))
     if not written.grid:
         return _Wanted(address, community, None)
-    grids = areas.names.grids(written.grid[:MAX_ADDRESS_CHARS], community=community)
+    grids = areas.names.find_grids(written.grid[:MAX_ADDRESS_CHARS], community=community)
     if len(grids) != 1:
         is_open = community is None and bool(grids)
         raise _Unplaced(COMMUNITY, "community_needed") if is_open else _Unplaced(GRID, "no_such_grid")
     return _Wanted(address, grids[0].parent, grids[0].code)
 
 
-def _only(codes: list[str]) -> str | None:
+def _get_if_single(codes: list[str]) -> str | None:
     return codes[0] if len(codes) == 1 else None
 
 
-def _address(written: Written, areas: Areas) -> tuple[list[str], Address]:
+def _parse_address(written: Written, areas: Areas) -> tuple[list[str], Address]:
     """Read the address in columns, or else that in one cell, which other columns may complete."""
     estate, building, doorway, floor, flat, home = written[2:]
     if floor and flat and not _NAMES_ITS_FLOOR.search(flat):
         flat = f"{floor.rstrip('层楼Ff')}层{flat}".replace("-", "负")
     if not home or (flat and estate):
         cells = (estate, building, doorway, flat)
-    elif flat and not _is_whole(home):
+    elif flat and not _is_full_address(home):
         cells = (home, building, doorway, flat)
-    elif building and not _is_whole(home):
+    elif building and not _is_full_address(home):
         cells = (estate, building, doorway, home)
     else:
         cells = (home, "", "", "")
-    named, text = areas.split(_printable(*cells))
+    named, text = areas.split(_join_cells(*cells))
     if not text:
         raise Unreadable("required")
     address = parse_address(text)
     if home and estate and address.estate in {"", "平房"}:
-        address = address._replace(estate=areas.split(_printable(estate))[1] + address.estate)
+        address = address._replace(estate=areas.split(_join_cells(estate))[1] + address.estate)
     return named, address
 
 
-def _printable(*cells: str) -> str:
+def _join_cells(*cells: str) -> str:
     """Join cells into a text that can name a place. Raises: Unreadable."""
     text = join_address(*cells)
     if text and not is_words(text, MAX_ADDRESS_CHARS):
@@ -144,7 +146,7 @@ def _printable(*cells: str) -> str:
     return text
 
 
-def _is_whole(home: str) -> bool:
+def _is_full_address(home: str) -> bool:
     """Return whether a cell names a building by its number, and a flat in it."""
     try:
         return bool(parse_address(join_address(home)).number)
@@ -153,28 +155,28 @@ def _is_whole(home: str) -> bool:
 
 
 class _Finder:
-    """Finds or adds homes, with regard to what the whole file says."""
+    """Finds or adds homes, taking all rows of the file into account."""
 
     def __init__(self, directory: Directory, wanted: Iterable[_Wanted]) -> None:
         self._directory = directory
         self._numbered_estates = {each.estate for each in iter_yielding(wanted) if each.address.number}
 
-    def home(self, wanted: _Wanted) -> Site:
-        building, address = self._building(wanted), wanted.address
-        doorways = self._directory.parts_of(building)
-        is_without = any(address.flat in self._directory.parts_of(each) for each in doorways.get("", ()))
+    def find_home(self, wanted: _Wanted) -> Site:
+        building, address = self._find_building(wanted), wanted.address
+        doorways = self._directory.get_parts(building)
+        is_without = any(address.flat in self._directory.get_parts(each) for each in doorways.get("", ()))
         if address.number and not address.doorway and not is_without and doorways.keys() - {""}:
             raise Unreadable("doorway_missing")
         if address.number and address.doorway and is_without and address.doorway not in doorways:
             raise Unreadable("doorway_unknown")
-        return self._directory.home(building, address)
+        return self._directory.find_or_add_home(building, address)
 
-    def _building(self, wanted: _Wanted) -> Site:
+    def _find_building(self, wanted: _Wanted) -> Site:
         address, community, grid = wanted
-        named = self._directory.buildings(address, community)
-        found = _within(named, grid)
+        named = self._directory.find_buildings(address, community)
+        found = _filter_by_grid(named, grid)
         if not found and not address.estate:
-            found = _within(self._directory.numbered(address.number, community), grid)
+            found = _filter_by_grid(self._directory.find_by_number(address.number, community), grid)
         if len(found) == 1:
             return found[0]
         if community is None:
@@ -187,19 +189,19 @@ class _Finder:
         if not address.number and (address.estate.endswith("小区") or self._is_estate(wanted)):
             raise Unreadable("building_missing")
         return self._directory.add_building(
-            address, self._directory.sites[grid or self._only_grid(community)]
+            address, self._directory.sites[grid or self._require_single_grid(community)]
         )
 
     def _is_estate(self, wanted: _Wanted) -> bool:
-        """Return whether a name has numbered buildings, and is not a street, which may have houses too."""
+        """Return whether an address names an estate with numbered buildings, rather than a street."""
         return wanted.estate in self._numbered_estates and wanted.address.estate[-1] not in "路街巷道弄村同"
 
-    def _only_grid(self, community: str) -> str:
+    def _require_single_grid(self, community: str) -> str:
         grids = self._directory.areas.grids[community]
         if len(grids) != 1:
             raise _Unplaced(GRID, "grid_needed" if grids else "no_grids")
         return grids[0]
 
 
-def _within(buildings: list[Site], grid: str | None) -> list[Site]:
+def _filter_by_grid(buildings: list[Site], grid: str | None) -> list[Site]:
     return buildings if grid is None else [each for each in buildings if each.parent == grid]

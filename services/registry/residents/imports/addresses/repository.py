@@ -17,13 +17,13 @@ from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import (
     Communities,
     PlaceStore,
+    list_places_on,
     lock_definitions,
-    places_on,
 )
 from services.registry.residents.imports.addresses.areas import Areas
 from services.registry.residents.imports.addresses.directory import Directory, Site
 
-_AT_ONCE = 1000
+_BATCH_SIZE = 1000
 _PAGE = 5000
 _SITES = sa.text("""
 SELECT code, tier, coalesce(parent, '') AS parent, name_zh, name_en, valid_from, valid_to IS NOT NULL AS ends,
@@ -47,7 +47,7 @@ WHERE doorway.parent = ANY(:codes) AND g.valid_to IS NULL GROUP BY doorway.paren
 """)
 
 
-def directory_of(connection: Connection, today: date) -> Directory:
+def load_directory(connection: Connection, today: date) -> Directory:
     """Load the places of the district, a page at a time, so that other work goes on meanwhile."""
     scheduled = connection.execute(_SCHEDULED).all()
     closing = {code for code, closes in scheduled if closes}
@@ -58,17 +58,19 @@ def directory_of(connection: Connection, today: date) -> Directory:
         after = rows[-1].code
     tiers = (Tier.DISTRICT, Tier.COMMUNITY, Tier.GRID)
     areas = [
-        each for tier in tiers for each in places_on(connection, today, parent=None, tier=tier, ended=False)
+        each
+        for tier in tiers
+        for each in list_places_on(connection, today, parent=None, tier=tier, ended=False)
     ]
     return Directory(Areas(areas), sites, taken, today=today)
 
 
-def known_codes(connection: Connection, codes: Collection[str]) -> set[str]:
-    """Return those of the codes that places have."""
+def filter_known_codes(connection: Connection, codes: Collection[str]) -> set[str]:
+    """Return the codes that belong to existing places."""
     return set(connection.scalars(_KNOWN, {"codes": [code for code in codes if "\0" not in code]}))
 
 
-def dwellings_in(connection: Connection, homes: Collection[str]) -> dict[str, str]:
+def find_dwellings(connection: Connection, homes: Collection[str]) -> dict[str, str]:
     """Return the code of the dwelling on record for each of these homes that has one."""
     return {row[0]: row[1] for row in connection.execute(_DWELLINGS, {"codes": list(homes)})}
 
@@ -80,9 +82,11 @@ def save(directory: Directory, uow: UnitOfWork, pace: Callable[[Iterable[Any]], 
     """
     lock_definitions(uow.connection)
     store, added = uow.store(PlaceStore), directory.added
-    for start in range(0, len(added), _AT_ONCE):
-        store.prefetch(each.code for each in added[start : start + _AT_ONCE])
-    if any(store.get(each.code) for each in iter_yielding(added)) or _lie_in_closing(uow.connection, added):
+    for start in range(0, len(added), _BATCH_SIZE):
+        store.prefetch(each.code for each in added[start : start + _BATCH_SIZE])
+    if any(store.get(each.code) for each in iter_yielding(added)) or _has_closing_parent(
+        uow.connection, added
+    ):
         raise Unavailable("the places have just changed; try again")
     for each in pace(added):
         place = Place(
@@ -94,11 +98,11 @@ def save(directory: Directory, uow: UnitOfWork, pace: Callable[[Iterable[Any]], 
             fictional=False,
             valid_from=each.valid_from,
         )
-        store.define(place.code, place, place.event(), subject=f"place:{place.code}")
+        store.define(place.code, place, place.to_event(), subject=f"place:{place.code}")
     _join_groups(directory, uow)
 
 
-def _lie_in_closing(connection: Connection, added: Sequence[Site]) -> bool:
+def _has_closing_parent(connection: Connection, added: Sequence[Site]) -> bool:
     parents = {each.parent for each in added} - {each.code for each in added}
     scheduled = {code for code, closes in connection.execute(_SCHEDULED) if closes}
     return bool(parents & scheduled or connection.execute(_ENDING, {"codes": list(parents)}).first())
@@ -109,13 +113,13 @@ def _join_groups(directory: Directory, uow: UnitOfWork) -> None:
     homes = defaultdict[Site, list[str]](list)
     for each in iter_yielding(directory.added):
         if each.tier == Tier.HOUSEHOLD:
-            homes[directory.above(each, Tier.BUILDING)].append(each.code)
+            homes[directory.find_ancestor(each, Tier.BUILDING)].append(each.code)
     rows = uow.connection.execute(_GROUPS, {"codes": [each.code for each in homes]})
     groups = {row[0]: row[1] for row in rows}
     for building, codes in homes.items():
         group = Group(
             code=groups.get(building.code, f"{building.code}-rg"),
-            community=directory.community_of(building),
+            community=directory.find_community(building),
             name_zh=f"{building.name_zh}居民小组",
             name_en=f"{building.name_en}: residents",
             valid_from=building.valid_from,

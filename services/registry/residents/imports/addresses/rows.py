@@ -15,8 +15,8 @@ from contracts.registry.events import Tier
 from contracts.registry.views.people import ImportKind, UnitUse
 from services.registry.residents.imports.addresses import repository
 from services.registry.residents.imports.addresses.directory import Directory
-from services.registry.residents.imports.addresses.placing import Written, place
-from services.registry.residents.imports.columns import Faults, use_of
+from services.registry.residents.imports.addresses.placing import Written, resolve_homes
+from services.registry.residents.imports.columns import Faults, parse_use
 from services.registry.residents.imports.facts import FACT_COLUMNS
 from services.registry.residents.imports.layouts import ADDRESS
 from services.registry.residents.people.person import Household
@@ -41,12 +41,12 @@ class Placed(NamedTuple):
     homes: Mapping[str, str] = {}
     vacant: Sequence[Line] = ()
 
-    def new_households(self) -> dict[str, Household]:
+    def list_new_households(self) -> dict[str, Household]:
         """Return the homes that the rows add."""
         if (directory := self.directory) is None:
             return {}
         return {
-            each.code: Household(each.code, each.valid_from, None, directory.community_of(each))
+            each.code: Household(each.code, each.valid_from, None, directory.find_community(each))
             for each in YieldingList(directory.added)
             if each.tier == Tier.HOUSEHOLD
         }
@@ -64,30 +64,30 @@ def place_rows(
 ) -> Placed:
     """Find the home of each row that has an address and no code of a place; faults are recorded."""
     lines, columns = YieldingList(lines), _CODES[kind]
-    codes = {normalise_code(text) for line in lines if (text := _code_cell(line, columns))}
-    known = repository.known_codes(connection, codes) if codes else set()
-    found = ((line.number, _written(line, columns, known, has_addresses=not codes)) for line in lines)
+    codes = {normalise_code(text) for line in lines if (text := _read_code(line, columns))}
+    known = repository.filter_known_codes(connection, codes) if codes else set()
+    found = ((line.number, _read_address(line, columns, known, has_addresses=not codes)) for line in lines)
     written = {row: each for row, each in found if each is not None}
     if not written:
         return Placed(lines)
-    directory = repository.directory_of(connection, today)
-    homes = place(written, directory, faults, community=community, estates=estates)
+    directory = repository.load_directory(connection, today)
+    homes = resolve_homes(written, directory, faults, community=community, estates=estates)
     vacant = set[int]()
     if kind is ImportKind.PERSONS:
         vacant = {line.number for line in lines if line.number in homes and _is_vacant(line)}
         placed = YieldingList(
-            _with(line, household=homes.get(line.number, "")) if line.number in written else line
+            _replace_cells(line, household=homes.get(line.number, "")) if line.number in written else line
             for line in lines
             if line.number not in vacant
         )
     else:
-        dwellings = repository.dwellings_in(connection, set(homes.values()))
+        dwellings = repository.find_dwellings(connection, set(homes.values()))
         placed = YieldingList(
-            _as_unit(line, homes[line.number], dwellings) if line.number in homes else line
+            _add_unit_codes(line, homes[line.number], dwellings) if line.number in homes else line
             for line in lines
             if line.number in homes or line.number not in written
         )
-    empty = [_with(line, household=homes[line.number]) for line in lines if line.number in vacant]
+    empty = [_replace_cells(line, household=homes[line.number]) for line in lines if line.number in vacant]
     return Placed(placed, directory, {code.lower(): code for code in homes.values()}, empty)
 
 
@@ -96,15 +96,18 @@ def _is_vacant(line: Line) -> bool:
     return (name and name.strip("()（）")) in _NOBODY and not line.hidden and line.cells.keys() <= _OF_A_HOME
 
 
-def _code_cell(line: Line, columns: Sequence[str]) -> str:
+def _read_code(line: Line, columns: Sequence[str]) -> str:
     return next(filter(None, map(line.text, columns)), "")
 
 
-def _written(
+def _read_address(
     line: Line, columns: Sequence[str], known: Collection[str], *, has_addresses: bool
 ) -> Written | None:
-    """Return the address of a row, or None if its code counts. A roster's own numbers are no such codes."""
-    code = _code_cell(line, columns)
+    """Return the address cells of a row, or None if the row names its home by a known code.
+
+    A roster's own household numbers are not codes of places.
+    """
+    code = _read_code(line, columns)
     if code and normalise_code(code) in known:
         return None
     written = Written._make(line.text(name) or "" for name in ADDRESS)
@@ -115,13 +118,13 @@ def _written(
     return written if any(written) or has_addresses else None
 
 
-def _as_unit(line: Line, home: str, dwellings: Mapping[str, str]) -> Line:
+def _add_unit_codes(line: Line, home: str, dwellings: Mapping[str, str]) -> Line:
     """Return a row of a unit with its place and code. A shop or a parking space keeps a code of its own."""
     own = line.text("code") or ""
-    if own.isascii() and own and use_of(line.text("use") or "") not in {None, UnitUse.DWELLING}:
-        return _with(line, place=home)
-    return _with(line, place=home, code=dwellings.get(home, home))
+    if own.isascii() and own and parse_use(line.text("use") or "") not in {None, UnitUse.DWELLING}:
+        return _replace_cells(line, place=home)
+    return _replace_cells(line, place=home, code=dwellings.get(home, home))
 
 
-def _with(line: Line, **texts: str) -> Line:
+def _replace_cells(line: Line, **texts: str) -> Line:
     return line._replace(cells={**line.cells, **{name: Cell(text) for name, text in texts.items()}})
