@@ -75,7 +75,10 @@ class OrderChanged(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OrderUrged(msgspec.Struct, frozen=True, kw_only=True):
-    """催办: somebody in this `role` urges the order. Software may ignore it, or answer over HTTP."""
+    """催办: somebody with this `role` has sent a reminder for the order.
+
+    Software may ignore it, or answer over HTTP.
+    """
 
     type: ClassVar[str] = "department.order.urged.v1"
     order_id: UUID

@@ -4,9 +4,10 @@ import msgspec
 
 
 class TableChoice(msgspec.Struct, frozen=True, kw_only=True):
-    """The chosen sheet, counted from 0, and the chosen heading of each field; an empty one leaves it out.
+    """The chosen sheet, counted from 0, and the heading chosen for each field; an empty one skips the field.
 
-    With `ask`, a file whose sheet or columns are unclear is answered with its match instead of a refusal.
+    With `ask`, a file whose sheet or columns are unclear is not refused; the answer shows how they were
+    matched.
     """
 
     sheet: int | None = None

@@ -43,7 +43,7 @@ class OrderCommand(DispatchCommand[OrderReceipt]):
 class ContactRecord(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """When and how the department contacted the reporter about the result.
 
-    The `channel` `no_answer` says that the department rang and nobody answered; it counts as no contact.
+    The `channel` `no_answer` means that the department called and nobody answered, which is not a contact.
     """
 
     at: datetime
@@ -208,8 +208,8 @@ class DenyExtension(OrderCommand):
 class GrantSuspension(OrderCommand):
     """准予挂起: stop the clock until the review date at the latest, thirty days ahead at most.
 
-    A `public_reason`, which the reporter reads, makes it the case's one plan 列入计划: ordinary work may then
-    wait up to 366 days for a season or a budget.
+    With a `public_reason`, which the reporter reads, it is a plan 列入计划; a case can have only one.
+    Ordinary work may then wait up to 366 days for a season or a budget.
     """
 
     method: ClassVar[str] = "grant_suspension"

@@ -196,13 +196,16 @@ class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderUrged(WorkOrderEvent, frozen=True, kw_only=True):
-    """催办: the urging of the case has reached the order, whose departments owe an answer."""
+    """催办: the case was urged, and the order's departments must answer."""
 
     type: ClassVar[str] = "dispatch.work_order.urged.v1"
 
 
 class WorkOrderProgressReported(WorkOrderEvent, frozen=True, kw_only=True):
-    """反馈进展: `party` has answered an urging, if it was `urged`, and the `supervisor`, if there is one."""
+    """反馈进展: `party` has reported its progress.
+
+    The report answers an urging if `urged` is true, and the `supervisor` if there is one.
+    """
 
     type: ClassVar[str] = "dispatch.work_order.progress_reported.v1"
     party: str
@@ -211,7 +214,10 @@ class WorkOrderProgressReported(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderSupervised(WorkOrderEvent, frozen=True, kw_only=True):
-    """督办: the case has an instruction, to be carried out by `due_on`. `co_handlers` are still at work."""
+    """督办: the case has an instruction, to be carried out by `due_on`.
+
+    `co_handlers` are those that have not finished.
+    """
 
     type: ClassVar[str] = "dispatch.work_order.supervised.v1"
     due_on: date
@@ -221,7 +227,8 @@ class WorkOrderSupervised(WorkOrderEvent, frozen=True, kw_only=True):
 class WorkOrderSupervisionDue(WorkOrderEvent, frozen=True, kw_only=True):
     """督办提醒: the work is not done, and `due_on` is near or has `passed`.
 
-    `co_handlers` are still at work. The lead is not, if the order is back `at_centre`.
+    `co_handlers` are those that have not finished. If `at_centre` is true, the order is back with the
+    guidance centre and no longer with the lead.
     """
 
     type: ClassVar[str] = "dispatch.work_order.supervision_due.v1"
@@ -239,7 +246,7 @@ class WorkOrderSupervisionEnded(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderAssigned(WorkOrderEvent, frozen=True, kw_only=True):
-    """指派: `party` has changed who does its part. `to` is the colleague who does not know that yet."""
+    """指派: `party` has reassigned its part. `to` is the colleague who is to be notified."""
 
     type: ClassVar[str] = "dispatch.work_order.assigned.v1"
     party: str

@@ -40,9 +40,9 @@ class GetOrder(DispatchQuery[OrderView]):
 class ListOrders(DispatchQuery[OrderPage]):
     """A page of the orders that a department leads or co-handles; the guidance centre may list all.
 
-    `case_ids` restricts it to the cases that the gateway's text search has found. `or_number` adds to
-    these the cases whose number contains it, since that search misses cases that a department has given up.
-    `communities` restricts it to these, which the gateway has found in a street office.
+    `case_ids` restricts it to the cases that the gateway's text search has found. `or_number` adds to these
+    the cases whose number contains it, since that search misses cases that a department has given up.
+    `communities` restricts it to these communities; the gateway fills it in from a street office.
     """
 
     method: ClassVar[str] = "list_orders"
@@ -90,7 +90,7 @@ class ResultTexts(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ListResultTexts(DispatchQuery[ResultTexts]):
-    """The results of those of the given orders that have one, and that the caller may see."""
+    """The result texts of these orders, omitting orders that have none or that the caller may not see."""
 
     method: ClassVar[str] = "result_texts"
     order_ids: tuple[UUID, ...]
@@ -171,13 +171,13 @@ class DepartmentOrders(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CountDepartmentOrders(DispatchQuery[DepartmentOrders]):
-    """Count the orders that keep a department from being removed."""
+    """Count each department's open orders; a department that has any cannot be removed."""
 
     method: ClassVar[str] = "department_orders"
 
 
 class EraseInOrders(DispatchQuery[tuple[Mark, ...]], WritingQuery[tuple[Mark, ...]]):
-    """Black out a wording and marks in the texts of a case's orders. The answer has all their marks."""
+    """Black out a wording and marked spans in the texts of a case's orders, and return all their marks."""
 
     method: ClassVar[str] = "erase_in_orders"
     case_id: UUID
@@ -186,7 +186,7 @@ class EraseInOrders(DispatchQuery[tuple[Mark, ...]], WritingQuery[tuple[Mark, ..
 
 
 class FindFilesInOrders(DispatchQuery[FilesInOrders]):
-    """What dispatch knows that may keep some files from expiring."""
+    """Find the results and supervisions in dispatch that may keep these files from expiring."""
 
     method: ClassVar[str] = "files_in_orders"
     media_ids: tuple[UUID, ...]

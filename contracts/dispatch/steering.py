@@ -20,7 +20,8 @@ _Unit = Annotated[Code, described("A department, or a community for its own work
 class SuperviseOrder(OrderCommand):
     """督办: put the case of this order under supervision, or replace the instruction and the date.
 
-    It lasts through redirects and rework until it or its case is ended. The order's due time does not change.
+    Supervision continues through redirects and rework, until it is ended or the case ends. The order's due
+    time does not change.
     """
 
     method: ClassVar[str] = "supervise_order"
@@ -48,7 +49,7 @@ class SupervisionReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SuperviseCase(DispatchCommand[SupervisionReceipt]):
-    """督办: supervise a case with or without an order. The gateway has read the case, and found it open."""
+    """督办: supervise a case with or without an order. The gateway checks that the case is open."""
 
     method: ClassVar[str] = "supervise_case"
     command_id: UUID
@@ -93,7 +94,7 @@ class SupervisionEntry(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CentreSupervision(msgspec.Struct, frozen=True, kw_only=True):
-    """A supervision, which is `at_centre` while it lasts and no department has the case.
+    """A supervision. `at_centre` is true while it is active and no department has the case.
 
     `entries` are oldest first. In the list of all, the gateway adds the `excerpt` of the case's text.
     """
@@ -128,7 +129,7 @@ class GetCaseSupervision(DispatchQuery[CentreSupervisions]):
 
 
 class AssignOrder(OrderCommand):
-    """指派: give your department's part to a colleague, a crew 班组 or both; with neither, to nobody.
+    """指派: give your department's part to a colleague, a crew 班组 or both. Omit both to unassign it.
 
     Every officer of the department can still act on it.
     """
@@ -168,7 +169,7 @@ class DutyPhones(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ListDutyPhones(DispatchQuery[DutyPhones]):
-    """All duty numbers for district staff; for those who handle orders, their own."""
+    """Duty numbers. District staff get all; those who handle orders get their own unit's."""
 
     method: ClassVar[str] = "duty_phones"
 

@@ -95,7 +95,7 @@ class RequestView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WorkPlan(msgspec.Struct, frozen=True, kw_only=True):
-    """列入计划: the day on which work that waits for a season or a budget goes on, and why it waits."""
+    """列入计划: why work is postponed for a season or a budget, and the day on which it resumes."""
 
     until: date
     text: str
@@ -169,10 +169,10 @@ class OrderAction(msgspec.Struct, frozen=True, kw_only=True):
 class OrderEntry(msgspec.Struct, frozen=True, kw_only=True):
     """A step of an order in which somebody gave a reason or a result.
 
-    `department` asked, was answered, completed or was excused. `detail` can have `text`, `days`, `cause` (of
-    a suspension), `review_on`, `due_on` (of a supervision), `contact_channel`, `contact_at` and
-    `contact_note`. A supervision and its end have the supervisor's `role`; district staff also get the
-    `account`, and among the orders of a case its `name`.
+    `department` is the one that made the request, got the answer, completed its part or was excused. `detail`
+    can have `text`, `days`, `cause` (of a suspension), `review_on`, `due_on` (of a supervision),
+    `contact_channel`, `contact_at` and `contact_note`. A supervision and its end have the supervisor's
+    `role`; district staff also get the `account`, and among the orders of a case its `name`.
 
     A `redirect` of this order has the new lead in `to`, and the new order in `next` if the lead is the same.
     The `redirect` that created this order is listed if the dispatcher gave a reason, and has only `text`.
@@ -197,8 +197,8 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     designated lead.
 
     `supervision` is on the latest order of a supervised case, for its departments and district staff.
-    `assignee` and `crew` say who does the part of the caller's own department. `plan` stays on an order after
-    its day has come.
+    `assignee` and `crew` say who does the part of the caller's own department. `plan` remains set after the
+    planned day.
 
     The gateway adds the case's `excerpt`, `address`, `point`, `picture` and `preview`, as in a list of cases.
     These fields are None if the caller may not see the case now. `redirect_by` is when the dispatcher must

@@ -31,7 +31,7 @@ class GetElection(GovernanceQuery[ElectionView]):
 
 
 class GetElectionDesk(GovernanceQuery[ElectionDesk]):
-    """An election with the persons that its steps name, for its committee, the staff and the district."""
+    """An election with its members and candidates, for its committee, the staff and the district."""
 
     method: ClassVar[str] = "election_desk"
     election_id: UUID

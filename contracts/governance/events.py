@@ -77,7 +77,10 @@ class RollRequested(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ElectionCommitteeChanged(msgspec.Struct, frozen=True, kw_only=True):
-    """These persons preside over an election from now on; none once it is over. `joined` are new."""
+    """An election committee has changed.
+
+    `members` are its current members, and are empty once the election is over. `joined` are the new ones.
+    """
 
     type: ClassVar[str] = "governance.election.committee_changed.v1"
     election_id: UUID
@@ -111,9 +114,10 @@ class CommitteeElected(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ElectionContested(msgspec.Struct, frozen=True, kw_only=True):
-    """An election has a new objection: for those `presiding` if to its roll, else for the district.
+    """An election has a new objection.
 
-    It is sent again, for those `presiding`, if the district has `upheld` it.
+    Those `presiding` are notified of an objection to the roll, and the district of any other. If the district
+    upholds one, the event is sent again with `upheld`, for those `presiding`.
     """
 
     type: ClassVar[str] = "governance.election.contested.v1"
@@ -140,7 +144,7 @@ class VoteObjectionAnswered(msgspec.Struct, frozen=True, kw_only=True):
 class VoteNotCounted(msgspec.Struct, frozen=True, kw_only=True):
     """A vote of `community` closed a day ago, and nobody has begun to count it. Sent once for each vote.
 
-    In an election, it is for those `presiding`.
+    In an election, those `presiding` are notified.
     """
 
     type: ClassVar[str] = "governance.vote.not_counted.v1"
@@ -200,7 +204,7 @@ class DecisionMoved(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TopicNews(StrEnum):
-    """What has become of a topic."""
+    """The kind of news about a topic."""
 
     ADMITTED = "admitted"
     DECLINED = "declined"
@@ -238,7 +242,7 @@ class CourtyardChanged(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TaskNews(StrEnum):
-    """What has become of a task."""
+    """The kind of news about a task."""
 
     GIVEN = "given"
     DONE = "done"
@@ -250,7 +254,10 @@ class TaskNews(StrEnum):
 
 
 class TaskChanged(msgspec.Struct, frozen=True, kw_only=True):
-    """The account `by` has given a task or taken a step on it; `for_clerks` if it is a check or a list."""
+    """The account `by` has assigned or changed a task.
+
+    `for_clerks` is true if it asks for a check or a list.
+    """
 
     type: ClassVar[str] = "governance.task.changed.v1"
     task_id: UUID
@@ -263,7 +270,7 @@ class TaskChanged(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MeetingNews(StrEnum):
-    """What has become of a joint conference."""
+    """The kind of news about a joint conference."""
 
     CONVENED = "convened"
     CORRECTED = "corrected"

@@ -290,7 +290,7 @@ class CheckTaskRelease(GovernanceQuery[None]):
 
 
 class ListDisputedTasks(GovernanceQuery[OwnTasks]):
-    """The disputed tasks that are yours to rule on, without their reports; those that wait come first."""
+    """The disputed tasks that you rule on, without their reports. Those without a ruling come first."""
 
     method: ClassVar[str] = "disputed_tasks"
 
@@ -318,7 +318,7 @@ class FindDecidedWork(GovernanceQuery[WorkPage]):
 
 
 class GetWorkOfCases(GovernanceQuery[WorkOfCases]):
-    """The decided work behind those of these cases that come from a decision."""
+    """The work items from which these cases were created. Cases that come from no decision are omitted."""
 
     method: ClassVar[str] = "work_of_cases"
     case_ids: tuple[UUID, ...]
@@ -489,7 +489,10 @@ class GetCivicSummary(GovernanceQuery[CivicSummary]):
 
 
 class ListCommunityReports(GovernanceQuery[CommunityReports]):
-    """居务公开: every report that a community has posted; without one, all that are within their 15 days."""
+    """居务公开: a community's posted reports or, without `community`, all that are still on display.
+
+    A report is on display for 15 days.
+    """
 
     method: ClassVar[str] = "community_reports"
     community: Code | None = None

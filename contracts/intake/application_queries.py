@@ -14,7 +14,7 @@ class GetCatalogue(IntakeQuery[Catalogue]):
 
 
 class ListApplications(IntakeQuery[ApplicationList]):
-    """The open applications of your community or grids; with `errand`, all that this errand has brought."""
+    """The open applications of your community or grids; with `errand`, all submitted through that errand."""
 
     method: ClassVar[str] = "list_applications"
     errand: UUID | None = None

@@ -19,7 +19,7 @@ class Wording(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DeletedPerson(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody whom reports may still name. `callers` are further ids under which they have reported."""
+    """A deleted person whom reports may still name. `callers` are other ids under which they reported."""
 
     person_id: UUID
     deleted_at: datetime
@@ -36,7 +36,7 @@ class DueErasures(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ErasedInCase(msgspec.Struct, frozen=True, kw_only=True):
-    """What intake has erased, the `wording` to erase in orders, and the files that no case has any more."""
+    """What intake has erased, the `wording` to erase in orders, and the files that no case uses any more."""
 
     record: ErasureRecord
     wording: Wording
@@ -51,7 +51,7 @@ class ResultFile(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class FilesInOrders(msgspec.Struct, frozen=True, kw_only=True):
-    """The `results` that have certain files, and all cases that were ever `supervised`."""
+    """The `results` that contain the requested files, and all cases that were ever `supervised`."""
 
     results: tuple[ResultFile, ...] = ()
     supervised: tuple[UUID, ...] = ()

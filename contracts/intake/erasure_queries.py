@@ -23,7 +23,7 @@ class ListProposedErasures(IntakeQuery[Erasures]):
 
 
 class ErasePerson(IntakeQuery[bool], WritingQuery[bool]):
-    """Queue an erasure for each case that may name a person. The answer is true if an open one must wait."""
+    """Queue an erasure for each case that may name a person. Returns true if an open case must wait."""
 
     method: ClassVar[str] = "erase_person"
     person: DeletedPerson
@@ -50,14 +50,14 @@ class RepeatErasure(IntakeQuery[ErasedInCase], WritingQuery[ErasedInCase]):
 
 
 class FinishErasure(IntakeQuery[None], WritingQuery[None]):
-    """Forget the wording of an erasure that every service has carried out."""
+    """Delete the stored wording of an erasure once every service has carried it out."""
 
     method: ClassVar[str] = "finish_erasure"
     record: ErasureRecord
 
 
 class FindExpiredFiles(IntakeQuery[tuple[UUID, ...]]):
-    """The files among `media_ids` whose cases were all archived `days` ago, and need them no longer."""
+    """The files among `media_ids` that are no longer needed: all their cases were archived `days` ago."""
 
     method: ClassVar[str] = "expired_files"
     media_ids: tuple[UUID, ...]

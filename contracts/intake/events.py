@@ -89,7 +89,10 @@ class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):
 
 
 class WordsEvent(OpenCaseEvent, frozen=True, kw_only=True):
-    """A step that brings new words. `danger_kind` names the rule of a danger, unless it is confidential."""
+    """A step that adds text.
+
+    `danger_kind` names the matching danger rule, unless the case is confidential.
+    """
 
     danger_kind: str | UnsetType = UNSET
 
@@ -98,9 +101,9 @@ class CaseReported(WordsEvent, frozen=True, kw_only=True):
     """上报: a case was reported, with or without a category.
 
     `suspected` is true if a danger was detected only in the report's text, and a dispatcher has yet to
-    confirm the danger. A report `by_guest` waits for a dispatcher even with a category. A danger `in_flood`
-    wakes nobody, because an earlier one of the flood has just done so. A `wordless` report has no text that
-    could be checked for a danger. One that `joins_incident` is merged at once and waits for nobody.
+    confirm the danger. A report `by_guest` waits for a dispatcher even with a category. `in_flood` marks a
+    danger in a burst of many; it alerts nobody, because an earlier one just has. A `wordless` report has no
+    text that could be checked for a danger. One that `joins_incident` is merged at once and waits for nobody.
     """
 
     type: ClassVar[str] = "intake.case.reported.v1"
@@ -144,7 +147,7 @@ class CaseDepartmentAsked(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseProceeded(OpenCaseEvent, frozen=True, kw_only=True):
-    """办理进展: an application, a mediation or a petition has news, named by a code, for its reporter.
+    """办理进展: an application, a mediation or a petition has news for its reporter; a code says which.
 
     Opening a mediation signs for the order. Then `department` is the lead, and `signed_by` the account.
     """
@@ -162,10 +165,10 @@ class CaseTriageResumed(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseTextAdded(WordsEvent, frozen=True, kw_only=True):
-    """补充说明: words were added to the report; `state` is unchanged.
+    """补充说明: text was added to the report; `state` is unchanged.
 
-    `suspected` is true if the new words suggest a danger to life and have not become a report of their own.
-    Those of a `confidential` report reach the department and the grid worker only through the dispatcher.
+    `suspected` is true if the new text suggests a danger to life and has not become a report of its own. Text
+    added to a `confidential` report reaches the department and the grid worker only through the dispatcher.
     """
 
     type: ClassVar[str] = "intake.case.text_added.v1"
@@ -207,7 +210,10 @@ class CaseDangerStated(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseDangerEscalated(OpenCaseEvent, frozen=True, kw_only=True):
-    """上报值班领导: no rescuer has signed for a danger. It goes `to` these accounts, else to inspectors."""
+    """上报值班领导: no rescuer has signed for a danger.
+
+    The accounts in `to` are alerted, or else inspectors.
+    """
 
     type: ClassVar[str] = "intake.case.danger_escalated.v1"
     to: tuple[UUID, ...]

@@ -35,7 +35,7 @@ class ListOwnQuestions(IntakeQuery[AnsweredQuestions]):
 
 
 class GetAsker(IntakeQuery[UUID]):
-    """Who asked a question whose answer is marked as wrong, for the desk that may ring them."""
+    """The person who asked a question whose answer is marked as wrong, for staff who may call them back."""
 
     method: ClassVar[str] = "asker"
     question_id: UUID
@@ -55,7 +55,7 @@ class ListTickets(IntakeQuery[TicketCases]):
 
 
 class GetTicketCaller(IntakeQuery[ReporterToCall]):
-    """Who rang the city about a ticket that is not confidential, and that no department has signed for."""
+    """The caller behind a city ticket, if it is not confidential and no department has signed for it."""
 
     method: ClassVar[str] = "ticket_caller"
     case_id: UUID
@@ -77,14 +77,14 @@ class FindTicketResults(IntakeQuery[TicketResults]):
 
 
 class RecogniseDangers(IntakeQuery[tuple[int, ...]]):
-    """The positions of the texts that tell of a danger to life."""
+    """The indexes of the texts that describe a danger to life."""
 
     method: ClassVar[str] = "recognise_dangers"
     texts: tuple[str, ...]
 
 
 class FindRaisedDangers(IntakeQuery[tuple[str, ...]]):
-    """Those of these digests whose passages an import has already brought to the dispatchers."""
+    """The digests among these for which an import has already alerted the dispatchers."""
 
     method: ClassVar[str] = "find_raised_dangers"
     digests: tuple[str, ...]
@@ -111,7 +111,7 @@ class ListHistoryImports(IntakeQuery[HistoryImports]):
 
 
 class FindProgress(IntakeQuery[FoundProgress]):
-    """How the case with this whole number stands."""
+    """The progress of the case with exactly this number."""
 
     method: ClassVar[str] = "find_progress"
     number: Annotated[str, limited(minLength=1, maxLength=100)]

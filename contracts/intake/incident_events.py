@@ -1,4 +1,4 @@
-"""The events of incidents. They carry nothing that anybody has written."""
+"""The events of incidents. They contain no free text."""
 
 from datetime import datetime
 from enum import StrEnum
@@ -11,7 +11,7 @@ from contracts.intake.views.incidents import IncidentState
 
 
 class IncidentNews(StrEnum):
-    """What staff are told of an incident."""
+    """The kind of news about an incident for staff."""
 
     PROPOSED = "proposed"
     PLANNED = "planned"
@@ -39,7 +39,8 @@ class IncidentChanged(msgspec.Struct, frozen=True, kw_only=True):
 class IncidentTold(msgspec.Struct, frozen=True, kw_only=True):
     """An incident is to be announced to the residents of its places and to its reporters.
 
-    `position` is that of its log. Several events share one if there are more than 1,000 reporters.
+    `position` identifies the entry in the incident's log. Several events have the same position if there are
+    more than 1,000 reporters.
     """
 
     type: ClassVar[str] = "intake.announcement.requested.v1"

@@ -45,7 +45,7 @@ class GetIncident(IntakeQuery[IncidentView]):
 
 
 class ListIncidentReports(IntakeQuery[IncidentReports]):
-    """An incident's reports that you may see; with `unjoined`, the others of its grids that could join it."""
+    """An incident's reports that you may see; with `unjoined`, other reports in its grids that could join."""
 
     method: ClassVar[str] = "list_incident_reports"
     incident_id: UUID

@@ -11,7 +11,7 @@ from contracts.intake.views.outcomes import CallersToAsk, MergedOutcome
 
 
 class GetOutcome(IntakeQuery[MergedOutcome]):
-    """The result for a merged case's reporter, and the answer to it. Of a main case, the shared result."""
+    """The result for a merged case's reporter, and their answer. For a main case, the shared result."""
 
     method: ClassVar[str] = "get_outcome"
     case_id: UUID

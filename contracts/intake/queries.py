@@ -116,7 +116,7 @@ class ListCases(IntakeQuery[CasePage]):
 class FindCalls(IntakeQuery[CasePage]):
     """The latest fifty cases of the hotline that contain the words `q`, or that one of `callers` reported.
 
-    A clerk finds the cases of their community instead. By its caller, a case is found only if staff took it
+    A clerk finds the cases of their community instead. A search by caller finds a case only if staff took it
     and it is not confidential.
     """
 
@@ -160,7 +160,7 @@ class ListDangers(IntakeQuery[OpenDangers]):
 
 
 class GetAutomaticDispatch(IntakeQuery[AutomaticDispatch]):
-    """Whether reports are dispatched automatically, and what share each precision would take."""
+    """Whether reports are dispatched automatically, and what share would be at each precision."""
 
     method: ClassVar[str] = "automatic_dispatch"
 
@@ -223,7 +223,7 @@ class ListNearbyCases(IntakeQuery[NearbyCases]):
 class ListPublicMatters(IntakeQuery[PublicMatters]):
     """The public matters of a `grid`, else of a `community`, else of the district.
 
-    The gateway finds those two from the `place`.
+    The gateway derives `grid` and `community` from `place`.
     """
 
     method: ClassVar[str] = "public_matters"
@@ -233,7 +233,7 @@ class ListPublicMatters(IntakeQuery[PublicMatters]):
 
 
 class GetPublicMatter(IntakeQuery[PublicMatters]):
-    """One public matter, as a list of one; for a merged report, the matter that it has become a part of."""
+    """One public matter, in a list of one item. For a merged report, the matter that it was merged into."""
 
     method: ClassVar[str] = "public_matter"
     case_id: UUID
@@ -448,7 +448,7 @@ class CountReportedCases(IntakeQuery[CaseTotals]):
 
 
 class ListFigureRows(IntakeQuery[FigureRows]):
-    """What each case of at most 31 days adds to the public figures."""
+    """Each case's contribution to the public figures, for a period of at most 31 days."""
 
     method: ClassVar[str] = "figure_rows"
     since: date
@@ -475,7 +475,7 @@ class ListCurrentCases(IntakeQuery[CurrentCases]):
     step: Annotated[int, limited(minimum=1, maximum=5)] | None = None
     community: Code | None = None
     grid: Code | None = None
-    department: Annotated[Code, described("With which the case is now.")] | None = None
+    department: Annotated[Code, described("The department that has the case now.")] | None = None
     due: Annotated[str, one_of("late", "today")] | None = None
     cursor: Cursor | None = None
     limit: PageSize = 20

@@ -32,7 +32,7 @@ class TableQuery(IntakeQuery[A]):
     ever_in: Annotated[Code, described("Where the case is, or was before a reorganisation.")] | None = None
     grid: Code | None = None
     lead: Code | None = None
-    department: Annotated[Code, described("With which the case is now.")] | None = None
+    department: Annotated[Code, described("The department that has the case now.")] | None = None
     since: ReportedSince | None = None
     until: ReportedUntil | None = None
     handed_over: Annotated[bool, described("Handed over to you, and not archived yet.")] = False

@@ -203,7 +203,11 @@ class CourtyardTold(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RollCallStarted(msgspec.Struct, frozen=True, kw_only=True):
-    """`workers` have people to check on during an incident; `communities` have some in a grid without one."""
+    """A roll call has started for an incident.
+
+    `workers` are the grid workers who have people to check on. `communities` have such people in a grid that
+    has no worker.
+    """
 
     type: ClassVar[str] = "registry.roll_call.started.v1"
     canvass_id: UUID
@@ -344,7 +348,7 @@ class RepresentativesElected(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CommitteeNews(StrEnum):
-    """What somebody is told about a residents' committee or a supervisory committee."""
+    """The kind of news about a residents' committee or a supervisory committee."""
 
     ELECTED = "elected"
     RE_ELECTED = "re_elected"
@@ -360,7 +364,7 @@ class CommitteeNews(StrEnum):
 
 
 class CommitteeTold(msgspec.Struct, frozen=True, kw_only=True):
-    """These persons are to be told some news; `about` is an election, or the supervisors' assembly."""
+    """These persons are to be notified. `about` is the id of an election, or of the supervisors' assembly."""
 
     type: ClassVar[str] = "registry.committee.told.v1"
     news: CommitteeNews

@@ -14,13 +14,16 @@ _PROPERTY_SERVICE = "0305"
 
 
 class RemitKind(StrEnum):
-    """The kind of body that answers for some places only."""
+    """The kind of body that is responsible for some places only."""
 
     PROPERTY = "property"  # 物业公司
     STREET = "street"  # 街道办事处
 
     def may_lead(self, category: str, kind: str | None, urgency: str | None) -> bool:
-        """Return whether such a body may be given a category. Urgent work cannot wait for a second try."""
+        """Return whether such a body may lead a category.
+
+        Urgent work is excluded, because it cannot wait for the order to be returned and sent elsewhere.
+        """
         procedure = procedure_of(category, kind, urgency)
         if urgency in {None, Urgency.URGENT}:
             return False

@@ -13,7 +13,7 @@ from contracts.registry.views.canvasses import CanvassReceipt, CanvassResult
 
 
 class RollCallBuilding(msgspec.Struct, frozen=True, kw_only=True):
-    """The people of one building. Those `not_home`, `refused` or `gone` are among the `not_reached`."""
+    """The people of one building. `not_reached` includes `not_home`, `refused` and `gone`."""
 
     code: str
     grid: str
@@ -27,7 +27,7 @@ class RollCallBuilding(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RollCall(msgspec.Struct, frozen=True, kw_only=True):
-    """A roll call in the reader's area of work. `households` are all that the incident's area has."""
+    """A roll call in the reader's area of work. `households` counts all in the incident's area."""
 
     started_at: datetime | None
     households: int
@@ -57,7 +57,7 @@ class UnreachedPeople(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class StartRollCall(RegistryCommand[CanvassReceipt]):
-    """Start an incident's roll call, or add those who are missing from it. Title and places are intake's."""
+    """Start an incident's roll call, or add people who are missing. Its title and places come from intake."""
 
     method: ClassVar[str] = "start_roll_call"
     command_id: UUID
@@ -81,7 +81,7 @@ class ListUnfinishedRollCalls(RegistryQuery[UnfinishedRollCalls]):
 
 
 class RevealUnreached(RegistryWritingQuery[UnreachedPeople]):
-    """Name, door and phone of those whom a running roll call has not reached. The look is recorded."""
+    """Name, door and phone of those whom a running roll call has not reached. Access is logged."""
 
     method: ClassVar[str] = "reveal_unreached"
     incident_id: UUID

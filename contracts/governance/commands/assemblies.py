@@ -15,7 +15,7 @@ from contracts.registry.views.people import AdultResident, RollPreview
 
 _Electorate = Annotated[Electorate, described("For a residents' meeting: `adults` or `households`.")]
 _CountsReason = Annotated[str, words(2, 500), described("Why `counts` contradict the register; published.")]
-_Confirmed = Annotated[bool, described("The contradiction is meant: see `please_confirm`.")]
+_Confirmed = Annotated[bool, described("Confirms that the contradiction is intended: see `please_confirm`.")]
 
 
 class PlainAssemblyStep(StrEnum):
@@ -84,10 +84,10 @@ class ConveneAssembly(AssemblyCommand):
 
 
 class CorrectEntitled(AssemblyCommand):
-    """更正应到人数: before the assembly opens, take the number entitled from the register again, or type it.
+    """更正应到人数: before the assembly opens, recalculate the number entitled to attend, or type it in.
 
-    The fields mean the same as when it is convened. Sign-ins that no longer count are taken back, and so is
-    a typed attendance.
+    The fields mean the same as when it is convened. Sign-ins that are no longer valid are cancelled, and a
+    typed attendance is cleared.
     """
 
     method: ClassVar[str] = "correct_entitled"
@@ -108,14 +108,14 @@ class ReconveneAssembly(AssemblyCommand):
 
 
 class RecordAttendance(AssemblyCommand):
-    """登记到会人数: record how many attend, with those signed in by name, before the assembly opens."""
+    """登记到会人数: before the assembly opens, record the attendance, including those signed in by name."""
 
     method: ClassVar[str] = "record_attendance"
     present: Count
 
 
 class SignInAttendee(AssemblyCommand):
-    """签到: sign somebody in, until the first hands are counted; `"present": false` takes it back."""
+    """签到: sign somebody in, until the first hands are counted; `"present": false` cancels a sign-in."""
 
     method: ClassVar[str] = "sign_in_attendee"
     worked_out: ClassVar[tuple[str, ...]] = ("found_adults",)

@@ -18,7 +18,7 @@ _Papers = Annotated[int, limited(minimum=0, maximum=1_000_000)]
 
 
 class PlannedBox(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """A ballot box and who votes there. Whoever is `named` is on this list wherever they live."""
+    """A ballot box and who votes there. Electors in `named` are on its list regardless of where they live."""
 
     name: Annotated[str, words(2, 60, more=": where the box stands, or its round")]
     kind: BoxKind
@@ -87,7 +87,7 @@ class EnterBoxTotals(BoxCommand):
 class MixBoxes(BoxCommand):
     """并箱: record that a box is emptied into another before either is counted.
 
-    Without `into`, a mixing that was recorded by mistake is taken back.
+    Omit `into` to undo a mixing that was recorded by mistake.
     """
 
     method: ClassVar[str] = "mix_boxes"

@@ -1,6 +1,6 @@
 """Commands on the election of a residents' committee. Articles are those of 居委会组织法 (2026).
 
-Each round is a vote, whose steps the election committee takes in the residents' committee's place.
+Each round is a vote, which the election committee leads instead of the residents' committee.
 """
 
 from datetime import date
@@ -70,7 +70,7 @@ class LeaveElectionCommittee(ElectionCommand):
 class DeclareRelatives(NamingCommand):
     """申报近亲属: set a member's close relatives among the electors, as that member or the chair.
 
-    A member whose relative is a candidate already leaves the election committee by this.
+    If one of the relatives is already a candidate, the member leaves the election committee.
     """
 
     method: ClassVar[str] = "declare_relatives"
@@ -101,7 +101,10 @@ class CallElection(PostsCommand):
 
 
 class ChangePosts(PostsCommand):
-    """更正职数: correct the title and the seats until the notice. With other seats, nominate again."""
+    """更正职数: correct the title and the seats, until notice is given.
+
+    If the seats change, the candidates must be nominated again.
+    """
 
     method: ClassVar[str] = "change_posts"
 

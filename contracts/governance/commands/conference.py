@@ -49,7 +49,7 @@ class CorrectMeeting(GovernanceCommand[MeetingReceipt]):
 
 
 class ReplyToMeeting(GovernanceCommand[MeetingReceipt]):
-    """Say whether your committee attends, and what it thinks or wants to raise. The chair reads it."""
+    """Reply to the chair: whether your committee will attend, and any opinion or matter to raise."""
 
     method: ClassVar[str] = "reply_to_meeting"
     command_id: UUID

@@ -55,7 +55,7 @@ class AnswerConsultation(ConsultationCommand):
 
 
 class EnterDoorAnswer(ConsultationCommand):
-    """上门代录: enter what a household has answered at its door; without `option`, take the entry back."""
+    """上门代录: enter what a household has answered at its door; omit `option` to delete the entry."""
 
     method: ClassVar[str] = "enter_door_answer"
     worked_out: ClassVar[tuple[str, ...]] = ("found_places",)
@@ -65,7 +65,10 @@ class EnterDoorAnswer(ConsultationCommand):
 
 
 class CorrectConsultation(ConsultationCommand):
-    """更正: correct the wording or the end; an end that has passed ends it now. What it said stays public."""
+    """更正: correct the wording or the closing time.
+
+    A time in the past closes it now. The earlier version stays public.
+    """
 
     method: ClassVar[str] = "correct_consultation"
     title: _Line
@@ -104,7 +107,7 @@ class AnnounceSmallHearing(SmallHearingCommand):
 
 
 class CorrectSmallHearing(SmallHearingCommand):
-    """更正通知: correct the notice; without `places`, they stay. What it said stays public."""
+    """更正通知: correct the notice. Omit `places` to keep them. The earlier version stays public."""
 
     method: ClassVar[str] = "correct_small_hearing"
     worked_out: ClassVar[tuple[str, ...]] = ("found_places",)

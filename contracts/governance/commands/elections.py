@@ -34,7 +34,8 @@ class NameCandidates(VoteCommand):
 
     Their codes are the options of a ballot. For a run-off, send an empty list: the candidates are those
     remaining from the election who are still on the roll. In an election that `repeats` another, an empty
-    list keeps those who stood there and did not withdraw. No two names may read alike.
+    list keeps those who stood there and did not withdraw. No two names may be the same, ignoring case, width
+    and spacing.
     """
 
     method: ClassVar[str] = "name_candidates"

@@ -60,8 +60,8 @@ class CorrectHandIn(GovernanceCommand[HandInReceipt]):
 class RegisterLatePapers(GovernanceCommand[LatePapersReceipt]):
     """补登信封: between the close and the first result, register envelopes that were cast in time.
 
-    They take part once another clerk has confirmed them, and the count waits for that. After the first slip
-    of a secret vote has been entered, only ten or more together are taken. A refusal names the
+    They count once another clerk has confirmed them, and the count cannot finish before. After the first slip
+    of a secret vote has been entered, only batches of ten or more are accepted. A refusal names the
     `entitlement_id` that it is about.
     """
 

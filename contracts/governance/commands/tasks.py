@@ -46,7 +46,7 @@ class ReportTaskDone(GovernanceCommand[TaskReceipt]):
 
 
 class ReopenTask(GovernanceCommand[TaskReceipt]):
-    """Say why a task is not done after all, as its community or its department. Earlier reports stay."""
+    """Reopen a task with a reason, as its community or its department. Earlier reports are kept."""
 
     method: ClassVar[str] = "reopen_task"
     command_id: UUID
@@ -55,7 +55,10 @@ class ReopenTask(GovernanceCommand[TaskReceipt]):
 
 
 class DisputeTask(GovernanceCommand[TaskReceipt]):
-    """提出异议: stop a task's clock until the district rules. Each ground is ruled on once."""
+    """提出异议: dispute a task, which suspends its deadline until the district rules.
+
+    A task can be ruled on only once for each ground.
+    """
 
     method: ClassVar[str] = "dispute_task"
     command_id: UUID
@@ -65,7 +68,7 @@ class DisputeTask(GovernanceCommand[TaskReceipt]):
 
 
 class RetractTaskDispute(GovernanceCommand[TaskReceipt]):
-    """撤回异议: take back a dispute that awaits its ruling. The due date stays as it was."""
+    """撤回异议: retract a dispute that has no ruling yet. The due date does not change."""
 
     method: ClassVar[str] = "retract_task_dispute"
     command_id: UUID
@@ -73,7 +76,7 @@ class RetractTaskDispute(GovernanceCommand[TaskReceipt]):
 
 
 class RuleOnTask(GovernanceCommand[TaskReceipt]):
-    """裁定: rule on a disputed task. Its due date moves by the days for which the clock was stopped."""
+    """裁定: rule on a disputed task. Its due date is extended by the days spent in dispute."""
 
     method: ClassVar[str] = "rule_on_task"
     command_id: UUID
@@ -87,7 +90,7 @@ class RuleOnTask(GovernanceCommand[TaskReceipt]):
 
 
 class LinkTaskCanvass(GovernanceCommand[TaskReceipt]):
-    """Name the canvass whose counts answer a task."""
+    """Link a task to the canvass whose results answer it."""
 
     method: ClassVar[str] = "link_task_canvass"
     command_id: UUID
@@ -96,7 +99,7 @@ class LinkTaskCanvass(GovernanceCommand[TaskReceipt]):
 
 
 class ReleaseTaskNames(GovernanceCommand[TaskReceipt]):
-    """Let a task's department read a list that registry holds, instead of any earlier one."""
+    """Give a task's department access to a list of residents in registry, replacing any earlier list."""
 
     method: ClassVar[str] = "release_task_names"
     command_id: UUID

@@ -33,7 +33,7 @@ class WorkItem(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     text: str
 
 
-Confirmed = Annotated[bool, described("What looks like a mistake is meant: see `please_confirm`.")]
+Confirmed = Annotated[bool, described("Confirms that an apparent mistake is intended: see `please_confirm`.")]
 
 
 class VoteRequest(GovernanceCommand[A]):

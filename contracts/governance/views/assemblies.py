@@ -36,7 +36,7 @@ class AssemblyMember(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RegisterEntry(AssemblyMember, frozen=True, kw_only=True):
-    """A member's time in the register. `vote_id` is the latest election that gave them a seat.
+    """A member's entry in the register. `vote_id` is the latest election that gave them a seat.
 
     A representative who is `on_committee` too counts once, as a representative.
     """
@@ -55,7 +55,7 @@ class RepresentativeRegister(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Entitled(msgspec.Struct, frozen=True, kw_only=True):
-    """Where the number entitled comes from.
+    """The source of the number entitled to attend.
 
     `registered` has the numbers of the register or the roster, and is null if there is none. `reason` says
     why other numbers were typed. `earlier` has the number entitled before each correction.
@@ -206,7 +206,7 @@ class WorkView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WorkOfCases(msgspec.Struct, frozen=True, kw_only=True):
-    """The decided work behind cases. `assemblies` has the assembly of each origin that is an agenda point."""
+    """The work items from which cases were created. `assemblies` maps agenda points to their assemblies."""
 
     items: tuple[WorkView, ...]
     assemblies: dict[UUID, UUID] = {}

@@ -45,10 +45,11 @@ class BoxView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Subtotal(msgspec.Struct, frozen=True, kw_only=True):
-    """The published totals of one or more `boxes`, by their numbers; none stands for the online ballots.
+    """The published totals of the `boxes` with these numbers, or of the online ballots if there are none.
 
-    Boxes are added up until they hold ten papers. `online` ballots are part of the other figures. `sheets`
-    has the SHA-256 (hex) of the photos of the signed tally sheets.
+    Small boxes are combined until they hold at least ten papers. `online` is the number of online ballots
+    that are included in the other figures. `sheets` has the SHA-256 (hex) of the photos of the signed tally
+    sheets.
     """
 
     boxes: tuple[int, ...]
@@ -124,9 +125,10 @@ class ReplacedSheet(msgspec.Struct, frozen=True, kw_only=True):
 class BoxCount(BoxView, frozen=True, kw_only=True):
     """A box as those who count see it.
 
-    `named` are the entitlements that were put on its list one by one. `at_most` papers can have been issued,
-    with the boxes that were mixed in. `mine` is the caller's own entry; `figures` and `evidence` appear once
-    two entries agree. `differences` holds `issued`, `returned`, `invalid`, `blank`, `write_ins` or options.
+    `named` are the entitlements that were assigned to it individually. `at_most` is the maximum number of
+    papers issued, including boxes that were mixed into it. `mine` is the caller's own entry; `figures` and
+    `evidence` appear once two entries agree. `differences` holds `issued`, `returned`, `invalid`, `blank`,
+    `write_ins` or options.
     """
 
     named: tuple[UUID, ...]
@@ -154,8 +156,8 @@ class CountDesk(msgspec.Struct, frozen=True, kw_only=True):
     """The boxes of a vote for those who run it, and what the caller may do now.
 
     Signing lists can be printed from `lists_from`, when online voting has ended; it is null before the
-    notice. `write_ins` lists those whom settled boxes name, without votes. Whoever leads the vote gets a
-    `preview` when every box is settled.
+    notice. `write_ins` lists the people written in on settled sheets, without their votes. The committee that
+    leads the vote gets a `preview` when every box is settled.
     """
 
     vote_id: UUID

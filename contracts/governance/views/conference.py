@@ -73,7 +73,7 @@ class CertifiedView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MeetingNote(msgspec.Struct, frozen=True, kw_only=True):
-    """The reply of the committee of `community`, or else the reason for a correction and what it replaced."""
+    """A committee's reply or, without `community`, a correction with its reason and the earlier values."""
 
     at: datetime
     text: str
@@ -107,7 +107,7 @@ class MeetingView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MeetingResult(msgspec.Struct, frozen=True, kw_only=True):
-    """What is public of a closed meeting. Cases are only counted, since they are their reporters' own."""
+    """The public result of a closed meeting. Cases are only counted, to protect their reporters' privacy."""
 
     meeting_id: UUID
     held_on: date
@@ -136,6 +136,6 @@ class Agenda(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ResolutionTexts(msgspec.Struct, frozen=True, kw_only=True):
-    """The words of resolutions by their ids."""
+    """The texts of resolutions by their ids."""
 
     texts: dict[UUID, str]

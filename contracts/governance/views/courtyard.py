@@ -29,7 +29,7 @@ class ConcernedPlace(msgspec.Struct, frozen=True, kw_only=True):
     """A place whose residents are concerned, by the name that it had then.
 
     `grid` is the grid that it lies in. If a reorganisation has ended or divided it, `successors` are the
-    places that stand for it now.
+    places that replace it.
     """
 
     code: str
@@ -40,7 +40,7 @@ class ConcernedPlace(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Amendment(msgspec.Struct, frozen=True, kw_only=True):
-    """A correction: its time and reason, the texts that it replaced, and the end or beginning until then.
+    """A correction: its time, its reason, and the earlier texts and closing or starting time.
 
     `earlier` is empty if the texts were erased.
     """
@@ -65,7 +65,7 @@ class ConsultationOption(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ConsultationView(msgspec.Struct, frozen=True, kw_only=True):
-    """A consultation with its answers so far. It is no vote, and decides nothing.
+    """A consultation with its answers so far. It is not a vote, and decides nothing.
 
     `at_door` counts the answers that staff have entered. `reason` says why it was cancelled.
     """

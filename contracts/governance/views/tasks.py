@@ -86,7 +86,7 @@ class TaskDispute(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TaskRelease(msgspec.Struct, frozen=True, kw_only=True):
-    """The record that the account `by` has let the department read a list of so many `people`."""
+    """The release of a list of names to the department by the account `by`; `people` is its length."""
 
     release_id: UUID
     at: datetime
@@ -123,7 +123,7 @@ class EntryList(msgspec.Struct, frozen=True, kw_only=True):
 class TaskView(msgspec.Struct, frozen=True, kw_only=True):
     """A task that a department has given to a residents' committee; `paused` while its money is late.
 
-    `disputed_at` is set while its clock is stopped for a ruling.
+    `disputed_at` is set while a dispute awaits its ruling.
     """
 
     task_id: UUID

@@ -103,7 +103,7 @@ class Proceeding(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TopicCourse(msgspec.Struct, frozen=True, kw_only=True):
-    """What has become of a topic: its proceedings from the lightest to the most formal, and their work."""
+    """A topic's proceedings, from the least to the most formal, and the work that resulted from them."""
 
     proceedings: tuple[Proceeding, ...]
     work: tuple[WorkView, ...]

@@ -34,8 +34,8 @@ class SaveCatalogueItem(IntakeCommand[CatalogueReceipt]):
 class TakeApplication(CaseCommand):
     """一口受理: take an application for a service of the catalogue; give the `household`, or else a `grid`.
 
-    With all its papers it goes to those who decide, or its certificate is issued. Otherwise it waits 30 days
-    for the rest, unless its category is urgent.
+    If its papers are complete, it is passed on for a decision, or its certificate is issued. Otherwise it
+    waits 30 days for the missing papers, unless its category is urgent.
     """
 
     method: ClassVar[str] = "take_application"
@@ -53,7 +53,7 @@ class TakeApplication(CaseCommand):
 
 
 class SupplyPapers(CaseCommand):
-    """补交材料: record papers that were missing. Once none is, the application goes to those who decide."""
+    """补交材料: record papers that were missing. A complete application is passed on for a decision."""
 
     method: ClassVar[str] = "supply_papers"
     received: _Received

@@ -38,7 +38,10 @@ _AfarReason = Annotated[
 
 
 class Allowance(StrEnum):
-    """How far a guest's report is beyond the day's limit, where only a danger to life is taken."""
+    """How far a guest's report exceeds the daily limit.
+
+    Beyond the limit, only dangers to life are accepted.
+    """
 
     EXCEEDED = "exceeded"
     FLOODED = "flooded"  # another such danger has woken the dispatchers in the last minutes

@@ -1,4 +1,4 @@
-"""Commands that put a mistake in a case right. Each is recorded on the timeline."""
+"""Commands that correct a mistake in a case. Each is recorded on the timeline."""
 
 from typing import Annotated, ClassVar
 from uuid import UUID
@@ -60,7 +60,7 @@ class ResumeTriage(CaseCommand):
 
 
 class AddText(CaseCommand):
-    """补充说明: add words, and files with them, to a report that is neither archived nor cancelled.
+    """补充说明: add text, and optionally files, to a report that is neither archived nor cancelled.
 
     For the reporter. A dispatcher, and the hotline or clerk who took the report, enter what a caller says.
     """
@@ -86,8 +86,8 @@ class RemoveEvidence(CaseCommand):
 class CorrectResult(CaseCommand):
     """更正答复: say what is wrong in a result or its photos, until the case is closed.
 
-    For the departments of the case. The result's words stay as they were given, and the timeline has the
-    correction. The lead may remove a wrong file; the last photo or document needs another in its place.
+    For the departments of the case. The result's text is not changed; the correction is added to the
+    timeline. The lead may remove a wrong file, but must replace the last photo or document with another.
     """
 
     method: ClassVar[str] = "correct_result"
@@ -112,7 +112,7 @@ class CorrectRating(CaseCommand):
 class RuleOnResultTime(CaseCommand):
     """认定办结时间: decide whether a result counts from the time in the case's `time_claim`.
 
-    Unless that is `accepted`, the result is late. A ruling can be replaced until the case is archived.
+    If the claim is not `accepted`, the result is late. A ruling can be replaced until the case is archived.
     """
 
     method: ClassVar[str] = "rule_on_result_time"

@@ -27,9 +27,9 @@ class DismissDanger(CaseCommand):
 
 
 class StateDanger(CaseCommand):
-    """答复有无危险: the reporter of a possible danger, or who took the call, says whether it is one.
+    """答复有无危险: say whether a possible danger is real, as its reporter or whoever took the call.
 
-    Yes makes it certain. No stops only its automatic confirmation, and can be changed to yes.
+    Yes makes the danger certain. No only stops its automatic confirmation, and can later be changed to yes.
     """
 
     method: ClassVar[str] = "state_danger"

@@ -23,7 +23,7 @@ _Text = Annotated[str, limited(minLength=1, maxLength=MAX_TEXT_LENGTH)]
 class RecordQuestion(IntakeCommand[QuestionReceipt]):
     """当场答复: record a question and the answer that was given on the spot.
 
-    It makes a case only if the question tells of a danger to life.
+    A case is created only if the question describes a danger to life.
     """
 
     method: ClassVar[str] = "record_question"
@@ -59,7 +59,7 @@ class Renumbering(Struct, frozen=True, kw_only=True):
 
 
 class ImportTicket(IntakeCommand[TicketReceipt]):
-    """Make a case of a ticket of the city's 12345 platform, unless that ticket has one.
+    """Create a case from a ticket of the city's 12345 platform, unless the ticket already has one.
 
     With `displaces`, the case that has this number by mistake gets its right one in the same step.
     """
@@ -82,11 +82,11 @@ class ImportTicket(IntakeCommand[TicketReceipt]):
 
 
 class RaiseTicketDanger(IntakeCommand[TicketReceipt]):
-    """Bring the danger in a row of the city's file to the dispatchers, whether its ticket is new or known.
+    """Alert the dispatchers to a danger in a row of the city's file, whether its ticket is new or known.
 
-    `passages` are the words that tell of it, each under a digest that is raised only once. Without
-    `owns_number`, the row's number is missing, unreadable or another row's; its `fingerprint` finds the case
-    again when that is corrected.
+    `passages` are the texts that describe the danger, by digest; each digest raises only one alert.
+    `owns_number` is false if the row's number is missing, unreadable or used by another row. The
+    `fingerprint` then identifies the case once the number is corrected.
     """
 
     method: ClassVar[str] = "raise_ticket_danger"
@@ -98,7 +98,7 @@ class RaiseTicketDanger(IntakeCommand[TicketReceipt]):
 
 
 class UpdateTicket(IntakeCommand[TicketReceipt]):
-    """Take over the city's new urgency of a ticket, or its request for secrecy. No file lifts that."""
+    """Apply a ticket's new urgency or request for secrecy from the city. An import never removes secrecy."""
 
     method: ClassVar[str] = "update_ticket"
     command_id: UUID
@@ -108,7 +108,7 @@ class UpdateTicket(IntakeCommand[TicketReceipt]):
 
 
 class ChangeTicketDeadline(IntakeCommand[TicketReceipt]):
-    """Take over the city's new deadline of a ticket; the former one stays on record."""
+    """Apply a ticket's new deadline from the city; the former one stays on record."""
 
     method: ClassVar[str] = "change_ticket_deadline"
     command_id: UUID
@@ -117,7 +117,7 @@ class ChangeTicketDeadline(IntakeCommand[TicketReceipt]):
 
 
 class RememberColumns(IntakeCommand[ColumnMapping]):
-    """Keep the column mapping of a kind of spreadsheet for the next file."""
+    """Save the column mapping of a kind of spreadsheet, for use with the next file."""
 
     method: ClassVar[str] = "remember_columns"
     command_id: UUID

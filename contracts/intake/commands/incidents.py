@@ -32,7 +32,7 @@ class IncidentCommand(IntakeCommand[IncidentReceipt]):
 
 
 class OpenIncident(IncidentCommand):
-    """Open an incident: its lead gets one order, its area is told, and matching reports join it.
+    """Open an incident: its lead gets one order, its area is notified, and matching reports join it.
 
     Anybody can read the title and `text`. With `starts_at` in the future it is announced now and opens then.
     Reports join from `starts_at` on, which is by default the time of the first recent one.
@@ -45,11 +45,13 @@ class OpenIncident(IncidentCommand):
     starts_at: datetime | None = None
     urgent: Annotated[bool, described("Whether it is announced as a danger, also at night.")] = False
     proposal: Annotated[UUID, described("The proposal that this incident settles.")] | None = None
-    excluded: Annotated[tuple[UUID, ...], limited(maxItems=500), described("Reports that stay apart.")] = ()
+    excluded: Annotated[
+        tuple[UUID, ...], limited(maxItems=500), described("Reports that are not to join the incident.")
+    ] = ()
 
 
 class ChangeIncident(IncidentCommand):
-    """Correct an incident's title or area. Reports from places that it loses go back to triage."""
+    """Correct an incident's title or area. Reports from places that are removed go back to triage."""
 
     method: ClassVar[str] = "change_incident"
     title: _Title
@@ -58,7 +60,7 @@ class ChangeIncident(IncidentCommand):
 
 
 class PostIncidentUpdate(IncidentCommand):
-    """Tell everybody how the work stands. `estimate` replaces the last one; none means it is unknown."""
+    """Publish a progress update. `estimate` replaces the previous one; omit it if the end is unknown."""
 
     method: ClassVar[str] = "post_incident_update"
     text: _Text
@@ -68,7 +70,7 @@ class PostIncidentUpdate(IncidentCommand):
 class EndIncident(IncidentCommand):
     """End an incident whose order is completed. Each reporter reads `text` and is asked if it is fixed.
 
-    Afterwards this only corrects the text.
+    If the incident has already ended, this only corrects the text.
     """
 
     method: ClassVar[str] = "end_incident"

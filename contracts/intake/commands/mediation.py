@@ -59,7 +59,10 @@ class OpenMediation(CaseCommand):
 
 
 class RecordMediationMeeting(CaseCommand):
-    """调解记录: record a meeting of the parties. The reporter reads it, so separate talks belong in notes."""
+    """调解记录: record a meeting of the parties. The reporter can read it.
+
+    Record separate talks with one party as internal notes instead.
+    """
 
     method: ClassVar[str] = "record_mediation_meeting"
     on: date

@@ -9,7 +9,7 @@ from contracts.limits import Code, Version, limited
 
 
 class FollowCase(CaseCommand):
-    """关注: hear how a public matter goes on, without being counted among those whom it affects."""
+    """关注: get notified of a public matter's progress, without counting as affected by it."""
 
     method: ClassVar[str] = "follow_case"
 
@@ -23,10 +23,10 @@ class UnfollowCase(CaseCommand):
 class UrgeCase(CaseCommand):
     """催办: urge an overdue case that you have reported or follow, once a day.
 
-    Each is recorded. The first of a day is also told to those who are late, and to the dispatchers.
-    A dispatcher urges any case that a department is at work on, and the department is always told.
-    An inspector urges any overdue case, which is always told too. The hotline urges for its callers,
-    and a clerk for the community, except in a confidential case.
+    Each is recorded. The first urging of a day also notifies those who are late, and the dispatchers. A
+    dispatcher may urge any case that a department is working on, and an inspector any overdue case; these
+    always send a notification. The hotline urges for its callers, and a clerk for the community, except in a
+    confidential case.
     """
 
     method: ClassVar[str] = "urge_case"

@@ -9,7 +9,8 @@ from contracts.limits import MAX_TEXT_LENGTH, Version, described, limited
 class AnswerOutcome(CaseCommand):
     """Say whether a merged report's matter is fixed, within fifteen days of the end of its main case.
 
-    No makes the report an open case of its own, and `reason` is added to it. A Yes can still become a No.
+    Answering no turns the report into an open case of its own, with `reason` added to it. A yes can later be
+    changed to no.
     """
 
     method: ClassVar[str] = "answer_outcome"

@@ -19,14 +19,17 @@ class AcceptPetition(CaseCommand):
 
 
 class NamePetitionLeader(CaseCommand):
-    """领导包案: name or change the post of the leader who answers for a petition."""
+    """领导包案: name or change the post of the leader who is responsible for a petition."""
 
     method: ClassVar[str] = "name_petition_leader"
     leader_post: Annotated[str, words(1, MAX_POST_LENGTH)]
 
 
 class LinkPetition(CaseCommand):
-    """Name the dispute from which a petition arose, or none. The dispute itself shows nothing of it."""
+    """Link a petition to the dispute from which it arose, or unlink it.
+
+    The dispute does not show the link.
+    """
 
     method: ClassVar[str] = "link_petition"
     origin_case_id: UUID | None

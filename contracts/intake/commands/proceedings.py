@@ -41,8 +41,8 @@ class ConcludeCase(CaseCommand):
 class FollowUpCase(CaseCommand):
     """回访: record the check and the return visit of an application, a mediation or a petition together.
 
-    If the result does not hold, the lead gets the case again. If it does, a `score` closes the case, unless
-    the return visit is somebody else's to make.
+    If the check fails, the case goes back to the lead. If it passes, a `score` closes the case, unless
+    another role must make the return visit.
     """
 
     method: ClassVar[str] = "follow_up_case"

@@ -11,7 +11,7 @@ DEFAULT_PRECISION_PERCENT = 97
 
 
 class AutomaticSetting(msgspec.Struct, frozen=True, kw_only=True):
-    """One version of the switch. Without `saved_by`, it went off by itself after too many mistakes."""
+    """One version of the switch. Without `saved_by`, the system turned it off after too many mistakes."""
 
     version: int
     enabled: bool
@@ -28,7 +28,10 @@ class AutomaticReach(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AutomaticDispatch(msgspec.Struct, frozen=True, kw_only=True):
-    """The switch and its latest `changes`, newest first. A precision missing from `reach` takes no report."""
+    """The switch and its latest `changes`, newest first.
+
+    No report reaches a precision missing from `reach`.
+    """
 
     enabled: bool
     precision_percent: int

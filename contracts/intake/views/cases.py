@@ -59,7 +59,7 @@ class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class KeptFor(StrEnum):
-    """Why the community does not read a case, or a part of it, although its procedure would allow that."""
+    """Why a case, or a part of it, is withheld from the community although its procedure allows access."""
 
     READING = "reading"  # 待中心先看: the centre has not classified the report yet
     LATER_WORDS = "later_words"  # 补充内容先由中心看
@@ -550,7 +550,7 @@ class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PersonsOfCase(msgspec.Struct, frozen=True, kw_only=True):
-    """Whose names the caller may have, and what else about them; see `RevealCasePersons`."""
+    """The persons of a case whose names the caller may see, and which other data; see `RevealCasePersons`."""
 
     person_ids: tuple[UUID, ...]
     number: str
@@ -563,7 +563,8 @@ class PersonsOfCase(msgspec.Struct, frozen=True, kw_only=True):
 class JoinedReport(msgspec.Struct, frozen=True, kw_only=True):
     """Another person's report that this person has joined 附议, or into which their report was merged.
 
-    So is a case to which they are a party. `confidential` is true if their own report is confidential.
+    Cases to which they are a party are listed in the same way. `confidential` is true if their own report is
+    confidential.
     """
 
     case_id: UUID

@@ -36,7 +36,7 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     the department cannot read it until it is redacted. `moves_to` is the rescuer whom a confirmation would
     send besides the `lead`; once sent, `lead` is the rescuer and `rescue_id` its case. One that is
     `beyond_limit` came from a guest after the day's limit, and is never confirmed automatically. An
-    `anonymous` one has no reporter to ring. One that is not `certain` is `denied` if its reporter has said
+    `anonymous` one has no reporter to call. One that is not `certain` is `denied` if its reporter has said
     that nobody is in danger.
     """
 
@@ -64,7 +64,10 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OpenDangers(msgspec.Struct, frozen=True, kw_only=True):
-    """At most 100: the certain, the possible, then a flood; each by its automatic confirmation."""
+    """Up to 100 dangers: certain ones, then possible ones, then those of a burst.
+
+    Each group is sorted by the time of automatic confirmation.
+    """
 
     items: tuple[OpenDanger, ...]
     names: dict[str, Name] = {}

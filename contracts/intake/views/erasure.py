@@ -12,7 +12,7 @@ BLACK = "█"
 
 
 class ErasureCause(StrEnum):
-    """Why something is erased. There is no free text, which could repeat it."""
+    """The reason for an erasure. It is a fixed list, because a typed reason could repeat the erased data."""
 
     REQUESTED = "requested"  # 本人要求
     THIRD_PARTY = "third_party"  # 涉及他人隐私
@@ -22,7 +22,7 @@ class ErasureCause(StrEnum):
 
 
 class ErasureState(StrEnum):
-    """How far an erasure is."""
+    """The state of an erasure."""
 
     PROPOSED = "proposed"
     DECLINED = "declined"
@@ -31,7 +31,7 @@ class ErasureState(StrEnum):
 
 
 class Mark(msgspec.Struct, frozen=True, kw_only=True):
-    """Where a stored text of `length` characters is black; each span is a start and an exclusive end."""
+    """The blacked-out spans of a stored text of `length` characters, each as a start and an exclusive end."""
 
     location: str
     length: int
@@ -39,7 +39,7 @@ class Mark(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ErasureFacts(msgspec.Struct, frozen=True, kw_only=True):
-    """Who has erased in a case, when and why. `media_id` is the erased file, if any."""
+    """Who made an erasure in a case, when and why. `media_id` is the erased file, if any."""
 
     erasure_id: UUID
     case_id: UUID
@@ -51,7 +51,7 @@ class ErasureFacts(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ErasureRecord(ErasureFacts, frozen=True, kw_only=True):
-    """Enough to repeat an erasure, and nothing of what was erased."""
+    """The data needed to repeat an erasure after a restore. It does not contain what was erased."""
 
     marks: tuple[Mark, ...] = ()
 
@@ -87,7 +87,7 @@ class ErasureReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ErasedDocument(msgspec.Struct, frozen=True, kw_only=True):
-    """A sealed document that was erased in whole or part; `position` is its commitment's, from 0."""
+    """A sealed document that was erased in whole or part; `position` is its index in the seal."""
 
     position: int
     document: Literal["text", "evidence", "entry"]

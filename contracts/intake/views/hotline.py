@@ -57,7 +57,7 @@ class AnsweredQuestions(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class KnownAnswer(msgspec.Struct, frozen=True, kw_only=True):
-    """An answer that a colleague has shared, with its question and time, or a ready-made text without."""
+    """A colleague's shared answer with its question and time, or a ready-made text, which has neither."""
 
     answer: str
     question: str | None = None
@@ -79,14 +79,14 @@ class TicketReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
-    """A ticket of the city's 12345 platform with its deadline, and how its case stands.
+    """A ticket of the city's 12345 platform with its deadline, and the state of its case.
 
     If the case was merged, `handled_as` is the main case, and the fields after it are that one's.
-    `corrections` are what the departments have said is wrong in the latest result.
-    `danger` is true if a life may be in danger and no department has answered. Only then is there
-    `certain`, which is false while the danger is merely possible.
-    `withheld` is true if the caller may not read the report, so that `excerpt` is not of the ticket's text.
-    Otherwise `text_digest` is equal for equal words. `urgency` is in the city's own words.
+    `corrections` are what the departments have said is wrong in the latest result. `danger` is true if a life
+    may be in danger and no department has answered. Only then is there `certain`, which is false while the
+    danger is merely possible. `withheld` is true if the caller may not read the report, so that `excerpt` is
+    not of the ticket's text. Otherwise `text_digest` is a hash of the text, for detecting changes. `urgency`
+    is in the city's own words.
     """
 
     ticket: str

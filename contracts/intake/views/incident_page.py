@@ -12,7 +12,8 @@ from contracts.intake.views.incidents import IncidentLogEntry, PublicIncident
 class IncidentCounts(msgspec.Struct, frozen=True, kw_only=True):
     """Reports, the households that made them, and what those households said after the end.
 
-    One that said "not fixed" is `still_affected` until its own case ends, and then `closed_since`.
+    A household that said "not fixed" counts as `still_affected` until its own case ends, and then
+    `closed_since`.
     """
 
     reports: int
@@ -24,7 +25,7 @@ class IncidentCounts(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class IncidentBuilding(msgspec.Struct, frozen=True, kw_only=True):
-    """The reports from one building; without a `code`, those of a grid that name none."""
+    """The reports from one building; without a `code`, the reports of a grid that name no building."""
 
     code: str | None
     grid: str
@@ -34,7 +35,7 @@ class IncidentBuilding(msgspec.Struct, frozen=True, kw_only=True):
 class IncidentCase(msgspec.Struct, frozen=True, kw_only=True):
     """A case on an incident's page. `due_at` is its department's limit, while that runs.
 
-    A repair `beside_rescue` belongs to a danger whose rescue is a case of its own. Only a danger has
+    `beside_rescue` marks the repair for a danger whose rescue is a separate case. Only a danger has
     `certain`, which is false while it is merely possible.
     """
 

@@ -31,7 +31,7 @@ class IncidentLogKind(StrEnum):
 
 
 class IncidentUpdate(msgspec.Struct, frozen=True, kw_only=True):
-    """Words for the public, and when the failure should be over. Without a `department`, the centre's."""
+    """A public update with the expected end of the failure. Without a `department`, the centre wrote it."""
 
     at: datetime
     text: str
@@ -40,7 +40,7 @@ class IncidentUpdate(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PublicIncident(msgspec.Struct, frozen=True, kw_only=True):
-    """What anybody may know of an incident. Its main case has the same id and `number`, once it is open.
+    """The public view of an incident. Its main case has the same id and `number`, once it is open.
 
     `places` are the affected communities, grids and buildings; `grids` and `communities` are all that they
     touch. Once it has ended, `latest` is the result.

@@ -14,7 +14,7 @@ class PartyConsent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
 
 class MediationMeeting(msgspec.Struct, frozen=True, kw_only=True):
-    """A meeting of the parties. Its words are in the timeline entry at `position`."""
+    """A meeting of the parties. Its text is in the timeline entry at `position`."""
 
     on: date
     position: int
@@ -23,9 +23,9 @@ class MediationMeeting(msgspec.Struct, frozen=True, kw_only=True):
 class Mediation(msgspec.Struct, frozen=True, kw_only=True):
     """What is on record of a mediation.
 
-    `mediator_id` is a member of staff; a resident who mediates is among the case's persons instead.
-    `kept` is what the follow-up of the latest agreement has found.
-    Only staff learn of `violence`, which the police have as a case of its own.
+    `mediator_id` is a member of staff; a resident who mediates is among the case's persons instead. `kept` is
+    what the follow-up of the latest agreement has found. Only staff see `violence`; the police get a separate
+    case for it.
     """
 
     consents: tuple[PartyConsent, ...] = ()

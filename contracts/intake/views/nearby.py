@@ -9,10 +9,10 @@ from contracts.vocabulary import Building, Evidence, Name
 
 
 class PublicMatter(msgspec.Struct, frozen=True, kw_only=True):
-    """A case of a public category, without anybody's words, address or position.
+    """A case of a public category, without any text, address or position.
 
-    `due_at` ends its current step. `reports` counts the reporter and those who have the same problem.
-    `picture` is a photo that staff have released, and `preview` a small copy of it as a data URL.
+    `due_at` is when its current step is due. `reports` counts the reporter and those who have the same
+    problem. `picture` is a photo that staff have released, and `preview` a small copy of it as a data URL.
     """
 
     case_id: UUID
@@ -48,7 +48,7 @@ class PublicMatters(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MatterFollowing(msgspec.Struct, frozen=True, kw_only=True):
-    """What the caller has to do with a public matter.
+    """The caller's relation to a public matter.
 
     A reporter (`mine`) and whoever is `affected` also `follow` it.
     """

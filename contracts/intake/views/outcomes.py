@@ -1,4 +1,4 @@
-"""What the reporters of merged cases are told at the end, and who still has to be asked."""
+"""Views of the result for the reporters of merged cases, and of those who have not been asked yet."""
 
 from datetime import datetime
 from uuid import UUID

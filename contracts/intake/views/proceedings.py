@@ -1,4 +1,4 @@
-"""The record of an application, a mediation or a petition: ids, codes and dates, but nobody's words."""
+"""The record of an application, a mediation or a petition: ids, codes and dates, but no free text."""
 
 from datetime import date
 from enum import StrEnum
@@ -30,7 +30,7 @@ class CasePerson(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Conclusion(msgspec.Struct, frozen=True, kw_only=True):
-    """办理结论: what a department has found. Its words are in the timeline entry at `position`.
+    """办理结论: what a department has found. Its text is in the timeline entry at `position`.
 
     `reference` is the number of the decision in the department's own system. A `copied` finding was taken
     from the department's result by whoever checks it.
@@ -60,8 +60,8 @@ class CaseProceeding(msgspec.Struct, frozen=True, kw_only=True):
 class ProceedingView(msgspec.Struct, frozen=True, kw_only=True):
     """A case's record, as far as the caller may read it, and the steps that the caller may take.
 
-    Until the case is answered, only its lead gets the conclusion. `findings` are those of the procedure.
-    The gateway adds `mediator_name` for staff. `broken_terms` are the words of the broken agreement.
+    Until the case is answered, only its lead gets the conclusion. `findings` are those of the procedure. The
+    gateway adds `mediator_name` for staff. `broken_terms` is the text of the broken agreement.
     """
 
     case_id: UUID

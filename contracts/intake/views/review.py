@@ -70,7 +70,7 @@ class StepActors(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ProcedureCounts(msgspec.Struct, frozen=True, kw_only=True):
-    """How the disputes, backlog petitions 积案 and applications of a period stand today.
+    """The current counts for the disputes, backlog petitions 积案 and applications of a period.
 
     A dispute is settled once it is closed with an agreement. `became_petitions` counts the disputes to which
     the centre has linked a petition; for one community, only the centre gets it.

@@ -12,7 +12,7 @@ EXPORT_BATCH_SIZE = 500
 
 
 class TableRow(CaseSummary, frozen=True, kw_only=True):
-    """A case in the table. Behind a rate, `counts` says whether it is in the numerator."""
+    """A case in the table. In the list for a rate, `counts` says whether it is in the numerator."""
 
     order_id: UUID | None = None
     counts: bool | None = None

@@ -42,7 +42,7 @@ class EndAnnouncement(RegistryCommand[AnnouncementReceipt]):
 
 
 class SetTextAllowance(RegistryCommand[TextAllowance]):
-    """Set how many text messages a community's announcements may take in a month, from this one on."""
+    """Set how many text messages a community may use for announcements each month, starting this month."""
 
     method: ClassVar[str] = "set_text_allowance"
     command_id: UUID

@@ -84,7 +84,7 @@ class AddCanvassPremises(RegistryCommand[CanvassReceipt]):
 
 
 class EndCanvass(RegistryCommand[CanvassReceipt]):
-    """结束排查: take a canvass off your community's phones. What was not visited stays so in its totals."""
+    """结束排查: end a canvass in your community. Unvisited targets remain unvisited in its totals."""
 
     method: ClassVar[str] = "end_canvass"
     command_id: UUID

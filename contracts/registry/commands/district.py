@@ -1,4 +1,4 @@
-"""Commands that say who the district is."""
+"""Commands that set the district's name, code, emblem and phone numbers."""
 
 from typing import Annotated, ClassVar
 from uuid import UUID
@@ -27,7 +27,7 @@ class PhoneEntry(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ImprintEntry(msgspec.Struct, frozen=True, kw_only=True):
-    """Who answers for the site, and its filing numbers, as they are typed."""
+    """The body responsible for the site, and its filing numbers, as they are typed."""
 
     authority: Annotated[str, limited(maxLength=60), described("The body that processes personal data.")] = ""
     privacy_contact: Annotated[str, limited(maxLength=200), described("Its address, phone or e-mail.")] = ""
@@ -40,7 +40,7 @@ class ImprintEntry(msgspec.Struct, frozen=True, kw_only=True):
 class NameDistrict(RegistryCommand[DistrictView]):
     """Name the district, or correct its code, name, phone numbers or imprint.
 
-    A new code holds for new case numbers and signatures; earlier ones stay as they are.
+    A new code applies to new case numbers and signatures; earlier ones stay as they are.
     """
 
     method: ClassVar[str] = "name_district"
@@ -51,10 +51,12 @@ class NameDistrict(RegistryCommand[DistrictView]):
         str, limited(maxLength=MAX_NAME_EN_LENGTH), described("By default the Chinese name.")
     ] = ""
     phones: (
-        Annotated[tuple[PhoneEntry, ...], limited(maxItems=MAX_PHONES), described("Left out, they stay.")]
+        Annotated[
+            tuple[PhoneEntry, ...], limited(maxItems=MAX_PHONES), described("If omitted, they are unchanged.")
+        ]
         | None
     ) = None
-    imprint: Annotated[ImprintEntry, described("Left out, it stays.")] | None = None
+    imprint: Annotated[ImprintEntry, described("If omitted, it is unchanged.")] | None = None
 
 
 class SetEmblem(RegistryCommand[DistrictView]):

@@ -45,7 +45,7 @@ class CorrectPersonFacts(RegistryCommand[PersonReceipt]):
 
 
 class SetVacancy(RegistryCommand[BuildingReceipt]):
-    """Record whether a flat of your community is empty. It no longer is once somebody moves in."""
+    """Record whether a flat of your community is empty. The mark is cleared when somebody moves in."""
 
     method: ClassVar[str] = "set_vacancy"
     secrets: ClassVar[tuple[str, ...]] = ("household",)

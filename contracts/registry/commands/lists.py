@@ -9,7 +9,7 @@ from contracts.registry.views.lists import ListColumn, PeopleFilter, ReleasedLis
 
 
 class ReleaseList(RegistryCommand[ReleasedList]):
-    """Set aside for a department the residents of your community who match a filter today."""
+    """Save a list of your community's residents who match a filter today, for release to a department."""
 
     method: ClassVar[str] = "release_list"
     command_id: UUID

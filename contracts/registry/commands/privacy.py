@@ -53,5 +53,5 @@ class AnswerDataRequest(RegistryCommand[DataRequestReceipt]):
     request_id: UUID
     person_id: UUID
     agreed: bool
-    answer: Annotated[_Text, described("What the person is told; required for a refusal.")] = ""
+    answer: Annotated[_Text, described("The answer to the person; required for a refusal.")] = ""
     open_cases: Annotated[int, described("How many reports of the person are not settled yet.")] = 0

@@ -25,7 +25,7 @@ from contracts.vocabulary import Kind, Point, Urgency
 _Name = Annotated[str, limited(minLength=1, maxLength=60)]
 _On = Annotated[
     AnyDay,
-    described("The day from which it holds. Something that exists can only change from today on."),
+    described("The day from which it applies. Something that exists can only change from today on."),
 ]
 _Closed = Annotated[
     bool, described("From that day on it is not offered any more. Existing cases keep it, with its name.")

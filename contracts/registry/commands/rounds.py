@@ -29,7 +29,7 @@ class PlanVisits(RegistryCommand[CommitmentReceipt]):
     commitment_id: UUID
     household: _Household
     every_days: Annotated[int, limited(minimum=1, maximum=180)]
-    about: Annotated[str, words(2, 200), described("Why, for whoever goes there next.")]
+    about: Annotated[str, words(2, 200), described("The reason, for whoever visits next.")]
     first_on: date | None = None
     amends: (
         Annotated[
@@ -57,9 +57,9 @@ class TakeErrand(RegistryCommand[CommitmentReceipt]):
     signed: Annotated[bool, described("Whether the authorisation is signed.")]
     originals: Annotated[_Papers, described("Papers that have to come back.")] = ()
     copies: _Papers = ()
-    person_id: Annotated[UUID, described("Who has signed. Nobody else has it in their own data.")] | None = (
-        None
-    )
+    person_id: (
+        Annotated[UUID, described("Who has signed. It appears only in that person's own data.")] | None
+    ) = None
     done_at: DoneAt | UnsetType = UNSET
 
 

@@ -12,7 +12,7 @@ MIN_REASON_LENGTH, MAX_REASON_LENGTH = 2, 300
 
 
 class RulingCommand(RegistryCommand[RulingReceipt]):
-    """The base class of commands on one ruling. A roll follows them when it is compiled again."""
+    """The base class of commands on one ruling. Rulings take effect when the roll is compiled again."""
 
     command_id: UUID
     election_id: UUID
@@ -23,7 +23,7 @@ class RulingCommand(RegistryCommand[RulingReceipt]):
 class AddElector(RulingCommand):
     """补登选民: add somebody who lives elsewhere to the roll (article 16), as its election committee.
 
-    Somebody who is not on the register is entered there. The record of anybody else stays as it is.
+    A person who is not on the register is added to it. An existing record is not changed.
     """
 
     method: ClassVar[str] = "add_elector"

@@ -12,7 +12,7 @@ from contracts.registry.views.sessions import SignedOut
 class SignOutPerson(RegistryCommand[SignedOut]):
     """Sign a person of your community out on every device, within two seconds.
 
-    Their WeChat link and unused codes end too. Whoever has their phone number can sign in again.
+    Their WeChat link and unused codes end too. Anybody with access to their phone number can sign in again.
     """
 
     method: ClassVar[str] = "sign_out_person"

@@ -8,7 +8,7 @@ from contracts.registry.views.setup import SetupStep, SetupTick
 
 
 class TickSetupStep(RegistryCommand[SetupTick]):
-    """Tick off a step of the checklist as checked or not needed, or take the tick back."""
+    """Tick off a step of the checklist as checked or not needed, or untick it."""
 
     method: ClassVar[str] = "tick_setup_step"
     command_id: UUID

@@ -14,8 +14,8 @@ _Reason = Annotated[str, limited(minLength=MIN_REASON_LENGTH, maxLength=MAX_REAS
 class SubmitRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
     """Hand in a move, a birth, a death, a new number, a care need or an empty flat in your grid.
 
-    The register changes only when the service centre confirms it. Meanwhile, a death pauses routine visits
-    if nobody else lives there.
+    The register changes only when the service centre confirms it. Until then, a reported death pauses routine
+    visits if nobody else lives there.
     """
 
     method: ClassVar[str] = "submit_register_update"
@@ -61,7 +61,7 @@ class WithdrawRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
 
 
 class UndoRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
-    """Take a confirmed update out of the register again, unless the record has changed since."""
+    """Undo a confirmed update to the register, unless the record has changed since."""
 
     method: ClassVar[str] = "undo_register_update"
     secrets: ClassVar[tuple[str, ...]] = ("reason",)

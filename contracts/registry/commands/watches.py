@@ -8,7 +8,7 @@ from contracts.limits import described, limited, words
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.views.rounds import CommitmentReceipt
 
-_DoneAt = Annotated[datetime, described("When, if that was without a connection.")]
+_DoneAt = Annotated[datetime, described("When it was done, if it was done offline.")]
 
 
 class AgreeWatch(RegistryCommand[CommitmentReceipt]):

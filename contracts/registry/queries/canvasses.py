@@ -20,20 +20,20 @@ class ListCanvasses(RegistryQuery[CanvassSummaries]):
 
 
 class GetCanvass(RegistryQuery[CanvassView]):
-    """Return a canvass with its totals and targets in your community. The look is recorded."""
+    """Return a canvass with its totals and targets in your community. Access is logged."""
 
     method: ClassVar[str] = "get_canvass"
     canvass_id: UUID
 
 
 class ListRunningCanvasses(RegistryQuery[RunningCanvasses]):
-    """Return the running canvasses of the grids that you look after or cover. The look is recorded."""
+    """Return the running canvasses of the grids that you look after or cover. Access is logged."""
 
     method: ClassVar[str] = "list_running_canvasses"
 
 
 class DraftCanvassCase(RegistryQuery[CanvassCaseDraft]):
-    """Validate a failed answer and return the report that it calls for."""
+    """Validate an answer that failed a check, and return the draft of a case to report for it."""
 
     method: ClassVar[str] = "draft_canvass_case"
     given: AnswerCanvass

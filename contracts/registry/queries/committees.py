@@ -24,13 +24,13 @@ class ListTerms(RegistryQuery[CommitteeTerms]):
 
 
 class GetOwnOffices(RegistryQuery[OwnOffices]):
-    """What waits for you as a winner or a member of an election committee, and what you supervise."""
+    """What waits for you as a winner or election committee member, and the communities that you supervise."""
 
     method: ClassVar[str] = "own_offices"
 
 
 class IssueOfficeInvitation(RegistryWritingQuery[OfficeInvitation]):
-    """Issue the invitation to a winner's committee account, on record. It replaces earlier ones."""
+    """Issue and log the invitation to a winner's committee account. It replaces earlier ones."""
 
     method: ClassVar[str] = "issue_office_invitation"
     election_id: UUID

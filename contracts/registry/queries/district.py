@@ -1,4 +1,4 @@
-"""Queries about who the district is."""
+"""Queries about the district's name, code, emblem and phone numbers."""
 
 from typing import ClassVar
 

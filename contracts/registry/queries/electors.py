@@ -15,7 +15,7 @@ from contracts.registry.views.electors import (
 
 
 class SearchElectors(RegistryWritingQuery[FoundElectors]):
-    """Find adults who may vote in a community by name or address. The look is recorded for each."""
+    """Find adults who may vote in a community by name or address. Access is logged for each."""
 
     method: ClassVar[str] = "search_electors"
     community: Code
@@ -24,7 +24,7 @@ class SearchElectors(RegistryWritingQuery[FoundElectors]):
 
 
 class DescribeElectors(RegistryWritingQuery[tuple[PublishedPerson, ...]]):
-    """Those of some persons who may vote in a community, to publish their names. The look is recorded."""
+    """The names to publish for those of these persons who may vote in a community. Access is logged."""
 
     method: ClassVar[str] = "describe_electors"
     community: str
@@ -40,7 +40,7 @@ class FindEntitlementsAt(RegistryQuery[tuple[tuple[UUID, ...], ...]]):
 
 
 class RevealSigningList(RegistryWritingQuery[SigningList]):
-    """Some entries of a roll with full names and addresses. The look is recorded for each, once a day."""
+    """Some entries of a roll with full names and addresses. Access is logged once per person and day."""
 
     method: ClassVar[str] = "reveal_signing_list"
     roll_id: UUID
@@ -48,7 +48,7 @@ class RevealSigningList(RegistryWritingQuery[SigningList]):
 
 
 class RevealRulings(RegistryWritingQuery[RulingList]):
-    """The rulings on an election's roll, with full names. The look is recorded for each, once a day."""
+    """The rulings on an election's roll, with full names. Access is logged once per person and day."""
 
     method: ClassVar[str] = "reveal_rulings"
     election_id: UUID

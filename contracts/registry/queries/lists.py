@@ -34,7 +34,8 @@ class RevealResidentList(RegistryWritingQuery[ResidentListing]):
 class RevealReleasedList(RegistryWritingQuery[ResidentListing]):
     """A list that was released to your department, unmasked. Every reading is logged.
 
-    `filter` is the one that made the list. Stored beside the ids, it would give care needs away.
+    `filter` is the filter that made the list. Registry does not store it with the ids, because that would
+    reveal care needs.
     """
 
     method: ClassVar[str] = "reveal_released_list"

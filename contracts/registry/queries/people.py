@@ -107,7 +107,7 @@ class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
 
     With `danger`, a dispatcher or a grid worker asks because of a danger to life. `confidential` is as in
     `RevealPerson`. `stated_phone` is a number that the reporter gave in the case. With `question`, staff ask
-    in order to pass a question on to a caller. With `correction`, they want to put a wrong answer right, and
+    in order to pass a question on to a caller. With `correction`, they want to correct a wrong answer, and
     there is no case. With `ticket`, the hotline answers one of the city's tickets itself. With `outcome`,
     staff ask the caller of a merged case whether it is fixed.
     """
@@ -140,7 +140,7 @@ class RevealCasePersons(RegistryWritingQuery[CasePersonNames]):
 
 
 class CheckCasePersons(RegistryQuery[bool]):
-    """Refuse unless each of these is a noted caller or a resident whom the caller may name in a case."""
+    """Check that each person is a noted caller, or a resident whom the caller may name in a case."""
 
     method: ClassVar[str] = "check_case_persons"
     person_ids: tuple[UUID, ...]
@@ -175,7 +175,7 @@ class ListRollEntries(RegistryQuery[RollEntryPage]):
 
 
 class RevealRoll(RegistryWritingQuery[RollEntryPage]):
-    """选民名单: a page of a roll with full names. The look is recorded for each person, once a day."""
+    """选民名单: a page of a roll with full names. Access is logged once per person and day."""
 
     method: ClassVar[str] = "reveal_roll"
     roll_id: UUID
@@ -185,14 +185,14 @@ class RevealRoll(RegistryWritingQuery[RollEntryPage]):
 
 
 class FindAdults(RegistryQuery[tuple[AdultResident, ...]]):
-    """Those of some persons who are adults and live in the caller's community today."""
+    """The persons among these who are adults and live in the caller's community today."""
 
     method: ClassVar[str] = "find_adults"
     person_ids: tuple[UUID, ...]
 
 
 class RevealNames(RegistryWritingQuery[NamedPersons]):
-    """The full names of people at an assembly. The look is recorded for each of them, once a day."""
+    """The full names of people at an assembly. Access is logged once per person and day."""
 
     method: ClassVar[str] = "reveal_names"
     person_ids: Annotated[tuple[UUID, ...], limited(minItems=1, maxItems=500)]
@@ -255,7 +255,7 @@ class ListHomes(RegistryQuery[Homes]):
 
 
 class RevealPersonFacts(RegistryWritingQuery[PersonFacts]):
-    """A person's circumstances, care needs and emergency contact. The look is recorded."""
+    """A person's circumstances, care needs and emergency contact. Access is logged."""
 
     method: ClassVar[str] = "reveal_person_facts"
     person_id: UUID

@@ -39,13 +39,13 @@ class DeleteGuest(RegistryWritingQuery[None]):
 
 
 class ListDueErasures(RegistryQuery[DueErasures]):
-    """Some of the erasures that registry waits for."""
+    """A batch of the erasures that are due and not finished yet."""
 
     method: ClassVar[str] = "due_erasures"
 
 
 class FinishDeletion(RegistryWritingQuery[None]):
-    """Forget a deleted person's names, or offer them again later if an open case still `waits`."""
+    """Delete a deleted person's stored names, or keep them for a later attempt if an open case `waits`."""
 
     method: ClassVar[str] = "finish_deletion"
     person_id: UUID

@@ -10,7 +10,7 @@ from contracts.registry.views.updates import GridResidents, RegisterUpdateCount,
 
 
 class FindGridResidents(RegistryWritingQuery[GridResidents]):
-    """The residents of one of your households, or else those with a part of a name. The look is recorded."""
+    """The residents of one of your households, or those whose name contains a text. Access is logged."""
 
     method: ClassVar[str] = "find_grid_residents"
     name: Annotated[str, limited(maxLength=64)] = ""
@@ -19,7 +19,7 @@ class FindGridResidents(RegistryWritingQuery[GridResidents]):
 
 
 class RevealResidentPhone(RegistryWritingQuery[PhoneRevealed]):
-    """The number of one of your residents, or of their emergency contact. Each look is recorded."""
+    """The number of one of your residents, or of their emergency contact. Each access is logged."""
 
     method: ClassVar[str] = "reveal_resident_phone"
     person_id: UUID

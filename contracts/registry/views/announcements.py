@@ -52,7 +52,7 @@ class Announcements(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SmsChange(StrEnum):
-    """A rule of the providers for which a text message differs from the announcement."""
+    """A providers' rule that makes a text message differ from the announcement."""
 
     LINK = "link"
     PHONE = "phone"
@@ -63,11 +63,11 @@ class SmsChange(StrEnum):
 class AnnouncementPreview(msgspec.Struct, frozen=True, kw_only=True):
     """An announcement's audience, and its text as shortened for each configured channel.
 
-    The `unreached` households have no usable channel. At night, sending is delayed until `not_before`.
-    `sms` and `wechat` have a line for each field of the template, and are empty if it has none for the text.
-    `wechat_shortened` is true if WeChat leaves something out.
-    For a community, `texts` is the most text messages that it and its ending take. If that is more than
-    `texts_left` of the month's allowance, none is sent.
+    The `unreached` households have no usable channel. At night, sending is delayed until `not_before`. `sms`
+    and `wechat` have a line for each field of the template, and are empty if it has none for the text.
+    `wechat_shortened` is true if WeChat leaves something out. For a community, `texts` is the maximum number
+    of text messages needed for the announcement and its ending. If that is more than `texts_left` of the
+    month's allowance, none is sent.
     """
 
     households: int

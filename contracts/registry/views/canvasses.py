@@ -134,7 +134,10 @@ class RunningCanvasses(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CanvassCaseDraft(msgspec.Struct, frozen=True, kw_only=True):
-    """The report for a failed answer; `case_id` is null if all of it has been reported already."""
+    """The draft case for an answer that failed a check.
+
+    `case_id` is null if everything is reported already.
+    """
 
     case_id: UUID | None
     grid: str

@@ -21,7 +21,7 @@ class HandoverSubject(StrEnum):
 
 
 class InvitationWay(StrEnum):
-    """How the invitation to a committee account leaves the system."""
+    """How the invitation to a committee account is delivered."""
 
     COLLECTED = "collected"  # by its owner, signed in as a resident
     LETTER = "letter"  # printed by the election committee or the district
@@ -58,7 +58,7 @@ class InvitationRecord(msgspec.Struct, frozen=True, kw_only=True):
 class PostView(msgspec.Struct, frozen=True, kw_only=True):
     """A winner's post and account. `invite_by` is how the caller may issue its invitation, if at all.
 
-    `is_active` says that the account has a password; `account_kept` that it is from an earlier election.
+    `is_active` is true if the account has a password, and `account_kept` if it is from an earlier election.
     """
 
     person_id: UUID

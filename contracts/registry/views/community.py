@@ -95,7 +95,7 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Directory(msgspec.Struct, frozen=True, kw_only=True):
-    """The entries that are in use, ordered by name so that no position can be bought."""
+    """The entries that are in use, ordered by name, so that nobody can pay for a top place."""
 
     items: tuple[Listing, ...]
 

@@ -1,4 +1,4 @@
-"""Who the district is: its code, name, emblem and phone numbers."""
+"""Views of the district's code, name, emblem and phone numbers."""
 
 from typing import Annotated
 
@@ -19,7 +19,7 @@ class DistrictPhone(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Imprint(msgspec.Struct, frozen=True, kw_only=True):
-    """Who answers for the site, for its footer and privacy notice. What is not given is empty."""
+    """The body responsible for the site, shown in its footer and privacy notice. Unset fields are empty."""
 
     authority: str = ""
     privacy_contact: str = ""

@@ -10,7 +10,8 @@ import msgspec
 class PublishedPerson(msgspec.Struct, frozen=True, kw_only=True):
     """An adult who may vote in a community, by the name under which they are published.
 
-    If they have a namesake there, `name` ends with what tells them apart. `is_woman` is null if unknown.
+    If another elector there has the same name, `name` has a suffix that distinguishes them. `is_woman` is
+    null if unknown.
     """
 
     person_id: UUID
@@ -102,7 +103,7 @@ class RulingList(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MemberInvitation(msgspec.Struct, frozen=True, kw_only=True):
-    """Whoever opens `link` sets the password of `login`. It is shown only here, also as the picture `qr`."""
+    """An invitation to set the password of `login`. Its `link` and `qr` picture are shown only here."""
 
     login: str
     link: str

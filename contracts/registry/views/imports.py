@@ -32,7 +32,7 @@ class ImportReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RowMention(msgspec.Struct, frozen=True, kw_only=True):
-    """The name in a row, and its words about a death or a move. Only a dry run with `ask` has them."""
+    """The name in a row, and its text about a death or a move. Returned only by a dry run with `ask`."""
 
     row: int
     name: str
@@ -40,7 +40,7 @@ class RowMention(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RowQuote(RowMention, frozen=True, kw_only=True):
-    """The name in a row, and a cell with a fault or a warning. Only an import with `ask` has them."""
+    """The name in a row, and a cell with a fault or a warning. Returned only by an import with `ask`."""
 
     column: str
 
@@ -70,7 +70,8 @@ class ImportView(msgspec.Struct, frozen=True, kw_only=True):
     other_phones: Annotated[tuple[int, ...], described("Rows whose phone differs from the record.")] = ()
     new_places: NewPlaces | None = None
     warnings: Annotated[
-        tuple[RowFault, ...], described("Cells that are left out or need a look; their rows still count.")
+        tuple[RowFault, ...],
+        described("Cells that are skipped or should be checked; their rows are still imported."),
     ] = ()
     warned: Annotated[int, described("How many rows have warnings.")] = 0
     completed: Annotated[int, described("How many of the known persons get facts that they lacked.")] = 0

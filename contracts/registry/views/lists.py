@@ -72,7 +72,7 @@ class ResidentCounts(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ListPurpose(StrEnum):
-    """Why somebody needs a list. Everybody on it can read that."""
+    """The purpose of a list. Everybody who is on the list can see the purpose."""
 
     VISITS = "visits"  # 走访关怀
     OFFICIAL_FORM = "official_form"  # 填报部门表格

@@ -76,7 +76,7 @@ class RowFault(msgspec.Struct, frozen=True, kw_only=True):
     row: int
     column: str
     code: str
-    text: Annotated[str, described("The same in words, in the language of the request.")] = ""
+    text: Annotated[str, described("The same as readable text, in the language of the request.")] = ""
 
 
 class ColumnRead(msgspec.Struct, frozen=True, kw_only=True):
@@ -126,7 +126,7 @@ class ImportReport(msgspec.Struct, frozen=True, kw_only=True):
     other_phones: tuple[int, ...] = ()
     new_places: NewPlaces | None = None
     warnings: Annotated[
-        tuple[RowFault, ...], described("Cells that are left out; their rows still count.")
+        tuple[RowFault, ...], described("Cells that are skipped; their rows are still imported.")
     ] = ()
     warned: Annotated[int, described("How many rows have warnings.")] = 0
     completed: Annotated[int, described("How many of the known persons get facts that they lacked.")] = 0
@@ -215,7 +215,7 @@ class PhoneRevealed(msgspec.Struct, frozen=True, kw_only=True):
     """A reporter's phone number. The disclosure is logged.
 
     `stated_phone` is another number, which the reporter gave in answer to a question. `name` is how a caller
-    asked to be addressed; a name from the register is never told.
+    asked to be addressed; a name from the register is never returned.
     """
 
     phone: str

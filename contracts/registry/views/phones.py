@@ -32,7 +32,8 @@ class PhoneChangeView(msgspec.Struct, frozen=True, kw_only=True):
     """A change of a person's number, with the names of the staff who made and confirmed it.
 
     `is_pending` means that the number is in use and unconfirmed. `vote_id` is a vote on whose roll the person
-    was put around that time. `old_number_told` is whether a message could be queued; None if none was due.
+    was put around that time. `old_number_told` says whether a message to the old number could be queued; None
+    if none was due.
     """
 
     change_id: UUID

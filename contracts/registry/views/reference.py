@@ -213,7 +213,7 @@ class RemitView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DepartmentUse(msgspec.Struct, frozen=True, kw_only=True):
-    """A department and what names it: categories, today or by a scheduled change, and open orders.
+    """A department with its open orders and the categories that refer to it, now or after a scheduled change.
 
     It can be removed once there are none, unless it is `needed` by the system.
     """

@@ -174,8 +174,8 @@ class DiaryEntryView(msgspec.Struct, frozen=True, kw_only=True):
     """A diary entry with its author's name and its `earlier` versions, latest first.
 
     `promise_state` is what became of its own promise. `keeps` is a promise that it notes as kept, and
-    `kept_promise` has the words of that one, unless they are more confidential than the entry.
-    An entry with `withdrawn_at` was withdrawn by its author, and counts for nothing.
+    `kept_promise` is that promise's text, unless it is more confidential than the entry. An entry with
+    `withdrawn_at` was withdrawn by its author, and counts for nothing.
     """
 
     entry_id: UUID

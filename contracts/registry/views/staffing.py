@@ -19,9 +19,9 @@ class StaffOutcome(StrEnum):
 
 
 class UnlistedPost(msgspec.Struct, frozen=True, kw_only=True):
-    """One role at one place that somebody has, or will have, and that the file does not name.
+    """A current or future post, that is, a role at a place, which the file does not list.
 
-    Sending `key` in `ending` ends it. It is null for the posts of operators, which no file ends.
+    To end the post, send its `key` in `ending`. `key` is null for operators' posts, which a file cannot end.
     """
 
     appointment: Appointment
@@ -33,7 +33,8 @@ class ListedPerson(msgspec.Struct, frozen=True, kw_only=True):
     """A person of the file, with the numbers of their rows and the appointments that these name.
 
     `account_id` is null for an account that is not opened yet. `mailed` says that the invitation goes by
-    e-mail. `unlisted` is empty for somebody with a faulty row, which may mean any of their posts.
+    e-mail. `unlisted` is empty for a person with a faulty row, because that row could refer to any of their
+    posts.
     """
 
     rows: tuple[int, ...]

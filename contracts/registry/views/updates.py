@@ -15,7 +15,7 @@ from contracts.vocabulary import Name
 
 
 class UpdateKind(StrEnum):
-    """What a grid worker has learnt at a door."""
+    """The kind of change that a grid worker reports."""
 
     MOVE_IN = "move_in"  # 迁入
     MOVE_OUT = "move_out"  # 迁出
@@ -27,7 +27,7 @@ class UpdateKind(StrEnum):
 
 
 class UpdateState(StrEnum):
-    """What has become of an update."""
+    """The state of an update."""
 
     WAITING = "waiting"  # 待确认
     CONFIRMED = "confirmed"  # 已确认
@@ -61,7 +61,10 @@ class RegisterUpdateReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class NewcomerMatch(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody on record who may be a newcomer. Their last home and masked phone stay in their community."""
+    """A person on record who may be the newcomer.
+
+    Only their own community sees their home and masked phone.
+    """
 
     person_id: UUID
     address: Name | None
@@ -70,7 +73,10 @@ class NewcomerMatch(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RegisterUpdateView(msgspec.Struct, frozen=True, kw_only=True):
-    """An update. Only a clerk reads its numbers, while it waits; `original` is what was corrected."""
+    """An update. Only a clerk sees its numbers, while it is pending.
+
+    `original` holds the details as they were before a correction.
+    """
 
     update_id: UUID
     state: UpdateState

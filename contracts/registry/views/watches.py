@@ -78,6 +78,6 @@ class WatchContact(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WatchContacts(msgspec.Struct, frozen=True, kw_only=True):
-    """Whom to ring about an alarm: the watched person, then the neighbours, then relatives."""
+    """The people to call about an alarm: the watched person, then the neighbours, then relatives."""
 
     items: tuple[WatchContact, ...]
