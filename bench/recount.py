@@ -117,7 +117,7 @@ def _draw_roll(count: int, random: Random) -> Roll:
     entries = [
         RollEntry(entitlement_id=_draw_uuid(random), electors=(_draw_uuid(random),)) for _ in range(count)
     ]
-    leaves = tuple(rolls.leaves(entries))
+    leaves = tuple(rolls.encode_leaves(entries))
     return Roll(
         kind=RollKind.HOUSEHOLDS,
         as_of=date(2026, 2, 28),

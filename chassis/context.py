@@ -8,7 +8,7 @@ import msgspec
 from chassis.principal import Principal, get_system_principal
 from chassis.refusal import Forbidden, MalformedRequest
 from contracts.envelope import UNREADABLE, uuid7
-from contracts.nesting import depth_checked
+from contracts.nesting import check_depth
 
 _PRINCIPAL = "nameko.principal"
 _CORRELATION = "nameko.correlation_id"
@@ -58,7 +58,7 @@ class Context(msgspec.Struct, frozen=True, kw_only=True):
             principal = headers.get(_PRINCIPAL)
             deadline = headers.get(_DEADLINE)
             return cls(
-                principal=None if principal is None else _principals.decode(depth_checked(principal)),
+                principal=None if principal is None else _principals.decode(check_depth(principal)),
                 correlation_id=str(headers.get(_CORRELATION, "")),
                 deadline=None if deadline is None else float(deadline),
             )

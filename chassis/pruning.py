@@ -18,7 +18,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from chassis.data.engine import Database
 from contracts.naming import DEPARTMENTS_EXCHANGE, EVENTS_EXCHANGE
-from contracts.streams import KEPT_SOURCES, PASSING_TYPES, STREAMS, follows
+from contracts.streams import KEPT_SOURCES, PASSING_TYPES, STREAMS, is_subscribed
 
 log = structlog.get_logger()
 
@@ -132,7 +132,7 @@ def _select_applied_by_all(
     A subscriber whose database is not given counts as having applied none.
     """
     for service in STREAMS:
-        followed = [each for each in sent if follows(service, each.type)]
+        followed = [each for each in sent if is_subscribed(service, each.type)]
         if followed:
             applied = (
                 _find_applied_positions(source, followed, databases[service])
@@ -152,7 +152,7 @@ def _find_applied_positions(source: str, sent: list[SentEvent], follower: Databa
 
 def _delete_inbox_records(source: str, sent: list[SentEvent], databases: Mapping[str, Database]) -> None:
     for service in STREAMS:
-        if followed := [each for each in sent if follows(service, each.type)]:
+        if followed := [each for each in sent if is_subscribed(service, each.type)]:
             with databases[service].autocommitting() as connection:
                 connection.execute(_DELETE_INBOX_RECORDS, _build_params(source, followed))
 

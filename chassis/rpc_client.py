@@ -200,12 +200,12 @@ class RpcClient:
 
     def call(self, command: Command[T], *, context: Context, timeout_s: float = DEFAULT_TIMEOUT_S) -> T:
         """Send a command and return its result. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
-        key = naming.command_key(command.service, command.method)
+        key = naming.name_command_key(command.service, command.method)
         return self._request(command, key, rpc.encode_request(command=command), context, timeout_s)
 
     def query(self, query: Query[T], *, context: Context, timeout_s: float = DEFAULT_TIMEOUT_S) -> T:
         """Return the answer to a query. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
-        key = naming.query_key(query.service, query.method)
+        key = naming.name_query_key(query.service, query.method)
         return self._request(query, key, rpc.encode_arguments(query), context, timeout_s)
 
     def connected(self) -> bool:

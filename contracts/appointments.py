@@ -69,7 +69,7 @@ class Appointment(msgspec.Struct, frozen=True, kw_only=True):
         )
 
 
-def standing_on(appointments: Iterable[Appointment], day: date) -> Standing:
+def compute_standing(appointments: Iterable[Appointment], day: date) -> Standing:
     """Return an account's effective roles and place on a day.
 
     They come from the first appointment in force, plus the appointments that are compatible with it.

@@ -32,17 +32,24 @@ def build() -> Document:
     messages = _sort_by_type((*ALL, *department.TO_DEPARTMENT, *department.FROM_DEPARTMENT))
     return {
         "asyncapi": "3.0.0",
-        "info": _info_object(),
+        "info": _build_info(),
         "defaultContentType": CONTENT_TYPE,
-        "servers": {"cell": _server_object()},
+        "servers": {"cell": _build_server()},
         "channels": dict(
-            [*_stream_channels(), *_inbox_channels(), *_live_channels(), *_department_channels()]
+            [
+                *_build_stream_channels(),
+                *_build_inbox_channels(),
+                *_build_live_channels(),
+                *_build_department_channels(),
+            ]
         ),
-        "operations": dict([*_stream_operations(), *_inbox_operations(), *_department_operations()]),
+        "operations": dict(
+            [*_build_stream_operations(), *_build_inbox_operations(), *_build_department_operations()]
+        ),
         "components": {
-            "messages": {message.type: _message_object(message) for message in messages},
-            "messageTraits": {"cloudevent": _cloudevent_trait()},
-            "schemas": _component_schemas(messages),
+            "messages": {message.type: _build_message(message) for message in messages},
+            "messageTraits": {"cloudevent": _build_cloudevent_trait()},
+            "schemas": _build_component_schemas(messages),
         },
     }
 
@@ -56,7 +63,7 @@ def _sort_by_type(messages: Iterable[type[Payload]]) -> Messages:
     return sorted(messages, key=lambda message: message.type)
 
 
-def _info_object() -> Document:
+def _build_info() -> Document:
     return {
         "title": "Qiaotou, the bus of a cell",
         "version": "1.0.0",
@@ -71,7 +78,7 @@ def _info_object() -> Document:
     }
 
 
-def _server_object() -> Document:
+def _build_server() -> Document:
     return {
         "host": "{host}",
         "protocol": "amqp",
@@ -84,7 +91,7 @@ def _server_object() -> Document:
 # Messages.
 
 
-def _message_object(message: type[Payload]) -> Document:
+def _build_message(message: type[Payload]) -> Document:
     return {
         "name": message.type,
         "title": message.__name__,
@@ -92,15 +99,20 @@ def _message_object(message: type[Payload]) -> Document:
         "traits": [{"$ref": "#/components/messageTraits/cloudevent"}],
         "payload": {
             "allOf": [
-                _schema_ref("CloudEvent"),
-                {"properties": {"type": {"const": message.type}, "data": _schema_ref(message.__name__)}},
+                _build_schema_ref("CloudEvent"),
+                {
+                    "properties": {
+                        "type": {"const": message.type},
+                        "data": _build_schema_ref(message.__name__),
+                    }
+                },
             ]
         },
         "bindings": {"amqp": {"messageType": message.type, "bindingVersion": BINDING_VERSION}},
     }
 
 
-def _cloudevent_trait() -> Document:
+def _build_cloudevent_trait() -> Document:
     return {
         "contentType": CONTENT_TYPE,
         "correlationId": {"location": "$message.payload#/correlationid"},
@@ -117,11 +129,11 @@ def _cloudevent_trait() -> Document:
     }
 
 
-def _schema_ref(name: str) -> Document:
+def _build_schema_ref(name: str) -> Document:
     return {"$ref": f"#/components/schemas/{name}"}
 
 
-def _component_schemas(messages: Messages) -> Document:
+def _build_component_schemas(messages: Messages) -> Document:
     structs: list[type[Any]] = [CloudEvent, *messages]
     _, schemas = msgspec.json.schema_components(structs, ref_template="#/components/schemas/{name}")
     for struct in structs:
@@ -141,7 +153,7 @@ def _add_date_time_formats(struct: type[Any], schema: Document) -> None:
 # Channels.
 
 
-def streams() -> dict[str, Messages]:
+def group_by_stream() -> dict[str, Messages]:
     """Return the messages of each stream, by the prefix of their routing keys."""
     followed = (*STREAMS.values(), topology.LIVE_STREAMS)
     prefixes = {pattern.removesuffix(".#") for patterns in followed for pattern in patterns}
@@ -153,7 +165,7 @@ def streams() -> dict[str, Messages]:
     }
 
 
-def _channel_object(address: str, messages: Messages, *, binding: Document, **more: object) -> Document:
+def _build_channel(address: str, messages: Messages, *, binding: Document, **more: object) -> Document:
     return {
         "address": address,
         "messages": {message.type: {"$ref": f"#/components/messages/{message.type}"} for message in messages},
@@ -162,47 +174,47 @@ def _channel_object(address: str, messages: Messages, *, binding: Document, **mo
     }
 
 
-def _exchange_binding(name: str) -> Document:
+def _build_exchange_binding(name: str) -> Document:
     exchange = {"name": name, "type": "topic", "durable": True, "autoDelete": False}
     return {"is": "routingKey", "exchange": exchange}
 
 
-def _queue_binding(name: str) -> Document:
+def _build_queue_binding(name: str) -> Document:
     return {"is": "queue", "queue": {"name": name, "durable": True, "exclusive": False, "autoDelete": False}}
 
 
-def _stream_channels() -> Iterable[tuple[str, Document]]:
-    for prefix, messages in streams().items():
+def _build_stream_channels() -> Iterable[tuple[str, Document]]:
+    for prefix, messages in group_by_stream().items():
         names = [message.type.removeprefix(f"{prefix}.") for message in messages]
         yield (
             f"events.{prefix}",
-            _channel_object(
+            _build_channel(
                 f"{prefix}.{{event}}",
                 messages,
-                binding=_exchange_binding(naming.EVENTS_EXCHANGE),
+                binding=_build_exchange_binding(naming.EVENTS_EXCHANGE),
                 title=f"Events {prefix}",
                 parameters={"event": {"description": "Name and version of the event.", "enum": names}},
             ),
         )
 
 
-def _messages_matching(patterns: Iterable[str]) -> Messages:
+def _filter_messages(patterns: Iterable[str]) -> Messages:
     prefixes = [pattern.removesuffix(".#") for pattern in patterns]
     return _sort_by_type(
         message for prefix in prefixes for message in ALL if message.type.startswith(f"{prefix}.")
     )
 
 
-def _inbox_channels() -> Iterable[tuple[str, Document]]:
+def _build_inbox_channels() -> Iterable[tuple[str, Document]]:
     partitions = [str(partition) for partition in range(naming.PARTITIONS)]
     for service, patterns in STREAMS.items():
         queue = f"{service}.inbox.{{partition}}"
         yield (
             f"{service}.inbox",
-            _channel_object(
+            _build_channel(
                 queue,
-                _messages_matching(patterns),
-                binding=_queue_binding(queue),
+                _filter_messages(patterns),
+                binding=_build_queue_binding(queue),
                 title=f"Inbox of {service}",
                 description="Quorum queues. The ordering key selects the partition: a case stays in order.",
                 parameters={"partition": {"description": "Number of the partition.", "enum": partitions}},
@@ -210,48 +222,52 @@ def _inbox_channels() -> Iterable[tuple[str, Document]]:
         )
 
 
-def _live_channels() -> Iterable[tuple[str, Document]]:
-    queue, messages = naming.LIVE_QUEUE, _messages_matching(topology.LIVE_STREAMS)
+def _build_live_channels() -> Iterable[tuple[str, Document]]:
+    queue, messages = naming.LIVE_QUEUE, _filter_messages(topology.LIVE_STREAMS)
     yield (
         "live",
-        _channel_object(queue, messages, binding=_queue_binding(queue), title="What open pages are told of"),
+        _build_channel(
+            queue, messages, binding=_build_queue_binding(queue), title="What open pages are told of"
+        ),
     )
 
 
-def _department_channels() -> Iterable[tuple[str, Document]]:
+def _build_department_channels() -> Iterable[tuple[str, Document]]:
     code = {"department": {"description": "Code of the department.", "examples": [DEPARTMENT_EXAMPLE]}}
-    queue, replies = naming.department_queue("{department}"), naming.reply_queue("{department}")
+    queue, replies = naming.name_department_queue("{department}"), naming.name_reply_queue("{department}")
     to, back = department.TO_DEPARTMENT, department.FROM_DEPARTMENT
     yield (
         "departments",
-        _channel_object(
-            "{department}", to, binding=_exchange_binding(naming.DEPARTMENTS_EXCHANGE), parameters=code
+        _build_channel(
+            "{department}", to, binding=_build_exchange_binding(naming.DEPARTMENTS_EXCHANGE), parameters=code
         ),
     )
     yield (
         "department.queue",
-        _channel_object(
+        _build_channel(
             queue,
             to,
-            binding=_queue_binding(queue),
+            binding=_build_queue_binding(queue),
             parameters=code,
             description="Do not declare it: that is not allowed. Acknowledge a message after handling it.",
         ),
     )
     yield (
         "replies",
-        _channel_object("{department}", back, binding=_exchange_binding(topology.REPLIES), parameters=code),
+        _build_channel(
+            "{department}", back, binding=_build_exchange_binding(topology.REPLIES), parameters=code
+        ),
     )
     yield (
         "dispatch.replies",
-        _channel_object(replies, back, binding=_queue_binding(replies), parameters=code),
+        _build_channel(replies, back, binding=_build_queue_binding(replies), parameters=code),
     )
 
 
 # Operations.
 
 
-def _operation_object(action: str, channel: str, messages: Messages, summary: str) -> Document:
+def _build_operation(action: str, channel: str, messages: Messages, summary: str) -> Document:
     sending: Document = {"deliveryMode": 2, "mandatory": True}
     receiving: Document = {"ack": True}
     return {
@@ -265,41 +281,41 @@ def _operation_object(action: str, channel: str, messages: Messages, summary: st
     }
 
 
-def _stream_operations() -> Iterable[tuple[str, Document]]:
-    for prefix, messages in streams().items():
+def _build_stream_operations() -> Iterable[tuple[str, Document]]:
+    for prefix, messages in group_by_stream().items():
         source = prefix.partition(".")[0]
         summary = f"{source} publishes events through its outbox."
-        yield f"{source}.tells.{prefix}", _operation_object("send", f"events.{prefix}", messages, summary)
+        yield f"{source}.tells.{prefix}", _build_operation("send", f"events.{prefix}", messages, summary)
 
 
-def _inbox_operations() -> Iterable[tuple[str, Document]]:
+def _build_inbox_operations() -> Iterable[tuple[str, Document]]:
     for service, patterns in STREAMS.items():
         summary = (
             f"{service} consumes the streams that it subscribes to, in batches, each aggregate in order."
         )
         yield (
             f"{service}.follows",
-            _operation_object("receive", f"{service}.inbox", _messages_matching(patterns), summary),
+            _build_operation("receive", f"{service}.inbox", _filter_messages(patterns), summary),
         )
     summary = "live tells open pages what has changed, and ends the streams of accounts that have changed."
     yield (
         "live.follows",
-        _operation_object("receive", "live", _messages_matching(topology.LIVE_STREAMS), summary),
+        _build_operation("receive", "live", _filter_messages(topology.LIVE_STREAMS), summary),
     )
 
 
-def _department_operations() -> Iterable[tuple[str, Document]]:
+def _build_department_operations() -> Iterable[tuple[str, Document]]:
     to, back = department.TO_DEPARTMENT, department.FROM_DEPARTMENT
-    signed = _operation_object(
+    signed = _build_operation(
         "send",
         "replies",
         back,
         "A department sends steps and requests, with its own code as the routing key.",
     )
-    signed["bindings"]["amqp"]["userId"] = topology.department_user(DEPARTMENT_EXAMPLE)
+    signed["bindings"]["amqp"]["userId"] = topology.name_department_user(DEPARTMENT_EXAMPLE)
     yield (
         "dispatch.offers",
-        _operation_object(
+        _build_operation(
             "send",
             "departments",
             to,
@@ -308,14 +324,14 @@ def _department_operations() -> Iterable[tuple[str, Document]]:
     )
     yield (
         "department.takes",
-        _operation_object(
+        _build_operation(
             "receive", "department.queue", to, "A department consumes orders, decisions and answers."
         ),
     )
     yield "department.replies", signed
     yield (
         "dispatch.takes",
-        _operation_object(
+        _build_operation(
             "receive", "dispatch.replies", back, "dispatch consumes the messages of departments."
         ),
     )

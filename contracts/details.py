@@ -11,7 +11,7 @@ from datetime import datetime, timedelta, timezone
 
 from contracts import reference_faults
 from contracts.plan_faults import PLAN_FAULTS
-from contracts.row_faults import row_faults
+from contracts.row_faults import describe_row_faults
 from contracts.terms import TERMS
 from contracts.text import Text
 from contracts.translations import translate
@@ -204,11 +204,11 @@ _HIDDEN_ROWS = Text(
 )
 
 
-def detail_of(code: str, sentence: str, fields: Mapping[str, Field], *, chinese: bool) -> str:
+def format_detail(code: str, sentence: str, fields: Mapping[str, Field], *, chinese: bool) -> str:
     """Return a refusal's detail text; empty if its title and fields already say everything."""
-    if code in ("broken_rows", "unfit_reference") and (rows := row_faults(fields, chinese=chinese)):
+    if code in ("broken_rows", "unfit_reference") and (rows := describe_row_faults(fields, chinese=chinese)):
         return rows
-    if code == "unfit_reference" and chinese and (reason := reference_faults.in_chinese(fields)):
+    if code == "unfit_reference" and chinese and (reason := reference_faults.format_in_chinese(fields)):
         return reason
     if "quote_in_row" in fields:
         return _STRAY_QUOTE[chinese].format(fields["quote_in_row"])
@@ -216,20 +216,20 @@ def detail_of(code: str, sentence: str, fields: Mapping[str, Field], *, chinese:
         return _SURPLUS_CELLS[chinese].format(fields.get("rows"))
     if fields.get("file") == "hidden_rows":
         return _HIDDEN_ROWS[chinese].format(fields.get("rows"))
-    name = _name_of(fields.get("field"))
+    name = _find_field_name(fields.get("field"))
     own = translate(sentence, name.zh if name else "") if chinese else sentence
     return own or (
         _describe_invalid_fields(fields, chinese)
         if code == "invalid"
-        else _sentence_from_fields(code, fields, chinese)
+        else _build_sentence(code, fields, chinese)
     )
 
 
-def _name_of(path: Field) -> Text | None:
+def _find_field_name(path: Field) -> Text | None:
     return next((NAMES[part] for part in str(path).split(".") if part in NAMES), None)
 
 
-def _sentence_from_fields(code: str, fields: Mapping[str, Field], language: int) -> str:
+def _build_sentence(code: str, fields: Mapping[str, Field], language: int) -> str:
     known = {name: VALUES[said][language] if said in VALUES else said for name, said in fields.items()}
     known |= _round_to_display_units(fields)
     known |= _format_times(fields, language)
@@ -273,7 +273,7 @@ def _describe_invalid_fields(fields: Mapping[str, Field], language: int) -> str:
     colon, semicolon = ("：", "；") if language else (": ", "; ")
     faults = []
     for path, reason in reasons.items():
-        name = _name_of(path)
+        name = _find_field_name(path)
         if name is not None:
             which = f" ({fields['columns']})" if path == "file" and fields.get("columns") else ""
             faults.append(name[language] + colon + REASONS.get(str(reason), _WRONG)[language] + which)

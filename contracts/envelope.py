@@ -13,7 +13,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.nesting import depth_checked
+from contracts.nesting import check_depth
 
 T = TypeVar("T")
 
@@ -71,12 +71,12 @@ _encoder = msgspec.json.Encoder()
 _batch_decoder = msgspec.json.Decoder(list[msgspec.Raw])
 
 
-def epoch_of(event: CloudEvent) -> int:
+def get_epoch(event: CloudEvent) -> int:
     """Return the epoch of an event."""
     return FIRST_EPOCH if event.epoch is msgspec.UNSET else event.epoch
 
 
-def epoch_attribute(epoch: int) -> int | msgspec.UnsetType:
+def to_epoch_attribute(epoch: int) -> int | msgspec.UnsetType:
     """Return the envelope's attribute for an epoch; the first epoch has none."""
     return msgspec.UNSET if epoch == FIRST_EPOCH else epoch
 
@@ -108,14 +108,14 @@ def encode(event: CloudEvent) -> bytes:
 def decode(body: bytes) -> CloudEvent:
     """Decode an envelope. Raises: MalformedEvent."""
     try:
-        event = _decoder.decode(depth_checked(body))
+        event = _decoder.decode(check_depth(body))
     except (*UNREADABLE, TypeError) as error:
         raise MalformedEvent(str(error)) from error
     if event.specversion != "1.0":
         raise MalformedEvent("specversion must be 1.0", attribute="specversion")
     if not 1 <= event.sequence <= _LAST_SEQUENCE:
         raise MalformedEvent("sequence must be a positive number of 64 bits", attribute="sequence")
-    if not FIRST_EPOCH <= epoch_of(event) <= LAST_EPOCH:
+    if not FIRST_EPOCH <= get_epoch(event) <= LAST_EPOCH:
         raise MalformedEvent("epoch must be a positive number of 32 bits", attribute="epoch")
     for name in ("source", "type", "subject", "orderingkey"):
         text = getattr(event, name)
@@ -139,7 +139,7 @@ def split(body: bytes) -> list[bytes]:
     if not body.startswith(b"[{"):
         return [body]
     try:
-        events = [bytes(each) for each in _batch_decoder.decode(depth_checked(body))]
+        events = [bytes(each) for each in _batch_decoder.decode(check_depth(body))]
     except UNREADABLE:
         return [body]
     return events if all(each.startswith(b"{") for each in events) else [body]
@@ -148,6 +148,6 @@ def split(body: bytes) -> list[bytes]:
 def decode_data(raw: msgspec.Raw | bytes, payload_type: type[T]) -> T:
     """Decode a message body as `payload_type`. Raises: MalformedEvent."""
     try:
-        return msgspec.json.decode(depth_checked(raw), type=payload_type)
+        return msgspec.json.decode(check_depth(raw), type=payload_type)
     except UNREADABLE as error:
         raise MalformedEvent(str(error)) from error

@@ -17,27 +17,27 @@ LIVE_QUEUE = "live.changes"
 SHARED_REPLIES_QUEUE = "dispatch.replies"
 
 
-def live_queue(host_number: int) -> str:
-    """Return a host's queue of changes. Each host needs all of them, for the pages that it serves."""
+def name_live_queue(host_number: int) -> str:
+    """Return the name of a host's queue of changes. Each host needs every change, for the pages it serves."""
     return f"{LIVE_QUEUE}.{host_number}" if host_number > 1 else LIVE_QUEUE
 
 
-def inbox_exchange(service: str) -> str:
+def name_inbox_exchange(service: str) -> str:
     """Return the consistent-hash exchange that distributes events over the partitions of a service."""
     return f"qiaotou.{service}"
 
 
-def inbox_queue(service: str, partition: int) -> str:
+def name_inbox_queue(service: str, partition: int) -> str:
     """Return the queue of one partition."""
     return f"{service}.inbox.{partition}"
 
 
-def partitions_of(process: int, processes: int) -> tuple[int, ...]:
+def list_partitions(process: int, processes: int) -> tuple[int, ...]:
     """Return the partitions that the process number `process` of `processes` consumes."""
     return tuple(i for i in range(PARTITIONS) if i % processes == process)
 
 
-def command_queue(service: str) -> str:
+def name_command_queue(service: str) -> str:
     """Return the queue of a service's commands, which are consumed in batches."""
     return f"rpc-{service}.commands"
 
@@ -47,26 +47,26 @@ def is_queue_of(queue: str, process: int, processes: int) -> bool:
     return crc32(queue.encode()) % processes == process
 
 
-def query_queue(service: str) -> str:
+def name_query_queue(service: str) -> str:
     """Return the queue of a service's queries, following nameko's naming."""
     return f"rpc-{service}"
 
 
-def command_key(service: str, method: str) -> str:
+def name_command_key(service: str, method: str) -> str:
     """Return the routing key of a command."""
     return f"{service}.commands.{method}"
 
 
-def query_key(service: str, method: str) -> str:
+def name_query_key(service: str, method: str) -> str:
     """Return the routing key of a query, following nameko's naming."""
     return f"{service}.{method}"
 
 
-def department_queue(code: str) -> str:
+def name_department_queue(code: str) -> str:
     """Return the queue of a department."""
     return f"department.{code}"
 
 
-def reply_queue(code: str) -> str:
+def name_reply_queue(code: str) -> str:
     """Return the queue of the messages from a department to dispatch."""
     return f"{SHARED_REPLIES_QUEUE}.{code}"

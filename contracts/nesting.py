@@ -13,8 +13,8 @@ class NestingError(msgspec.DecodeError):
     """Arrays and objects are nested more than `MAX_DEPTH` deep."""
 
 
-def depth_checked(document: bytes | msgspec.Raw | str) -> bytes:
-    """Return JSON as UTF-8, once its depth is known to be within the limit. Raises: NestingError."""
+def check_depth(document: bytes | msgspec.Raw | str) -> bytes:
+    """Check that JSON is not nested too deeply, and return it as UTF-8. Raises: NestingError."""
     data = document.encode() if isinstance(document, str) else bytes(memoryview(document))
     if data.count(b"[") + data.count(b"{") <= MAX_DEPTH:
         return data

@@ -33,7 +33,7 @@ class CaseAudience(StrEnum):
 _NARROWNESS = {each: rank for rank, each in enumerate(CaseAudience)}
 
 
-def narrowest(*audiences: CaseAudience) -> CaseAudience:
+def pick_narrowest(*audiences: CaseAudience) -> CaseAudience:
     """Return the narrowest of some audiences."""
     return max(audiences, key=_NARROWNESS.__getitem__)
 
@@ -56,11 +56,12 @@ AGREEMENTS = (Finding.AGREED_ORALLY, Finding.AGREED_IN_WRITING)
 
 
 class Rules(msgspec.Struct, frozen=True, kw_only=True):
-    """One procedure. Each role counts within its own place; reporters and departments have their own cases.
+    """The access rules of one procedure.
 
-    Who `sees` a case gets its category and progress, and who `reads` it also its words, files and result.
-    The `verifier` checks the result, with photo and position if `on_site`. The `caller` asks the reporter.
-    The place of a case that is not `public` is not published. It can end with one of the `findings`.
+    Roles in `sees` get a case's category and progress; roles in `reads` also get its text, files and result.
+    A role applies only within its own place, and reporters and departments always have their own cases. The
+    `verifier` checks the result, with a photo and a position if `on_site`. The `caller` makes the return
+    visit. The place of a case is published only if it is `public`. `findings` are its possible conclusions.
     """
 
     audience: CaseAudience
@@ -136,15 +137,15 @@ def procedure_of(category: str | None, kind: str | None, urgency: str | None) ->
 
 
 @cache
-def _narrowed(procedure: Procedure, audience: CaseAudience) -> Rules:
+def _narrow_rules(procedure: Procedure, audience: CaseAudience) -> Rules:
     return replace(AUDIENCES[audience], findings=PROCEDURES[procedure].findings)
 
 
 class Restriction(msgspec.Struct, frozen=True, kw_only=True):
-    """What limits access to a case: its procedure, its secrecy, and whom a complaint is about.
+    """The limits on access to a case: its procedure, its confidentiality, and whom a complaint accuses.
 
-    `audience` is given if it is narrower than the procedure's. `rescue` marks a hidden case that a rescuer
-    deals with, whom no exclusion bars.
+    `audience` is set only if it is narrower than the procedure's. `rescue` marks a hidden case that a rescuer
+    handles; no department is excluded from such a case.
     """
 
     procedure: Procedure = Procedure.REPAIR
@@ -158,7 +159,9 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
     def rules(self) -> Rules:
         """The rules of the procedure, narrowed to the audience."""
         return (
-            PROCEDURES[self.procedure] if self.audience is UNSET else _narrowed(self.procedure, self.audience)
+            PROCEDURES[self.procedure]
+            if self.audience is UNSET
+            else _narrow_rules(self.procedure, self.audience)
         )
 
     @property
@@ -168,7 +171,7 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_hidden(self) -> bool:
-        """Whether local staff do not even find the case, since one of them may be the accused."""
+        """Whether the case is invisible to local staff, because one of them may be the accused."""
         return self.rules.audience is CaseAudience.HIDDEN
 
     @property
@@ -177,22 +180,31 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
         return self.confidential or not self.rules.public
 
     def keeps_result_at_centre(self, urgency: str | None) -> bool:
-        """Return whether the result could name an informer's home, which urgent work cannot do without."""
+        """Return whether only the guidance centre may read the result, as for urgent confidential work.
+
+        Such work needs the informer's address, so its result could reveal it.
+        """
         return self.confidential and urgency == Urgency.URGENT
 
     def bars(self, department: str) -> bool:
-        """Return whether a department may not handle the case: a hidden one goes to no community."""
+        """Return whether a department is excluded from handling the case.
+
+        A hidden case goes neither to a community nor to the accused department, unless it is a rescue.
+        """
         centre = GUIDANCE_CENTRE if self.accused_role is Role.DISPATCHER else None
         return (
             self.is_hidden and not self.rescue and department in {self.accused_department, _COMMUNITY, centre}
         )
 
     def acting(self, role: Role) -> Role:
-        """Return the role that does the work of `role` in this case."""
+        """Return the role that acts for `role` in this case: its stand-in if it is accused, else itself."""
         return STAND_INS.get(role, role) if role == self.accused_role else role
 
     def roles_of(self, held: AbstractSet[str], department: str | None = None) -> frozenset[str]:
-        """Return the roles that count in this case, for somebody who has the roles `held`."""
+        """Return the effective roles in this case of somebody who holds the roles `held`.
+
+        The accused have none. A stand-in also gets the accused role.
+        """
         accused = self.accused_role
         if accused in held or (department is not None and department == self.accused_department):
             return frozenset()

@@ -254,7 +254,7 @@ _SUBJECTS = (
 )
 
 
-def in_chinese(fields: Mapping[str, object]) -> str:
+def format_in_chinese(fields: Mapping[str, object]) -> str:
     """Return a refusal's detail text, as in `第3行：没有填写编码`; empty if it has no reason."""
     reason = REASONS.get(str(fields.get("why")))
     if reason is None:

@@ -478,7 +478,7 @@ RETENTION = (
 MIN_MEDIA_DAYS, MAX_MEDIA_DAYS = 365, 36_500
 
 
-def media_period(days: int) -> timedelta | None:
+def parse_media_period(days: int) -> timedelta | None:
     """Return the period of `QIAOTOU_MEDIA_DAYS`; 0 keeps media permanently. Raises: ValueError."""
     if days and not MIN_MEDIA_DAYS <= days <= MAX_MEDIA_DAYS:
         raise ValueError(
@@ -487,20 +487,20 @@ def media_period(days: int) -> timedelta | None:
     return days * _DAY or None
 
 
-def rules_in_force(media_days: int = 0) -> tuple[Kept, ...]:
+def list_rules_in_force(media_days: int = 0) -> tuple[Kept, ...]:
     """Return the fixed rules, and the district's own rule for media."""
     media = Kept(
         database="gateway",
         table="uploads",
         holds="photos, videos and recordings of cases",
         why="they are evidence; a district can [set a period](../operator/disk.md#deleting-old-media)",
-        period=media_period(media_days),
+        period=parse_media_period(media_days),
         only="is_used",
     )
     return (*RETENTION, media)
 
 
-def period_of(database: str, table: str) -> timedelta:
+def get_period(database: str, table: str) -> timedelta:
     """Return a table's retention period. Raises: KeyError if its rows are kept permanently."""
     for each in RETENTION:
         if (each.database, each.table) == (database, table) and each.period is not None:

@@ -14,7 +14,7 @@ from contracts.registry.events import RollEntry
 MAX_ENTRIES = 500
 
 
-def leaf(entry: RollEntry) -> bytes:
+def encode_leaf(entry: RollEntry) -> bytes:
     """Return the published form of an entry: its id, its area, and the hash of its electors."""
     entitlement = str(entry.entitlement_id)
     electors = {"electors": sorted(map(str, entry.electors)), "entitlement_id": entitlement}
@@ -27,16 +27,16 @@ def leaf(entry: RollEntry) -> bytes:
     )
 
 
-def in_order(entries: Iterable[RollEntry]) -> tuple[RollEntry, ...]:
+def sort_entries(entries: Iterable[RollEntry]) -> tuple[RollEntry, ...]:
     """Return the entries in the order in which they are hashed and sent: by the text of their ids."""
     return tuple(sorted(entries, key=lambda entry: str(entry.entitlement_id)))
 
 
-def leaves(entries: Iterable[RollEntry]) -> list[bytes]:
+def encode_leaves(entries: Iterable[RollEntry]) -> list[bytes]:
     """Return the leaves of a roll, in order."""
-    return [leaf(entry) for entry in in_order(entries)]
+    return [encode_leaf(entry) for entry in sort_entries(entries)]
 
 
-def area_of(entries: Iterable[RollEntry]) -> int:
+def sum_area(entries: Iterable[RollEntry]) -> int:
     """Return the area of a whole roll, in 0.01 m2."""
     return sum(entry.area_hundredths_m2 for entry in entries)

@@ -320,18 +320,18 @@ _OF_COLUMN = {
 _WRONG = Text("is not right", "有误")
 
 
-def row_fault(column: str, code: str, *, chinese: bool) -> str:
+def describe_row_fault(column: str, code: str, *, chinese: bool) -> str:
     """Return the message for a faulty cell: `身份证号：有一位输错了，请对照证件核对`."""
     name = COLUMNS.get(column, Text(column, column))[chinese]
     reason = _OF_COLUMN.get((column, code), REASONS.get(code, _WRONG))[chinese]
     return f"{name}：{reason}" if chinese else f"{name}: {reason}"
 
 
-def row_faults(fields: Mapping[str, object], *, chinese: bool, most: int = 3) -> str:
+def describe_row_faults(fields: Mapping[str, object], *, chinese: bool, most: int = 3) -> str:
     """Return the first faults of a refused file; `fields` has a code for each `<row>.<column>`."""
     said = []
     cells = [(place.partition("."), code) for place, code in fields.items() if "." in place]
     for (row, _, column), code in cells[:most]:
-        fault = row_fault(column, str(code), chinese=chinese)
+        fault = describe_row_fault(column, str(code), chinese=chinese)
         said.append(f"第{row}行{fault}" if chinese else f"row {row}, {fault}")
     return ("；" if chinese else "; ").join(said)

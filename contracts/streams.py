@@ -44,7 +44,7 @@ PASSING_TYPES = (
 
 
 @cache
-def follows(service: str, type_: str) -> bool:
+def is_subscribed(service: str, type_: str) -> bool:
     """Return whether a service's queues are bound to an event type; `#` matches any words, `*` one."""
     return any(
         re.fullmatch(re.escape(pattern).replace(r"\#", ".*").replace(r"\*", "[^.]+"), type_)

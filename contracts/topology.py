@@ -8,13 +8,13 @@ from contracts.naming import DEPARTMENTS_EXCHANGE as DEPARTMENTS
 from contracts.naming import EVENTS_EXCHANGE as EVENTS
 from contracts.naming import (
     PARTITIONS,
-    command_queue,
-    department_queue,
-    inbox_exchange,
-    inbox_queue,
-    live_queue,
-    query_queue,
-    reply_queue,
+    name_command_queue,
+    name_department_queue,
+    name_inbox_exchange,
+    name_inbox_queue,
+    name_live_queue,
+    name_query_queue,
+    name_reply_queue,
 )
 from contracts.naming import RPC_EXCHANGE as RPC
 from contracts.streams import STREAMS
@@ -50,12 +50,12 @@ ONE_HOST = (1,)
 RPC_SERVICES = ("registry", "intake", "dispatch", "governance", "notify")
 
 
-def department_user(code: str) -> str:
+def name_department_user(code: str) -> str:
     """Return the broker user of a department, which is also the `user_id` of its messages."""
     return f"department.{code}"
 
 
-def department_of_user(user: str) -> str | None:
+def find_department_of_user(user: str) -> str | None:
     """Return the code of the department that a broker user belongs to, None for other users."""
     prefix, _, code = user.partition(".")
     return code if prefix == "department" and code else None
@@ -107,7 +107,7 @@ class User(msgspec.Struct, frozen=True):
     limits: dict[str, int] = {}
 
 
-def exchanges() -> list[Exchange]:
+def list_exchanges() -> list[Exchange]:
     """Return every exchange of a cell."""
     hashed = {"hash-header": "ordering-key"}
     return [
@@ -116,70 +116,78 @@ def exchanges() -> list[Exchange]:
         Exchange(REPLIES, "topic"),
         Exchange(DEAD_DEPARTMENTS, "topic"),
         Exchange(RPC, "topic"),
-        *(Exchange(inbox_exchange(service), "x-consistent-hash", dict(hashed)) for service in STREAMS),
+        *(Exchange(name_inbox_exchange(service), "x-consistent-hash", dict(hashed)) for service in STREAMS),
     ]
 
 
-def _quorum_queue_arguments(**arguments: str | int) -> dict[str, str | int]:
+def _build_quorum_arguments(**arguments: str | int) -> dict[str, str | int]:
     return {"x-queue-type": "quorum", **{k.replace("_", "-"): v for k, v in arguments.items()}}
 
 
-def department_queues(code: str) -> list[Queue]:
+def list_department_queues(code: str) -> list[Queue]:
     """Return a department's queue and its dead-letter queue."""
-    limits = _quorum_queue_arguments(
+    limits = _build_quorum_arguments(
         x_delivery_limit=DEPARTMENT_DELIVERY_LIMIT,
         x_dead_letter_exchange=DEAD_DEPARTMENTS,
         x_dead_letter_routing_key=code,
     )
     return [
-        Queue(department_queue(code), limits),
-        Queue(f"{department_queue(code)}.dead", _quorum_queue_arguments()),
+        Queue(name_department_queue(code), limits),
+        Queue(f"{name_department_queue(code)}.dead", _build_quorum_arguments()),
     ]
 
 
-def department_bindings(code: str) -> list[Binding]:
+def list_department_bindings(code: str) -> list[Binding]:
     """Return the bindings of a department's queue and of its dead-letter queue."""
     return [
-        Binding(DEPARTMENTS, department_queue(code), code),
-        Binding(DEAD_DEPARTMENTS, f"{department_queue(code)}.dead", code),
+        Binding(DEPARTMENTS, name_department_queue(code), code),
+        Binding(DEAD_DEPARTMENTS, f"{name_department_queue(code)}.dead", code),
     ]
 
 
-def reply_queues(departments: tuple[str, ...]) -> list[Queue]:
+def list_reply_queues(departments: tuple[str, ...]) -> list[Queue]:
     """Return one reply queue per department, so that a busy department cannot delay the others."""
-    bounds = _quorum_queue_arguments(
+    bounds = _build_quorum_arguments(
         x_max_length=REPLIES_HELD, x_max_length_bytes=REPLIES_HELD_BYTES, x_overflow="reject-publish"
     )
-    return [Queue(reply_queue(code), bounds) for code in departments]
+    return [Queue(name_reply_queue(code), bounds) for code in departments]
 
 
-def queues(departments: tuple[str, ...], hosts: tuple[int, ...] = ONE_HOST) -> list[Queue]:
+def list_queues(departments: tuple[str, ...], hosts: tuple[int, ...] = ONE_HOST) -> list[Queue]:
     """Return every queue of a cell."""
     inboxes = [
-        Queue(inbox_queue(service, i), _quorum_queue_arguments(x_single_active_consumer=True))
+        Queue(name_inbox_queue(service, i), _build_quorum_arguments(x_single_active_consumer=True))
         for service in STREAMS
         for i in range(PARTITIONS)
     ]
-    rpc = [Queue(name(service)) for service in RPC_SERVICES for name in (command_queue, query_queue)]
+    rpc = [
+        Queue(name(service)) for service in RPC_SERVICES for name in (name_command_queue, name_query_queue)
+    ]
     live = [
         Queue(
-            live_queue(host),
+            name_live_queue(host),
             {"x-max-length": LIVE_HELD, "x-message-ttl": LIVE_HELD_MS, "x-overflow": "drop-head"},
         )
         for host in hosts
     ]
-    return [*inboxes, *rpc, *live, *chain(*map(department_queues, departments)), *reply_queues(departments)]
+    return [
+        *inboxes,
+        *rpc,
+        *live,
+        *chain(*map(list_department_queues, departments)),
+        *list_reply_queues(departments),
+    ]
 
 
-def bindings(departments: tuple[str, ...], hosts: tuple[int, ...] = ONE_HOST) -> list[Binding]:
+def list_bindings(departments: tuple[str, ...], hosts: tuple[int, ...] = ONE_HOST) -> list[Binding]:
     """Return every binding of a cell."""
     streams = [
-        Binding(EVENTS, inbox_exchange(service), pattern, to_exchange=True)
+        Binding(EVENTS, name_inbox_exchange(service), pattern, to_exchange=True)
         for service, patterns in STREAMS.items()
         for pattern in patterns
     ]
     partitions = [
-        Binding(inbox_exchange(service), inbox_queue(service, i), "1")
+        Binding(name_inbox_exchange(service), name_inbox_queue(service, i), "1")
         for service in STREAMS
         for i in range(PARTITIONS)
     ]
@@ -187,16 +195,16 @@ def bindings(departments: tuple[str, ...], hosts: tuple[int, ...] = ONE_HOST) ->
         binding
         for service in RPC_SERVICES
         for binding in (
-            Binding(RPC, command_queue(service), f"{service}.commands.*"),
-            Binding(RPC, query_queue(service), f"{service}.*"),
+            Binding(RPC, name_command_queue(service), f"{service}.commands.*"),
+            Binding(RPC, name_query_queue(service), f"{service}.*"),
         )
     ]
-    replies = [Binding(REPLIES, reply_queue(code), code) for code in departments]
-    live = [Binding(EVENTS, live_queue(host), pattern) for host in hosts for pattern in LIVE_STREAMS]
-    return [*streams, *partitions, *rpc, *live, *replies, *chain(*map(department_bindings, departments))]
+    replies = [Binding(REPLIES, name_reply_queue(code), code) for code in departments]
+    live = [Binding(EVENTS, name_live_queue(host), pattern) for host in hosts for pattern in LIVE_STREAMS]
+    return [*streams, *partitions, *rpc, *live, *replies, *chain(*map(list_department_bindings, departments))]
 
 
-def policies() -> list[Policy]:
+def list_policies() -> list[Policy]:
     """Return the policies of a cell.
 
     Only departments' queues have a delivery limit. A service parks what it cannot handle in its database, and
@@ -206,14 +214,14 @@ def policies() -> list[Policy]:
     return [Policy("unlimited-deliveries", r"^(?!department\.[^.]+$)", unlimited)]
 
 
-def department_user_rights(code: str) -> User:
+def build_department_rights(code: str) -> User:
     """Return the permissions of a department: to read its queue, and to publish with its own routing key.
 
     Without the topic permissions a user could publish with any routing key.
     """
-    queue = department_queue(code).replace(".", r"\.")
+    queue = name_department_queue(code).replace(".", r"\.")
     return User(
-        department_user(code),
+        name_department_user(code),
         configure="^$",
         write=r"^qiaotou\.replies$",
         read=f"^{queue}$",
@@ -222,7 +230,7 @@ def department_user_rights(code: str) -> User:
     )
 
 
-def process_users() -> list[User]:
+def list_process_users() -> list[User]:
     """Return the users of the services, the relay, the gateway and the operator.
 
     Only the operator can declare exchanges and queues.

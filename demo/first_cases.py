@@ -15,8 +15,8 @@ from pathlib import Path
 
 from chassis.bus.connection import connect
 from chassis.working_calendar import Calendar
-from contracts.naming import department_queue
-from contracts.topology import department_user
+from contracts.naming import name_department_queue
+from contracts.topology import name_department_user
 from demo.http_client import RefusedError
 from demo.life.schedule import grant_this_year, plan_life
 from demo.pictures import SIZE
@@ -120,8 +120,8 @@ def _play(clock: cell_clock.CellClock, at: datetime, work: Work, pool: Executor,
 
 def _empty_queue(cell: Cell, department: str) -> None:
     """Drop the messages about the sample orders, so that a department's program begins with new ones."""
-    with connect(Servers(cell).broker.url(department_user(department))) as bus:
-        bus.channel().queue_purge(department_queue(department))
+    with connect(Servers(cell).broker.url(name_department_user(department))) as bus:
+        bus.channel().queue_purge(name_department_queue(department))
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from chassis.local_time import SHANGHAI
-from contracts.topology import department_user
+from contracts.topology import name_department_user
 from demo import report_view
 from demo.actions import ActionExecutor
 from demo.commentary import Commentary, Names
@@ -186,7 +186,7 @@ def open_plan_runner(
     )
     # Not the address in their settings, which may be one for other machines.
     broker = Servers(cell).broker
-    departments = Departments({code: broker.url(department_user(code)) for code in access}, on_message)
+    departments = Departments({code: broker.url(name_department_user(code)) for code in access}, on_message)
     run = f"demo-{plan.seed}-{plan.scale:g}"
     runner = PlanRunner(
         plan,

@@ -13,8 +13,8 @@ from chassis.bus.connection import LINK_ERRORS
 from chassis.bus.inbound import Inbound
 from chassis.bus.link import PERSISTENT, Link
 from contracts.envelope import CONTENT_TYPE, ORDERING_KEY_HEADER
-from contracts.naming import department_queue
-from contracts.topology import REPLIES, department_user
+from contracts.naming import name_department_queue
+from contracts.topology import REPLIES, name_department_user
 
 Message = dict[str, Any]
 _PREFETCH = 500
@@ -74,7 +74,7 @@ class Subscriber:
                 content_type=CONTENT_TYPE,
                 delivery_mode=PERSISTENT,
                 message_id=message_id,
-                user_id=department_user(self.code),
+                user_id=name_department_user(self.code),
             )
         return message_id
 
@@ -94,7 +94,7 @@ class Subscriber:
         link = Link(self._uri)
         try:
             link.channel.basic_qos(0, _PREFETCH, a_global=False)
-            link.consume(department_queue(self.code), self._handle_delivery)
+            link.consume(name_department_queue(self.code), self._handle_delivery)
             self._link = link
             while not self._stopping.is_set():
                 if link.drain(_IDLE_S):

@@ -4,7 +4,7 @@ import sys
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
 
-from contracts.retention import Kept, rules_in_force
+from contracts.retention import Kept, list_rules_in_force
 from ops.cell import REPOSITORY
 
 PATH = REPOSITORY / "docs" / "reference" / "retention.md"
@@ -42,7 +42,7 @@ def main(arguments: Sequence[str]) -> int:
 
 
 def _table_rows() -> Iterator[str]:
-    for each in sorted(rules_in_force(), key=lambda rule: rule.period or timedelta.max):
+    for each in sorted(list_rules_in_force(), key=lambda rule: rule.period or timedelta.max):
         night = " ☾" if each.since else ""
         period = _period_text(each)
         yield f"| {each.holds} | {period} | {each.why} | {each.database}: `{each.table}`{night} |\n"

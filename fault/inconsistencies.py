@@ -5,8 +5,8 @@ from typing import Any, NamedTuple
 
 import psycopg
 
-from contracts.naming import EVENTS_EXCHANGE, department_queue
-from contracts.streams import follows
+from contracts.naming import EVENTS_EXCHANGE, name_department_queue
+from contracts.streams import is_subscribed
 from ops.cell import SERVICES
 
 _SENT = "SELECT id::text, type FROM outbox WHERE exchange = %s"
@@ -44,7 +44,7 @@ class Inconsistencies(NamedTuple):
 def find_inconsistencies(url: Url, *, received: Iterable[str], departments: Iterable[str]) -> Inconsistencies:
     """Check every database. `url` returns a service's URL; `received`: the event ids that departments got."""
     events = [row for service in SERVICES for row in _query_rows(url, service, _SENT, EVENTS_EXCHANGE)]
-    queues = [department_queue(code) for code in departments]
+    queues = [name_department_queue(code) for code in departments]
     sent = {row[0] for row in _query_rows(url, "dispatch", _SENT_TO, queues)}
     return Inconsistencies(
         never_applied=sum(_count_unapplied_events(url, service, events) for service in SERVICES),
@@ -57,7 +57,7 @@ def find_inconsistencies(url: Url, *, received: Iterable[str], departments: Iter
 
 def _count_unapplied_events(url: Url, service: str, events: list[tuple[Any, ...]]) -> int:
     applied = {row[0] for row in _query_rows(url, service, _APPLIED)}
-    return sum(event_id not in applied for event_id, type_ in events if follows(service, type_))
+    return sum(event_id not in applied for event_id, type_ in events if is_subscribed(service, type_))
 
 
 def _query_rows(url: Url, service: str, query: str, *values: object) -> list[tuple[Any, ...]]:

@@ -2,7 +2,7 @@
 
 from chassis.config import Settings
 from contracts.registry.views.outlines import Coordinates
-from contracts.retention import media_period
+from contracts.retention import parse_media_period
 
 MIB = 1024 * 1024
 
@@ -67,7 +67,7 @@ class GatewaySettings(Settings, frozen=True, kw_only=True):
 
     def __post_init__(self) -> None:
         """Check the period for media. Raises: ValueError."""
-        media_period(self.media_days)
+        parse_media_period(self.media_days)
 
     @property
     def secure_cookies(self) -> bool:

@@ -36,7 +36,7 @@ def read_department_codes(path: Path = _DEPARTMENTS) -> tuple[str, ...]:
 
 def list_users(departments: tuple[str, ...]) -> list[topology.User]:
     """Return every broker user of a cell."""
-    return [*topology.process_users(), *map(topology.department_user_rights, departments)]
+    return [*topology.list_process_users(), *map(topology.build_department_rights, departments)]
 
 
 def build_document(
@@ -55,10 +55,12 @@ def build_document(
         "topic_permissions": [
             row for user in everyone for row in _build_topic_permission_entries(user, vhost)
         ],
-        "exchanges": [_build_exchange_entry(each, vhost) for each in topology.exchanges()],
-        "queues": [_build_queue_entry(each, vhost) for each in topology.queues(departments, hosts)],
-        "bindings": [_build_binding_entry(each, vhost) for each in topology.bindings(departments, hosts)],
-        "policies": [_build_policy_entry(each, vhost) for each in topology.policies()],
+        "exchanges": [_build_exchange_entry(each, vhost) for each in topology.list_exchanges()],
+        "queues": [_build_queue_entry(each, vhost) for each in topology.list_queues(departments, hosts)],
+        "bindings": [
+            _build_binding_entry(each, vhost) for each in topology.list_bindings(departments, hosts)
+        ],
+        "policies": [_build_policy_entry(each, vhost) for each in topology.list_policies()],
         "parameters": [],
         "global_parameters": [],
     }

@@ -7,7 +7,7 @@ import msgspec
 
 from chassis.refusal import Field, MalformedRequest, Refusal
 from contracts.envelope import UNREADABLE
-from contracts.nesting import depth_checked
+from contracts.nesting import check_depth
 
 T = TypeVar("T")
 
@@ -66,7 +66,7 @@ def build_arguments_decoder(target: type[T]) -> Callable[[bytes], T]:
 
     def decode(body: bytes) -> T:
         try:
-            return decoder.decode(depth_checked(body)).kwargs
+            return decoder.decode(check_depth(body)).kwargs
         except UNREADABLE as error:
             raise MalformedRequest(str(error)) from error
 
@@ -79,7 +79,7 @@ decode_request = build_arguments_decoder(dict[str, msgspec.Raw])
 def decode_as(raw: msgspec.Raw | bytes, target: Any) -> Any:
     """Decode raw JSON as the type `target`. Raises: MalformedRequest."""
     try:
-        return msgspec.json.decode(depth_checked(raw), type=target)
+        return msgspec.json.decode(check_depth(raw), type=target)
     except UNREADABLE as error:
         raise MalformedRequest(str(error)) from error
 

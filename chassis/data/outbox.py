@@ -10,7 +10,7 @@ from chassis.data import bulk, direct
 from chassis.data.store import Journal
 from chassis.data.tables import outbox
 from contracts import envelope
-from contracts.naming import DEPARTMENTS_EXCHANGE, EVENTS_EXCHANGE, department_queue
+from contracts.naming import DEPARTMENTS_EXCHANGE, EVENTS_EXCHANGE, name_department_queue
 
 
 class OutboxMessage(NamedTuple):
@@ -39,7 +39,7 @@ class Outbox(Journal[OutboxMessage]):
         self, payload: envelope.Payload, *, department: str, subject: str, sequence: int, ordering_key: str
     ) -> None:
         """Send a message to one department's own queue."""
-        route = (DEPARTMENTS_EXCHANGE, department, department_queue(department))
+        route = (DEPARTMENTS_EXCHANGE, department, name_department_queue(department))
         self._add(payload, route, (subject, sequence, ordering_key))
 
     def _add(
@@ -57,7 +57,7 @@ class Outbox(Journal[OutboxMessage]):
             subject=subject,
             time=self._uow.now,
             sequence=sequence,
-            epoch=envelope.epoch_attribute(self._uow.epoch),
+            epoch=envelope.to_epoch_attribute(self._uow.epoch),
             orderingkey=ordering_key,
             correlationid=self._uow.context.correlation_id,
             causationid=None if self._uow.cause is None else str(self._uow.cause),

@@ -85,8 +85,8 @@ class EventBatch(_BatchEntrypoint):
     def list_queues(self) -> Sequence[str]:
         """Return the inbox queues of the partitions that this process owns."""
         settings = get_settings(self.container)
-        partitions = naming.partitions_of(settings.process, settings.processes)
-        return [naming.inbox_queue(self.container.service_name, i) for i in partitions]
+        partitions = naming.list_partitions(settings.process, settings.processes)
+        return [naming.name_inbox_queue(self.container.service_name, i) for i in partitions]
 
 
 class ReplyBatch(_BatchEntrypoint):
@@ -129,7 +129,7 @@ class CommandBatch(_BatchEntrypoint):
 
     def list_queues(self) -> Sequence[str]:
         """Return the command queue."""
-        return [naming.command_queue(self.container.service_name)]
+        return [naming.name_command_queue(self.container.service_name)]
 
     def _handle_batch(self, link: Link, batch: list[Inbound]) -> None:
         link.reply_to_all(batch, self._run_worker(batch))

@@ -30,7 +30,7 @@ class QueryEntrypoint(Entrypoint):  # type: ignore[misc]
         """Start consuming, in a green thread that nameko manages."""
         self._consumer = Consumer(
             get_settings(self.container).amqp_uri,
-            [naming.query_queue(self.container.service_name)],
+            [naming.name_query_queue(self.container.service_name)],
             self._handle_batch,
             service=self.container.service_name,
             acks=Acks.HANDLER,

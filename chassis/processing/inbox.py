@@ -9,7 +9,7 @@ from chassis.data import bulk, direct
 from chassis.data.epochs import ADVANCE_EPOCHS, SELECT_EPOCHS
 from chassis.data.tables import inbox, inbox_waiting
 from chassis.data.unit_of_work import UnitOfWork
-from contracts.envelope import FIRST_EPOCH, CloudEvent, epoch_of
+from contracts.envelope import FIRST_EPOCH, CloudEvent, get_epoch
 
 AggregateKey = tuple[str, str]
 
@@ -134,7 +134,7 @@ class Inbox:
 
     def _is_current(self, each: IncomingEvent) -> bool:
         """Return whether the event belongs to its source's latest epoch, and was not undone by a restore."""
-        source, epoch = each.event.source, epoch_of(each.event)
+        source, epoch = each.event.source, get_epoch(each.event)
         latest = self._epochs.get(source, FIRST_EPOCH)
         if epoch > latest:
             self._epochs[source] = self._new_epochs[source] = epoch

@@ -1,10 +1,10 @@
-"""How the address of a danger says that its grid is provisional. The web client writes the same."""
+"""The mark in a danger's address which says that its grid is provisional. The web client uses it too."""
 
 from contracts.limits import MAX_PLACE_LENGTH
 
 GUESSED = "未选地点，网格为暂填"
 
 
-def with_doubt(address: str) -> str:
-    """Return an address that ends with the mark of a provisional grid."""
+def mark_as_guessed(address: str) -> str:
+    """Append the mark of a provisional grid to an address, shortening the address if necessary."""
     return f"{address[: MAX_PLACE_LENGTH - len(GUESSED) - 1]} {GUESSED}".strip()

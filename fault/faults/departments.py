@@ -15,8 +15,8 @@ from chassis.bus.link import PERSISTENT, Link
 from contracts import envelope
 from contracts.department import Reconcile, SignOrder
 from contracts.envelope import CONTENT_TYPE, ORDERING_KEY_HEADER, Payload
-from contracts.naming import EVENTS_EXCHANGE, department_queue
-from contracts.topology import REPLIES, department_user
+from contracts.naming import EVENTS_EXCHANGE, name_department_queue
+from contracts.topology import REPLIES, name_department_user
 from fault.faults.fault import Fault, Measurements
 from fault.target import Target
 from ops.department_list import DepartmentList
@@ -35,7 +35,7 @@ class DepartmentClient:
 
     def __init__(self, target: Target, code: str) -> None:
         self.code = code
-        self._link = Link(target.servers.broker.url(department_user(code)))
+        self._link = Link(target.servers.broker.url(name_department_user(code)))
         self._received: list[Inbound] = []
 
     def publish(self, payload: Payload) -> UUID:
@@ -60,14 +60,14 @@ class DepartmentClient:
             content_type=CONTENT_TYPE,
             delivery_mode=PERSISTENT,
             message_id=str(message_id),
-            user_id=department_user(self.code),
+            user_id=name_department_user(self.code),
         )
         return message_id
 
     def subscribe(self) -> None:
         """Consume the department's queue."""
         self._link.channel.basic_qos(0, _PREFETCH, a_global=False)
-        self._link.consume(department_queue(self.code), self._received.append)
+        self._link.consume(name_department_queue(self.code), self._received.append)
 
     def receive_answers(self, to: set[UUID], *, acking: bool) -> set[UUID]:
         """Wait for the answers to the message ids in `to`; return the ids that were answered in time."""
@@ -84,7 +84,7 @@ class DepartmentClient:
 
     def purge(self) -> int:
         """Delete all waiting messages; return their number."""
-        return int(self._link.channel.queue_purge(department_queue(self.code)) or 0)
+        return int(self._link.channel.queue_purge(name_department_queue(self.code)) or 0)
 
     def close(self) -> None:
         """Drop the connection without closing it properly."""
@@ -190,7 +190,7 @@ class SpeaksForAnother:
     def inject(self, target: Target) -> None:
         """Try each operation on a connection of its own, because a refusal closes the channel."""
         code = pick_idle(target)
-        url = target.servers.broker.url(department_user(code))
+        url = target.servers.broker.url(name_department_user(code))
         self._refused = sum(_is_refused(url, operation) for operation in _list_forbidden_operations(code))
 
     def heal(self, target: Target) -> Measurements:  # noqa: ARG002 - a fault's signature
@@ -219,12 +219,12 @@ def _list_forbidden_operations(code: str) -> tuple[Operation, ...]:
             message, exchange=exchange, routing_key=key, confirm_timeout=_CONFIRM_S
         )
 
-    mine, theirs = department_user(code), department_user(other)
+    mine, theirs = name_department_user(code), name_department_user(other)
     return (
         publish(REPLIES, other, mine),
         publish(REPLIES, code, theirs),
         publish(EVENTS_EXCHANGE, "intake.case.closed.v1", mine),
-        lambda channel: channel.basic_consume(department_queue(other)),
+        lambda channel: channel.basic_consume(name_department_queue(other)),
     )
 
 
@@ -244,7 +244,7 @@ def _is_refused(url: str, operation: Operation) -> bool:
 def _measure_queue_depth(target: Target, code: str) -> int:
     connection = connect(target.servers.broker.url("operator"))
     try:
-        declared = open_channel(connection).queue_declare(department_queue(code), passive=True)
+        declared = open_channel(connection).queue_declare(name_department_queue(code), passive=True)
         return int(declared.message_count)
     finally:
         connection.collect()

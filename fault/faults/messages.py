@@ -11,7 +11,7 @@ from chassis.bus.connection import connect, open_channel
 from chassis.bus.inbound import Inbound
 from chassis.bus.link import PERSISTENT
 from chassis.processing.parking import compute_key
-from contracts.naming import PARTITIONS, inbox_queue
+from contracts.naming import PARTITIONS, name_inbox_queue
 from contracts.streams import STREAMS
 from fault.faults.fault import Fault, Measurements
 from fault.poison import KILLING, KINDS, SOURCE, RawMessage, Reaction, make_event, to_message
@@ -47,7 +47,7 @@ class Poisoned:
     def inject(self, target: Target) -> None:
         """Publish the poison message to a service's inbox queue, between valid events of other aggregates."""
         self._service = target.random.choice(sorted(STREAMS))
-        queue = inbox_queue(self._service, target.random.randrange(PARTITIONS))
+        queue = name_inbox_queue(self._service, target.random.randrange(PARTITIONS))
         poison = KINDS[self.kind](self._service)
         self._key = compute_key(Inbound(poison.body, queue, queue, poison.headers))
         events = [make_event(Reaction.GO_ON) for _ in range(_BYSTANDERS)]

@@ -4,7 +4,7 @@ from contextlib import closing
 from dataclasses import dataclass, replace
 
 from bench.participants import make_photo
-from contracts.topology import department_user
+from contracts.topology import name_department_user
 from demo.http_client import Client
 from ops.cell import Cell
 from ops.ports import LOOPBACK
@@ -63,7 +63,7 @@ def sign_in_participants(cell: Cell) -> Participants:
 def use_every_node(participants: Participants, broker: Broker) -> Participants:
     """Let the departments fail over between all nodes, as a proxy in front of a cluster would."""
     departments = {
-        code: replace(access, amqp_uri=broker.url(department_user(code)))
+        code: replace(access, amqp_uri=broker.url(name_department_user(code)))
         for code, access in participants.departments.items()
     }
     return replace(participants, departments=departments)

@@ -17,7 +17,7 @@ import sqlalchemy as sa
 from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.refusal import Unavailable
-from contracts.retention import period_of
+from contracts.retention import get_period
 from gateway.http.refusals import GuestFileLimit
 
 
@@ -123,7 +123,7 @@ class Allowances:
         """Delete the counts of past days; return their number."""
         with self._database.autocommitting() as connection:
             return connection.execute(
-                _DELETE_EXPIRED, {"kept": period_of("gateway", "guest_counts")}
+                _DELETE_EXPIRED, {"kept": get_period("gateway", "guest_counts")}
             ).rowcount
 
     @contextmanager

@@ -16,9 +16,9 @@ import msgspec
 
 from chassis.local_time import local_day
 from chassis.principal import FURTHER_GRIDS, GUEST, SHARED_PHONE, UNCONFIRMED, WINDOW, Principal
-from contracts.appointments import Appointment, standing_on
+from contracts.appointments import Appointment, compute_standing
 from contracts.registry.views.sessions import SessionEnd
-from contracts.retention import period_of
+from contracts.retention import get_period
 from contracts.vocabulary import Role
 from gateway.answers import Account
 from gateway.auth.register import ResidentRegister
@@ -31,8 +31,8 @@ ON_DEVICE, _USE_STORED_AFTER = timedelta(days=30), timedelta(minutes=10)
 # A phone number may be given to somebody else, so residents show again that it is theirs.
 RESIDENT_LIFETIME = timedelta(days=180)
 # Half as long as a guest's phone is kept after a sign-in, so that it outlasts the session's last report.
-GUEST_LIFETIME = period_of("registry", "noted_caller") / 2
-ENDED_KEPT = period_of("gateway", "sessions")
+GUEST_LIFETIME = get_period("registry", "noted_caller") / 2
+ENDED_KEPT = get_period("gateway", "sessions")
 _CACHE_SIZE = 20_000
 _LONGEST_TOKEN = 100
 # Their ids travel with every request of a window code's session.
@@ -94,7 +94,7 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
         """Return a copy with the roles and the place that its appointments give on `day`."""
         if not self.appointments:
             return self
-        standing = standing_on(self.appointments, day)
+        standing = compute_standing(self.appointments, day)
         further = {FURTHER_GRIDS: " ".join(standing.further_grids)} if standing.further_grids else {}
         return msgspec.structs.replace(self, roles=standing.roles, scope=_place_to_scope(standing) | further)
 

@@ -12,10 +12,10 @@ import sqlalchemy as sa
 
 from chassis.cursors import Cursors
 from chassis.data.engine import Database
-from contracts.retention import period_of
+from contracts.retention import get_period
 
 SUCCEEDED = "succeeded"
-KEPT = period_of("gateway", "sign_ins")
+KEPT = get_period("gateway", "sign_ins")
 
 
 class SignInMethod(StrEnum):

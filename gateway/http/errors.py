@@ -12,7 +12,7 @@ from werkzeug.exceptions import HTTPException, MethodNotAllowed, RequestedRangeN
 
 from chassis.refusal import Field, Refusal
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
-from contracts.details import detail_of
+from contracts.details import format_detail
 from contracts.errors import CODES
 
 log = structlog.get_logger()
@@ -64,7 +64,7 @@ def document(
         title=cause.title_zh if chinese else cause.title,
         status=cause.status,
         code=code,
-        detail=detail_of(code, detail, fields, chinese=chinese),
+        detail=format_detail(code, detail, fields, chinese=chinese),
         fields=fields,
     )
 

@@ -11,7 +11,7 @@ from webargs.flaskparser import FlaskParser
 from werkzeug.datastructures import FileStorage, MultiDict
 
 from chassis.refusal import MalformedRequest, NotFound
-from contracts.nesting import depth_checked
+from contracts.nesting import check_depth
 from gateway.http.refusals import PayloadTooLarge, UnsupportedMediaType, invalid
 from gateway.http.responses import FORM
 
@@ -70,7 +70,7 @@ class Parser(FlaskParser):
         if not req.is_json:
             raise UnsupportedMediaType("send application/json")
         try:
-            return msgspec.json.decode(depth_checked(body))
+            return msgspec.json.decode(check_depth(body))
         except (msgspec.MsgspecError, UnicodeDecodeError) as error:
             raise MalformedRequest("the body is no JSON") from error
 

@@ -19,7 +19,7 @@ from chassis.decoding import prepare_types
 from chassis.health_server import HealthServer
 from chassis.rpc_client import RpcClient
 from chassis.shutdown import exit_process
-from contracts.naming import live_queue
+from contracts.naming import name_live_queue
 from gateway.live.changes import read
 from gateway.live.metrics import OPEN_STREAMS
 from gateway.live.overviews import Overviews
@@ -43,7 +43,7 @@ def main() -> int:
         streams.tell([change for each in batch for change in read(each.body)])
         changed.set()
 
-    consumer = Consumer(settings.amqp_uri, [live_queue(settings.host_number)], take, service="live")
+    consumer = Consumer(settings.amqp_uri, [name_live_queue(settings.host_number)], take, service="live")
     threading.Thread(target=consumer.run, name="changes", daemon=True).start()
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: streams.stop())

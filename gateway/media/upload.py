@@ -12,7 +12,7 @@ from uuid import UUID
 import msgspec
 
 from chassis.refusal import KeyReused
-from contracts.retention import period_of
+from contracts.retention import get_period
 from contracts.vocabulary import Evidence, MediaKind
 from gateway.http.refusals import MediaTypeRefused, UnknownMedia
 from gateway.media.capture import Capture
@@ -24,7 +24,7 @@ from gateway.media.storage import ReceivedFile, Storage, received_file
 ORIGINALS, SHOWN, POSTERS = "original", "shown", "poster"
 _CACHE_SIZE = 4096
 # A phone sends its report a moment after the photos, or when it has a network again.
-UNUSED_KEPT = period_of("gateway", "uploads")
+UNUSED_KEPT = get_period("gateway", "uploads")
 # Takes the size in bytes of a new file, which is stored inside the context. A repeated request is free.
 Quota = Callable[[int], AbstractContextManager[object]]
 

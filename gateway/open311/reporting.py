@@ -12,7 +12,7 @@ import msgspec
 from chassis.refusal import Forbidden, Invalid
 from chassis.rpc_client import RemoteRefusal
 from contracts.intake.commands.cases import ReportCase
-from contracts.intake.guessed_place import with_doubt
+from contracts.intake.guessed_place import mark_as_guessed
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import Channel
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
@@ -104,7 +104,7 @@ def report_danger(sent: Form) -> str | None:
     try:
         grid = _find_grid(form, point)
     except Invalid:
-        grid, address = current_places().provisional_grid((address, description)), with_doubt(address)
+        grid, address = current_places().provisional_grid((address, description)), mark_as_guessed(address)
     command = ReportCase(
         # Intake may have stored its refusal of the whole report.
         command_id=derived_id(command_id, "danger"),

@@ -6,7 +6,13 @@ from datetime import datetime
 
 from msgspec.structs import replace
 
-from contracts.naming import PARTITIONS, command_queue, department_queue, inbox_queue, query_queue
+from contracts.naming import (
+    PARTITIONS,
+    name_command_queue,
+    name_department_queue,
+    name_inbox_queue,
+    name_query_queue,
+)
 from contracts.topology import RPC_SERVICES
 from gateway.operations.answers import DepartmentQueue, Disk, ProcessView, ServiceQueues
 from gateway.operations.samples import Sample
@@ -15,7 +21,7 @@ from gateway.operations.scraping import BROKER_DISK, CONSUMERS, MESSAGES, Scrape
 DATABASE = "database"
 HEALTH, UNREAD, FREE = "qiaotou_health", "qiaotou_department_unread_messages", "qiaotou_disk_free_bytes"
 POSTGRES, MEDIA = "postgres", "media"
-_DEPARTMENT = department_queue("")
+_DEPARTMENT = name_department_queue("")
 # Its queue is for trying things out, and nobody has to read it.
 _SANDBOX = "SBX"
 
@@ -75,8 +81,8 @@ def services_of(samples: Sequence[Sample], queues: Queues) -> tuple[ServiceQueue
         return int(max(found)) if found else None
 
     def of(service: str) -> ServiceQueues:
-        names = [command_queue(service), query_queue(service)]
-        names += [inbox_queue(service, partition) for partition in range(PARTITIONS)]
+        names = [name_command_queue(service), name_query_queue(service)]
+        names += [name_inbox_queue(service, partition) for partition in range(PARTITIONS)]
         return ServiceQueues(
             code=service,
             messages=queues.total(names, MESSAGES),
@@ -115,7 +121,7 @@ def own_samples(
 def unread_samples(departments: Iterable[DepartmentQueue]) -> list[Sample]:
     """Return the queue length of each department whose software is not connected."""
     return [
-        Sample(UNREAD, {"queue": department_queue(each.code)}, each.messages)
+        Sample(UNREAD, {"queue": name_department_queue(each.code)}, each.messages)
         for each in departments
         if not each.consumers
     ]

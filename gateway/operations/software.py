@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from prometheus_client.core import GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
-from contracts.naming import department_queue
+from contracts.naming import name_department_queue
 from gateway.operations.answers import DepartmentQueue
 from gateway.operations.samples import Sample
 
@@ -48,7 +48,7 @@ class DepartmentSoftware(Collector):
 
     def samples(self) -> list[Sample]:
         """Return a sample for the queue of each department whose software has never connected."""
-        return [Sample(WITHOUT_SOFTWARE, {"queue": department_queue(code)}, 1) for code in self._without]
+        return [Sample(WITHOUT_SOFTWARE, {"queue": name_department_queue(code)}, 1) for code in self._without]
 
     def collect(self) -> Iterator[Metric]:
         """Yield the same for Prometheus."""

@@ -13,10 +13,10 @@ from chassis.context import Context
 from chassis.refusal import NotFound
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.intake.queries import ListCases
-from contracts.naming import department_queue
+from contracts.naming import name_department_queue
 from contracts.parked import to
 from contracts.rpc import Query
-from contracts.streams import STREAMS, follows
+from contracts.streams import STREAMS, is_subscribed
 from contracts.traces import ListReceived, ListSent, ReceivedMessage, Reception, SentMessage
 from contracts.vocabulary import Name
 from gateway.app_services import Rpc
@@ -25,7 +25,7 @@ from gateway.thread_pool import ThreadPool
 
 A = TypeVar("A")
 _TIMEOUT_S = 5.0
-_DEPARTMENT = department_queue("")
+_DEPARTMENT = name_department_queue("")
 _MOST_ALIKE = 20
 
 
@@ -144,7 +144,7 @@ class Tracer:
 
 def _receiving_services(message: SentMessage) -> Iterator[str]:
     if not message.destination.startswith(_DEPARTMENT):
-        yield from (service for service in STREAMS if follows(service, message.type))
+        yield from (service for service in STREAMS if is_subscribed(service, message.type))
 
 
 def _to_traced_message(

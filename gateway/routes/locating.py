@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from chassis.rpc_client import NoAnswer, ServiceUnavailable
-from contracts.intake.guessed_place import with_doubt
+from contracts.intake.guessed_place import mark_as_guessed
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 from contracts.registry.queries.reference import FindGrid
 from contracts.registry.views.reference import GridFound, PlaceView
@@ -35,7 +35,7 @@ def checked_place_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
     # A phone guesses for itself; a program that passes on the city's tickets has nobody to ask.
     if not grid and principal().has(Role.HOTLINE) and (report.get("danger") or dangers_among(_words(report))):
         guess = current_places().provisional_grid(_words(report))
-        return {"found_grid": guess, "address": with_doubt(report.get("address", ""))}
+        return {"found_grid": guess, "address": mark_as_guessed(report.get("address", ""))}
     if not grid or report.get("category") or report.get("danger"):
         return fields
     building = chosen.building.code if chosen else report.get("building") or None

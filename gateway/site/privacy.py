@@ -8,7 +8,7 @@ from pathlib import Path
 import msgspec
 import yaml
 
-from contracts.retention import Kept, rules_in_force
+from contracts.retention import Kept, list_rules_in_force
 from contracts.vocabulary import Name
 from gateway.app_services import app_services
 from gateway.site.pages import Given, page
@@ -46,7 +46,7 @@ def privacy(words: Words) -> Given:
     return {
         "notice": notice,
         "district": name or notice("this_district"),
-        "periods": _by_period(notice, rules_in_force(settings.media_days)),
+        "periods": _by_period(notice, list_rules_in_force(settings.media_days)),
         "media_expire": bool(settings.media_days),
         "has_map_service": bool(settings.map_tiles),
     }

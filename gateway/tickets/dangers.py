@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from chassis.tables.reader import Line
-from contracts.intake.views.hotline import REMARKS, TicketCase, text_digest, ticket_key
+from contracts.intake.views.hotline import REMARKS, TicketCase, hash_ticket_text, normalise_ticket_number
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.states import CaseState
 from gateway.emergencies import dangers_among, passages_of
@@ -30,12 +30,12 @@ class DangerRow(NamedTuple):
     @property
     def fingerprint(self) -> str:
         """What identifies the row without its number."""
-        return text_digest(f"{self.ticket.text}|{self.ticket.address}|{self.line.text('reported')}")
+        return hash_ticket_text(f"{self.ticket.text}|{self.ticket.address}|{self.line.text('reported')}")
 
     def by_digest(self, *, owns_number: bool) -> dict[str, str]:
         """Return the passages by what identifies them in this and every later file."""
-        row = ticket_key(self.ticket.number) + ("" if owns_number else self.fingerprint)
-        return {text_digest(f"{row}|{each}"): each for each in self.passages}
+        row = normalise_ticket_number(self.ticket.number) + ("" if owns_number else self.fingerprint)
+        return {hash_ticket_text(f"{row}|{each}"): each for each in self.passages}
 
 
 def find(sheet: Sheet, known: Mapping[str, TicketCase]) -> dict[int, DangerRow]:
@@ -60,8 +60,8 @@ def _passages(line: Line, sheet: Sheet, known: Mapping[str, TicketCase]) -> Iter
     """Yield the words of each cell that needs a check, with its heading."""
     headings = {each.position: each.heading for each in sheet.heading.columns}
     ticket, faults = rows.readable_part_of(line)
-    case, checked = known.get(ticket_key(ticket.number)), set[str]()
-    if case and case.text_digest == text_digest(ticket.text) and not (faults or line.differing):
+    case, checked = known.get(normalise_ticket_number(ticket.number)), set[str]()
+    if case and case.text_digest == hash_ticket_text(ticket.text) and not (faults or line.differing):
         checked |= {sheet.columns["text"], sheet.columns["remarks"]}
     if case and case.state in _ENDED:
         # The district's own result names the danger that it has dealt with.

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from contracts.dispatch.queries import ListLatestResults
 from contracts.intake.hotline_queries import FindTicketResults
-from contracts.intake.views.hotline import TicketResults, ticket_key
+from contracts.intake.views.hotline import TicketResults, normalise_ticket_number
 from gateway.app_services import app_services, send_query
 from gateway.emergencies import current_places
 from gateway.tickets import results, rows
@@ -22,21 +22,21 @@ def export_sheet(sheet: Sheet) -> bytes:
     """Return a sheet of tickets as a workbook with the result of each."""
     numbers = {line.number: rows.number_in(line) or "" for line in sheet.lines}
     found = send_query(FindTicketResults(tickets=tuple(numbers.values())))
-    known, cells = {ticket_key(each.ticket): each for each in found.items}, _build_cells(found)
+    known, cells = {normalise_ticket_number(each.ticket): each for each in found.items}, _build_cells(found)
     tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
     placing = Placing(current_places(), {})
     faults += (
         unplaced(each)
         for each in tickets
-        if ticket_key(each.number) not in known and not placing.grid_of(each)
+        if normalise_ticket_number(each.number) not in known and not placing.grid_of(each)
     )
     clashing = clashes(tickets, known)
     causes = {each.row: each.cause for each in (*faults, *clashing.values())}
     # Of rows with one number, the case belongs to the one that an import takes, or else to the first.
-    owners = {ticket_key(each.number): each.row for each in tickets}
+    owners = {normalise_ticket_number(each.number): each.row for each in tickets}
     written = {row: results.not_imported(causes.get(row)) for row in numbers}
     for row, number in numbers.items():
-        key = ticket_key(number)
+        key = normalise_ticket_number(number)
         if key in known and owners.setdefault(key, row) == row and row not in clashing:
             written[row] = cells[key]
     return results.workbook_of(sheet, written)
@@ -45,7 +45,10 @@ def export_sheet(sheet: Sheet) -> bytes:
 def export_day(day: date) -> bytes:
     """Return a workbook with the result of each ticket that was imported on a day, by the city's number."""
     found = send_query(FindTicketResults(imported_on=day))
-    numbers, cells = {ticket_key(each.ticket): each.ticket for each in found.items}, _build_cells(found)
+    numbers, cells = (
+        {normalise_ticket_number(each.ticket): each.ticket for each in found.items},
+        _build_cells(found),
+    )
     return results.list_of({numbers[key]: cells[key] for key in sorted(numbers)})
 
 
@@ -57,7 +60,11 @@ def _build_cells(found: TicketResults) -> dict[str, tuple[str, ...]]:
     )
     cells = {}
     for ticket in found.items:
-        key, lead, text = ticket_key(ticket.ticket), ticket.lead or "", texts.get(ticket.handled_as, "")
+        key, lead, text = (
+            normalise_ticket_number(ticket.ticket),
+            ticket.lead or "",
+            texts.get(ticket.handled_as, ""),
+        )
         if withdrawal := found.withdrawals.get(ticket.case_id):
             cells[key] = results.ended_by_hotline(ticket, withdrawal)
         else:

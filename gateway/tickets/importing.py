@@ -28,8 +28,8 @@ from contracts.intake.views.hotline import (
     SheetKind,
     TicketCase,
     TicketReceipt,
-    text_digest,
-    ticket_key,
+    hash_ticket_text,
+    normalise_ticket_number,
 )
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.registry.commands.people import NoteCaller
@@ -190,7 +190,7 @@ def _without_raised(entries: list[Entry]) -> list[Entry]:
 
 
 def _check(sheet: Sheet, plan: Plan, key: UUID) -> SheetReport:
-    new = (each for each in plan.tickets if ticket_key(each.number) not in plan.known)
+    new = (each for each in plan.tickets if normalise_ticket_number(each.number) not in plan.known)
     phones = (SheetFault(row=each.row, cause=SheetCause.PHONE) for each in new if _has_bad_phone(each))
     return _report(
         sheet,
@@ -250,18 +250,18 @@ def _waiting(entries: Sequence[Entry]) -> tuple[WaitingDanger, ...]:
 
 def _has_other_words(danger: dangers.DangerRow, known: Mapping[str, TicketCase]) -> bool:
     """Return whether a row may have changed in words that are not passed on with its danger."""
-    case = known.get(ticket_key(danger.ticket.number))
+    case = known.get(normalise_ticket_number(danger.ticket.number))
     parts = rows.readable_part_of(danger.line)[0].text.split(REMARKS)
     others = REMARKS.join(each for each in parts if each not in danger.passages)
-    return case is not None and bool(others) and text_digest(others) != case.text_digest
+    return case is not None and bool(others) and hash_ticket_text(others) != case.text_digest
 
 
 def _reworded(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> tuple[RewordedTicket, ...]:
     return tuple(
         RewordedTicket(row=each.row, case_id=case.case_id, text=each.text)
         for each in tickets
-        if (case := known.get(ticket_key(each.number)))
-        and case.text_digest not in {None, text_digest(each.text)}
+        if (case := known.get(normalise_ticket_number(each.number)))
+        and case.text_digest not in {None, hash_ticket_text(each.text)}
     )
 
 
@@ -274,7 +274,9 @@ def _deadline_changes(
             command_id=derived_id(key, f"deadline {each.number}"), ticket=each.number, due_at=each.due_at
         )
         for each in tickets
-        if (case := known.get(ticket_key(each.number))) and each.due_at and each.due_at != case.due_at
+        if (case := known.get(normalise_ticket_number(each.number)))
+        and each.due_at
+        and each.due_at != case.due_at
     ]
 
 
@@ -288,7 +290,7 @@ def _updates(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase], key:
             confidential=each.confidential,
         )
         for each in tickets
-        if (case := known.get(ticket_key(each.number)))
+        if (case := known.get(normalise_ticket_number(each.number)))
         and (each.urgency not in {"", case.urgency} or (each.confidential and not case.confidential))
     ]
 
@@ -392,7 +394,10 @@ def _coder() -> Callable[[HistoricalCase], HistoricalCase]:
 
 
 def _cases_of(numbers: Sequence[str]) -> dict[str, TicketCase]:
-    return {ticket_key(each.ticket): each for each in send_query(FindTickets(tickets=tuple(numbers))).items}
+    return {
+        normalise_ticket_number(each.ticket): each
+        for each in send_query(FindTickets(tickets=tuple(numbers))).items
+    }
 
 
 def _remember(sheet: Sheet, kind: SheetKind, key: UUID) -> None:

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from chassis.masking import MASK
 from chassis.tables.cells import compact, to_half_width
 from contracts.intake.commands.hotline import Renumbering
-from contracts.intake.views.hotline import REMARKS, TicketCase, ticket_key
+from contracts.intake.views.hotline import REMARKS, TicketCase, normalise_ticket_number
 from contracts.limits import EXCERPT_CHARACTERS
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 
@@ -15,7 +15,7 @@ def clashes(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> di
     return {
         each.row: SheetFault(row=each.row, cause=SheetCause.OTHER_TEXT, value=case.excerpt)
         for each in tickets
-        if (case := known.get(ticket_key(each.number)))
+        if (case := known.get(normalise_ticket_number(each.number)))
         and not (case.withheld or _contains(each.text, _without_remarks(case.excerpt)))
     }
 
@@ -24,11 +24,11 @@ def renumberings(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) 
     """Return, by clashing number, the case whose words now stand under exactly one new number."""
     new: dict[str, list[str]] = {}
     for each in tickets:
-        if ticket_key(each.number) not in known:
+        if normalise_ticket_number(each.number) not in known:
             new.setdefault(_without_remarks(each.text[:EXCERPT_CHARACTERS]), []).append(each.number)
     clashing, found = clashes(tickets, known), {}
     for number in (each.number for each in tickets if each.row in clashing):
-        case = known[ticket_key(number)]
+        case = known[normalise_ticket_number(number)]
         if len(right := new.pop(_without_remarks(case.excerpt), [])) == 1:
             found[number] = Renumbering(case_id=case.case_id, ticket=right[0])
     return found

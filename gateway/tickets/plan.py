@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from contracts.intake.commands.hotline import Renumbering
-from contracts.intake.guessed_place import with_doubt
-from contracts.intake.views.hotline import TicketCase, ticket_key
+from contracts.intake.guessed_place import mark_as_guessed
+from contracts.intake.views.hotline import TicketCase, normalise_ticket_number
 from contracts.limits import EXCERPT_CHARACTERS
 from gateway.place_names import PlaceNames
 from gateway.tickets import rows
@@ -63,12 +63,12 @@ def plan_of(
         lambda line: dangers[line.number].ticket if line.number in dangers else rows.ticket_of(line),
     )
     displaced = renumberings(tickets, known)
-    freed = set(map(ticket_key, displaced))
+    freed = set(map(normalise_ticket_number, displaced))
     kept = {key: case for key, case in known.items() if key not in freed}
     clashing = clashes(tickets, kept)
     tickets = [each for each in tickets if each.row not in clashing]
-    with_case = {*kept, *(ticket_key(each.ticket) for each in displaced.values())}
-    new = [each for each in tickets if ticket_key(each.number) not in with_case]
+    with_case = {*kept, *(normalise_ticket_number(each.ticket) for each in displaced.values())}
+    new = [each for each in tickets if normalise_ticket_number(each.number) not in with_case]
     grids = {each.row: placing.grid_of(each) for each in new}
     faults += (*clashing.values(), *(unplaced(each) for each in new if grids[each.row] is None))
     faults += (fault for each in dangers.values() for fault in each.faults)
@@ -97,11 +97,11 @@ def _danger_entries(
     displaced: Mapping[str, Renumbering],
     placing: Placing,
 ) -> Iterator[Entry]:
-    owners = {ticket_key(each.number): each for each in tickets}
+    owners = {normalise_ticket_number(each.number): each for each in tickets}
     # Until it is displaced, a case is found under its wrong number.
     former = {each.ticket: wrong for wrong, each in displaced.items()}
     for danger in dangers.values():
-        ticket, key = danger.ticket, ticket_key(danger.ticket.number)
+        ticket, key = danger.ticket, normalise_ticket_number(danger.ticket.number)
         owner = owners.get(key)
         if owner and owner.confidential:
             ticket = ticket._replace(confidential=True)
@@ -110,7 +110,7 @@ def _danger_entries(
         if (grid := placing.grid_of(ticket)) is None:
             grid = placing.names.provisional_grid(_place_words(ticket))
             address = rows.without_caller(f"{ticket.place} {ticket.address}", danger.line)
-            ticket = ticket._replace(address=with_doubt(address))
+            ticket = ticket._replace(address=mark_as_guessed(address))
         owns_number = owner is danger.ticket
         yield Entry(
             ticket._replace(number=former.get(ticket.number, ticket.number)),

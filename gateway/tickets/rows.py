@@ -21,7 +21,7 @@ from chassis.tables.reader import Line
 from chassis.tables.values import normalise_name, parse_day
 from chassis.working_calendar import Calendar
 from chassis.working_time import Limit, Unit, compute_due
-from contracts.intake.views.hotline import REMARKS, HistoricalCase, ticket_key
+from contracts.intake.views.hotline import REMARKS, HistoricalCase, normalise_ticket_number
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 
 T = TypeVar("T")
@@ -108,7 +108,7 @@ def parse(lines: Iterable[Line], one: Callable[[Line], T]) -> tuple[list[T], lis
     found, faults, seen = [], [], set[str]()
     for line in lines:
         try:
-            key = ticket_key(_new_number(line, seen))
+            key = normalise_ticket_number(_new_number(line, seen))
             found.append(one(line))
             seen.add(key)
         except _FaultyRowError as fault:
@@ -205,7 +205,7 @@ def number_in(line: Line) -> str | None:
 
 def _new_number(line: Line, seen: set[str]) -> str:
     number = _number(line)
-    if ticket_key(number) in seen:
+    if normalise_ticket_number(number) in seen:
         raise _FaultyRowError(SheetCause.REPEATED, number)
     if line.differing:
         raise _FaultyRowError(SheetCause.COLUMNS_DIFFER)

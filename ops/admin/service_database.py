@@ -10,7 +10,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import SYSTEM, Principal
 from chassis.refusal import Refusal
-from contracts.details import detail_of
+from contracts.details import format_detail
 from contracts.envelope import uuid7
 from contracts.errors import CODES
 from contracts.vocabulary import Role
@@ -50,5 +50,5 @@ def make_operator_context() -> Context:
 def _describe_refusal(refusal: Refusal) -> str:
     """Describe a refusal, including the field or the place that it concerns."""
     about = ", ".join(str(each) for each in refusal.fields.values() if each is not None)
-    detail = refusal.detail or detail_of(refusal.code, "", refusal.fields, chinese=False) or about
+    detail = refusal.detail or format_detail(refusal.code, "", refusal.fields, chinese=False) or about
     return f"{CODES[refusal.code].title}{f' ({detail})' if detail else ''}."

@@ -12,7 +12,7 @@ from rich.progress import Progress
 from contracts.intake.commands.exports import Language
 from contracts.registry.views.imports import ImportState, ImportView
 from contracts.registry.views.people import ImportKind
-from contracts.row_faults import row_fault
+from contracts.row_faults import describe_row_fault
 from ops.admin.people import PeopleAdmin
 from ops.cell import Cell
 from ops.errors import OperatorError
@@ -77,7 +77,7 @@ def _print_import_result(display: Display, view: ImportView, result: Path | None
     columns = [(each.heading, each.read_as or "not used") for each in view.columns]
     display.table("Columns", ("heading", "read as"), columns)
     for each in (*view.faults[:_MAX_SHOWN], *view.warnings[:_MAX_SHOWN]):
-        display.warning(f"Row {each.row}, {row_fault(each.column, each.code, chinese=False)}")
+        display.warning(f"Row {each.row}, {describe_row_fault(each.column, each.code, chinese=False)}")
     if view.warned:
         display.warning(f"{view.warned} rows have a cell that is left out. --result FILE lists all of them.")
     if view.faulty and result is None:

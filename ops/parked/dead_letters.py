@@ -18,8 +18,8 @@ from chassis.bus.connection import open_channel
 from chassis.bus.publisher import Message
 from chassis.processing import settling
 from contracts.envelope import ORDERING_KEY_HEADER, CloudEvent, MalformedEvent, decode
-from contracts.naming import DEPARTMENTS_EXCHANGE, department_queue
-from contracts.topology import department_of_user
+from contracts.naming import DEPARTMENTS_EXCHANGE, name_department_queue
+from contracts.topology import find_department_of_user
 from ops.errors import OperatorError
 from ops.parked.message import DEAD, REPLAYED, SKIPPED, Parked
 from ops.runtime.draining import UrlSource
@@ -133,11 +133,11 @@ class DeadLetters:
 
 def parse_department(key: str) -> str | None:
     """Return the department of a dead letter's key, None for a key of another kind."""
-    return department_of_user(key.partition("/")[0])
+    return find_department_of_user(key.partition("/")[0])
 
 
 def _get_queue_name(code: str) -> str:
-    return f"{department_queue(code)}.dead"
+    return f"{name_department_queue(code)}.dead"
 
 
 def _peek_dead_letters(connection: Any, code: str) -> list[Parked]:
@@ -166,7 +166,7 @@ def _to_parked(code: str, message: Any) -> Parked:
     event = _try_decode(body)
     ordering_key = headers.get(ORDERING_KEY_HEADER)
     return Parked(
-        service=department_queue(code),
+        service=name_department_queue(code),
         message_key=message.properties.get("message_id") or f"sha256:{sha256(body).hexdigest()}",
         queue=_get_queue_name(code),
         routing_key=code,

@@ -6,8 +6,8 @@ from datetime import datetime, timedelta
 import msgspec
 
 from chassis.processing.settling import ReplayObstacle, find_replay_obstacle
-from contracts.naming import department_queue
-from contracts.topology import department_user
+from contracts.naming import name_department_queue
+from contracts.topology import name_department_user
 
 PARKED, DEAD = "parked", "dead"
 REPLAYED, SKIPPED = "replayed", "skipped"
@@ -159,8 +159,8 @@ def _get_aggregate_key(each: Parked) -> tuple[str, str | None, str | None]:
 
 
 def _belongs_to_department(department: str, each: Parked) -> bool:
-    return each.service == department_queue(department) or (
-        each.headers.get("user-id") == department_user(department)
+    return each.service == name_department_queue(department) or (
+        each.headers.get("user-id") == name_department_user(department)
     )
 
 

@@ -10,7 +10,7 @@ from psycopg.rows import class_row
 
 from chassis.bus.publisher import Message
 from chassis.processing import settling
-from contracts.naming import inbox_exchange
+from contracts.naming import name_inbox_exchange
 from contracts.streams import STREAMS
 from ops.errors import OperatorError
 from ops.parked import settlements
@@ -132,7 +132,7 @@ class ParkedMessages:
             yield connection
 
     def _publish(self, service: str, key: str, ordering_key: str | None, type_: str, body: bytes) -> None:
-        message = Message(key, inbox_exchange(service), "parked", ordering_key or "", type_, body)
+        message = Message(key, name_inbox_exchange(service), "parked", ordering_key or "", type_, body)
         with open_publisher(self._broker.url("operator")) as put:
             put(message)
 

@@ -20,7 +20,7 @@ from chassis.data.epochs import ADVANCE_EPOCHS
 from chassis.local_time import first_moment, local_day
 from contracts import envelope
 from contracts.naming import EVENTS_EXCHANGE
-from contracts.streams import STREAMS, follows
+from contracts.streams import STREAMS, is_subscribed
 from ops.cell import SERVICES
 
 _TYPES = "SELECT DISTINCT type FROM outbox WHERE exchange = %s AND sent_at IS NOT NULL"
@@ -130,7 +130,7 @@ def _mark_for_resending(source: str, services: Mapping[str, psycopg.Connection])
     """Mark the events of `source` that a subscriber has not processed as unsent; return their number."""
     own = services[source]
     types = [str(row[0]) for row in own.execute(_TYPES, (EVENTS_EXCHANGE,))]
-    followers = [(each, kind) for kind in types for each in STREAMS if follows(each, kind)]
+    followers = [(each, kind) for kind in types for each in STREAMS if is_subscribed(each, kind)]
     own.execute(_TABLES)
     _copy_rows(own, "follower", followers)
     for follower in sorted({each for each, _ in followers}):
@@ -167,7 +167,7 @@ def _with_epoch(epoch: int, body: bytes) -> bytes:
     except envelope.MalformedEvent:
         # It was parked because it is malformed.
         return body
-    return envelope.encode(msgspec.structs.replace(event, epoch=envelope.epoch_attribute(epoch)))
+    return envelope.encode(msgspec.structs.replace(event, epoch=envelope.to_epoch_attribute(epoch)))
 
 
 def _query_int(connection: psycopg.Connection, query: str) -> int:

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 from chassis.bus.nodes import split_node_urls
 from chassis.data.engine import Database
-from contracts.topology import department_user
+from contracts.topology import name_department_user
 from gateway import tokens
 from gateway.auth.repository import SqlSessions
 from ops.cell import Cell
@@ -73,7 +73,9 @@ def write_settings(cell: Cell, servers: Servers, *, renewed: Collection[str] = (
     for code in codes:
         values = {
             "QIAOTOU_DEPARTMENT": code,
-            "QIAOTOU_AMQP_URI": _build_external_broker_url(servers.broker.url(department_user(code)), broker),
+            "QIAOTOU_AMQP_URI": _build_external_broker_url(
+                servers.broker.url(name_department_user(code)), broker
+            ),
             "QIAOTOU_API": get_public_api_url(cell, configured),
             _TOKEN: known[code],
         } | {name: broker_tls.encode_as_setting(pem) for name, pem in authorities.items() if pem}

@@ -11,8 +11,8 @@ import psycopg
 from chassis.bus.connection import BROKER_ERRORS, BusConnection, connect
 from contracts import topology
 from contracts.envelope import CloudEvent, decode
-from contracts.naming import EVENTS_EXCHANGE, reply_queue
-from contracts.streams import follows
+from contracts.naming import EVENTS_EXCHANGE, name_reply_queue
+from contracts.streams import is_subscribed
 from ops.cell import SERVICES
 from ops.errors import OperatorError
 from ops.servers.broker_connection import fetch_queue_state
@@ -92,7 +92,7 @@ class TrafficMonitor:
         self._queues: list[str] = []
         if not events_only:
             self._queues = [
-                *(queue.name for queue in topology.queues(())),
+                *(queue.name for queue in topology.list_queues(())),
                 *_iter_reply_queues(databases, bus),
             ]
         self._pause_s = pause_s
@@ -148,7 +148,7 @@ class TrafficMonitor:
             for row in _fetch_rows(connection, _SENT, EVENTS_EXCHANGE, behind)
         ]
         for service, connection in self._databases.items():
-            heard = [event for event in events if follows(service, event.type)]
+            heard = [event for event in events if is_subscribed(service, event.type)]
             if heard and (missing := _query_int(connection, _NOT_TAKEN, *_to_array_parameters(heard))):
                 yield f"{service} has not processed {missing} events"
 
@@ -190,8 +190,8 @@ def _translate_connection_errors() -> Iterator[None]:
 def _iter_reply_queues(databases: Mapping[str, psycopg.Connection], bus: BusConnection) -> Iterator[str]:
     """Yield the reply queue of each department that has one."""
     for (code,) in _fetch_rows(databases["dispatch"], "SELECT code FROM department"):
-        if fetch_queue_state(bus, reply_queue(code)) is not None:
-            yield reply_queue(code)
+        if fetch_queue_state(bus, name_reply_queue(code)) is not None:
+            yield name_reply_queue(code)
 
 
 def _to_array_parameters(events: list[CloudEvent]) -> tuple[list[Any], ...]:

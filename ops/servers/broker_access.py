@@ -5,7 +5,7 @@ import time
 import amqp
 
 from chassis.bus.connection import BROKER_ERRORS, connect
-from contracts.topology import department_user
+from contracts.topology import name_department_user
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.servers.servers import Broker
@@ -27,7 +27,7 @@ class BrokerAccess:
         A user without its topic permissions could publish in the name of others, so it is deleted again.
         Nobody has its password before this returns.
         """
-        user = department_user(code)
+        user = name_department_user(code)
         self._broker.import_definitions()
         try:
             self._broker.check_departments()
@@ -39,7 +39,7 @@ class BrokerAccess:
 
     def rotate(self, code: str) -> None:
         """Change the password of a department's user and close its connections. Raises: OperatorError."""
-        user = department_user(code)
+        user = name_department_user(code)
         old = self._broker.url(user)
         self._cell.delete_secret(_get_secret_name(user))
         self._broker.import_definitions()
@@ -49,7 +49,7 @@ class BrokerAccess:
 
     def revoke(self, code: str) -> None:
         """Delete a department's user and close its connections. Raises: OperatorError."""
-        user = department_user(code)
+        user = name_department_user(code)
         old = self._broker.url(user)
         self._broker.import_definitions()
         self._broker.delete_user(user)

@@ -60,7 +60,7 @@ class Listener:
 
     def format_configuration(self) -> str:
         """Return the lines for rabbitmq.conf, which admit only departments from other machines."""
-        own = "".join(f"loopback_users.{user.name} = true\n" for user in topology.process_users())
+        own = "".join(f"loopback_users.{user.name} = true\n" for user in topology.list_process_users())
         return _CONFIGURATION.format(interface=self.interface, port=self.port, file=KEY_FILE) + own
 
     def provide_key_and_chain(self, cell: Cell) -> str:

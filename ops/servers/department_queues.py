@@ -5,8 +5,8 @@ from typing import Any
 
 import kombu
 
-from contracts.naming import SHARED_REPLIES_QUEUE, department_queue
-from contracts.topology import REPLIES, department_bindings, department_queues
+from contracts.naming import SHARED_REPLIES_QUEUE, name_department_queue
+from contracts.topology import REPLIES, list_department_bindings, list_department_queues
 from ops.errors import OperatorError
 from ops.servers.broker_connection import QueueState, connect_to_broker, fetch_queue_state
 from ops.waiting import wait_until
@@ -23,7 +23,7 @@ class DepartmentQueues:
     def fetch_states(self, codes: list[str]) -> dict[str, QueueState | None]:
         """Return the state of each department's queue, None where it has none. Raises: OperatorError."""
         with connect_to_broker(self._url) as connection:
-            return {code: fetch_queue_state(connection, department_queue(code)) for code in codes}
+            return {code: fetch_queue_state(connection, name_department_queue(code)) for code in codes}
 
     def remove(self, code: str, *, drop: bool = False) -> int:
         """Delete a department's queues, unless they hold messages that are not to be dropped.
@@ -33,15 +33,17 @@ class DepartmentQueues:
         with connect_to_broker(self._url) as connection, ExitStack() as undo:
             channel = connection.channel()
             # First, so that no message arrives before the deletion: the relay keeps those without a queue.
-            for each in department_bindings(code):
+            for each in list_department_bindings(code):
                 bound = kombu.Queue(each.destination, channel=channel)
                 bound.unbind_from(kombu.Exchange(each.source), each.routing_key)
                 undo.callback(bound.bind_to, each.source, each.routing_key)
-            held = sum(_count_remaining_messages(connection, queue.name) for queue in department_queues(code))
+            held = sum(
+                _count_remaining_messages(connection, queue.name) for queue in list_department_queues(code)
+            )
             if held and not drop:
                 return held
             undo.pop_all()
-            for queue in department_queues(code):
+            for queue in list_department_queues(code):
                 kombu.Queue(queue.name, channel=channel).delete()
         return 0
 

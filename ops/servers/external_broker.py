@@ -141,7 +141,7 @@ def check_permissions(
     OperatorError.
     """
     known = {(row["user"], row["exchange"], row["write"]) for row in rights}
-    wanted = list(map(topology.department_user_rights, departments))
+    wanted = list(map(topology.build_department_rights, departments))
     mute = {user.name for user in wanted if {(user.name, *topic) for topic in user.topics} - known}
     if mute:
         raise OperatorError(

@@ -269,7 +269,7 @@ class RabbitNode:
         if not is_listening(self._cell.ports["amqp"]):
             return False
         # The last queue to be declared: clients may connect before all definitions are imported.
-        last = topology.queues(self._departments)[-1].name
+        last = topology.list_queues(self._departments)[-1].name
         try:
             with connect_to_broker(self.url("operator")) as connection:
                 exists = fetch_queue_state(connection, last) is not None

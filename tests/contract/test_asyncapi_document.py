@@ -140,8 +140,8 @@ def test_a_message_of_an_operation_belongs_to_its_channel() -> None:
 
 
 def test_the_queues_and_exchanges_are_those_of_the_topology() -> None:
-    exchanges = {exchange.name for exchange in topology.exchanges()}
-    queues = {queue.name for queue in topology.queues(("CGJ",))}
+    exchanges = {exchange.name for exchange in topology.list_exchanges()}
+    queues = {queue.name for queue in topology.list_queues(("CGJ",))}
     for channel in DOCUMENT["channels"].values():
         binding = channel["bindings"]["amqp"]
         if binding["is"] == "routingKey":

@@ -23,33 +23,35 @@ def _allowed(pattern: str, name: str) -> bool:
     return bool(re.search(pattern, name))
 
 
-QUEUES = [queue.name for queue in topology.queues(DEPARTMENTS)]
-EXCHANGES = {exchange.name: exchange for exchange in topology.exchanges()}
-USERS = [*topology.process_users(), *map(topology.department_user_rights, DEPARTMENTS)]
+QUEUES = [queue.name for queue in topology.list_queues(DEPARTMENTS)]
+EXCHANGES = {exchange.name: exchange for exchange in topology.list_exchanges()}
+USERS = [*topology.list_process_users(), *map(topology.build_department_rights, DEPARTMENTS)]
 
 
 @pytest.mark.parametrize("processes", range(1, naming.PARTITIONS + 3))
 def test_the_processes_of_a_service_share_all_partitions_and_no_partition_twice(processes: int) -> None:
-    taken = [i for process in range(processes) for i in naming.partitions_of(process, processes)]
+    taken = [i for process in range(processes) for i in naming.list_partitions(process, processes)]
     assert sorted(taken) == list(range(naming.PARTITIONS))
 
 
 def test_names_are_declared_once() -> None:
     assert len(QUEUES) == len(set(QUEUES))
-    assert len(EXCHANGES) == len(topology.exchanges())
-    bindings = topology.bindings(DEPARTMENTS)
+    assert len(EXCHANGES) == len(topology.list_exchanges())
+    bindings = topology.list_bindings(DEPARTMENTS)
     assert len(bindings) == len(set(bindings))
     assert len({user.name for user in USERS}) == len(USERS)
 
 
 def test_a_binding_leads_from_an_exchange_to_something_that_exists() -> None:
-    for binding in topology.bindings(DEPARTMENTS):
+    for binding in topology.list_bindings(DEPARTMENTS):
         assert binding.source in EXCHANGES
         assert binding.destination in (EXCHANGES if binding.to_exchange else QUEUES)
 
 
 def test_no_queue_is_left_without_a_binding() -> None:
-    bound = {binding.destination for binding in topology.bindings(DEPARTMENTS) if not binding.to_exchange}
+    bound = {
+        binding.destination for binding in topology.list_bindings(DEPARTMENTS) if not binding.to_exchange
+    }
     assert set(QUEUES) == bound
 
 
@@ -74,21 +76,21 @@ def test_no_service_follows_itself() -> None:
 
 @pytest.mark.parametrize("service", topology.RPC_SERVICES)
 def test_a_command_reaches_the_queue_of_commands_and_a_query_the_queue_of_queries(service: str) -> None:
-    bindings = [binding for binding in topology.bindings(()) if binding.source == topology.RPC]
+    bindings = [binding for binding in topology.list_bindings(()) if binding.source == topology.RPC]
 
     def reached(key: str) -> list[str]:
         return [binding.destination for binding in bindings if _matches(binding.routing_key, key)]
 
-    assert reached(naming.command_key(service, "report_case")) == [naming.command_queue(service)]
-    assert reached(naming.query_key(service, "get_case")) == [naming.query_queue(service)]
+    assert reached(naming.name_command_key(service, "report_case")) == [naming.name_command_queue(service)]
+    assert reached(naming.name_query_key(service, "get_case")) == [naming.name_query_queue(service)]
 
 
 def test_an_inbox_has_no_delivery_limit_and_a_department_has_one_with_a_place_for_dead_letters() -> None:
-    for queue in topology.queues(DEPARTMENTS):
+    for queue in topology.list_queues(DEPARTMENTS):
         if ".inbox." in queue.name or queue.name.startswith("dispatch.replies."):
             assert queue.arguments["x-queue-type"] == "quorum"
             assert "x-dead-letter-exchange" not in queue.arguments
-    limited = topology.department_queues("CGJ")[0].arguments
+    limited = topology.list_department_queues("CGJ")[0].arguments
     assert limited["x-delivery-limit"] == topology.DEPARTMENT_DELIVERY_LIMIT
     assert limited["x-dead-letter-exchange"] in EXCHANGES
     assert "x-max-length" not in limited
@@ -96,7 +98,7 @@ def test_an_inbox_has_no_delivery_limit_and_a_department_has_one_with_a_place_fo
 
 def test_partitions_are_chosen_by_the_header_that_the_relay_sets() -> None:
     for service in SERVICES:
-        exchange = EXCHANGES[naming.inbox_exchange(service)]
+        exchange = EXCHANGES[naming.name_inbox_exchange(service)]
         assert exchange.type == "x-consistent-hash"
         assert exchange.arguments == {"hash-header": "ordering-key"}
 
@@ -119,14 +121,14 @@ def test_nobody_but_the_operator_declares_anything(user: topology.User) -> None:
 
 @pytest.mark.parametrize("code", DEPARTMENTS)
 def test_a_department_reads_its_own_queue_alone(code: str) -> None:
-    rights = topology.department_user_rights(code)
+    rights = topology.build_department_rights(code)
     names = (*QUEUES, *EXCHANGES)
-    assert [name for name in names if _allowed(rights.read, name)] == [naming.department_queue(code)]
+    assert [name for name in names if _allowed(rights.read, name)] == [naming.name_department_queue(code)]
 
 
 @pytest.mark.parametrize("code", DEPARTMENTS)
 def test_a_department_writes_replies_under_its_own_key_alone(code: str) -> None:
-    rights = topology.department_user_rights(code)
+    rights = topology.build_department_rights(code)
     assert [name for name in EXCHANGES if _allowed(rights.write, name)] == [topology.REPLIES]
     assert not _allowed(rights.write, "")
     keys = (*DEPARTMENTS, "", "#", f"{code}.x", *(event.type for event in ALL))
@@ -136,7 +138,7 @@ def test_a_department_writes_replies_under_its_own_key_alone(code: str) -> None:
 
 @pytest.mark.parametrize("code", DEPARTMENTS)
 def test_a_department_has_a_topic_row_for_every_topic_exchange_it_may_write(code: str) -> None:
-    rights = topology.department_user_rights(code)
+    rights = topology.build_department_rights(code)
     writable = {
         name
         for name, exchange in EXCHANGES.items()
@@ -149,17 +151,17 @@ def test_a_department_has_a_topic_row_for_every_topic_exchange_it_may_write(code
 @pytest.mark.parametrize("service", topology.RPC_SERVICES)
 def test_a_service_reads_its_own_queues_and_all_of_them(service: str) -> None:
     user = next(user for user in USERS if user.name == service)
-    inboxes = [naming.inbox_queue(service, i) for i in range(naming.PARTITIONS) if service in SERVICES]
-    own = {naming.command_queue(service), naming.query_queue(service), *inboxes}
-    own |= {naming.reply_queue(code) for code in DEPARTMENTS} if service == "dispatch" else set()
+    inboxes = [naming.name_inbox_queue(service, i) for i in range(naming.PARTITIONS) if service in SERVICES]
+    own = {naming.name_command_queue(service), naming.name_query_queue(service), *inboxes}
+    own |= {naming.name_reply_queue(code) for code in DEPARTMENTS} if service == "dispatch" else set()
     assert {name for name in (*QUEUES, *EXCHANGES) if _allowed(user.read, name)} == own
 
 
 def test_a_broker_user_says_which_department_speaks() -> None:
     for code in DEPARTMENTS:
-        assert topology.department_of_user(topology.department_user(code)) == code
+        assert topology.find_department_of_user(topology.name_department_user(code)) == code
     for user in ("dispatch", "department", "department.", "departments.CGJ", ""):
-        assert topology.department_of_user(user) is None
+        assert topology.find_department_of_user(user) is None
 
 
 def test_what_a_department_says_is_kept_apart_from_what_it_hears() -> None:

@@ -28,19 +28,19 @@ def _by_hand(entitlement: UUID, electors: list[UUID], area: int) -> bytes:
 
 def test_a_leaf_is_canonical_json_whatever_the_order_of_the_electors() -> None:
     entry = RollEntry(entitlement_id=SECOND, electors=(OTHER, ONE), area_hundredths_m2=6_825)
-    assert roll.leaf(entry) == _by_hand(SECOND, [ONE, OTHER], 6_825)
+    assert roll.encode_leaf(entry) == _by_hand(SECOND, [ONE, OTHER], 6_825)
 
 
 def test_a_leaf_names_no_account() -> None:
     entry = RollEntry(entitlement_id=SECOND, electors=(ONE,))
-    assert str(ONE).encode() not in roll.leaf(entry)
+    assert str(ONE).encode() not in roll.encode_leaf(entry)
 
 
 def test_leaves_stand_in_the_order_of_their_entitlements() -> None:
     later, earlier = (RollEntry(entitlement_id=id_, electors=()) for id_ in (SECOND, FIRST))
-    assert roll.leaves([later, earlier]) == [_by_hand(FIRST, [], 0), _by_hand(SECOND, [], 0)]
+    assert roll.encode_leaves([later, earlier]) == [_by_hand(FIRST, [], 0), _by_hand(SECOND, [], 0)]
 
 
 def test_the_area_of_a_roll_is_the_sum_of_its_entries() -> None:
     entries = [RollEntry(entitlement_id=FIRST, electors=(), area_hundredths_m2=area) for area in (1, 20)]
-    assert roll.area_of(entries) == 21
+    assert roll.sum_area(entries) == 21

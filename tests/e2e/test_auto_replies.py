@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from contracts.naming import department_queue
+from contracts.naming import name_department_queue
 from demo.auto_replies import DELAY_S, AutoReplies
 from ops.servers.broker_connection import connect_to_broker
 from tests.e2e import http_client
@@ -83,7 +83,7 @@ def test_an_order_waits_while_an_officer_or_the_tour_attends_to_it(district: Dis
 
 def test_an_order_waits_while_a_program_consumes_the_queue(district: District, visit: Visit) -> None:
     with connect_to_broker(district.department(LEAD)["QIAOTOU_AMQP_URI"]) as connection:
-        connection.channel().basic_consume(department_queue(LEAD), callback=lambda _: None)
+        connection.channel().basic_consume(name_department_queue(LEAD), callback=lambda _: None)
         assert visit.states(2) == ["offered", "offered"]
 
 

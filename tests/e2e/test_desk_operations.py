@@ -8,7 +8,7 @@ import msgspec
 import pytest
 from playwright.sync_api import Page, expect
 
-from contracts.naming import department_queue, inbox_queue
+from contracts.naming import name_department_queue, name_inbox_queue
 from ops.parked.message import MessageFilter
 from ops.parked.unhandled import UnhandledMessages, open_unhandled_messages
 from tests.e2e.conftest import District, SitDown
@@ -39,7 +39,7 @@ def parked(district: District) -> Iterator[UnhandledMessages]:
     """The unhandled messages: during the test there is one that intake cannot read."""
     message = an_event(Unreadable(), subject="lamp 7", sequence=1, source="works")
     with connect(district.amqp()) as connection:
-        connection.channel().basic_publish(amqp.Message(message.body), "", inbox_queue("intake", 0))
+        connection.channel().basic_publish(amqp.Message(message.body), "", name_inbox_queue("intake", 0))
     unhandled = open_unhandled_messages(district.cell)
     [found] = eventually(lambda: unhandled.all(MessageFilter(aggregate="lamp 7")), bool)
     yield unhandled
@@ -49,7 +49,7 @@ def parked(district: District) -> Iterator[UnhandledMessages]:
 @pytest.fixture
 def queue(district: District) -> Iterator[str]:
     """The queue of a department, with an order."""
-    name = department_queue(DEPARTMENT)
+    name = name_department_queue(DEPARTMENT)
     with connect(district.amqp()) as connection:
         connection.channel().basic_publish(amqp.Message(b"{}"), "", name)
         yield name

@@ -14,7 +14,7 @@ import psycopg
 import pytest
 
 from contracts.department import CellRestored
-from contracts.envelope import decode, epoch_of
+from contracts.envelope import decode, get_epoch
 from fault.checker import Verdict, check, read_and_check
 from fault.final_state import load
 from fault.history import RESTORES, Log, RestoreRecord, read_received_messages
@@ -209,14 +209,14 @@ def test_events_after_the_restore_have_a_higher_epoch(restored: RestoredCell) ->
     found = _rows(restored.cell, "intake", "SELECT body FROM outbox ORDER BY position")
     events = [decode(bytes(row[0])) for row in found]
     open_cases = {case["case_id"] for case in restored.open_at_the_point}
-    lives = {case_id: [epoch_of(e) for e in events if e.subject == case_id] for case_id in open_cases}
+    lives = {case_id: [get_epoch(e) for e in events if e.subject == case_id] for case_id in open_cases}
     ((epoch,),) = _rows(restored.cell, "notify", "SELECT DISTINCT epoch FROM source_epoch")
     assert epoch > 1
     for life in lives.values():
         assert life == sorted(life)
         assert life[-1] == epoch
     # What a service had yet to apply is sent again in the new epoch; that can be all of an open case.
-    assert {epoch_of(each) for each in events} == {1, epoch}
+    assert {get_epoch(each) for each in events} == {1, epoch}
 
 
 @pytest.mark.parametrize("department", CATEGORIES.values())

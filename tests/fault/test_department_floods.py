@@ -1,6 +1,6 @@
 """A department floods the broker with messages or connections: others are served as before.
 
-Seen failing: with one reply queue for all departments (`topology.bindings`), where nobody was answered
+Seen failing: with one reply queue for all departments (`topology.list_bindings`), where nobody was answered
 within two minutes of a flood.
 """
 
@@ -16,7 +16,7 @@ from tests.support.departments import MISBEHAVING, DispatchService
 from tests.support.messages import rows
 from tests.support.toy.process import eventually
 
-OWN, REPLIES_QUEUE = naming.department_queue(MISBEHAVING), naming.reply_queue(MISBEHAVING)
+OWN, REPLIES_QUEUE = naming.name_department_queue(MISBEHAVING), naming.name_reply_queue(MISBEHAVING)
 # Measured on two cores: at most 0.6 s and 0.1 s. Behind the flood, answers would take minutes.
 SIGNED_WITHIN_S, ASKED_WITHIN_S = 6.0, 3.0
 # The others wait while the broker writes the first of the 8 MiB messages to a slow disk.

@@ -1,7 +1,8 @@
 """The rights of a department's broker user: what the broker refuses, and the little that it allows.
 
 Seen failing: with `read`, `write` and `configure` of ".*" and without `topics` and `limits` in
-`topology.department_user_rights`, and without `max_message_size` and `channel_max` in `ops.servers.rabbitmq`.
+`topology.build_department_rights`, and without `max_message_size` and `channel_max` in
+`ops.servers.rabbitmq`.
 RabbitMQ itself refuses another's `user_id`, another virtual host and garbage.
 """
 
@@ -24,8 +25,8 @@ from tests.support.servers import connect
 from tests.support.toy.process import eventually
 
 DEPARTMENT, OTHER = "GAF", "CGJ"
-USER = topology.department_user(DEPARTMENT)
-OWN, OTHER_QUEUE = naming.department_queue(DEPARTMENT), naming.department_queue(OTHER)
+USER = topology.name_department_user(DEPARTMENT)
+OWN, OTHER_QUEUE = naming.name_department_queue(DEPARTMENT), naming.name_department_queue(OTHER)
 BROKEN = (amqp.AMQPError, OSError)
 Operation = Callable[[Any], object]
 
@@ -33,11 +34,11 @@ QUEUES_OF_OTHERS = [
     OTHER_QUEUE,
     f"{OTHER_QUEUE}.dead",
     f"{OWN}.dead",
-    naming.inbox_queue("intake", 0),
-    naming.command_queue("dispatch"),
-    naming.query_queue("registry"),
-    naming.reply_queue(OTHER),
-    naming.reply_queue(DEPARTMENT),
+    naming.name_inbox_queue("intake", 0),
+    naming.name_command_queue("dispatch"),
+    naming.name_query_queue("registry"),
+    naming.name_reply_queue(OTHER),
+    naming.name_reply_queue(DEPARTMENT),
 ]
 EXCHANGES_OF_OTHERS = [
     "",
@@ -49,13 +50,16 @@ EXCHANGES_OF_OTHERS = [
     topology.DEPARTMENTS,
     topology.DEAD_DEPARTMENTS,
     topology.RPC,
-    naming.inbox_exchange("intake"),
+    naming.name_inbox_exchange("intake"),
 ]
 DECLARATIONS: dict[str, Operation] = {
     "a queue": lambda channel: channel.queue_declare("mine"),
     "a queue without a name": lambda channel: channel.queue_declare("", exclusive=True),
     "its own queue, as it is": lambda channel: channel.queue_declare(
-        OWN, durable=True, auto_delete=False, arguments=topology.department_queues(DEPARTMENT)[0].arguments
+        OWN,
+        durable=True,
+        auto_delete=False,
+        arguments=topology.list_department_queues(DEPARTMENT)[0].arguments,
     ),
     "another's queue": lambda channel: channel.queue_declare(OTHER_QUEUE, durable=True, auto_delete=False),
     "an exchange": lambda channel: channel.exchange_declare("mine", "topic"),
@@ -66,7 +70,7 @@ DECLARATIONS: dict[str, Operation] = {
 REMOVALS: dict[str, Operation] = {
     "its own queue": lambda channel: channel.queue_delete(OWN),
     "another's queue": lambda channel: channel.queue_delete(OTHER_QUEUE),
-    "an inbox": lambda channel: channel.queue_delete(naming.inbox_queue("intake", 0)),
+    "an inbox": lambda channel: channel.queue_delete(naming.name_inbox_queue("intake", 0)),
     "an exchange": lambda channel: channel.exchange_delete(topology.REPLIES),
 }
 BINDINGS: dict[str, Operation] = {
@@ -150,7 +154,7 @@ def test_declaring_is_refused(channel: Any, what: str) -> None:
 def test_deleting_is_refused(channel: Any, operator: Any, what: str) -> None:
     with pytest.raises(amqp.AccessRefused):
         REMOVALS[what](channel)
-    for queue in (OWN, OTHER_QUEUE, naming.inbox_queue("intake", 0)):
+    for queue in (OWN, OTHER_QUEUE, naming.name_inbox_queue("intake", 0)):
         depth(operator, queue)
 
 
@@ -176,14 +180,14 @@ def test_publishing_where_only_the_cell_may_is_refused(channel: Any, operator: A
 def test_publishing_under_anothers_key_is_refused(channel: Any, operator: Any, key: str) -> None:
     with pytest.raises(amqp.AccessRefused):
         publish(channel, key=key, user_id=USER)
-    assert depth(operator, naming.reply_queue(DEPARTMENT)) == 0
+    assert depth(operator, naming.name_reply_queue(DEPARTMENT)) == 0
 
 
-@pytest.mark.parametrize("name", [topology.department_user(OTHER), "operator", "dispatch", "relay", "x"])
+@pytest.mark.parametrize("name", [topology.name_department_user(OTHER), "operator", "dispatch", "relay", "x"])
 def test_publishing_under_anothers_name_is_refused(channel: Any, operator: Any, name: str) -> None:
     with pytest.raises(amqp.PreconditionFailed):
         publish(channel, user_id=name)
-    assert depth(operator, naming.reply_queue(DEPARTMENT)) == 0
+    assert depth(operator, naming.name_reply_queue(DEPARTMENT)) == 0
 
 
 def test_an_answer_to_somebody_elses_question_is_refused(
@@ -193,9 +197,9 @@ def test_an_answer_to_somebody_elses_question_is_refused(
     reply_to, received = "amq.rabbitmq.reply-to", []
     operator.basic_consume(reply_to, no_ack=True, callback=received.append)
     operator.basic_publish(
-        amqp.Message(b"?", reply_to=reply_to), exchange="", routing_key=naming.reply_queue(DEPARTMENT)
+        amqp.Message(b"?", reply_to=reply_to), exchange="", routing_key=naming.name_reply_queue(DEPARTMENT)
     )
-    question = eventually(lambda: operator.basic_get(naming.reply_queue(DEPARTMENT), no_ack=True))
+    question = eventually(lambda: operator.basic_get(naming.name_reply_queue(DEPARTMENT), no_ack=True))
     address = question.properties["reply_to"]
     assert address.startswith(f"{reply_to}.")
     with pytest.raises(amqp.AccessRefused):
@@ -220,7 +224,7 @@ def test_another_virtual_host_is_refused(rabbitmq: RabbitNode, vhost: str) -> No
 
 def test_no_password_but_its_own_is_taken(rabbitmq: RabbitNode) -> None:
     parts = urlsplit(rabbitmq.url(USER))
-    for user in (topology.department_user(OTHER), "operator", "guest", ""):
+    for user in (topology.name_department_user(OTHER), "operator", "guest", ""):
         connection = amqp.Connection(
             f"{parts.hostname}:{parts.port}",
             userid=user,
@@ -250,7 +254,7 @@ def test_a_thousand_connections_are_refused_after_the_sixteenth(rabbitmq: Rabbit
         for _ in range(20):
             with pytest.raises(amqp.NotAllowed, match="connection limit"):
                 bus.connect(rabbitmq.url(USER))
-        connect(rabbitmq.url(topology.department_user(OTHER))).close()
+        connect(rabbitmq.url(topology.name_department_user(OTHER))).close()
     eventually(lambda: _can_connect(rabbitmq))
 
 
@@ -283,7 +287,7 @@ def _has_no_channel(connection: Any) -> bool:
 def test_a_huge_message_is_refused(channel: Any, operator: Any) -> None:
     with pytest.raises(amqp.PreconditionFailed, match="larger than configured"):
         publish(channel, body=b"x" * (naming.MAX_MESSAGE_BYTES + 1), user_id=USER)
-    assert depth(operator, naming.reply_queue(DEPARTMENT)) == 0
+    assert depth(operator, naming.name_reply_queue(DEPARTMENT)) == 0
 
 
 @pytest.mark.parametrize(
@@ -298,7 +302,7 @@ def test_garbage_and_half_open_connections_hold_up_nobody(
                 socket.create_connection((LOOPBACK, server_cell.ports["amqp"]), timeout=20)
             )
             half_open.sendall(garbage)
-        with connect(rabbitmq.url(topology.department_user(OTHER))) as connection:
+        with connect(rabbitmq.url(topology.name_department_user(OTHER))) as connection:
             connection.channel().queue_declare(OTHER_QUEUE, passive=True)
 
 

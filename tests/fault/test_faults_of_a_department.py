@@ -16,8 +16,8 @@ from tests.unit.dispatch.builders import LEAD, an_envelope
 
 pytestmark = pytest.mark.extended
 
-QUEUE = naming.department_queue(MISBEHAVING)
-USER = topology.department_user(MISBEHAVING)
+QUEUE = naming.name_department_queue(MISBEHAVING)
+USER = topology.name_department_user(MISBEHAVING)
 
 
 def orders_of(dispatch: DispatchService, cases: list[UUID]) -> dict[UUID, str]:
@@ -90,16 +90,20 @@ def test_a_department_that_uses_the_name_of_another_is_refused(dispatch: Dispatc
             LEAD,
             an_envelope(about, MISBEHAVING, uuid4()),
             key=MISBEHAVING,
-            user_id=topology.department_user(LEAD),
+            user_id=topology.name_department_user(LEAD),
         )
-    dispatch.publish(LEAD, an_envelope(about, MISBEHAVING, uuid4()), user_id=topology.department_user(LEAD))
+    dispatch.publish(
+        LEAD, an_envelope(about, MISBEHAVING, uuid4()), user_id=topology.name_department_user(LEAD)
+    )
     copied = {"application_headers": {"CC": [MISBEHAVING], "BCC": [MISBEHAVING]}}
     dispatch.publish(
-        LEAD, an_envelope(about, MISBEHAVING, uuid4()), user_id=topology.department_user(LEAD), **copied
+        LEAD, an_envelope(about, MISBEHAVING, uuid4()), user_id=topology.name_department_user(LEAD), **copied
     )
     eventually(
         lambda: (
-            dispatch.depth(naming.reply_queue(MISBEHAVING)) + dispatch.depth(naming.reply_queue(LEAD)) == 0
+            dispatch.depth(naming.name_reply_queue(MISBEHAVING))
+            + dispatch.depth(naming.name_reply_queue(LEAD))
+            == 0
         )
     )
     dispatch.measure(rounds=2)

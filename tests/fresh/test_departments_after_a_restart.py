@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from contracts.topology import department_user
+from contracts.topology import name_department_user
 from ops.admin.departments import DepartmentAdmin
 from ops.admin.reference import ReferenceAdmin
 from ops.cell import Cell
@@ -47,7 +47,7 @@ def test_a_restart_keeps_who_was_added_rotated_and_removed(cell: Cell) -> None:
 
     assert _files(cell) == told
     assert not any(accepts_login(each) for each in old.values())
-    assert not accepts_login(Servers(cell).broker.url(department_user(REMOVED)))
+    assert not accepts_login(Servers(cell).broker.url(name_department_user(REMOVED)))
     for code in (ADDED, ROTATED, "GAF"):
         assert accepts_login(read_settings(cell, code)[URI])
     states = {each.code: each.state for each in enrolment.all()}

@@ -103,7 +103,7 @@ def test_a_released_kit_does_it_with_the_lines_of_the_guide(district: District) 
 
 
 def test_the_cells_own_users_are_refused_from_there(district: District) -> None:
-    for user in topology.process_users():
+    for user in topology.list_process_users():
         login = f"{user.name}:{district.cell.secret(f'broker:{user.name}')}"
         script = f"QIAOTOU_AMQP_URI=amqps://{login}@${{QIAOTOU_AMQP_URI#*@}} {KIT} reconcile"
         assert "Login was refused" in district.remotely(script, succeeds=False)

@@ -53,7 +53,7 @@ def a_roll(
     """Return a frozen roll with this number of entitlements, and its entries in order."""
     random = Random(seed)
     owners = kind is RollKind.OWNERS
-    entries = rolls.in_order(
+    entries = rolls.sort_entries(
         RollEntry(
             entitlement_id=_uuid4(random),
             electors=(_uuid4(random),),
@@ -61,12 +61,12 @@ def a_roll(
         )
         for _ in range(count)
     )
-    leaves = tuple(rolls.leaves(entries))
+    leaves = tuple(rolls.encode_leaves(entries))
     frozen = Roll(
         kind=kind,
         as_of=date(2026, 2, 28),
         count=count,
-        area_hundredths_m2=rolls.area_of(entries),
+        area_hundredths_m2=rolls.sum_area(entries),
         root=compute_root(leaves),
         leaves=leaves,
     )

@@ -19,7 +19,7 @@ from contracts.department import OrderOffered, ReplyAccepted, SignOrder
 from contracts.dispatch.queries import CountReferences
 from contracts.envelope import ORDERING_KEY_HEADER
 from contracts.naming import EVENTS_EXCHANGE
-from contracts.topology import REPLIES, department_user
+from contracts.topology import REPLIES, name_department_user
 from demo.subscriber import Subscriber
 from ops.cell import REPOSITORY
 from ops.servers.rabbitmq import RabbitNode
@@ -53,7 +53,7 @@ class DispatchService:
         self._lock = threading.Lock()
         self._client = RpcClient(node.url("operator"))
         self._operator = connect(node.url("operator"))
-        self._lead = Subscriber(LEAD, node.url(department_user(LEAD)), self._handle)
+        self._lead = Subscriber(LEAD, node.url(name_department_user(LEAD)), self._handle)
         self._lead.start()
 
     def close(self) -> None:
@@ -91,7 +91,7 @@ class DispatchService:
     def during(self, misbehaviour: str) -> Iterator[None]:
         """Run the block while department MISBEHAVING does this."""
         command = (sys.executable, "-W", "ignore", "-m", "tests.support.misbehaving_department", misbehaviour)
-        url = self.node.url(department_user(MISBEHAVING))
+        url = self.node.url(name_department_user(MISBEHAVING))
         with subprocess.Popen(
             [*command, url, MISBEHAVING], cwd=REPOSITORY, stdout=subprocess.PIPE
         ) as process:
@@ -111,7 +111,7 @@ class DispatchService:
             if kind == OrderOffered.type:
                 running.publish(SignOrder.type, data["order_id"], {"order_id": data["order_id"]})
 
-        running = Subscriber(code, self.node.url(department_user(code)), sign)
+        running = Subscriber(code, self.node.url(name_department_user(code)), sign)
         running.start()
         try:
             yield
@@ -120,7 +120,7 @@ class DispatchService:
 
     def publish(self, code: str, body: bytes, *, key: str = "", **properties: Any) -> None:
         """Publish a message as a department. Raises: amqp.AMQPError if the broker refuses it."""
-        with connect(self.node.url(department_user(code))) as connection:
+        with connect(self.node.url(name_department_user(code))) as connection:
             channel = connection.channel()
             channel.confirm_select()
             channel.basic_publish_confirm(amqp.Message(body, **properties), REPLIES, key or code)

@@ -49,7 +49,7 @@ def _publishing(url: str, code: str, body: Callable[[], bytes], **properties: An
 
 
 def flood(url: str, code: str) -> None:
-    _publishing(url, code, lambda: a_sign(code), user_id=topology.department_user(code))
+    _publishing(url, code, lambda: a_sign(code), user_id=topology.name_department_user(code))
 
 
 def flood_without_a_name(url: str, code: str) -> None:
@@ -57,12 +57,12 @@ def flood_without_a_name(url: str, code: str) -> None:
 
 
 def flood_of_garbage(url: str, code: str) -> None:
-    _publishing(url, code, lambda: uuid4().bytes, user_id=topology.department_user(code))
+    _publishing(url, code, lambda: uuid4().bytes, user_id=topology.name_department_user(code))
 
 
 def huge_messages(url: str, code: str) -> None:
     body = b"x" * (naming.MAX_MESSAGE_BYTES - 1)
-    _publishing(url, code, lambda: body, user_id=topology.department_user(code))
+    _publishing(url, code, lambda: body, user_id=topology.name_department_user(code))
 
 
 def connections(url: str, code: str) -> None:
@@ -88,7 +88,7 @@ def never_acks(url: str, code: str) -> None:
     while True:
         connection = bus.connect(url)
         channel = connection.channel()
-        channel.basic_consume(naming.department_queue(code), callback=lambda _: None)
+        channel.basic_consume(naming.name_department_queue(code), callback=lambda _: None)
         until = time.monotonic() + 0.5
         while time.monotonic() < until:
             try:

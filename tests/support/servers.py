@@ -195,7 +195,7 @@ def purge(node: RabbitNode) -> None:
     """Empty every queue."""
     with connect(node.url("operator")) as connection:
         channel = connection.channel()
-        for queue in topology.queues(read_department_codes()):
+        for queue in topology.list_queues(read_department_codes()):
             channel.queue_purge(queue.name, nowait=True)
         channel.queue_declare(queue.name, passive=True)
 

@@ -22,13 +22,13 @@ class SheetKind(StrEnum):
     HISTORY = "history"  # 历史案件
 
 
-def ticket_key(number: str) -> str:
-    """Return what identifies another system's number: spreadsheets drop its leading zeros."""
+def normalise_ticket_number(number: str) -> str:
+    """Return a ticket number in upper case and without leading zeros, which spreadsheets drop."""
     return number.lstrip("0").upper() or number
 
 
-def text_digest(text: str) -> str:
-    """Return what identifies a ticket's words, whatever their spacing and width."""
+def hash_ticket_text(text: str) -> str:
+    """Return a short hash of a ticket's text that ignores spacing and character width."""
     return sha256("".join(normalize("NFKC", text).split()).encode()).hexdigest()[:16]
 
 

@@ -42,7 +42,7 @@ from contracts.registry.views.people import (
     RollEntryPage,
     RowFault,
 )
-from contracts.row_faults import row_fault
+from contracts.row_faults import describe_row_fault
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
@@ -332,6 +332,6 @@ def explain_faults(faults: Iterable[RowFault]) -> tuple[RowFault, ...]:
     """Return the errors of a file, each with a readable message."""
     chinese = wants_chinese()
     return tuple(
-        msgspec.structs.replace(each, text=row_fault(each.column, each.code, chinese=chinese))
+        msgspec.structs.replace(each, text=describe_row_fault(each.column, each.code, chinese=chinese))
         for each in faults
     )

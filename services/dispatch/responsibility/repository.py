@@ -9,7 +9,7 @@ from sqlalchemy import Connection
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Store
 from chassis.data.table_store import TableStore
-from contracts.naming import department_queue
+from contracts.naming import name_department_queue
 from services.dispatch.responsibility.matrix import Assignment, Matrix
 
 metadata = sa.MetaData()
@@ -106,7 +106,7 @@ class Departments(TableStore[str, Department], table=department, upsert=True):
 
 def drop_unsent(connection: Connection, code: str) -> None:
     """Delete the messages that wait for a department's queue, which it does not have."""
-    connection.execute(_DROP_UNSENT, {"destination": department_queue(code)})
+    connection.execute(_DROP_UNSENT, {"destination": name_department_queue(code)})
 
 
 def department_exists(connection: Connection, code: str) -> bool:

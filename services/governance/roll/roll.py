@@ -10,7 +10,7 @@ from chassis.crypto.merkle import Frontier, hash_leaf
 from contracts.governance.events import RollRequested
 from contracts.governance.views.rules import DecisionRule, Electorate
 from contracts.registry.events import RollAnswered, RollEntry
-from contracts.roll import area_of, leaves
+from contracts.roll import encode_leaves, sum_area
 from contracts.vocabulary import RollKind
 
 
@@ -95,7 +95,7 @@ def find_mismatch(roll: Roll, entries: Iterable[RollEntry], *, as_of: date | Non
         "as_of": as_of is None or as_of == roll.as_of,
         "chunks": roll.received == roll.chunks,
         "count": len(found) == len({each.entitlement_id for each in found}) == roll.count,
-        "area_hundredths_m2": area_of(found) == roll.area_hundredths_m2,
+        "area_hundredths_m2": sum_area(found) == roll.area_hundredths_m2,
         "root": compute_root(found) == roll.root,
     }
     return next((name for name, holds in checks.items() if not holds), None)
@@ -104,6 +104,6 @@ def find_mismatch(roll: Roll, entries: Iterable[RollEntry], *, as_of: date | Non
 def compute_root(entries: Iterable[RollEntry]) -> str:
     """Return the RFC 6962 tree hash of a roll, in hex."""
     tree = Frontier()
-    for leaf in leaves(entries):
+    for leaf in encode_leaves(entries):
         tree = tree.with_leaf(hash_leaf(leaf))
     return tree.root.hex()

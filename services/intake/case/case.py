@@ -30,7 +30,7 @@ from contracts.procedures import (
     CaseAudience,
     Procedure,
     Restriction,
-    narrowest,
+    pick_narrowest,
     procedure_of,
 )
 from contracts.vocabulary import (
@@ -315,14 +315,14 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         """The audience that remains once the centre has read the report."""
         own = PROCEDURES[self.procedure].audience
         if self.is_personal_danger:
-            own = narrowest(own, CaseAudience.HIDDEN if self.privacy.names_post else CaseAudience.CENTRE)
-        return narrowest(own, self.privacy.inherited.audience)
+            own = pick_narrowest(own, CaseAudience.HIDDEN if self.privacy.names_post else CaseAudience.CENTRE)
+        return pick_narrowest(own, self.privacy.inherited.audience)
 
     @property
     def audience(self) -> CaseAudience | None:
         """The audience, if it is narrower than that of the procedure."""
         is_waiting = self.privacy.unread and not self.is_pressing
-        found = narrowest(
+        found = pick_narrowest(
             self.lasting_audience, CaseAudience.CENTRE if is_waiting else CaseAudience.COMMUNITY
         )
         return None if found is PROCEDURES[self.procedure].audience else found

@@ -22,7 +22,7 @@ from contracts.intake.commands.hotline import ImportTicket, RaiseTicketDanger
 from contracts.intake.guessed_place import GUESSED
 from contracts.intake.hotline_queries import FindRaisedDangers, RecogniseDangers
 from contracts.intake.views.erasure import BLACK
-from contracts.intake.views.hotline import REMARKS, TicketReceipt, ticket_key
+from contracts.intake.views.hotline import REMARKS, TicketReceipt, normalise_ticket_number
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Role
 from services.intake.case import handlers, later_word_handlers, reads
@@ -84,7 +84,7 @@ def raise_danger(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
 def _numbered_case(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
     """Return the case of a ticket, which may be the one that its row got while it had no number."""
     row, earlier = command.row, uow.store(RaisedDangers).get(command.fingerprint)
-    if earlier is not None and uow.store(tickets.Tickets).get(ticket_key(row.ticket)) is None:
+    if earlier is not None and uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket)) is None:
         case = load_for_command(uow, earlier.case_id)
         is_recent = is_live(case) or uow.now - case.reported_at < _CORRECTED_WITHIN
         if is_recent and reads.city_ticket_of(uow.connection, case) is None:
@@ -96,7 +96,7 @@ def _numbered_case(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt
 def _unnumbered_case(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
     """Return the case of the ticket whose number a row repeats at the same place, or else a new one."""
     row, store = command.row, uow.store(RaisedDangers)
-    if (known := uow.store(tickets.Tickets).get(ticket_key(row.ticket))) is not None:
+    if (known := uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket))) is not None:
         address = load_for_command(uow, known.case_id).address
         if row.address == GUESSED or (
             address and address in {row.address, row.address.removesuffix(f" {GUESSED}")}

@@ -23,7 +23,7 @@ from contracts.intake.views.hotline import (
     HistoryImport,
     HistoryImports,
     HistoryReceipt,
-    ticket_key,
+    normalise_ticket_number,
 )
 from contracts.vocabulary import Role
 from services.intake.case.authority import as_reader, location_visibility, visibility_of
@@ -79,7 +79,7 @@ ORDER BY reported_on DESC NULLS LAST, key DESC LIMIT :limit
 def add(command: AddHistory, uow: UnitOfWork) -> HistoryReceipt:
     """Add the cases whose numbers are new. Raises: Forbidden."""
     _check_operator(uow.principal)
-    given = {ticket_key(each.number): each for each in reversed(command.cases)}
+    given = {normalise_ticket_number(each.number): each for each in reversed(command.cases)}
     known = set(uow.connection.scalars(_KNOWN, {"keys": list(given)}))
     rows = [
         row_of(each) | {"key": key, "import_id": command.import_id}

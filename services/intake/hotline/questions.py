@@ -18,7 +18,7 @@ from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
 from contracts.envelope import uuid7
 from contracts.intake.commands.cases import ReportCase
 from contracts.intake.commands.hotline import RecordQuestion, WithdrawQuestion
-from contracts.intake.guessed_place import with_doubt
+from contracts.intake.guessed_place import mark_as_guessed
 from contracts.intake.hotline_queries import FindAnswers, FindQuestions, GetAsker, ListOwnQuestions
 from contracts.intake.secrecy import asks_for_secrecy
 from contracts.intake.views.cases import CaseReceipt, Channel
@@ -126,7 +126,7 @@ def _report_danger(question: Question, command: RecordQuestion, uow: UnitOfWork)
         case_id=uuid7(),
         grid=grid,
         text=question.text,
-        address=address if named == (grid,) else with_doubt(address),
+        address=address if named == (grid,) else mark_as_guessed(address),
         occurred_at=uow.now,
         channel=Channel.HOTLINE if question.community is None else Channel.COUNTER,
         caller=question.caller,

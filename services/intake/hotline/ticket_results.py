@@ -15,7 +15,7 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.intake.hotline_queries import FindTicketResults
 from contracts.intake.views.cases import TimelineEntry
-from contracts.intake.views.hotline import TicketResults, TicketWithdrawal, ticket_key
+from contracts.intake.views.hotline import TicketResults, TicketWithdrawal, normalise_ticket_number
 from contracts.vocabulary import Role
 from services.intake.case import reads
 from services.intake.case.advancing import Entry
@@ -58,7 +58,9 @@ def find_withdrawal(entries: Sequence[TimelineEntry]) -> TicketWithdrawal | None
 
 def _build_condition(query: FindTicketResults) -> sa.ColumnElement[bool]:
     if (day := query.imported_on) is None:
-        return equals_any(tickets.c.key, (ticket_key(each) for each in query.tickets if "\0" not in each))
+        return equals_any(
+            tickets.c.key, (normalise_ticket_number(each) for each in query.tickets if "\0" not in each)
+        )
     since, until = first_moment(day), first_moment(day + timedelta(days=1))
     of_day = sa.select(cases.c.case_id).where(cases.c.reported_at >= since, cases.c.reported_at < until)
     return tickets.c.case_id.in_(of_day)

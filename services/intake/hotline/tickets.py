@@ -23,7 +23,13 @@ from contracts.intake.commands.hotline import ChangeTicketDeadline, ImportTicket
 from contracts.intake.hotline_queries import FindTickets, GetTicketCaller, ListTickets
 from contracts.intake.views.cases import Channel, CityDeadlineChange, ReporterToCall
 from contracts.intake.views.erasure import BLACK
-from contracts.intake.views.hotline import TicketCase, TicketCases, TicketReceipt, text_digest, ticket_key
+from contracts.intake.views.hotline import (
+    TicketCase,
+    TicketCases,
+    TicketReceipt,
+    hash_ticket_text,
+    normalise_ticket_number,
+)
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
 from services.intake.case import handlers, reads
@@ -82,7 +88,7 @@ class Ticket(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Tickets(TableStore[str, Ticket], table=tickets, lock="UPDATE"):
-    """Tickets by `ticket_key`. Of two imports at once, one fails on the key and is run again."""
+    """Tickets by `normalise_ticket_number`. Of two imports at once, one fails on the key and is run again."""
 
     def save_many(self, changes: list[Change[str, Ticket]]) -> None:
         """Update before inserting: a renumbered case must leave its row before it gets another."""
@@ -94,7 +100,7 @@ def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
     """Report the case of a ticket that has none. Raises: Forbidden, and what a report raises."""
     if not uow.principal.has(Role.HOTLINE):
         raise Forbidden
-    key, store = ticket_key(cleaned(command.ticket, "ticket")), uow.store(Tickets)
+    key, store = normalise_ticket_number(cleaned(command.ticket, "ticket")), uow.store(Tickets)
     if (known := store.get(key)) is not None and not _renumber(known, command, store):
         return TicketReceipt(case_id=known.case_id, new=False)
     receipt = handlers.report(report_of(command, now=uow.now), uow)
@@ -106,7 +112,11 @@ def attach(command: ImportTicket, case_id: UUID, uow: UnitOfWork) -> None:
     """Give a case the number, deadline and urgency of a ticket."""
     number, urgency = cleaned(command.ticket, "ticket"), cleaned(command.urgency or "", "urgency")
     ticket = Ticket(
-        key=ticket_key(number), number=number, case_id=case_id, due_at=command.due_at, urgency=urgency
+        key=normalise_ticket_number(number),
+        number=number,
+        case_id=case_id,
+        due_at=command.due_at,
+        urgency=urgency,
     )
     uow.store(Tickets).put(ticket.key, ticket)
 
@@ -133,7 +143,7 @@ def _renumber(known: Ticket, command: ImportTicket, store: Tickets) -> bool:
     if command.displaces is msgspec.UNSET or command.displaces.case_id != known.case_id:
         return False
     number = cleaned(command.displaces.ticket, "ticket")
-    key, former = ticket_key(number), (*known.former_numbers, known.number)
+    key, former = normalise_ticket_number(number), (*known.former_numbers, known.number)
     if store.get(key) is not None:
         return False
     store.put(key, msgspec.structs.replace(known, key=key, number=number, former_numbers=former))
@@ -163,7 +173,7 @@ def update_ticket(command: UpdateTicket, uow: UnitOfWork) -> TicketReceipt:
 def _load_ticket(number: str, uow: UnitOfWork) -> Ticket:
     if not uow.principal.has(Role.HOTLINE):
         raise Forbidden
-    ticket = uow.store(Tickets).get(ticket_key(number))
+    ticket = uow.store(Tickets).get(normalise_ticket_number(number))
     if ticket is None:
         raise NotFound
     return ticket
@@ -179,7 +189,7 @@ def open_tickets(database: Database, principal: Principal, _query: ListTickets) 
 def find_tickets(database: Database, principal: Principal, query: FindTickets) -> TicketCases:
     """Return the tickets with these numbers. Raises: Forbidden."""
     check_reader(principal)
-    keys = [ticket_key(each) for each in query.tickets if "\0" not in each]
+    keys = [normalise_ticket_number(each) for each in query.tickets if "\0" not in each]
     with database.reading() as connection:
         return build_views(connection, Tickets.read(connection, _NUMBERED, {"keys": keys}), principal)
 
@@ -246,7 +256,7 @@ def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, correcti
         certain=main.certain if is_live(main) else msgspec.UNSET,
         withheld=withheld,
         # The city's file still has the erased words, which must not be offered as a new wording.
-        text_digest=None if withheld or BLACK in seen.text else text_digest(seen.text),
+        text_digest=None if withheld or BLACK in seen.text else hash_ticket_text(seen.text),
         confidential=case.confidential or msgspec.UNSET,
         urgency=ticket.urgency or msgspec.UNSET,
     )

@@ -10,7 +10,7 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
-from contracts.appointments import Appointment, standing_on
+from contracts.appointments import Appointment, compute_standing
 from contracts.registry.commands.accounts import OpenAccount
 from contracts.registry.events import AccountOpened, Tier
 from contracts.registry.views.accounts import AccountView
@@ -79,7 +79,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
         """Return the account with its roles and its place on a day."""
         if not self.appointments and self.closed_at is None:
             return self
-        standing = standing_on(self.appointments if self.closed_at is None else (), day)
+        standing = compute_standing(self.appointments if self.closed_at is None else (), day)
         return msgspec.structs.replace(self, **msgspec.structs.asdict(standing))
 
     def to_event(self) -> AccountOpened:

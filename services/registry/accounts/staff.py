@@ -10,7 +10,7 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Conflict, Forbidden, Invalid
-from contracts.appointments import Appointment, standing_on
+from contracts.appointments import Appointment, compute_standing
 from contracts.registry.commands.accounts import ChangeAccount, InviteAccount
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
@@ -116,9 +116,9 @@ def _check_can_take_over(left: Appointment, leaver: Account, terms: Iterable[App
     Raises: SuccessorElsewhere.
     """
     begins = left.first_day or date.min
-    if standing_on(list_appointments(leaver), begins).holds(left) and not standing_on(terms, begins).holds(
-        left
-    ):
+    if compute_standing(list_appointments(leaver), begins).holds(left) and not compute_standing(
+        terms, begins
+    ).holds(left):
         raise SuccessorElsewhere(place=left.department or left.grid or left.community)
 
 

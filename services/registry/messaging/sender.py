@@ -21,7 +21,7 @@ from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import local_day
-from contracts.retention import period_of
+from contracts.retention import get_period
 from services.quiet_hours import is_day
 from services.registry import metrics
 from services.registry.messaging.delivery import alibaba_cloud, contact_repository, repository, tencent_cloud
@@ -55,7 +55,7 @@ from services.registry.messaging.notices.handlers import list_delivery_ids, send
 
 log = structlog.get_logger()
 
-KEPT = period_of("registry", "delivery")
+KEPT = get_period("registry", "delivery")
 # Vendors answer slowly, so a batch is sent concurrently. A killed process leaves at most one batch unknown.
 BATCH_SIZE = 50
 # A process that is asked to stop finishes its turn first.

@@ -14,9 +14,9 @@ from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
 from chassis.principal import Principal
 from contracts.registry.views.reference import ReferenceJobView
-from contracts.retention import period_of
+from contracts.retention import get_period
 
-KEPT_FOR = period_of("registry", "reference_job")
+KEPT_FOR = get_period("registry", "reference_job")
 
 metadata = sa.MetaData()
 

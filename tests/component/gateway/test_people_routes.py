@@ -15,7 +15,7 @@ from contracts.registry.views.people import (
     RowFault,
     UnitPage,
 )
-from contracts.row_faults import row_fault
+from contracts.row_faults import describe_row_fault
 from tests.component.gateway.cell import Cell, code_of
 
 HOME = "c02-g01-s01-d1-h101"
@@ -124,7 +124,7 @@ def test_a_file_that_is_only_tried_is_no_command(cell: Cell, clerk: str) -> None
     (told,) = response.get_json()["faults"]
     text = told.pop("text")
     assert told == {"row": 2, "column": "id_number", "code": "numeric_cell"}
-    assert text == row_fault("id_number", "numeric_cell", chinese=True)
+    assert text == describe_row_fault("id_number", "numeric_cell", chinese=True)
     assert cell.rpc.last().command is None
 
 

@@ -13,7 +13,7 @@ from openpyxl import Workbook, load_workbook
 from chassis.tables.errors import InvalidFile
 from chassis.tables.workbook import read_sheets
 from chassis.working_calendar import Year
-from contracts.details import detail_of
+from contracts.details import format_detail
 from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.views.hotline import SheetKind
 from contracts.registry.queries.reference import GetCalendarYear
@@ -98,7 +98,7 @@ def test_other_markup_has_to_be_saved_again(text):
 def test_a_stray_sign_names_its_row(row, word):
     with pytest.raises(InvalidFile) as refusal:
         table(f'姓名,电话\n"王\n明",1,\n{row}\n赵,3\n'.encode())
-    detail = detail_of("invalid", "", refusal.value.fields, chinese=True)
+    detail = format_detail("invalid", "", refusal.value.fields, chinese=True)
     assert "第3行" in detail
     assert word in detail
 

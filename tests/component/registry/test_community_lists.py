@@ -7,7 +7,7 @@ import pytest
 from openpyxl import Workbook
 
 from chassis.refusal import Refusal
-from contracts.details import detail_of
+from contracts.details import format_detail
 from contracts.registry.events import Tier
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.place import Place
@@ -134,13 +134,15 @@ def test_a_community_without_a_street_office_does_not_get_the_one_above(content)
 def test_a_refusal_says_in_chinese_where_and_why(content, says):
     with pytest.raises(Refusal) as refused:
         added(content.encode())
-    assert says in detail_of(refused.value.code, refused.value.detail, refused.value.fields, chinese=True)
+    assert says in format_detail(refused.value.code, refused.value.detail, refused.value.fields, chinese=True)
 
 
 def test_a_district_without_a_name_is_told_to_enter_it_first():
     with pytest.raises(Refusal) as refused:
         added(CLEAN.encode(), known=())
-    assert "填写区名和行政区划代码" in detail_of(refused.value.code, "", refused.value.fields, chinese=True)
+    assert "填写区名和行政区划代码" in format_detail(
+        refused.value.code, "", refused.value.fields, chinese=True
+    )
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ import pytest
 from openpyxl import Workbook
 
 from chassis.tables.reader import read
-from contracts.details import detail_of
+from contracts.details import format_detail
 from contracts.registry.views.people import ImportKind
 from services.registry.places.calendar.notice import parse_notice
 from services.registry.places.organisation.errors import ReferenceDataError
@@ -149,8 +149,8 @@ def test_a_cell_of_reference_data_that_cannot_be_read_is_named_in_words(
             read_reference_table(f"code,{column}\nc01-g09,{cell}\n".encode()), on=TODAY, known=lambda *_: None
         )
     told = InvalidReference.from_error(refusal.value)
-    assert f"row 2, {english}" in detail_of(told.code, str(told), told.fields, chinese=False)
-    assert chinese in detail_of(told.code, str(told), told.fields, chinese=True)
+    assert f"row 2, {english}" in format_detail(told.code, str(told), told.fields, chinese=False)
+    assert chinese in format_detail(told.code, str(told), told.fields, chinese=True)
 
 
 def test_a_row_of_reference_data_is_named_in_both_languages() -> None:
@@ -159,6 +159,6 @@ def test_a_row_of_reference_data_is_named_in_both_languages() -> None:
             read_reference_table("code,zh\nc01-g09,九\n".encode()), on=TODAY, known=lambda *_: None
         )
     told = InvalidReference.from_error(refusal.value)
-    assert detail_of(told.code, str(told), told.fields, chinese=True).startswith(
+    assert format_detail(told.code, str(told), told.fields, chinese=True).startswith(
         "第2行：还没有编码为 c01-g09 的地点"
     )

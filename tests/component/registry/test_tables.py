@@ -17,7 +17,7 @@ from chassis.tables.errors import InvalidFile
 from chassis.tables.heading import Layout
 from chassis.tables.reader import Table, read
 from chassis.tables.workbook import read_sheets
-from contracts.details import detail_of
+from contracts.details import format_detail
 
 FILES = Path(__file__).with_name("files")
 LAYOUT = Layout(
@@ -276,7 +276,7 @@ def test_a_hidden_row_refuses_its_file_by_number_but_a_hidden_note_does_not() ->
     sheet.row_dimensions[2].hidden = sheet.row_dimensions[4].hidden = True
     with pytest.raises(InvalidFile) as refused:
         table(saved(book))
-    assert "第2、4行" in detail_of("invalid", "", refused.value.fields, chinese=True)
+    assert "第2、4行" in format_detail("invalid", "", refused.value.fields, chinese=True)
 
 
 def test_a_hidden_row_is_found_in_the_format_of_before_2007() -> None:

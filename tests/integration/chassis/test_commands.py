@@ -116,7 +116,7 @@ def test_the_commands_of_one_batch_fail_each_by_itself(toy: ToyCell) -> None:
 def test_a_command_whose_deadline_passed_on_the_way_is_not_begun(toy: ToyCell) -> None:
     late = Context(correlation_id="a test", deadline=time.time() - 0.1)
     command = a_bump()
-    key, body = naming.command_key(toy.name, "bump"), rpc.encode_request(command=command)
+    key, body = naming.name_command_key(toy.name, "bump"), rpc.encode_request(command=command)
     assert answer_of(toy.ask(key, body, late.to_headers()))["code"] == "expired"
     assert toy.noted("execute", command.command_id) == []
 
@@ -139,7 +139,7 @@ def test_a_request_that_nobody_took_in_time_is_dropped_by_the_broker(own_toy: To
     command = a_bump()
     with pytest.raises(NoAnswer):
         bump(own_toy, command, timeout_s=0.3)
-    eventually(lambda: own_toy.depth(naming.command_queue(own_toy.name)) == 0, within_s=30)
+    eventually(lambda: own_toy.depth(naming.name_command_queue(own_toy.name)) == 0, within_s=30)
     assert own_toy.noted("execute") == []
 
 
@@ -154,5 +154,5 @@ def test_a_request_that_nobody_took_in_time_is_dropped_by_the_broker(own_toy: To
     ],
 )
 def test_a_command_that_cannot_be_read_is_refused(toy: ToyCell, method: str, body: bytes) -> None:
-    reply = toy.ask(naming.command_key(toy.name, method), body, ASKED.to_headers())
+    reply = toy.ask(naming.name_command_key(toy.name, method), body, ASKED.to_headers())
     assert answer_of(reply)["code"] == "malformed_request"

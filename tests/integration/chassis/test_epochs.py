@@ -27,7 +27,7 @@ def inbox(database: Callable[[str], str]) -> Iterator[Database]:
 
 def bumped(thing: UUID, n: int, *, epoch: int = 1, source: str = "elsewhere") -> Inbound:
     message = an_event(Bumped(id=thing, n=n), subject=str(thing), sequence=n, source=source)
-    event = msgspec.structs.replace(envelope.decode(message.body), epoch=envelope.epoch_attribute(epoch))
+    event = msgspec.structs.replace(envelope.decode(message.body), epoch=envelope.to_epoch_attribute(epoch))
     return message._replace(body=envelope.encode(event))
 
 
@@ -105,5 +105,5 @@ def test_what_is_told_bears_the_epoch_of_its_source_but_the_first(inbox: Databas
     raise_epochs(inbox, toy=7)
     tell(3)
     events = sent(inbox)
-    assert [envelope.epoch_of(event) for event in events] == [1, 1, 7]
+    assert [envelope.get_epoch(event) for event in events] == [1, 1, 7]
     assert [b'"epoch"' in envelope.encode(event) for event in events] == [False, False, True]

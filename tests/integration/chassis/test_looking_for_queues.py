@@ -17,7 +17,7 @@ def test_a_link_may_look_for_what_is_not_there_as_often_as_it_likes(rabbitmq_nod
     looks = topology.CHANNELS_PER_CONNECTION + 6
     try:
         assert not any(link.queue_exists("nobody.made.this") for _ in range(looks))
-        assert all(link.queue_exists(naming.inbox_queue("intake", 0)) for _ in range(looks))
+        assert all(link.queue_exists(naming.name_inbox_queue("intake", 0)) for _ in range(looks))
     finally:
         link.drop()
 
@@ -32,7 +32,7 @@ def test_a_broker_that_wants_the_right_to_declare_is_asked_by_consuming(
         assert passive
         return declare(channel, queue, durable=True, auto_delete=False)
 
-    queue = naming.reply_queue("CGJ")
+    queue = naming.name_reply_queue("CGJ")
     with connect(rabbitmq.url("operator")) as connection:
         channel = connection.channel()
         channel.basic_publish(amqp.Message(b"waits", delivery_mode=2), routing_key=queue)
@@ -40,6 +40,6 @@ def test_a_broker_that_wants_the_right_to_declare_is_asked_by_consuming(
         with monkeypatch.context() as patched:
             patched.setattr(amqp.Channel, "queue_declare", refused)
             assert link.queue_exists(queue)
-            assert not link.queue_exists(naming.reply_queue("NOBODY"))
+            assert not link.queue_exists(naming.name_reply_queue("NOBODY"))
         link.drop()
         assert channel.basic_get(queue).body == b"waits"

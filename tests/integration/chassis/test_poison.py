@@ -106,7 +106,7 @@ def test_headers_beyond_reading_do_no_harm(toy: ToyCell, table: bytes) -> None:
     thing = a_thing()
     message = RawHeaders(envelope.encode(toy.event(thing, 1)))
     message.table = table
-    toy.put_message(message, naming.inbox_queue(toy.name, 1))
+    toy.put_message(message, naming.name_inbox_queue(toy.name, 1))
     toy.wait_until_heard(thing, [1])
 
 

@@ -11,11 +11,11 @@ import pytest
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.pruning import prune
-from contracts.streams import STREAMS, follows
+from contracts.streams import STREAMS, is_subscribed
 from ops.recovery.rollback import _mark_for_resending
 
 ASKED = Context(correlation_id="a test")
-FOLLOWERS = tuple(service for service in STREAMS if follows(service, "intake.case.told.v1"))
+FOLLOWERS = tuple(service for service in STREAMS if is_subscribed(service, "intake.case.told.v1"))
 
 
 class Told(msgspec.Struct, frozen=True):

@@ -156,7 +156,7 @@ def test_a_missing_queue_holds_up_its_own_messages_alone(own_toy: ToyCell) -> No
     eventually(lambda: relay.metric("qiaotou_relay_held_destinations") == 1)
     tell(own_toy, thing, range(1, 21))
     eventually(lambda: unsent(own_toy) == 0, within_s=30)
-    queue = naming.department_queue(code)
+    queue = naming.name_department_queue(code)
     assert unsent(own_toy, queue) == 1
     assert relay.metric("qiaotou_outbox_unsent_messages") == 1
     with own_toy.channel() as channel:
@@ -169,7 +169,7 @@ def test_a_missing_queue_holds_up_its_own_messages_alone(own_toy: ToyCell) -> No
 
 def test_a_full_queue_holds_up_its_own_messages_alone(own_toy: ToyCell) -> None:
     code = f"X{uuid4().hex[:6]}"
-    queue = naming.department_queue(code)
+    queue = naming.name_department_queue(code)
     with own_toy.channel() as channel:
         full = {"x-max-length": 1, "x-overflow": "reject-publish"}
         channel.queue_declare(queue, durable=True, auto_delete=False, arguments=full)
@@ -207,7 +207,7 @@ def test_a_queue_that_confirms_nothing_holds_up_its_own_messages_alone(
 ) -> None:
     """Seen failing: with nothing held where nothing was confirmed: the same 500 rows are read for ever."""
     code = f"X{uuid4().hex[:6]}"
-    queue = naming.department_queue(code)
+    queue = naming.name_department_queue(code)
     monkeypatch.setattr(DeafFor, "deaf_key", code)
     monkeypatch.setattr(relay_module, "Publisher", DeafFor)
     own_toy.rows(
@@ -229,7 +229,7 @@ def test_a_queue_that_confirms_nothing_holds_up_its_own_messages_alone(
 
 def test_a_message_without_an_ordering_key_is_not_published(own_toy: ToyCell) -> None:
     publisher = Publisher(own_toy.amqp_url)
-    exchange = naming.inbox_exchange(own_toy.name)
+    exchange = naming.name_inbox_exchange(own_toy.name)
     with pytest.raises(ValueError, match="ordering key"):
         publisher.publish_all([Message("m1", exchange, "t", "", "t", b"{}")])
     publisher.close()

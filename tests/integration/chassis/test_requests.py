@@ -63,25 +63,25 @@ def test_a_query_for_what_is_not_there_is_refused_with_its_fields(toy: ToyCell) 
     ],
 )
 def test_a_query_that_cannot_be_read_is_refused(toy: ToyCell, method: str, arguments: dict[str, Any]) -> None:
-    reply = toy.ask(naming.query_key(toy.name, method), rpc.encode_request(**arguments), {})
+    reply = toy.ask(naming.name_query_key(toy.name, method), rpc.encode_request(**arguments), {})
     assert answer_of(reply)["code"] == "malformed_request"
 
 
 @pytest.mark.parametrize("body", [b"", b"{", b"\x80\x04", b'{"args": [1], "kwargs": {}}'])
 def test_a_request_that_is_none_is_refused(toy: ToyCell, body: bytes) -> None:
-    reply = toy.ask(naming.query_key(toy.name, "slow"), body, {})
+    reply = toy.ask(naming.name_query_key(toy.name, "slow"), body, {})
     assert answer_of(reply)["code"] == "malformed_request"
 
 
 def test_a_request_with_headers_of_no_sense_is_refused(toy: ToyCell) -> None:
     body = rpc.encode_request(seconds=0)
-    reply = toy.ask(naming.query_key(toy.name, "slow"), body, {"nameko.deadline": "soon"})
+    reply = toy.ask(naming.name_query_key(toy.name, "slow"), body, {"nameko.deadline": "soon"})
     assert answer_of(reply)["code"] == "malformed_request"
 
 
 def test_a_query_whose_deadline_passed_on_the_way_is_not_begun(toy: ToyCell) -> None:
     late = Context(correlation_id="a test", deadline=time.time() - 1)
-    reply = toy.ask(naming.query_key(toy.name, "slow"), rpc.encode_request(seconds=0), late.to_headers())
+    reply = toy.ask(naming.name_query_key(toy.name, "slow"), rpc.encode_request(seconds=0), late.to_headers())
     assert answer_of(reply)["code"] == "expired"
 
 
@@ -94,14 +94,14 @@ def test_an_answer_that_has_no_json_is_an_internal_error_and_no_exit(toy: ToyCel
 
 
 def test_a_request_without_reply_to_is_served_and_ends_no_process(toy):
-    toy.put_message(amqp.Message(rpc.encode_request(id=uuid4())), naming.query_queue(toy.name))
+    toy.put_message(amqp.Message(rpc.encode_request(id=uuid4())), naming.name_query_queue(toy.name))
     command = a_bump()
     with connect(toy.amqp_url) as connection:
         message = amqp.Message(rpc.encode_request(command=command), content_type="application/json")
-        key = naming.command_key(toy.name, "bump")
+        key = naming.name_command_key(toy.name, "bump")
         connection.channel().basic_publish(message, exchange=naming.RPC_EXCHANGE, routing_key=key)
     eventually(lambda: toy.bumps(command.id) == 1)
-    eventually(lambda: toy.depth(naming.query_queue(toy.name)) == 0)
+    eventually(lambda: toy.depth(naming.name_query_queue(toy.name)) == 0)
     assert toy.processes[0].is_running()
 
 

@@ -92,11 +92,11 @@ def test_an_event_that_kills_the_process_takes_none_of_its_message_with_it(own_t
 
 
 def test_the_keys_of_the_relay_reach_every_partition(own_toy: ToyCell) -> None:
-    exchange = naming.inbox_exchange(own_toy.name)
+    exchange = naming.name_inbox_exchange(own_toy.name)
     with own_toy.channel() as channel:
         channel.confirm_select()
         for lane in naming.LANES:
             message = amqp.Message(b"{}", application_headers={envelope.ORDERING_KEY_HEADER: lane})
             channel.basic_publish_confirm(message, exchange=exchange, routing_key="t")
-    queues = [naming.inbox_queue(own_toy.name, partition) for partition in range(naming.PARTITIONS)]
+    queues = [naming.name_inbox_queue(own_toy.name, partition) for partition in range(naming.PARTITIONS)]
     eventually(lambda: [own_toy.depth(queue) for queue in queues] == [1, 1, 1, 1])

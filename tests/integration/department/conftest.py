@@ -14,7 +14,7 @@ from tests.integration.department.standing_in import CODE, Dispatch
 def settings(rabbitmq: RabbitNode) -> Settings:
     return Settings(
         department=CODE,
-        amqp_uri=rabbitmq.url(topology.department_user(CODE)),
+        amqp_uri=rabbitmq.url(topology.name_department_user(CODE)),
         api="http://unused.test",
         prefetch=3,
         answer_timeout_s=15,

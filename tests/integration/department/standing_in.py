@@ -19,7 +19,7 @@ from tests.support.servers import connect
 from tests.unit.department.fake_cell import FakeCell, an_offer
 
 CODE = "CGJ"
-QUEUE = naming.department_queue(CODE)
+QUEUE = naming.name_department_queue(CODE)
 
 
 def eventually(true: Callable[[], bool], *, within_s: float = 60) -> None:
@@ -77,7 +77,7 @@ class Dispatch:
                 self._hear(channel, message)
                 channel.basic_ack(message.delivery_tag)
 
-            channel.basic_consume(naming.reply_queue(CODE), callback=take)
+            channel.basic_consume(naming.name_reply_queue(CODE), callback=take)
             while not self._stopping.is_set():
                 try:
                     connection.drain_events(timeout=0.1)

@@ -143,7 +143,7 @@ def test_a_queue_that_was_taken_away_is_consumed_again_when_it_is_back(
         channel = connection.channel()
         channel.queue_delete(QUEUE)
         time.sleep(0.3)
-        wanted = topology.department_queues(CODE)[0].arguments
+        wanted = topology.list_department_queues(CODE)[0].arguments
         channel.queue_declare(QUEUE, durable=True, auto_delete=False, arguments=wanted)
         channel.queue_bind(QUEUE, topology.DEPARTMENTS, CODE)
     second = dispatch.offer()

@@ -8,7 +8,7 @@ import amqp
 import pytest
 import yaml
 
-from contracts.naming import reply_queue
+from contracts.naming import name_reply_queue
 from deploy.prometheus import targets
 from ops.cell import Cell
 from ops.runtime.status import check_alarms
@@ -26,7 +26,7 @@ def test_the_broker_tells_every_measure_of_a_queue_that_an_alert_goes_by(
     port, asked = server_cell.ports["rabbitmq-metrics"], urlencode(job["params"], doseq=True)
     url = f"http://127.0.0.1:{port}{job['metrics_path']}?{asked}"
     named = set(re.findall(r"rabbitmq_detailed_\w+", (targets.HERE / "rules.yml").read_text("utf-8")))
-    queue = reply_queue("GAF")
+    queue = name_reply_queue("GAF")
     with connect(rabbitmq.url("operator")) as connection:
         for _ in range(3):
             connection.channel().basic_publish(amqp.Message(b"x" * 1000), "", queue)

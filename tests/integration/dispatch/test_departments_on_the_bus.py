@@ -16,9 +16,9 @@ from contracts import naming
 from contracts.department import Reconcile, ReturnOrder, SignOrder
 from contracts.dispatch import commands
 from contracts.envelope import ORDERING_KEY_HEADER
-from contracts.naming import EVENTS_EXCHANGE, department_queue, reply_queue
+from contracts.naming import EVENTS_EXCHANGE, name_department_queue, name_reply_queue
 from contracts.registry.events import DepartmentDefined
-from contracts.topology import REPLIES, department_user
+from contracts.topology import REPLIES, name_department_user
 from ops.cell import REPOSITORY, Cell
 from ops.ports import pick_free
 from ops.program import Program, RunningProgram
@@ -94,7 +94,7 @@ def say_classified(node: RabbitNode, case_id: UUID) -> UUID:
 
 def say(node: RabbitNode, department: str, body: bytes, *, key: str | None = None, **properties: Any) -> None:
     """Let a department reply. Raises: amqp.AMQPError where the broker refuses."""
-    with connect(node.url(department_user(department))) as connection:
+    with connect(node.url(name_department_user(department))) as connection:
         channel = connection.channel()
         channel.confirm_select()
         channel.basic_publish_confirm(amqp.Message(body, **properties), REPLIES, key or department)
@@ -104,9 +104,9 @@ def found_by(node: RabbitNode, department: str, kind: str) -> Callable[[], dict[
     """Look for a message of this type on a department's own queue; others are taken off it too."""
 
     def look() -> dict[str, Any] | None:
-        with connect(node.url(department_user(department))) as connection:
+        with connect(node.url(name_department_user(department))) as connection:
             channel = connection.channel()
-            while (message := channel.basic_get(department_queue(department), no_ack=True)) is not None:
+            while (message := channel.basic_get(name_department_queue(department), no_ack=True)) is not None:
                 event = json.loads(message.body)
                 if event["type"] == kind:
                     return dict(event)
@@ -130,7 +130,7 @@ def test_a_department_finds_its_order_signs_it_and_is_answered(bus: tuple[Rabbit
     offer = until(found_by(node, LEAD, "department.order.offered.v1"))
     assert offer["data"]["order_id"] == str(order_id)
     body = an_envelope(SignOrder(order_id=order_id), LEAD, an_id("signing on the bus"))
-    say(node, LEAD, body, user_id=department_user(LEAD))
+    say(node, LEAD, body, user_id=name_department_user(LEAD))
     answer = until(found_by(node, LEAD, "department.reply.accepted.v1"))
     assert answer["data"] == {
         "in_reply_to": str(an_id("signing on the bus")),
@@ -151,14 +151,14 @@ def test_a_returned_order_reaches_the_queue_of_the_department_that_it_is_redirec
     order_id = say_classified(node, an_id("a case to return"))
     until(found_by(node, LEAD, "department.order.offered.v1"))
     returning = ReturnOrder(order_id=order_id, **state(database, order_id), suggested="ZJJ")
-    say(node, LEAD, an_envelope(returning, LEAD, None), user_id=department_user(LEAD))
+    say(node, LEAD, an_envelope(returning, LEAD, None), user_id=name_department_user(LEAD))
     answer = until(found_by(node, LEAD, "department.reply.accepted.v1"))
     assert answer["data"]["state"] == "returned"
     command = {"command_id": an_id("redirect on the bus"), "order_id": order_id}
     receipt = ask(database, commands.RedirectOrder(**command, department="ZJJ"))
     offer = until(found_by(node, "ZJJ", "department.order.offered.v1"))
     assert offer["data"]["order_id"] == receipt["order_id"]
-    say(node, "ZJJ", an_envelope(Reconcile(), "ZJJ", None), user_id=department_user("ZJJ"))
+    say(node, "ZJJ", an_envelope(Reconcile(), "ZJJ", None), user_id=name_department_user("ZJJ"))
     again = until(found_by(node, "ZJJ", "department.order.offered.v1"))
     assert (again["data"]["order_id"], again["data"]["state"]) == (receipt["order_id"], "offered")
     recall = {"command_id": an_id("recall on the bus"), "order_id": UUID(receipt["order_id"])}
@@ -199,9 +199,9 @@ def test_the_broker_takes_no_reply_in_anothers_name_or_under_anothers_key(
     node, _ = bus
     body = an_envelope(SignOrder(order_id=an_id("any order")), LEAD, None)
     with pytest.raises(amqp.PreconditionFailed):
-        say(node, "GDS", body, user_id=department_user(LEAD))
+        say(node, "GDS", body, user_id=name_department_user(LEAD))
     with pytest.raises(amqp.AccessRefused):
-        say(node, "GDS", body, key=LEAD, user_id=department_user("GDS"))
+        say(node, "GDS", body, key=LEAD, user_id=name_department_user("GDS"))
 
 
 def test_bad_json_and_an_unknown_version_are_parked_and_answered(bus: tuple[RabbitNode, Database]) -> None:
@@ -209,17 +209,17 @@ def test_bad_json_and_an_unknown_version_are_parked_and_answered(bus: tuple[Rabb
     order_id = an_id("any order")
     unknown = an_envelope(SignOrder(order_id=order_id), "GDS", an_id("v9")).replace(b"sign.v1", b"sign.v9")
     for body, message_id in ((b'{"id"', None), (unknown, str(an_id("v9")))):
-        say(node, "GDS", body, user_id=department_user("GDS"))
+        say(node, "GDS", body, user_id=name_department_user("GDS"))
         answer = until(found_by(node, "GDS", "department.reply.refused.v1"))
         assert answer["data"]["code"] == "malformed_request"
         assert message_id in (None, answer["data"]["in_reply_to"])
-    assert len(until(parked(database, department_user("GDS")))) == 2
+    assert len(until(parked(database, name_department_user("GDS")))) == 2
 
 
 def test_a_department_that_comes_while_dispatch_runs_is_heard(bus: tuple[RabbitNode, Database]) -> None:
     node, database = bus
     define(database, DepartmentDefined(code="NEU", name_zh="新", name_en="new"))
-    queue = reply_queue("NEU")
+    queue = name_reply_queue("NEU")
     with connect(node.url("operator")) as connection:
         channel = connection.channel()
         channel.queue_declare(queue, durable=True, auto_delete=False, arguments={"x-queue-type": "quorum"})
@@ -239,7 +239,7 @@ def test_a_department_finds_its_order_signs_it_and_is_answered_again(
     order_id = say_classified(node, case_id := uuid4())
     until(found_by(node, LEAD, "department.order.offered.v1"))
     body = an_envelope(SignOrder(order_id=order_id), LEAD, case_id)
-    say(node, LEAD, body, user_id=department_user(LEAD))
+    say(node, LEAD, body, user_id=name_department_user(LEAD))
     until(found_by(node, LEAD, "department.reply.accepted.v1"))
     assert state_of(database, order_id) == "signed"
 

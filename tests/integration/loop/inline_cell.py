@@ -7,7 +7,7 @@ from importlib import import_module
 from chassis.bus.inbound import Inbound
 from chassis.rpc_client import RpcClient
 from contracts.naming import EVENTS_EXCHANGE
-from contracts.streams import follows
+from contracts.streams import is_subscribed
 from demo.http_client import Client
 from services.dispatch.work_order.feature import REPLIES
 from tests.support.messages import rows
@@ -39,7 +39,7 @@ class InlineCell(RpcClient):
         """Bring events to the services that follow them, until no new ones arise."""
         while events := [each for source in SERVICES for each in self._new_events(source)]:
             for name, service in self._services.items():
-                if batch := [each for each in events if follows(name, each.routing_key)]:
+                if batch := [each for each in events if is_subscribed(name, each.routing_key)]:
                     self.messages["deliveries of events"] += len(batch)
                     with self.running(name):
                         service.EVENTS.process(self.databases[name], batch)

@@ -23,7 +23,7 @@ pytestmark = pytest.mark.extended
 
 OURS, NEW = ("CGJ", "GAF"), "LHJ"
 ALL = (*OURS, NEW)
-USER = topology.department_user(NEW)
+USER = topology.name_department_user(NEW)
 BROKEN = (amqp.AMQPError, OSError)
 
 
@@ -187,14 +187,14 @@ def test_nobody_is_let_in_without_all_of_the_rights(
     station: Station, foreign: Known, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A user without its topic rights may speak for anyone: it is not left there."""
-    rights = topology.department_user_rights
+    rights = topology.build_department_rights
 
     def forgetting(code: str) -> topology.User:
         return msgspec.structs.replace(rights(code), topics=()) if code == NEW else rights(code)
 
     broker = foreign(*ALL)
     with monkeypatch.context() as patch:
-        patch.setattr(topology, "department_user_rights", forgetting)
+        patch.setattr(topology, "build_department_rights", forgetting)
         broker.import_definitions()
     assert accepts_login(station.url(USER))
     monkeypatch.setattr(broker, "import_definitions", lambda: None)

@@ -192,7 +192,9 @@ def test_a_cell_is_drained_when_every_follower_has_taken_what_was_sent(district:
 
 def test_it_is_not_moved_while_a_queue_holds_something(district: District) -> None:
     publisher = Publisher(district.node.url("operator"))
-    publisher.publish_all([Message("1", naming.inbox_exchange("intake"), "", "lamp 7", LampLit.type, b"{}")])
+    publisher.publish_all(
+        [Message("1", naming.name_inbox_exchange("intake"), "", "lamp 7", LampLit.type, b"{}")]
+    )
     publisher.close()
     with pytest.raises(OperatorError, match=r"intake\.inbox\.\d holds 1"):
         district.clock().advance(DAY, within_s=SOON)

@@ -13,7 +13,7 @@ import pytest
 
 from chassis.bus.publisher import Message, Publisher
 from contracts.envelope import ORDERING_KEY_HEADER
-from contracts.naming import DEPARTMENTS_EXCHANGE, department_queue
+from contracts.naming import DEPARTMENTS_EXCHANGE, name_department_queue
 from contracts.topology import DEPARTMENT_DELIVERY_LIMIT, STREAMS
 from ops.errors import OperatorError
 from ops.parked import dead_letters
@@ -27,7 +27,7 @@ from tests.support.toy.process import eventually
 pytestmark = pytest.mark.extended
 
 CODE = "CGJ"
-QUEUE = department_queue(CODE)
+QUEUE = name_department_queue(CODE)
 
 
 class Given:

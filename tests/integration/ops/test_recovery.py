@@ -19,7 +19,7 @@ from chassis.context import Context
 from contracts import envelope
 from contracts.department import CellRestored
 from contracts.naming import DEPARTMENTS_EXCHANGE
-from contracts.streams import STREAMS, follows
+from contracts.streams import STREAMS, is_subscribed
 from ops.cell import DATABASES, SERVICES, Cell
 from ops.commands.recovery import restore
 from ops.department_list import DepartmentList
@@ -122,10 +122,10 @@ def wait(servers: Servers, service: str, case: str, sequence: int) -> None:
 
 
 def epochs(servers: Servers, service: str, query: str) -> set[int]:
-    return {envelope.epoch_of(envelope.decode(bytes(row[0]))) for row in rows(servers, service, query)}
+    return {envelope.get_epoch(envelope.decode(bytes(row[0]))) for row in rows(servers, service, query)}
 
 
-FOLLOWERS = tuple(service for service in STREAMS if follows(service, Told.type))
+FOLLOWERS = tuple(service for service in STREAMS if is_subscribed(service, Told.type))
 
 
 @pytest.fixture(scope="module")
@@ -250,7 +250,7 @@ def test_every_department_is_told_before_its_orders_come(made: Made, restored: t
     first: dict[str, envelope.CloudEvent] = {}
     for code, body in rows(servers, "dispatch", query, DEPARTMENTS_EXCHANGE):
         event = envelope.decode(bytes(body))
-        if envelope.epoch_of(event) > 1:
+        if envelope.get_epoch(event) > 1:
             first.setdefault(code, event)
     assert first.keys() == set(DepartmentList(made.cell).codes())
     for event in first.values():

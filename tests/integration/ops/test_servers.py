@@ -151,4 +151,7 @@ def test_a_department_reads_its_own_queue_alone(rabbitmq: RabbitNode) -> None:
 
 def test_a_queue_is_empty_when_a_test_begins(rabbitmq: RabbitNode) -> None:
     with connect(rabbitmq.url("operator")) as connection:
-        assert connection.channel().queue_declare(naming.reply_queue("CGJ"), passive=True).message_count == 0
+        assert (
+            connection.channel().queue_declare(naming.name_reply_queue("CGJ"), passive=True).message_count
+            == 0
+        )

@@ -11,7 +11,7 @@ from psycopg import sql
 from chassis.bus.inbound import Inbound
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventProcessor, on
-from contracts.naming import PARTITIONS, inbox_queue
+from contracts.naming import PARTITIONS, name_inbox_queue
 from ops.servers.rabbitmq import RabbitNode
 from tests.support.messages import an_event
 from tests.support.patience import patient_database
@@ -50,7 +50,7 @@ class Works:
         taken: list[Inbound] = []
         with connect(self._node.url(SERVICE)) as connection:
             channel = connection.channel()
-            for queue in [inbox_queue(SERVICE, i) for i in range(PARTITIONS)]:
+            for queue in [name_inbox_queue(SERVICE, i) for i in range(PARTITIONS)]:
                 channel.basic_consume(queue, no_ack=True, callback=lambda each: taken.append(_inbound(each)))
             with suppress(TimeoutError):
                 while True:
@@ -72,8 +72,8 @@ class Works:
 
 def a_lamp(sequence: int) -> Inbound:
     event = an_event(LampLit(at=datetime.now(UTC)), subject="lamp 7", sequence=sequence, source="works")
-    return event._replace(queue=inbox_queue(SERVICE, 0))
+    return event._replace(queue=name_inbox_queue(SERVICE, 0))
 
 
 def _inbound(message: Any) -> Inbound:
-    return Inbound(bytes(message.body), inbox_queue(SERVICE, 0), "", dict(message.headers))
+    return Inbound(bytes(message.body), name_inbox_queue(SERVICE, 0), "", dict(message.headers))

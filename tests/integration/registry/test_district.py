@@ -11,7 +11,7 @@ from PIL import Image
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, NotFound
-from contracts.details import detail_of
+from contracts.details import format_detail
 from contracts.registry.commands.district import (
     ImprintEntry,
     NameDistrict,
@@ -75,7 +75,9 @@ def test_a_new_cell_has_no_name_and_no_places(empty: Database) -> None:
 def test_places_wait_for_the_name_of_the_district(empty: Database) -> None:
     with pytest.raises(InvalidReference) as refused:
         load(empty, a_few_places("330106"))
-    assert "请先在“本区信息”填写区名" in detail_of("unfit_reference", "", refused.value.fields, chinese=True)
+    assert "请先在“本区信息”填写区名" in format_detail(
+        "unfit_reference", "", refused.value.fields, chinese=True
+    )
 
 
 def test_a_named_district_takes_places_and_keeps_them_at_the_next_start(empty: Database) -> None:
@@ -144,7 +146,7 @@ def test_what_is_unfit_is_explained_in_chinese(database: Database, given: dict[s
     with pytest.raises(Invalid) as refused:
         name(database, **given)
     assert refused.value.fields == {"field": field}
-    assert detail_of("invalid", refused.value.detail, {}, chinese=True)
+    assert format_detail("invalid", refused.value.detail, {}, chinese=True)
 
 
 @pytest.mark.parametrize(
@@ -178,7 +180,7 @@ def test_an_emblem_is_set_kept_and_removed(database: Database) -> None:
 def test_an_emblem_is_a_small_png(database: Database, content: bytes) -> None:
     with pytest.raises(Invalid) as refused:
         change(database, SetEmblem(command_id=uuid4(), content=content))
-    assert "PNG 图片" in detail_of("invalid", refused.value.detail, refused.value.fields, chinese=True)
+    assert "PNG 图片" in format_detail("invalid", refused.value.detail, refused.value.fields, chinese=True)
 
 
 def test_an_imprint_is_tidied_and_stays_until_another_is_given(empty: Database) -> None:

@@ -16,7 +16,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.commands import Request
 from chassis.refusal import Refusal
-from contracts.details import detail_of
+from contracts.details import format_detail
 from contracts.registry.commands.reference import (
     DefineCategory,
     DefineDepartment,
@@ -385,7 +385,8 @@ def test_a_broken_file_changes_nothing_and_its_row_is_named(
         load(district, text)
     assert (refusal.value.code, refusal.value.fields["item"]) == ("unfit_reference", named)
     assert re.fullmatch(
-        r"第[23]行.*：.*[一-龥]{2}.*", detail_of("unfit_reference", "", refusal.value.fields, chinese=True)
+        r"第[23]行.*：.*[一-龥]{2}.*",
+        format_detail("unfit_reference", "", refusal.value.fields, chinese=True),
     )
     assert rows(district, "SELECT 1 FROM reference_version") == []
 

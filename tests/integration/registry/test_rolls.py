@@ -96,7 +96,7 @@ def electors_of(database: Database, kind: RollKind, **changes: Any) -> list[set[
 def check_sums(chunks: list[RollAnswered]) -> None:
     entries = entries_of(chunks)
     tree = Frontier()
-    for leaf in roll.leaves(entries):
+    for leaf in roll.encode_leaves(entries):
         tree = tree.with_leaf(hash_leaf(leaf))
     expected = (len(entries), sum(entry.area_hundredths_m2 for entry in entries), tree.root.hex())
     for number, chunk in enumerate(chunks, start=1):

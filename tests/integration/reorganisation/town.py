@@ -30,7 +30,7 @@ from contracts.registry.queries.organisation import GetReorganisationFile
 from contracts.registry.views import organisation as asks
 from contracts.registry.views.community import Premises, PremisesUse, Tenure
 from contracts.registry.views.people import Relation
-from contracts.streams import follows
+from contracts.streams import is_subscribed
 from contracts.vocabulary import Role
 from demo.district.accounts import iter_demo_accounts
 from demo.district.seed import define_accounts
@@ -141,7 +141,9 @@ class Town:
             self._told[source] = found[-1][0] if found else self._told[source]
             for name, service in self._services.items():
                 batch = [
-                    Inbound(bytes(body), "", type_, {}) for _, type_, body in found if follows(name, type_)
+                    Inbound(bytes(body), "", type_, {})
+                    for _, type_, body in found
+                    if is_subscribed(name, type_)
                 ]
                 service.EVENTS.process(self.databases[name], batch)
                 assert not self.rows(name, "SELECT * FROM inbox_parked")

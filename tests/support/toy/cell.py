@@ -93,28 +93,28 @@ class ToyCell:
         with self.channel() as channel:
             for queue in self._queues():
                 channel.queue_delete(queue)
-            channel.exchange_delete(naming.inbox_exchange(self.name))
+            channel.exchange_delete(naming.name_inbox_exchange(self.name))
 
     # Its queues.
 
     def _queues(self) -> list[str]:
-        inboxes = [naming.inbox_queue(self.name, i) for i in range(naming.PARTITIONS)]
-        return [*inboxes, naming.command_queue(self.name), naming.query_queue(self.name)]
+        inboxes = [naming.name_inbox_queue(self.name, i) for i in range(naming.PARTITIONS)]
+        return [*inboxes, naming.name_command_queue(self.name), naming.name_query_queue(self.name)]
 
     def _declare(self, channel: Any) -> None:
-        exchange = naming.inbox_exchange(self.name)
+        exchange = naming.name_inbox_exchange(self.name)
         channel.exchange_declare(
             exchange, "x-consistent-hash", durable=True, auto_delete=False,
             arguments={"hash-header": envelope.ORDERING_KEY_HEADER},
         )  # fmt: skip
         channel.exchange_bind(exchange, naming.EVENTS_EXCHANGE, f"{self.name}.#")
         for i in range(naming.PARTITIONS):
-            queue = naming.inbox_queue(self.name, i)
+            queue = naming.name_inbox_queue(self.name, i)
             channel.queue_declare(queue, durable=True, auto_delete=False, arguments=_QUORUM)
             channel.queue_bind(queue, exchange, "1")
         for queue, key in (
-            (naming.command_queue(self.name), naming.command_key(self.name, "*")),
-            (naming.query_queue(self.name), naming.query_key(self.name, "*")),
+            (naming.name_command_queue(self.name), naming.name_command_key(self.name, "*")),
+            (naming.name_query_queue(self.name), naming.name_query_key(self.name, "*")),
         ):
             channel.queue_declare(queue, durable=True, auto_delete=False)
             channel.queue_bind(queue, naming.RPC_EXCHANGE, key)
@@ -126,7 +126,9 @@ class ToyCell:
 
     def depth(self, queue: str = "") -> int:
         """Return how many messages are ready in a queue, or in all inboxes together."""
-        names = [queue] if queue else [naming.inbox_queue(self.name, i) for i in range(naming.PARTITIONS)]
+        names = (
+            [queue] if queue else [naming.name_inbox_queue(self.name, i) for i in range(naming.PARTITIONS)]
+        )
         with self.channel() as channel:
             return sum(channel.queue_declare(name, passive=True).message_count for name in names)
 
@@ -151,7 +153,7 @@ class ToyCell:
 
     def publish(self, *events: envelope.CloudEvent) -> None:
         """Put events in the inbox, in this order, as the relay would."""
-        exchange = naming.inbox_exchange(self.name)
+        exchange = naming.name_inbox_exchange(self.name)
         messages = [
             Message(str(each.id), exchange, each.type, each.orderingkey, each.type, envelope.encode(each))
             for each in events
@@ -173,7 +175,7 @@ class ToyCell:
 
     def put(self, body: bytes, *, partition: int = 0, **properties: Any) -> None:
         """Put a message of any kind straight into an inbox."""
-        self.put_message(amqp.Message(body, **properties), naming.inbox_queue(self.name, partition))
+        self.put_message(amqp.Message(body, **properties), naming.name_inbox_queue(self.name, partition))
 
     def put_message(self, message: amqp.Message, queue: str) -> None:
         with self.channel() as channel:

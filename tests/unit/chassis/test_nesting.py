@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from contracts.nesting import MAX_DEPTH, NestingError, depth_checked
+from contracts.nesting import MAX_DEPTH, NestingError, check_depth
 
 
 def nested(depth, text):
@@ -16,11 +16,11 @@ def nested(depth, text):
 
 @given(st.text('[]{}"\\路', max_size=6))
 def test_the_limit_is_exact_whatever_the_strings_contain(text):
-    assert depth_checked(nested(MAX_DEPTH, text)) == nested(MAX_DEPTH, text)
+    assert check_depth(nested(MAX_DEPTH, text)) == nested(MAX_DEPTH, text)
     with pytest.raises(NestingError):
-        depth_checked(nested(MAX_DEPTH + 1, text))
+        check_depth(nested(MAX_DEPTH + 1, text))
 
 
 def test_a_long_flat_list_is_not_deep():
     outline = json.dumps([[113.5, 37.8]] * 10_000)
-    assert depth_checked(outline) == outline.encode()
+    assert check_depth(outline) == outline.encode()

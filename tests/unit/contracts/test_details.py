@@ -2,7 +2,7 @@
 
 import pytest
 
-from contracts.details import Field, detail_of
+from contracts.details import Field, format_detail
 
 
 @pytest.mark.parametrize(
@@ -64,15 +64,18 @@ from contracts.details import Field, detail_of
 def test_fields_are_told_by_name_in_the_readers_language(
     code: str, fields: dict[str, Field], english: str | None, chinese: str
 ) -> None:
-    assert detail_of(code, "", fields, chinese=True) == chinese
+    assert format_detail(code, "", fields, chinese=True) == chinese
     if english is not None:
-        assert detail_of(code, "", fields, chinese=False) == english
+        assert format_detail(code, "", fields, chinese=False) == english
 
 
 def test_an_english_sentence_is_translated_or_replaced_by_what_the_fields_tell() -> None:
-    assert detail_of("invalid", "many reports are arriving; try again", {"field": "phone"}, chinese=True) == (
-        "正在提交的人较多，请稍后再试"
+    assert format_detail(
+        "invalid", "many reports are arriving; try again", {"field": "phone"}, chinese=True
+    ) == ("正在提交的人较多，请稍后再试")
+    assert format_detail("invalid", "from 1 to 7", {"field": "days"}, chinese=True) == "天数应在1到7之间"
+    assert (
+        format_detail("invalid", "as an older version put it", {"field": "days"}, chinese=True)
+        == "天数：有误"
     )
-    assert detail_of("invalid", "from 1 to 7", {"field": "days"}, chinese=True) == "天数应在1到7之间"
-    assert detail_of("invalid", "as an older version put it", {"field": "days"}, chinese=True) == "天数：有误"
-    assert detail_of("invalid", "from 1 to 7", {"field": "days"}, chinese=False) == "from 1 to 7"
+    assert format_detail("invalid", "from 1 to 7", {"field": "days"}, chinese=False) == "from 1 to 7"

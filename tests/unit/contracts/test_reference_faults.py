@@ -6,7 +6,7 @@ from string import Formatter
 
 import pytest
 
-from contracts.details import detail_of
+from contracts.details import format_detail
 from contracts.reference_faults import REASONS
 from ops.cell import REPOSITORY
 
@@ -48,4 +48,4 @@ def test_every_error_names_a_reason_and_gives_the_values_of_its_texts():
     ],
 )
 def test_the_chinese_text_says_where_and_what(fields, said):
-    assert detail_of("unfit_reference", "in English", fields, chinese=True) == said
+    assert format_detail("unfit_reference", "in English", fields, chinese=True) == said

@@ -9,7 +9,7 @@ import pytest
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import Refusal
-from contracts.details import detail_of
+from contracts.details import format_detail
 from contracts.dispatch.commands import StatementKind
 from contracts.vocabulary import SuspensionReason, Urgency
 from services.dispatch.work_order import handling, offering, requests
@@ -202,7 +202,7 @@ def test_an_extension_and_its_refusal_say_the_most_that_can_be_asked(limit, most
     assert extension_asked(order, days=most).extension_asked
     with pytest.raises(Refusal) as refused:
         extension_asked(order, days=most + 1)
-    assert detail_of(refused.value.code, "", refused.value.fields, chinese=True) == said
+    assert format_detail(refused.value.code, "", refused.value.fields, chinese=True) == said
 
 
 def test_no_extension_is_offered_where_not_even_a_day_can_be_asked_for() -> None:

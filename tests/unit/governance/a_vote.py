@@ -10,7 +10,7 @@ from contracts.governance.commands.votes import CastBallot
 from contracts.governance.views.rules import Subject
 from contracts.governance.views.votes import BallotMode
 from contracts.registry.events import RollAnswered, RollEntry
-from contracts.roll import area_of, in_order
+from contracts.roll import sort_entries, sum_area
 from contracts.vocabulary import RollKind
 from services.governance.roll.roll import Roll, compute_root
 from services.governance.rule.rules import get_rule
@@ -49,13 +49,13 @@ def entries(count: int = 12, *, area: int = 0, electors: int = 1) -> tuple[RollE
 
 def answers(roll: tuple[RollEntry, ...], *, chunk: int = 5, **changes: Any) -> list[RollAnswered]:
     """What registry says of a roll, chunk by chunk."""
-    ordered = in_order(roll)
+    ordered = sort_entries(roll)
     parts = [ordered[at : at + chunk] for at in range(0, len(ordered), chunk)] or [()]
     given: dict[str, Any] = {
         "roll_id": ROLL,
         "chunks": len(parts),
         "count": len(roll),
-        "area_hundredths_m2": area_of(roll),
+        "area_hundredths_m2": sum_area(roll),
         "root": compute_root(roll),
         "as_of": AS_OF,
         "at": datetime(2026, 3, 2, tzinfo=UTC),
@@ -104,7 +104,7 @@ def a_roll(count: int = 12, **changes: Any) -> Roll:
         "chunks": 1,
         "received": 1,
         "count": count,
-        "area_hundredths_m2": area_of(found),
+        "area_hundredths_m2": sum_area(found),
         "root": compute_root(found),
         "answered_at": NOW - DAY,
     }

@@ -4,7 +4,7 @@ from uuid import UUID
 import pytest
 
 from contracts.events import ALL
-from contracts.streams import follows
+from contracts.streams import is_subscribed
 from contracts.vocabulary import DeliveryChannel
 from services.notify.message.community_handlers import EVENTS as COMMUNITY_EVENTS
 from services.notify.message.kinds import KINDS, STAYS, Kind
@@ -31,7 +31,7 @@ def test_every_text_leaves_the_system_or_stays_for_a_reason() -> None:
 
 
 def test_every_event_tells_somebody_or_is_silent_for_a_reason() -> None:
-    followed = {event for event in ALL if follows("notify", event.type)}
+    followed = {event for event in ALL if is_subscribed("notify", event.type)}
     told = {event for event, rules in RULES.items() if rules} | {
         route.payload for route in (*VOTE_EVENTS, *COMMUNITY_EVENTS, *MATTER_EVENTS)
     }

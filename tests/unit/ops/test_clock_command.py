@@ -7,7 +7,7 @@ import click
 import pytest
 from click.testing import CliRunner
 
-from contracts.streams import follows
+from contracts.streams import is_subscribed
 from ops.cell import Cell
 from ops.cli import main
 from ops.commands.clock import Duration, Moment
@@ -77,4 +77,4 @@ def test_a_production_cell_is_told_so_in_one_sentence(
     ],
 )
 def test_a_service_follows_what_its_inbox_is_bound_to(service: str, type_: str, *, follows_it: bool) -> None:
-    assert follows(service, type_) is follows_it
+    assert is_subscribed(service, type_) is follows_it

@@ -29,9 +29,9 @@ def test_every_user_of_a_cell_has_a_password_of_its_own(tmp_path: Path) -> None:
 def test_the_document_declares_everything_that_the_topology_names() -> None:
     content = build_document(CODES)
     for kind, named in (
-        ("exchanges", topology.exchanges()),
-        ("queues", topology.queues(CODES)),
-        ("bindings", topology.bindings(CODES)),
+        ("exchanges", topology.list_exchanges()),
+        ("queues", topology.list_queues(CODES)),
+        ("bindings", topology.list_bindings(CODES)),
     ):
         declared = content[kind]
         assert isinstance(declared, list)

@@ -19,7 +19,7 @@ from ops.servers.external_broker import ExternalBroker
 
 CODES = ("CGJ", "GAF")
 LIMITS: list[dict[str, Any]] = [
-    {"user": user.name, "value": user.limits} for user in map(topology.department_user_rights, CODES)
+    {"user": user.name, "value": user.limits} for user in map(topology.build_department_rights, CODES)
 ]
 
 
@@ -167,7 +167,7 @@ def test_a_department_without_topic_permissions_stops_the_start(
 ) -> None:
     rights = [
         {"user": user.name, "exchange": exchange, "write": pattern}
-        for user in map(topology.department_user_rights, CODES)
+        for user in map(topology.build_department_rights, CODES)
         for exchange, pattern in user.topics
     ]
     management.topics = rights
@@ -186,7 +186,7 @@ def test_a_department_without_limits_stops_the_start(
 ) -> None:
     management.topics = [
         {"user": user.name, "exchange": exchange, "write": pattern}
-        for user in map(topology.department_user_rights, CODES)
+        for user in map(topology.build_department_rights, CODES)
         for exchange, pattern in user.topics
     ]
     management.limits = known

@@ -3,7 +3,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from contracts.naming import PARTITIONS, inbox_queue, is_queue_of, partitions_of, reply_queue
+from contracts.naming import PARTITIONS, is_queue_of, list_partitions, name_inbox_queue, name_reply_queue
 from ops.cell import PROCESSES, SERVICES, Cell
 from ops.cli import main
 from ops.definitions import read_department_codes
@@ -34,7 +34,7 @@ def test_the_processes_of_a_service_share_its_partitions_and_nothing_else_change
     after = programs(Cell(cell.folder))
     assert after.keys() - before.keys() == {"intake-2", "intake-3"}
     shares = [
-        partitions_of(int(told["QIAOTOU_PROCESS"]), int(told["QIAOTOU_PROCESSES"]))
+        list_partitions(int(told["QIAOTOU_PROCESS"]), int(told["QIAOTOU_PROCESSES"]))
         for told in (after[name].environment for name in ("intake", "intake-2", "intake-3"))
     ]
     assert sorted(sum(shares, ())) == list(range(PARTITIONS))
@@ -80,7 +80,7 @@ def test_the_command_keeps_the_numbers_for_the_next_start(cell: Cell) -> None:
 
 @pytest.mark.parametrize("processes", [1, 2, 3, 4])
 def test_each_queue_of_a_department_is_consumed_by_one_process(processes: int) -> None:
-    queues = [reply_queue(code) for code in read_department_codes()] + [inbox_queue("dispatch", 0)]
+    queues = [name_reply_queue(code) for code in read_department_codes()] + [name_inbox_queue("dispatch", 0)]
     takers = [[k for k in range(processes) if is_queue_of(queue, k, processes)] for queue in queues]
     assert {len(each) for each in takers} == {1}
     assert {each[0] for each in takers} == set(range(processes))

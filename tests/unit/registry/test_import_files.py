@@ -17,7 +17,7 @@ from chassis.tables.values import (
     parse_day,
 )
 from contracts.registry.views.people import ImportKind, Relation
-from contracts.row_faults import COLUMNS, REASONS, row_fault, row_faults
+from contracts.row_faults import COLUMNS, REASONS, describe_row_fault, describe_row_faults
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
 from services.registry.residents.imports.merged import fill_households
@@ -204,8 +204,8 @@ def test_every_fault_has_words_that_say_what_to_do() -> None:
     )
     assert [code for code in REASONS if f'"{code}"' not in said] == []
     assert {name for layout in LAYOUTS.values() for name in layout.columns} <= set(COLUMNS)
-    assert row_fault("phone", "several_phones", chinese=True) == "电话：有几个号码，请只保留一个"
-    assert row_faults({"3.name": "required", "4.area_m2": "?"}, chinese=False) == (
+    assert describe_row_fault("phone", "several_phones", chinese=True) == "电话：有几个号码，请只保留一个"
+    assert describe_row_faults({"3.name": "required", "4.area_m2": "?"}, chinese=False) == (
         "row 3, name: is missing; row 4, area: is not right"
     )
 
@@ -215,5 +215,5 @@ def test_a_reason_does_not_continue_the_name_of_its_column_across_the_colon() ->
 
 
 def test_a_missing_birthday_says_why_it_is_needed() -> None:
-    assert "年满18周岁" in row_fault("birthday", "required", chinese=True)
-    assert row_fault("name", "required", chinese=True) == "姓名：没有填写"
+    assert "年满18周岁" in describe_row_fault("birthday", "required", chinese=True)
+    assert describe_row_fault("name", "required", chinese=True) == "姓名：没有填写"

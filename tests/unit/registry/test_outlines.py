@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from contracts.details import detail_of
+from contracts.details import format_detail
 from contracts.registry.events import Tier
 from contracts.vocabulary import Point
 from services.distance import distance_m
@@ -253,7 +253,7 @@ def test_what_no_map_could_draw_is_refused_with_its_cause(case):
         read(REFUSED[case]())
     assert refused.value.faults["why"] == case.split()[0]
     fields = {"item": refused.value.code, **refused.value.faults}
-    assert "请" in detail_of("unfit_reference", "", fields, chinese=True)
+    assert "请" in format_detail("unfit_reference", "", fields, chinese=True)
 
 
 @pytest.mark.parametrize("case", [each for each in REFUSED if each.startswith("too_")])

@@ -16,8 +16,8 @@ from chassis.refusal import MalformedRequest, Refusal
 from contracts import department as messages
 from contracts.dispatch import commands
 from contracts.envelope import UNREADABLE, CloudEvent, MalformedEvent, decode, decode_data
-from contracts.nesting import depth_checked
-from contracts.topology import department_of_user
+from contracts.nesting import check_depth
+from contracts.topology import find_department_of_user
 from contracts.vocabulary import Role
 from services.dispatch.work_order.replies.mistakes import Mistake, mistake_of
 
@@ -81,7 +81,7 @@ class _OnlyId(msgspec.Struct):
 
 def sender_of(message: Inbound) -> str:
     """Return the code of the department that sent a message. Raises: UnsignedSender."""
-    code = department_of_user(message.user_id or "")
+    code = find_department_of_user(message.user_id or "")
     if code is None or code != message.routing_key:
         raise UnsignedSender
     return code
@@ -90,7 +90,7 @@ def sender_of(message: Inbound) -> str:
 def message_id_of(message: Inbound) -> UUID:
     """Return the message id to reply to: the envelope's id, or else an id derived from the body."""
     try:
-        return msgspec.json.decode(depth_checked(message.body), type=_OnlyId).id
+        return msgspec.json.decode(check_depth(message.body), type=_OnlyId).id
     except UNREADABLE:
         return uuid5(NAMESPACE_OID, sha256(message.body).hexdigest())
 

@@ -167,5 +167,5 @@ def _build_frozen_roll(roll: Roll, entries: Sequence[RollEntry]) -> FrozenRoll:
         count=roll.count or 0,
         area_hundredths_m2=roll.area_hundredths_m2 or 0,
         root=roll.root or "",
-        leaves=tuple(rolls.leaves(entries)),
+        leaves=tuple(rolls.encode_leaves(entries)),
     )

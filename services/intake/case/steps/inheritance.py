@@ -2,7 +2,7 @@
 
 from msgspec.structs import replace
 
-from contracts.procedures import CaseAudience, narrowest
+from contracts.procedures import CaseAudience, pick_narrowest
 from services.intake.case.case import Case
 from services.intake.case.privacy.values import Inheritance
 from services.intake.case.states import By
@@ -17,7 +17,7 @@ def inherit(case: Case, source: Case) -> Case:
     # A department that already has the work must be able to finish it.
     department = None if passed.accused_department in case.departments else passed.accused_department
     inherited = Inheritance(
-        audience=narrowest(own.audience, passed.audience),
+        audience=pick_narrowest(own.audience, passed.audience),
         accused_role=passed.accused_role or own.accused_role,
         accused_department=department or own.accused_department,
     )
@@ -39,7 +39,7 @@ def quoting(case: Case, source: Case) -> Case:
     if not is_held or case.is_personal_danger:
         return case
     own = case.privacy.inherited
-    inherited = replace(own, audience=narrowest(own.audience, CaseAudience.CENTRE))
+    inherited = replace(own, audience=pick_narrowest(own.audience, CaseAudience.CENTRE))
     return replace(case, privacy=replace(case.privacy, inherited=inherited))
 
 
@@ -48,7 +48,7 @@ def has_more_to_pass_on(case: Case, before: Case) -> bool:
     if case.lasting_audience is CaseAudience.COMMUNITY:
         return False
     now, earlier = _legacy_of(case), _legacy_of(before)
-    return now != earlier and narrowest(now.audience, earlier.audience) is now.audience
+    return now != earlier and pick_narrowest(now.audience, earlier.audience) is now.audience
 
 
 def is_made_from(case: Case, source: Case) -> bool:

@@ -19,7 +19,7 @@ from contracts.registry.queries.sessions import GetCodeDelivery, ListPhoneHolder
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import CodeRequested, PhoneHolder, PhoneHolders
 from contracts.registry.views.sessions import CodeDelivery
-from contracts.retention import period_of
+from contracts.retention import get_period
 from services.registry import metrics
 from services.registry.accounts.account import check_account
 from services.registry.accounts.codes import guests, repository
@@ -236,7 +236,7 @@ def _find_holders(tried: repository.StoredCode | None, uow: UnitOfWork) -> dict[
 def delete_old_codes(database: Database) -> None:
     """Delete the codes that are past their retention period."""
     with database.writing(Context.for_system()) as uow:
-        repository.delete_old(uow.connection, window=period_of("registry", "login_code"))
+        repository.delete_old(uow.connection, window=get_period("registry", "login_code"))
 
 
 def _build_code_delivery(

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 
 from chassis.refusal import Refusal
-from contracts.details import detail_of
+from contracts.details import format_detail
 from contracts.reference_faults import REASONS
-from contracts.row_faults import row_fault
+from contracts.row_faults import describe_row_fault
 
 
 class ReferenceDataError(ValueError):
@@ -21,7 +21,7 @@ class UnreadableCellError(ReferenceDataError):
     """A cell of a file cannot be read; `fault` is the reason as a code word."""
 
     def __init__(self, row: int, column: str, fault: str) -> None:
-        super().__init__(f"row {row}", "unreadable", cause=row_fault(column, fault, chinese=False))
+        super().__init__(f"row {row}", "unreadable", cause=describe_row_fault(column, fault, chinese=False))
         self.faults = {f"{row}.{column}": fault}
 
 
@@ -30,7 +30,7 @@ class UnreadableTableError(ReferenceDataError):
 
     def __init__(self, name: str, refusal: Refusal) -> None:
         cause, cause_zh = (
-            detail_of(refusal.code, "", refusal.fields, chinese=each) for each in (False, True)
+            format_detail(refusal.code, "", refusal.fields, chinese=each) for each in (False, True)
         )
         super().__init__(name, "unreadable", cause=cause, cause_zh=cause_zh)
 

@@ -12,12 +12,12 @@ from contracts.intake.commands.exports import Language
 from contracts.registry.commands.imports import StartImport
 from contracts.registry.views.imports import ImportReceipt, ImportState, ImportView, RowMention, RowQuote
 from contracts.registry.views.people import ImportKind, ImportReport
-from contracts.retention import period_of
+from contracts.retention import get_period
 from contracts.tables import NO_CHOICE, TableChoice, TableMatch
 from services.registry.residents.imports.screening import QUESTION
 
 MAX_UNFINISHED = 3
-KEPT_FOR = period_of("registry", "import_job")
+KEPT_FOR = get_period("registry", "import_job")
 MAX_ROWS, MAX_BYTES = 50_000, 20 * 1024 * 1024
 _MAX_LISTED = 100
 

@@ -15,7 +15,7 @@ from chassis.tables.heading import Column
 from chassis.tables.reader import Line, Table
 from contracts.intake.commands.exports import Language
 from contracts.registry.views.people import ImportReport, RowFault
-from contracts.row_faults import COLUMNS, row_fault
+from contracts.row_faults import COLUMNS, describe_row_fault
 from contracts.text import Text
 from services.registry.residents.imports.job import Job
 from services.registry.residents.imports.presence import get_column_role
@@ -52,7 +52,7 @@ def build_result_file(table: Table, lines: Iterable[Line], report: ImportReport,
     for line in lines:
         if line.number in faults:
             wrong = ("；" if chinese else "; ").join(
-                row_fault(each.column, each.code, chinese=chinese) for each in faults[line.number]
+                describe_row_fault(each.column, each.code, chinese=chinese) for each in faults[line.number]
             )
             write([line.number, wrong, *(_get_cell_text(line, column) for column in table.columns)])
     return (_MARK + stream.getvalue()).encode()

@@ -8,11 +8,11 @@ import msgspec
 from chassis.refusal import Invalid
 from chassis.tables.errors import Unreadable
 from chassis.tables.values import is_phone, normalise_name, normalise_phone
-from contracts.retention import period_of
+from contracts.retention import get_period
 from services.registry.residents.people.person import MAX_NAME_LENGTH
 from services.wording import is_words
 
-KEPT_FOR = period_of("registry", "noted_caller")
+KEPT_FOR = get_period("registry", "noted_caller")
 # In `noted_by` once a guest has shown that the phone is theirs.
 SIGNED_IN = "guest"
 

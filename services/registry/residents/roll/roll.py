@@ -128,7 +128,7 @@ def summarise(
 ) -> Roll:
     """Return the summary of a complete roll: count, area and Merkle root."""
     tree = Frontier()
-    for leaf in contract.leaves(entries):
+    for leaf in contract.encode_leaves(entries):
         tree = tree.with_leaf(hash_leaf(leaf))
     return Roll(
         roll_id=request.roll_id,
@@ -137,7 +137,7 @@ def summarise(
         kind=request.kind,
         as_of=request.as_of,
         count=len(entries),
-        area_hundredths_m2=contract.area_of(entries),
+        area_hundredths_m2=contract.sum_area(entries),
         root=tree.root.hex(),
         answered_at=now,
         places=request.places,
@@ -148,7 +148,7 @@ def summarise(
 
 def split_into_chunks(roll: Roll, entries: Sequence[RollEntry]) -> Iterator[RollAnswered]:
     """Yield the answer in chunks, with entries ordered by id; an empty roll has one chunk."""
-    ordered = contract.in_order(entries)
+    ordered = contract.sort_entries(entries)
     size = contract.MAX_ENTRIES
     chunks = max(1, -(-len(ordered) // size))
     for chunk in range(chunks):

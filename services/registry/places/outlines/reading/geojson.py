@@ -7,7 +7,7 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
-from contracts.nesting import NestingError, depth_checked
+from contracts.nesting import NestingError, check_depth
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.outlines.reading.layer import (
     Feature,
@@ -79,7 +79,7 @@ class _Collection(msgspec.Struct, tag_field="type", tag="FeatureCollection"):
 def read_geojson(content: bytes) -> Layer:
     """Return the features of a file. Raises: ReferenceDataError."""
     try:
-        document = depth_checked(decode_text(content))
+        document = check_depth(decode_text(content))
         read: _Collection | _Feature = msgspec.json.Decoder(_Collection | _Feature).decode(document)
         stated = _EPSG.search(str(read.crs))
     except NestingError as error:
