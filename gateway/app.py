@@ -50,12 +50,12 @@ from gateway.http.method_override import MethodOverride
 from gateway.http.request_log import RequestLog
 from gateway.http.security import SecurityHeaders
 from gateway.identity.provider import IdentityProvider
-from gateway.identity.settings import provider_settings
+from gateway.identity.settings import read_provider_settings
 from gateway.identity.ticket import Tickets
 from gateway.loading_page import with_loading_page
-from gateway.map_tiles import map_of, origin_of
-from gateway.media.inspection import Inspector, libmagic
-from gateway.media.links import Links, random_key
+from gateway.map_tiles import list_tile_origins, read_map_settings
+from gateway.media.inspection import Inspector, load_libmagic
+from gateway.media.links import Links, generate_key
 from gateway.media.rendering import MediaRenderer, VideoRenderer
 from gateway.media.repository import SqlTransfers, SqlUploads
 from gateway.media.storage import Storage
@@ -75,7 +75,7 @@ from gateway.web_client import WebClient
 
 T = TypeVar("T")
 _REFERENCE_TIMEOUT_S = 1.0
-_MOST_FORM_PARTS = 16
+_MAX_FORM_PARTS = 16
 # Pages ask for the overview 0.4 seconds after a change, which must be in it.
 _NEARBY_AGE_S = 5.0
 _OVERVIEW_AGE_S = 0.25
@@ -95,7 +95,7 @@ def create_app(settings: GatewaySettings, rpc: Rpc) -> Flask:
     app = Flask("gateway", static_folder=None)
     app.config.update(
         MAX_CONTENT_LENGTH=hooks.JSON_MAX_BYTES,
-        MAX_FORM_PARTS=_MOST_FORM_PARTS,
+        MAX_FORM_PARTS=_MAX_FORM_PARTS,
         PROVIDE_AUTOMATIC_OPTIONS=False,
         PROPAGATE_EXCEPTIONS=False,
     )
@@ -141,12 +141,15 @@ def install_services(
     storage = Storage(Path(settings.media_dir))
     storage.prepare()
     kept = Uploads(
-        uploads or SqlUploads(database), storage, Inspector(libmagic()), MediaRenderer(videos or Videos())
+        uploads or SqlUploads(database),
+        storage,
+        Inspector(load_libmagic()),
+        MediaRenderer(videos or Videos()),
     )
     lifetime = timedelta(hours=settings.session_hours)
-    provider = provider_settings(settings)
+    provider = read_provider_settings(settings)
     # Without a configured key, what it signs is valid until the gateway restarts.
-    key = settings.file_key or random_key()
+    key = settings.file_key or generate_key()
     places, names = Places(lambda: _fetch_grid_communities(rpc)), names or Cached(lambda: _fetch_names(rpc))
     place_names = Cached(partial(_fetch_place_names, rpc))
     reorganisations = Reorganisations(
@@ -203,7 +206,7 @@ def install_services(
 def _install_middleware(app: Flask, settings: GatewaySettings) -> None:
     pages = WebClient(
         MethodOverride(app.wsgi_app),
-        pictures_from=origin_of(map_of(settings)),
+        pictures_from=list_tile_origins(read_map_settings(settings)),
         verification_files=settings.verification_files,
         is_demo=settings.mode == "demo",
     )
@@ -232,11 +235,11 @@ def _fetch_place_names(rpc: Rpc) -> PlaceNames | None:
     if (grids := _query_registry(rpc, ListPlaces(tier=Tier.GRID))) is None:
         return None
     buildings = _query_registry(rpc, ListPlaces(tier=Tier.BUILDING))
-    return None if buildings is None else _place_names((*grids, *buildings))
+    return None if buildings is None else _index_places((*grids, *buildings))
 
 
 @lru_cache(maxsize=1)
-def _place_names(places: tuple[PlaceView, ...]) -> PlaceNames:
+def _index_places(places: tuple[PlaceView, ...]) -> PlaceNames:
     """Index the places again only when they have changed."""
     return PlaceNames(places)
 

@@ -14,7 +14,7 @@ from chassis.principal import Principal
 from contracts.registry.views.district import DistrictView
 from contracts.rpc import Command, Query
 from contracts.vocabulary import Name
-from gateway.auth.allowances import Allowances, network_of
+from gateway.auth.allowances import Allowances, get_network
 from gateway.auth.desk_rules import DeskRules
 from gateway.auth.sessions import Caller, Sessions
 from gateway.auth.sign_ins import SignIns
@@ -133,7 +133,7 @@ def public_url() -> str:
 
 def client_address() -> str:
     """Return the network address that the limits for guests count."""
-    return network_of(request.remote_addr or "")
+    return get_network(request.remote_addr or "")
 
 
 def system_time() -> datetime:

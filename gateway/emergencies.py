@@ -14,26 +14,29 @@ _CHARACTERS_PER_QUERY = 5_000
 _OVERLAP = 200
 
 
-def passages_of(text: str) -> list[str]:
+def split_into_passages(text: str) -> list[str]:
     """Return a text in overlapping pieces, each of which fits into a report."""
     starts = range(0, max(1, len(text) - _OVERLAP), MAX_TEXT_LENGTH - _OVERLAP)
     return [text[start : start + MAX_TEXT_LENGTH].strip() for start in starts]
 
 
-def dangers_among(passages: Iterable[str]) -> set[str]:
-    """Return the passages that tell of a danger by the district's rules."""
+def find_dangers(passages: Iterable[str]) -> set[str]:
+    """Return the passages that describe a danger to life, according to the district's rules."""
     worded = (each for each in dict.fromkeys(passages) if any(map(str.isalpha, each)))
-    return {part[at] for part in _parts(worded) for at in send_query(RecogniseDangers(texts=part))}
+    return {
+        part[at] for part in _split_into_batches(worded) for at in send_query(RecogniseDangers(texts=part))
+    }
 
 
-def current_places() -> PlaceNames:
+def get_current_places() -> PlaceNames:
     """Return today's grids and buildings."""
     return PlaceNames(
         each for tier in (Tier.GRID, Tier.BUILDING) for each in send_query(ListPlaces(tier=tier))
     )
 
 
-def _parts(passages: Iterable[str]) -> Iterator[tuple[str, ...]]:
+def _split_into_batches(passages: Iterable[str]) -> Iterator[tuple[str, ...]]:
+    """Yield the passages in batches that are small enough for one query."""
     part, size = [], 0
     for each in passages:
         part.append(each)

@@ -8,15 +8,15 @@ import msgspec
 from chassis.refusal import Refusal
 from contracts.limits import words
 
-MOST = 50
-_LONGEST_NAME = 40
-_NAME = re.compile(rf"[\w-](?:[\w -]{{0,{_LONGEST_NAME - 2}}}[\w-])?")
+MAX_FILTERS = 50
+_MAX_NAME_LENGTH = 40
+_NAME = re.compile(rf"[\w-](?:[\w -]{{0,{_MAX_NAME_LENGTH - 2}}}[\w-])?")
 
 
 class SavedFilter(msgspec.Struct, frozen=True, kw_only=True):
     """A saved filter: the name of a list and its query parameters as text."""
 
-    name: Annotated[str, words(1, _LONGEST_NAME)]
+    name: Annotated[str, words(1, _MAX_NAME_LENGTH)]
     list: str
     parameters: dict[str, str]
 
@@ -39,7 +39,7 @@ class Filters(Protocol):
     def keep(self, account_id: str, saved: SavedFilter) -> bool:
         """Save a filter, replacing one with the same name. Return False if there are too many."""
 
-    def drop(self, account_id: str, name: str) -> None:
+    def delete(self, account_id: str, name: str) -> None:
         """Delete a filter if it exists."""
 
 

@@ -31,7 +31,7 @@ from chassis.garbage import tune_garbage_collector  # noqa: E402
 from gateway.app_services import close  # noqa: E402
 from gateway.background.process import assign_role  # noqa: E402
 from gateway.master import Master  # noqa: E402
-from gateway.server.listeners import shared_listeners  # noqa: E402
+from gateway.server.listeners import open_shared_listeners  # noqa: E402
 
 # Also before the application is loaded, during which collections would find nothing.
 tune_garbage_collector()
@@ -39,7 +39,7 @@ tune_garbage_collector()
 backlog = 1024
 bind, _workers_at = [_settings.http_bind], _settings.http_bind
 if _settings.processes > 1:
-    bind, _workers_at = shared_listeners(_settings.http_bind, backlog=backlog)
+    bind, _workers_at = open_shared_listeners(_settings.http_bind, backlog=backlog)
 
 worker_class = "gateway.background.process.GatewayChild"
 # One of them is the background process.
@@ -82,7 +82,7 @@ def worker_exit(_arbiter: Any, worker: Any) -> None:
 
 def child_exit(_arbiter: Any, worker: Any) -> None:
     """Remove the gauges of an ended worker; its counters stay."""
-    _master.forget(worker.pid)
+    _master.remove_gauges(worker.pid)
 
 
 def on_exit(_arbiter: Any) -> None:

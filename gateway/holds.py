@@ -23,8 +23,8 @@ WHERE held.account_id = EXCLUDED.account_id OR held.until <= now()
 _HELD = sa.text(
     "SELECT case_id, account_id, name, until FROM holds WHERE case_id = ANY(:ids) AND until > now()"
 )
-_DROP = sa.text("DELETE FROM holds WHERE case_id = :case_id AND account_id = :account_id")
-_DROP_EXPIRED = sa.text("""
+_RELEASE = sa.text("DELETE FROM holds WHERE case_id = :case_id AND account_id = :account_id")
+_DELETE_EXPIRED = sa.text("""
 DELETE FROM holds WHERE case_id IN (SELECT case_id FROM holds WHERE until <= now() FOR UPDATE SKIP LOCKED)
 """)
 
@@ -44,10 +44,10 @@ class Holds(Protocol):
     def take(self, case_id: UUID, account_id: str, name: str) -> Hold | None:
         """Take or renew the hold on a case unless another account has it; return the current hold."""
 
-    def drop(self, case_id: UUID, account_id: str) -> None:
+    def release(self, case_id: UUID, account_id: str) -> None:
         """Release an account's hold on a case."""
 
-    def of(self, case_ids: Sequence[UUID]) -> dict[UUID, Hold]:
+    def find(self, case_ids: Sequence[UUID]) -> dict[UUID, Hold]:
         """Return the current holds on these cases, by case id."""
 
 
@@ -60,18 +60,18 @@ class SqlHolds:
 
     def take(self, case_id: UUID, account_id: str, name: str) -> Hold | None:
         """Take or renew the hold on a case unless another account has it; return the current hold."""
-        given = {"case_id": case_id, "account_id": account_id, "name": name, "lasts": self._lasts}
+        params = {"case_id": case_id, "account_id": account_id, "name": name, "lasts": self._lasts}
         with self._database.autocommitting() as connection:
-            connection.execute(_DROP_EXPIRED)
-            connection.execute(_TAKE, given)
-        return self.of([case_id]).get(case_id)
+            connection.execute(_DELETE_EXPIRED)
+            connection.execute(_TAKE, params)
+        return self.find([case_id]).get(case_id)
 
-    def drop(self, case_id: UUID, account_id: str) -> None:
+    def release(self, case_id: UUID, account_id: str) -> None:
         """Release an account's hold on a case."""
         with self._database.autocommitting() as connection:
-            connection.execute(_DROP, {"case_id": case_id, "account_id": account_id})
+            connection.execute(_RELEASE, {"case_id": case_id, "account_id": account_id})
 
-    def of(self, case_ids: Sequence[UUID]) -> dict[UUID, Hold]:
+    def find(self, case_ids: Sequence[UUID]) -> dict[UUID, Hold]:
         """Return the current holds on these cases, by case id."""
         with self._database.reading() as connection:
             rows = connection.execute(_HELD, {"ids": list(case_ids)}).mappings().all()

@@ -36,11 +36,11 @@ class MapView(msgspec.Struct, frozen=True, kw_only=True):
     last_zoom: int = 19
 
 
-def map_of(settings: GatewaySettings) -> MapView:
+def read_map_settings(settings: GatewaySettings) -> MapView:
     """Return the configured map service. Raises: ValueError if a setting is invalid."""
     tiles = settings.map_tiles
     if tiles == TIANDITU:
-        return _tianditu(settings)
+        return _build_tianditu_map(settings)
     if tiles and (
         _ADDRESS.fullmatch(tiles) is None or {*re.findall(r"\{.*?\}", tiles)} - {"{s}"} not in _PLACEHOLDERS
     ):
@@ -59,14 +59,14 @@ def map_of(settings: GatewaySettings) -> MapView:
     )
 
 
-def origin_of(view: MapView) -> str:
+def list_tile_origins(view: MapView) -> str:
     """Return the origins from which pages may load tiles, separated by spaces; empty without tiles."""
     found = _ADDRESS.fullmatch(view.tiles or "")
     origins = (found["origin"].replace("{s}", each) for each in view.subdomains or ("",)) if found else ()
     return " ".join(dict.fromkeys(origins))
 
 
-def _tianditu(settings: GatewaySettings) -> MapView:
+def _build_tianditu_map(settings: GatewaySettings) -> MapView:
     key = settings.map_key
     if not (key.isascii() and key.isalnum()):
         raise ValueError("QIAOTOU_MAP_KEY must be the key for browsers 浏览器端 that 天地图 has issued")

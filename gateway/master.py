@@ -33,7 +33,7 @@ class Master:
         self._url = f"http://{workers_at}/api/v1/healthz"
         self._seen: dict[str, bool] = {}
         self._until = 0.0
-        checks = {name: self._worker_check(name) for name in _NAMES}
+        checks = {name: self._make_worker_check(name) for name in _NAMES}
         self._watch = CellMonitor(settings)
         registry.register(self._watch.metrics)
         self._health_server = HealthServer(
@@ -65,11 +65,11 @@ class Master:
         self._health_server.stop()
 
     @staticmethod
-    def forget(pid: int) -> None:
+    def remove_gauges(pid: int) -> None:
         """Remove the gauges of an ended worker."""
         multiprocess.mark_process_dead(pid)  # type: ignore[no-untyped-call]
 
-    def _worker_check(self, name: str) -> Any:
+    def _make_worker_check(self, name: str) -> Any:
         """Return a function that reports whether a worker passes the health check of this name."""
         return lambda: self._fetch_worker_checks().get(name, False)
 

@@ -30,29 +30,29 @@ UPLOADS = Counter("qiaotou_uploads_total", "Uploads taken in", ["kind"])
 
 
 @lru_cache(maxsize=1024)
-def _request_counter(method: str, route: str, status: int) -> Any:
+def _get_request_counter(method: str, route: str, status: int) -> Any:
     return REQUESTS.labels(method, route, str(status))
 
 
 @lru_cache(maxsize=256)
-def _duration_histogram(route: str) -> Any:
+def _get_duration_histogram(route: str) -> Any:
     return SECONDS.labels(route)
 
 
-def method_label(method: str) -> str:
+def get_method_label(method: str) -> str:
     """Return the label of a method. Unknown methods share one, because clients can send any."""
     return method if method in _METHODS else "other"
 
 
 def observe(*, method: str, route: str, status: int, seconds: float) -> None:
     """Count a request."""
-    _request_counter(method, route, status).inc()
-    _duration_histogram(route).observe(seconds)
+    _get_request_counter(method, route, status).inc()
+    _get_duration_histogram(route).observe(seconds)
     if not route.startswith(_MONITORING):
-        _outcome_histogram(status).observe(seconds)
+        _choose_outcome_histogram(status).observe(seconds)
 
 
-def _outcome_histogram(status: int) -> Histogram:
+def _choose_outcome_histogram(status: int) -> Histogram:
     if status < HTTPStatus.BAD_REQUEST:
         return _OK
     return _REFUSED if status < HTTPStatus.INTERNAL_SERVER_ERROR else _FAILED

@@ -17,7 +17,7 @@ _LONE_NUMBER = re.compile(f"(?:(?<=[们咱本该]{_ESTATE})|(?<![区园苑院里
 _BRACKETS = re.compile("[(（]([^()（）]*)[)）]$")
 _ALIASES = re.compile("(?:又名|俗称|原名)[:：]?(.+)")
 # Without a number, 幸福 is a word rather than 幸福小区.
-_SHORTEST_ESTATE = 3
+_MIN_ESTATE_LENGTH = 3
 
 
 class PlaceNames:
@@ -31,14 +31,14 @@ class PlaceNames:
         self._estates_of_grid: dict[str, set[str]] = defaultdict(set)
         names: list[tuple[str, str]] = []
         for code, place in self._places.items():
-            for name in map(make_searchable, _names_of(place)):
+            for name in map(make_searchable, _list_names(place)):
                 names.append((name, code))
                 if place.tier == Tier.BUILDING and (found := _NUMBERED.fullmatch(name)):
                     estate, number = found[1].removesuffix(_ESTATE) or _ESTATE, found[2]
                     self._by_number[number].add(code)
                     self._by_estate[estate].add(code)
-                    self._estates_of_grid[grid_of(place)].add(estate)
-                    names += ((each, code) for each in _spellings(estate, number))
+                    self._estates_of_grid[get_grid_code(place)].add(estate)
+                    names += ((each, code) for each in _list_spellings(estate, number))
         self._gazetteer = Gazetteer(names)
 
     def find(self, texts: Sequence[str], *, near: str | None = None) -> list[PlaceView]:
@@ -51,51 +51,49 @@ class PlaceNames:
         numbered = {code for number in numbers for code in self._by_number.get(number, ())}
         named: list[str] = []
         for text in texts:
-            found = self._named_in(text, numbered)
-            named = _narrowed(named, set(found)) or found
+            found = self._find_named(text, numbered)
+            named = _narrow(named, set(found)) or found
         estates = self._estates_of_grid.get(near or "", ())
         nearby = {code for estate in estates for code in self._by_estate[estate] & numbered}
         return [self._places[code] for code in named or sorted(nearby)]
 
     def grid(self, texts: Sequence[str]) -> str | None:
         """Return the grid in which all places lie that may be meant, or None."""
-        grids = {grid_of(each) for each in self.find(texts)}
+        grids = {get_grid_code(each) for each in self.find(texts)}
         return grids.pop() if len(grids) == 1 else None
 
-    def provisional_grid(self, texts: Sequence[str]) -> str:
-        """Return a grid for a danger that cannot be placed: one that may be meant, or else the first."""
-        return next(map(grid_of, self.find(texts)), min(self.grids, default=""))
+    def guess_grid(self, texts: Sequence[str]) -> str:
+        """Return a grid for a danger in an unclear place: one that the texts may mean, or else the first."""
+        return next(map(get_grid_code, self.find(texts)), min(self.grids, default=""))
 
     def contradict(self, texts: Sequence[str], *, grid: str, building: str | None = None) -> bool:
         """Return whether one of the texts names places, but not the one at which a report is filed."""
 
         def agrees(place: PlaceView) -> bool:
-            return place.code in {grid, building} if building else grid_of(place) == grid
+            return place.code in {grid, building} if building else get_grid_code(place) == grid
 
         named = (self.find([text], near=grid) for text in texts)
         return any(places and not any(map(agrees, places)) for places in named)
 
-    def _named_in(self, text: str, numbered: set[str]) -> list[str]:
+    def _find_named(self, text: str, numbered: set[str]) -> list[str]:
         """Return the codes of what a text names, without an estate or a grid of which it names a part too."""
         mentions = dict(self._gazetteer.mentions(text)).values()
         narrowest = (each for each in mentions if not any(other < each for other in mentions))
-        places = {
-            code: self._places[code] for each in narrowest for code in _narrowed(sorted(each), numbered)
-        }
+        places = {code: self._places[code] for each in narrowest for code in _narrow(sorted(each), numbered)}
         inside = [code for code, place in places.items() if place.parent in places]
         return inside or list(places)
 
 
-def grid_of(place: PlaceView) -> str:
+def get_grid_code(place: PlaceView) -> str:
     """Return the code of a grid, or of a building's grid."""
     return place.parent if place.tier == Tier.BUILDING and place.parent else place.code
 
 
-def _narrowed(codes: list[str], to: set[str]) -> list[str]:
+def _narrow(codes: list[str], to: set[str]) -> list[str]:
     return [each for each in codes if each in to] or codes
 
 
-def _names_of(place: PlaceView) -> Iterator[str]:
+def _list_names(place: PlaceView) -> Iterator[str]:
     """Yield the present and earlier names, and the aliases in one such as `1号楼（又名红楼、专家楼）`."""
     yield place.name_en
     for name in (place.name_zh, *(each.name_zh for each in place.earlier_names)):
@@ -106,8 +104,8 @@ def _names_of(place: PlaceView) -> Iterator[str]:
                 yield from re.split("[、，,]", aliases[1])
 
 
-def _spellings(estate: str, number: str) -> Iterator[str]:
+def _list_spellings(estate: str, number: str) -> Iterator[str]:
     for name in (estate, estate + _ESTATE):
         yield f"{name} {number}"
-        if len(name) >= _SHORTEST_ESTATE:
+        if len(name) >= _MIN_ESTATE_LENGTH:
             yield name

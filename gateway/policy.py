@@ -22,7 +22,7 @@ class PolicyGapError(RuntimeError):
     """A route has no access rule, or an access rule has no route."""
 
 
-def routes_of(app: Flask) -> Iterator[tuple[str, str, str]]:
+def list_routes(app: Flask) -> Iterator[tuple[str, str, str]]:
     """Yield the method, path and endpoint of every route of the application."""
     for rule in app.url_map.iter_rules():
         # A rule without methods accepts all of them, which no access covers.
@@ -33,7 +33,7 @@ def routes_of(app: Flask) -> Iterator[tuple[str, str, str]]:
 def compile_policy(app: Flask) -> dict[str, Access]:
     """Return the access rule of each endpoint. Raises: PolicyGapError if rules and routes differ."""
     accesses = POLICY | dict.fromkeys(ROUTES | open311.ROUTES, PUBLIC)
-    routes = list(routes_of(app))
+    routes = list(list_routes(app))
     uncovered = {(method, route) for method, route, _ in routes} ^ set(accesses)
     if uncovered:
         raise PolicyGapError(f"routes and policy differ: {sorted(uncovered)}")

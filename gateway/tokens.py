@@ -22,7 +22,7 @@ from gateway.settings import GatewaySettings
 DAYS = 365
 
 
-def account_of(department: str) -> Account:
+def build_department_account(department: str) -> Account:
     """Return the account of a department's tokens."""
     return Account(
         account_id=str(uuid5(NAMESPACE_URL, f"urn:qiaotou:department:{department}")),
@@ -37,16 +37,16 @@ def account_of(department: str) -> Account:
 def issue(repository: SqlSessions, department: str, *, days: int = DAYS) -> str:
     """Make a token for a department and return it; it is not stored."""
     sessions = Sessions(repository, lifetime=timedelta(days=days))
-    token, _ = sessions.open(account=account_of(department), kind=DEPARTMENT)
+    token, _ = sessions.open(account=build_department_account(department), kind=DEPARTMENT)
     return token
 
 
 def revoke(repository: SqlSessions, department: str) -> int:
     """Revoke all tokens of a department; return their number."""
-    return repository.revoke_all(account_of(department).account_id, kind=DEPARTMENT)
+    return repository.revoke_all(build_department_account(department).account_id, kind=DEPARTMENT)
 
 
-def account_of_program(name: str) -> Account:
+def build_program_account(name: str) -> Account:
     """Return the account of an Open311 client, which reports on behalf of others like the hotline."""
     return Account(
         account_id=str(uuid5(NAMESPACE_URL, f"urn:qiaotou:program:{name}")),
@@ -61,12 +61,12 @@ def account_of_program(name: str) -> Account:
 def issue_key(repository: SqlSessions, program: str, *, days: int = DAYS) -> str:
     """Make a key for a program and return it; it is not stored."""
     sessions = Sessions(repository, lifetime=timedelta(days=days))
-    return sessions.open(account=account_of_program(program), kind=PROGRAM)[0]
+    return sessions.open(account=build_program_account(program), kind=PROGRAM)[0]
 
 
 def revoke_keys(repository: SqlSessions, program: str) -> int:
     """Revoke all keys of a program; return their number."""
-    return repository.revoke_all(account_of_program(program).account_id, kind=PROGRAM)
+    return repository.revoke_all(build_program_account(program).account_id, kind=PROGRAM)
 
 
 def _open_session_repository() -> SqlSessions:

@@ -55,12 +55,12 @@ class WebClient:
         policy = _CONTENT_POLICY.format(pictures=f" {pictures_from}" if pictures_from else "")
         client = _load_files(folder, policy) if (folder / "index.html").is_file() else {}
         if is_demo and client:
-            client = {**client, "/": _marked_as_demo(client["/"])}
-        self._pages = {**client, **_verification_files(verification_files)}
+            client = {**client, "/": _mark_as_demo(client["/"])}
+        self._pages = {**client, **_parse_verification_files(verification_files)}
 
     def __call__(self, environ: dict[str, Any], start_response: Any) -> Iterable[bytes]:
         """Answer a request."""
-        page = self._page_for(environ)
+        page = self._find_page(environ)
         if page is None:
             return self._api(environ, start_response)
         body, headers = page.body, [*page.headers]
@@ -70,7 +70,7 @@ class WebClient:
         start_response("200 OK", [*headers, ("Content-Length", str(len(body)))])
         return [] if environ["REQUEST_METHOD"] == "HEAD" else [body]
 
-    def _page_for(self, environ: dict[str, Any]) -> StaticFile | None:
+    def _find_page(self, environ: dict[str, Any]) -> StaticFile | None:
         """Return the static file for a request, or None if the API should handle the request."""
         path: str = environ["PATH_INFO"]
         is_elsewhere = path.lstrip("/").partition("/")[0] in _ELSEWHERE
@@ -81,13 +81,13 @@ class WebClient:
         return self._pages.get(path) or (self._pages.get("/") if wants_html and "." not in path else None)
 
 
-def _marked_as_demo(index: StaticFile) -> StaticFile:
+def _mark_as_demo(index: StaticFile) -> StaticFile:
     """Return the index with the mark on which the client loads the role switch and the tour."""
     body = index.body.replace(b"<html", b"<html data-demo", 1)
     return StaticFile(body=body, compressed=gzip.compress(body, mtime=0), headers=index.headers)
 
 
-def _verification_files(names: str) -> Mapping[str, StaticFile]:
+def _parse_verification_files(names: str) -> Mapping[str, StaticFile]:
     """Return the files that WeChat and WeCom fetch, by their paths. Raises: ValueError.
 
     Each holds the letters of its name, unless it is given as `NAME=CONTENT`. No other is answered, since

@@ -17,7 +17,7 @@ from bench import steps
 from bench.cells import run_cell
 from bench.participants import DEPARTMENT, sign_in_participants
 from demo.http_client import Client
-from gateway.media.storage import files_below
+from gateway.media.storage import list_files_below
 from ops.cell import REPOSITORY, Cell
 from ops.offsite.check import check
 from ops.offsite.setup import set_up
@@ -104,7 +104,7 @@ def _measure(cell: Cell, display: Display) -> tuple[int, float]:
 
 
 def _measure_bytes(folder: Path) -> int:
-    return sum(each.stat().st_size for each in files_below(folder))
+    return sum(each.stat().st_size for each in list_files_below(folder))
 
 
 def _delete() -> None:

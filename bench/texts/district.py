@@ -12,7 +12,7 @@ from uuid import uuid4
 from bench.generated.tickets import make_workbook
 from chassis.data.engine import Database
 from demo.users import API, Users
-from gateway.schemas.bulk import MOST_ITEMS
+from gateway.schemas.bulk import MAX_ITEMS
 from services.intake.suggestion import repository
 from services.intake.suggestion.suggesting import READ_AGAIN_S
 from services.intake.triage import examples
@@ -77,9 +77,9 @@ class District:
         waiting = [
             refusal | {"case_id": each["case_id"]} for each in self.iter_items("/cases", state="reported")
         ]
-        for start in range(0, len(waiting), MOST_ITEMS):
+        for start in range(0, len(waiting), MAX_ITEMS):
             self.post(
-                "dispatcher", "/cases/bulk", {"step": "refuse", "items": waiting[start : start + MOST_ITEMS]}
+                "dispatcher", "/cases/bulk", {"step": "refuse", "items": waiting[start : start + MAX_ITEMS]}
             )
 
     def teach(self, rows: Sequence[Row], heading: str, name_of: Callable[[Row], str]) -> None:

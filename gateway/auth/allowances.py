@@ -42,7 +42,7 @@ KIBIBYTES = Limit("kibibytes", guest=200 * _KIB, address=400 * _KIB, district=40
 SMALL_FILE_KIB = 2048
 # A flood of dangers wakes the dispatchers once in this time.
 ALARM_S = 300
-_AT_ONCE_OF_ADDRESS = 2
+_MAX_UPLOADS_PER_ADDRESS = 2
 # A subscriber chooses freely among the addresses of such an IPv6 network.
 _SUBSCRIBER_BITS = 64
 
@@ -54,7 +54,7 @@ _COUNT = sa.text(
 _DELETE_EXPIRED = sa.text("DELETE FROM guest_counts WHERE begun_at < now() - :kept")
 
 
-def network_of(address: str) -> str:
+def get_network(address: str) -> str:
     """Return what counts as one address."""
     try:
         parsed = ipaddress.ip_address(address)
@@ -77,15 +77,15 @@ class Allowances:
 
     def is_exceeded(self, limit: Limit, guest: str, address: str) -> bool:
         """Return whether one more would be beyond the limit."""
-        numbers = self._read(self._keys(limit, guest, address))
+        numbers = self._read(self._build_keys(limit, guest, address))
         return any(number >= most for number, most in zip(numbers, limit[1:], strict=True))
 
     def count(self, limit: Limit, guest: str, address: str) -> None:
         """Count one that was accepted."""
-        self._add(self._keys(limit, guest, address))
+        self._add(self._build_keys(limit, guest, address))
 
     @contextmanager
-    def reserving_file(self, guest: str, address: str, size_bytes: int) -> Iterator[None]:
+    def reserve_file(self, guest: str, address: str, size_bytes: int) -> Iterator[None]:
         """Count a file and its size, unless storing it fails. Raises: GuestFileLimit.
 
         It is counted first, so that simultaneous uploads cannot share what is left.
@@ -93,24 +93,24 @@ class Allowances:
         size_kib = math.ceil(size_bytes / _KIB)
         share = KIBIBYTES.district if size_kib <= SMALL_FILE_KIB else KIBIBYTES.district // 2
         with (
-            self._reserving(FILES, guest, address, amount=1),
-            self._reserving(KIBIBYTES._replace(district=share), guest, address, amount=size_kib),
+            self._reserve(FILES, guest, address, amount=1),
+            self._reserve(KIBIBYTES._replace(district=share), guest, address, amount=size_kib),
         ):
             yield
 
     def has_alarmed(self) -> bool:
         """Return whether a danger beyond the limit has woken the dispatchers in the last minutes."""
-        return any(self._read([self._alarm_key()]))
+        return any(self._read([self._build_alarm_key()]))
 
     def count_alarm(self) -> None:
         """Note that a danger beyond the limit was accepted."""
-        self._add([self._alarm_key()])
+        self._add([self._build_alarm_key()])
 
     @contextmanager
     def turn(self, address: str) -> Iterator[None]:
         """Hold one of this process's few places for guests' requests. Raises: Unavailable."""
         with self._lock:
-            if self._running[address] >= _AT_ONCE_OF_ADDRESS or self._running.total() >= self._at_once:
+            if self._running[address] >= _MAX_UPLOADS_PER_ADDRESS or self._running.total() >= self._at_once:
                 raise Unavailable("many reports are arriving; try again")
             self._running[address] += 1
         try:
@@ -127,8 +127,9 @@ class Allowances:
             ).rowcount
 
     @contextmanager
-    def _reserving(self, limit: Limit, guest: str, address: str, *, amount: int) -> Iterator[None]:
-        keys = self._keys(limit, guest, address)
+    def _reserve(self, limit: Limit, guest: str, address: str, *, amount: int) -> Iterator[None]:
+        """Add an amount to the counts, and take it back if the block fails. Raises: GuestFileLimit."""
+        keys = self._build_keys(limit, guest, address)
         with self._database.engine.begin() as connection:
             rows = connection.execute(_COUNT, {"keys": sorted(keys), "amount": amount})
             totals = {bytes(key): number for key, number in rows}
@@ -140,11 +141,11 @@ class Allowances:
             self._add(keys, -amount)
             raise
 
-    def _keys(self, limit: Limit, guest: str, address: str) -> list[bytes]:
+    def _build_keys(self, limit: Limit, guest: str, address: str) -> list[bytes]:
         day = local_day(datetime.now(UTC))
         return [self._hash(f"{day} {limit.name} {each}") for each in (guest, f"at {address}", "all")]
 
-    def _alarm_key(self) -> bytes:
+    def _build_alarm_key(self) -> bytes:
         return self._hash(f"alarm {time.time() // ALARM_S}")
 
     def _hash(self, text: str) -> bytes:

@@ -11,22 +11,20 @@ _STAFF_ROLES = frozenset(Role) - {Role.RESIDENT}
 _DESK_ROLES = _STAFF_ROLES - {Role.GRID_WORKER}
 # A department's officers work in the field too.
 _OFFICE_ROLES = _DESK_ROLES - {Role.DEPARTMENT}
-_LONGEST_IDLE_MINUTES = 720
+_MAX_IDLE_MINUTES = 720
 
 
 class DeskRules:
     """The district's settings for desks. Raises: ValueError for an invalid one."""
 
     def __init__(self, settings: GatewaySettings) -> None:
-        if not 0 <= settings.desk_idle_minutes <= _LONGEST_IDLE_MINUTES:
-            raise ValueError(
-                f"QIAOTOU_DESK_IDLE_MINUTES must be 1 to {_LONGEST_IDLE_MINUTES}, or 0 for no lock"
-            )
+        if not 0 <= settings.desk_idle_minutes <= _MAX_IDLE_MINUTES:
+            raise ValueError(f"QIAOTOU_DESK_IDLE_MINUTES must be 1 to {_MAX_IDLE_MINUTES}, or 0 for no lock")
         self._idle_limit = timedelta(minutes=settings.desk_idle_minutes) or None
         self._networks = _parse_networks(settings.desk_networks)
         self._restricted = _parse_roles(settings.desk_network_roles)
 
-    def idle_limit(self, roles: Iterable[str]) -> timedelta | None:
+    def get_idle_limit(self, roles: Iterable[str]) -> timedelta | None:
         """Return how long a desk with these roles may be idle; None if it never locks."""
         return None if _DESK_ROLES.isdisjoint(roles) else self._idle_limit
 
@@ -36,11 +34,11 @@ class DeskRules:
 
     def admits(self, address: str) -> bool:
         """Return whether an address is in one of the ranges."""
-        plain = plain_address(address)
+        plain = normalise_address(address)
         return bool(plain) and any(ip_address(plain) in network for network in self._networks)
 
 
-def plain_address(address: str) -> str:
+def normalise_address(address: str) -> str:
     """Return an IP address in its usual spelling, or an empty string for anything else."""
     try:
         parsed = ip_address(address.partition("%")[0])

@@ -32,14 +32,14 @@ def list_sessions(sessions: Sessions, current: Session) -> DeviceSessions:
     """Return the open sessions of the account that `current` belongs to."""
     items = (
         DeviceSession(
-            session_id=_public_id(each),
+            session_id=_derive_public_id(each),
             device=each.device,
             created_at=each.created_at,
             used_at=each.last_used_at,
             expires_at=each.expires_at,
             current=each.token_hash == current.token_hash,
         )
-        for each in sessions.of_account(current.account_id)
+        for each in sessions.list_of_account(current.account_id)
     )
     return DeviceSessions(items=tuple(sorted(items, key=lambda each: each.used_at, reverse=True)))
 
@@ -47,7 +47,12 @@ def list_sessions(sessions: Sessions, current: Session) -> DeviceSessions:
 def end(sessions: Sessions, current: Session, session_id: UUID) -> None:
     """End one session of the current account. Raises: NotFound."""
     found = next(
-        (each for each in sessions.of_account(current.account_id) if _public_id(each) == session_id), None
+        (
+            each
+            for each in sessions.list_of_account(current.account_id)
+            if _derive_public_id(each) == session_id
+        ),
+        None,
     )
     if found is None:
         raise NotFound
@@ -56,11 +61,11 @@ def end(sessions: Sessions, current: Session, session_id: UUID) -> None:
 
 def end_others(sessions: Sessions, current: Session) -> None:
     """End all sessions of the current account except `current`."""
-    for each in sessions.of_account(current.account_id):
+    for each in sessions.list_of_account(current.account_id):
         if each.token_hash != current.token_hash:
             sessions.revoke(each)
 
 
-def _public_id(session: Session) -> UUID:
+def _derive_public_id(session: Session) -> UUID:
     """Return the public id of a session, which does not reveal its token."""
     return uuid5(_SESSIONS, session.token_hash.hex())

@@ -16,12 +16,12 @@ _LOOK_ALIKES = str.maketrans("OIL", "011")
 _GROUPS, _GROUP = 4, 4
 
 
-def new_code() -> str:
+def generate_code() -> str:
     """Return a code such as `7K2M-9QXD-40BA-TR6E`."""
     return "-".join("".join(secrets.choice(_ALPHABET) for _ in range(_GROUP)) for _ in range(_GROUPS))
 
 
-def account_of(code: str) -> UUID:
+def derive_account_id(code: str) -> UUID:
     """Return the account id of a code, however it was typed."""
     plain = re.sub("[^0-9A-Z]", "", unicodedata.normalize("NFKC", code).upper()).translate(_LOOK_ALIKES)
     return UUID(bytes=sha256(f"lookup code {plain}".encode()).digest()[:16], version=4)

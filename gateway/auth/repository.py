@@ -11,12 +11,12 @@ from chassis.data.engine import Database
 from contracts.appointments import Appointment
 from contracts.registry.views.sessions import SessionEnd
 from gateway.auth.sessions import STAFF, EndedSession, Session
-from gateway.filters import MOST, SavedFilter
+from gateway.filters import MAX_FILTERS, SavedFilter
 from gateway.models import sessions
 
 _COLUMNS = Session.__struct_fields__
 _JSON_COLUMNS = ("roles", "scope", "appointments")
-# Without types, since `_session_parameters` encodes the JSON itself.
+# Without types, since `_encode_session` encodes the JSON itself.
 _ADD = sa.insert(sa.table("sessions", *map(sa.column, _COLUMNS)))
 _OPEN = sa.select(*sessions.c[_COLUMNS]).where(
     sessions.c.revoked_at.is_(None), sessions.c.expires_at > sa.func.clock_timestamp()
@@ -70,7 +70,7 @@ _REVOKE_AT = sa.text(
     "UPDATE sessions SET revoked_at = clock_timestamp(), end_reason = 'closed'"
     " WHERE scope ->> 'department' = :department AND revoked_at IS NULL"
 )
-_FORGET_SESSIONS = sa.text(
+_DELETE_ENDED = sa.text(
     "DELETE FROM sessions WHERE least(revoked_at, expires_at) < clock_timestamp() - CAST(:kept AS interval)"
 )
 
@@ -84,19 +84,19 @@ class SqlSessions:
     def add(self, session: Session) -> None:
         """Store a session."""
         with self._database.engine.begin() as connection:
-            connection.execute(_ADD, _session_parameters(session))
+            connection.execute(_ADD, _encode_session(session))
 
     def find(self, token_hash: bytes) -> Session | None:
         """Return a session that is neither revoked nor expired."""
         with self._database.reading() as connection:
             row = connection.execute(_FIND_SESSION, {"token_hash": token_hash}).one_or_none()
-        return None if row is None else _session_from_row(row)
+        return None if row is None else _decode_session(row)
 
-    def of_account(self, account_id: str) -> Sequence[Session]:
+    def list_of_account(self, account_id: str) -> Sequence[Session]:
         """Return a person's open sessions, excluding department tokens."""
         with self._database.reading() as connection:
             return [
-                _session_from_row(row) for row in connection.execute(_SESSIONS_OF, {"account_id": account_id})
+                _decode_session(row) for row in connection.execute(_SESSIONS_OF, {"account_id": account_id})
             ]
 
     def record_use(self, session: Session) -> None:
@@ -112,7 +112,7 @@ class SqlSessions:
     def record_place(self, session: Session) -> None:
         """Store a session's new place after a reorganisation or a change in the register."""
         with self._database.engine.begin() as connection:
-            connection.execute(_RECORD_PLACE, _session_parameters(session))
+            connection.execute(_RECORD_PLACE, _encode_session(session))
 
     def revoke(self, token_hash: bytes, reason: SessionEnd | None = None) -> None:
         """End a session."""
@@ -141,36 +141,36 @@ class SqlSessions:
 
     def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
         """Update the display name and the appointments in an account's sessions."""
-        given = {
+        params = {
             "account_id": account_id,
             "display_name": display_name,
             "appointments": _to_json(appointments),
         }
         with self._database.engine.begin() as connection:
-            connection.execute(_APPOINT, given)
+            connection.execute(_APPOINT, params)
 
     def revoke_at(self, department: str) -> int:
         """End all sessions of a department's software and officers; return their number."""
         with self._database.engine.begin() as connection:
             return connection.execute(_REVOKE_AT, {"department": department}).rowcount
 
-    def forget_ended(self, *, after: timedelta) -> int:
+    def delete_ended(self, *, after: timedelta) -> int:
         """Delete the sessions that ended more than `after` ago; return their number."""
         with self._database.engine.begin() as connection:
-            return connection.execute(_FORGET_SESSIONS, {"kept": after}).rowcount
+            return connection.execute(_DELETE_ENDED, {"kept": after}).rowcount
 
 
 def _to_json(value: object) -> str:
     return msgspec.json.encode(value).decode()
 
 
-def _session_parameters(session: Session) -> dict[str, Any]:
+def _encode_session(session: Session) -> dict[str, Any]:
     return msgspec.structs.asdict(session) | {
         name: _to_json(getattr(session, name)) for name in _JSON_COLUMNS
     }
 
 
-def _session_from_row(row: sa.Row[Any]) -> Session:
+def _decode_session(row: sa.Row[Any]) -> Session:
     # msgspec takes plain strings as names only; SQLAlchemy's are of a class of their own.
     found = dict(zip(_COLUMNS, row, strict=True))
     return msgspec.convert(found | {"token_hash": bytes(found["token_hash"])}, Session)
@@ -201,12 +201,12 @@ class SqlFilters:
             # The lock prevents two requests from both adding the last allowed filter.
             connection.execute(_LOCK_ACCOUNT, {"account_id": account_id})
             names = set(connection.execute(_FILTER_NAMES, {"account_id": account_id}).scalars())
-            if len(names | {saved.name}) > MOST:
+            if len(names | {saved.name}) > MAX_FILTERS:
                 return False
             connection.execute(_SAVE_FILTER, row)
         return True
 
-    def drop(self, account_id: str, name: str) -> None:
+    def delete(self, account_id: str, name: str) -> None:
         """Delete a filter if it exists."""
         with self._database.engine.begin() as connection:
             connection.execute(_DELETE_FILTER, {"account_id": account_id, "name": name})

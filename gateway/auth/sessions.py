@@ -34,7 +34,7 @@ RESIDENT_LIFETIME = timedelta(days=180)
 GUEST_LIFETIME = get_period("registry", "noted_caller") / 2
 ENDED_KEPT = get_period("gateway", "sessions")
 _CACHE_SIZE = 20_000
-_LONGEST_TOKEN = 100
+_MAX_TOKEN_LENGTH = 100
 # Their ids travel with every request of a window code's session.
 _WINDOW_REPORTS = 20
 # The key of a program is accepted by Open311 alone.
@@ -96,7 +96,9 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
             return self
         standing = compute_standing(self.appointments, day)
         further = {FURTHER_GRIDS: " ".join(standing.further_grids)} if standing.further_grids else {}
-        return msgspec.structs.replace(self, roles=standing.roles, scope=_place_to_scope(standing) | further)
+        return msgspec.structs.replace(
+            self, roles=standing.roles, scope=_build_place_scope(standing) | further
+        )
 
     def account(self) -> Account:
         """Return the account of the session."""
@@ -162,13 +164,13 @@ class SessionRepository(Protocol):
     def record_place(self, session: Session) -> None:
         """Store a session's new place after a reorganisation or a change in the register."""
 
-    def of_account(self, account_id: str) -> Sequence[Session]:
+    def list_of_account(self, account_id: str) -> Sequence[Session]:
         """Return a person's open sessions, excluding department tokens."""
 
     def revoke_staff(self, account_id: str) -> None:
         """End all sessions of a person's account."""
 
-    def forget_ended(self, *, after: timedelta) -> int:
+    def delete_ended(self, *, after: timedelta) -> int:
         """Delete the sessions that ended more than `after` ago; return their number."""
 
     def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
@@ -235,10 +237,10 @@ class Sessions:
             kind=kind,
             account_id=account.account_id,
             roles=account.roles,
-            scope=_place_to_scope(account)
+            scope=_build_place_scope(account)
             | (SHARED_PHONE if account.shared_phone else {})
             | ({WINDOW: ""} if account.by_window_code else {})
-            | _unconfirmed_to_scope(account.phone_unconfirmed_since)
+            | _build_unconfirmed_scope(account.phone_unconfirmed_since)
             | ({GUEST: account.guest} if account.guest else {}),
             display_name=account.display_name,
             created_at=now,
@@ -294,9 +296,9 @@ class Sessions:
         self._repository.revoke(session.token_hash)
         self._cache.pop(session.token_hash, None)
 
-    def of_account(self, account_id: str) -> Sequence[Session]:
+    def list_of_account(self, account_id: str) -> Sequence[Session]:
         """Return the open sessions of a person."""
-        found = [each.limited() for each in self._repository.of_account(account_id)]
+        found = [each.limited() for each in self._repository.list_of_account(account_id)]
         # One that began before a sign-out is revoked only at its next use.
         last_sign_out, now = max((each.last_sign_out for each in found), default=0), datetime.now(UTC)
         return [each for each in found if each.last_sign_out == last_sign_out and each.expires_at > now]
@@ -318,15 +320,15 @@ class Sessions:
 
     def delete_expired(self) -> int:
         """Delete the sessions that ended long ago; return their number."""
-        return self._repository.forget_ended(after=ENDED_KEPT)
+        return self._repository.delete_ended(after=ENDED_KEPT)
 
     def _is_stale(self, cached: _CachedCaller) -> bool:
         if WINDOW in cached.caller.session.scope or cached.caller.session.is_locked:
             # Another process may just have recorded a report, or postponed the lock.
             return True
-        return cached.until < self._monotonic() or cached.revision < self._revision_for(cached.caller.session)
+        return cached.until < self._monotonic() or cached.revision < self._get_revision(cached.caller.session)
 
-    def _revision_for(self, session: Session) -> int:
+    def _get_revision(self, session: Session) -> int:
         """Return the register's current revision for a resident's session, and 0 for other sessions."""
         return self._register.revision() if session.follows_register else 0
 
@@ -337,7 +339,7 @@ class Sessions:
             return None
         today = self._today()
         session = self._apply_reorganisations(session.limited()).on(today)
-        revision = self._revision_for(session)
+        revision = self._get_revision(session)
         if session.revision < revision:
             session = self._check_against_register(session)
         if session is None or not session.roles:
@@ -353,11 +355,11 @@ class Sessions:
             self._repository.revoke(session.token_hash, status.end)
             return None
         account = status.account or session.account()
-        scope = _scope_after_move(session, account)
+        scope = _move_scope(session, account)
         scope.pop(UNCONFIRMED, None)
         checked = msgspec.structs.replace(
             session,
-            scope=scope | _unconfirmed_to_scope(account.phone_unconfirmed_since),
+            scope=scope | _build_unconfirmed_scope(account.phone_unconfirmed_since),
             display_name=account.display_name,
             revision=status.revision,
         )
@@ -374,7 +376,7 @@ class Sessions:
             return session
         moved = msgspec.structs.replace(
             session,
-            scope=_scope_after_move(session, account),
+            scope=_move_scope(session, account),
             appointments=account.appointments,
             reorganisations=count,
         )
@@ -410,24 +412,24 @@ class Sessions:
         return cached
 
 
-def _place_to_scope(at: _HasPlace) -> dict[str, str]:
+def _build_place_scope(at: _HasPlace) -> dict[str, str]:
     places = {"community": at.community, "grid": at.grid, "department": at.department}
     return {place: code for place, code in places.items() if code is not None}
 
 
-def _unconfirmed_to_scope(since: datetime | msgspec.UnsetType | None) -> dict[str, str]:
+def _build_unconfirmed_scope(since: datetime | msgspec.UnsetType | None) -> dict[str, str]:
     return {UNCONFIRMED: since.isoformat()} if isinstance(since, datetime) else {}
 
 
-def _scope_after_move(session: Session, to: _HasPlace) -> dict[str, str]:
+def _move_scope(session: Session, to: _HasPlace) -> dict[str, str]:
     """Return a session's scope with its place replaced by `to`."""
-    return _place_to_scope(to) | {
+    return _build_place_scope(to) | {
         key: session.scope[key] for key in (*SHARED_PHONE, WINDOW, UNCONFIRMED) if key in session.scope
     }
 
 
 def _has_token_format(token: str) -> bool:
-    return token.startswith(PREFIX) and len(token) <= _LONGEST_TOKEN
+    return token.startswith(PREFIX) and len(token) <= _MAX_TOKEN_LENGTH
 
 
 def _hash_token(token: str) -> bytes:

@@ -42,7 +42,7 @@ class Eraser:
         self._erase_file = erase_file
 
     def erase_all(self) -> None:
-        """Carry out what is due. Raises: the errors of RPC if a service does not answer."""
+        """Carry out all queued erasures. Raises: the errors of RPC if a service does not answer."""
         done = 1
         while done:
             due = self._ask(ListDueErasures())
@@ -62,6 +62,7 @@ class Eraser:
             self._finish(erased)
 
     def _finish(self, erased: erasure.ErasedInCase) -> None:
+        """Delete a case's unused files, black out its orders, and record the erasure as done."""
         record = erased.record
         for media_id in erased.unused_files:
             self._erase_file(media_id)
@@ -76,13 +77,13 @@ class Eraser:
 
 
 def ask_as_system(rpc: Rpc, query: Query[T]) -> T:
-    """Send a query that no user may send, and allow it the time to scan a table."""
+    """Send a query as the system, with a timeout that is long enough for scanning a table."""
     context = Context.for_system(deadline=time.time() + _TIMEOUT_S)
     return rpc.query(query, context=context, timeout_s=_TIMEOUT_S)
 
 
 def _try_each(work: Callable[[T], None], items: Iterable[T]) -> int:
-    """Return for how many items the work succeeded; one that is refused holds up no other."""
+    """Call `work` for each item, and return how many succeeded. A refusal is logged and skipped."""
     done = 0
     for each in items:
         try:

@@ -76,12 +76,16 @@ class MediaExpiry:
         return deleted
 
     def _claim(self) -> tuple[UUID, ...]:
+        """Return a batch of old uploads to review, and postpone their next review by an hour."""
         with self._database.engine.begin() as connection:
             connection.execute(_ALLOW_SCAN)
             return tuple(connection.scalars(_CLAIM, {"kept": timedelta(days=self._days)}))
 
     def _expire(self, media_id: UUID) -> bool:
-        """Delete an upload unless it was used meanwhile. Its files go first, so that a crash leaves none."""
+        """Delete an upload unless it was used meanwhile, and return whether it was deleted.
+
+        The files are deleted before the commit, so that a crash leaves no file without a row.
+        """
         with self._database.engine.begin() as connection:
             params = {"media_id": media_id, "kept": timedelta(days=self._days)}
             paths = connection.execute(_DELETE, params).one_or_none()

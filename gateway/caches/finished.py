@@ -7,7 +7,7 @@ from collections.abc import Callable
 from gateway.caches.shared import SharedResult
 
 AGE_S = 20.0
-_MOST = 500
+_MAX_PAGES = 500
 
 
 class PageCache:
@@ -23,6 +23,6 @@ class PageCache:
         with self._lock:
             page = self._pages.setdefault(key, SharedResult(age_s=self._age_s))
             self._pages.move_to_end(key)
-            while len(self._pages) > _MOST:
+            while len(self._pages) > _MAX_PAGES:
                 self._pages.popitem(last=False)
         return page.get(make)

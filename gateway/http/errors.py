@@ -101,7 +101,7 @@ def register(app: Flask) -> None:
     app.register_error_handler(Exception, _handle_unexpected_error)
 
 
-def problem_for_refusal(error: Refused) -> ProblemDocument:
+def build_refusal_document(error: Refused) -> ProblemDocument:
     """Return the problem document of a refusal, in the language of the caller."""
     match error:
         case RemoteRefusal() if error.code not in CODES:
@@ -119,16 +119,16 @@ def problem_for_refusal(error: Refused) -> ProblemDocument:
 
 
 def _handle_refusal(error: Refused) -> Response:
-    return _to_response(problem_for_refusal(error))
+    return _to_response(build_refusal_document(error))
 
 
 def _handle_http_error(error: HTTPException) -> Response:
     status = error.code or _SERVER_ERROR
     fallback = "internal" if status >= _SERVER_ERROR else "malformed_request"
-    return problem(_BY_STATUS.get(status, fallback), headers=_headers_of(error))
+    return problem(_BY_STATUS.get(status, fallback), headers=_get_required_headers(error))
 
 
-def _headers_of(error: HTTPException) -> dict[str, str]:
+def _get_required_headers(error: HTTPException) -> dict[str, str]:
     """Return the headers that HTTP requires with a status."""
     if isinstance(error, MethodNotAllowed) and error.valid_methods:
         return {"Allow": ", ".join(sorted(error.valid_methods))}

@@ -15,8 +15,8 @@ from contracts.nesting import check_depth
 from gateway.http.refusals import PayloadTooLarge, UnsupportedMediaType, invalid
 from gateway.http.responses import FORM
 
-_MOST_FIELDS = 20
-_LONGEST_NAME = 64
+_MAX_FIELDS = 20
+_MAX_NAME_LENGTH = 64
 _FILE = "file"
 _ONLY_ONE = "only_one"
 _LOADERS = {"json": "load_json", "query": "load_querystring", "form": "load_form"}
@@ -101,11 +101,11 @@ class Parser(FlaskParser):
             and next(iter(messages)) in ("json", "query", "form")
         ):
             messages = next(iter(messages.values()))
-        reasons = list(_flatten_errors(messages, ""))[:_MOST_FIELDS]
+        reasons = list(_flatten_errors(messages, ""))[:_MAX_FIELDS]
         raise invalid("", dict(reasons))
 
 
-def only_file(http_request: Request) -> FileStorage:
+def get_only_file(http_request: Request) -> FileStorage:
     """Return the `file` part of a form, which must be its only file.
 
     Raises: UnsupportedMediaType; Invalid, which names a file that is missing, repeated or unexpected.
@@ -115,20 +115,20 @@ def only_file(http_request: Request) -> FileStorage:
     _refuse_repeated(http_request.files)
     if _FILE not in http_request.files:
         raise invalid("", {_FILE: "required"})
-    others = [name[:_LONGEST_NAME] for name in http_request.files if name != _FILE]
+    others = [name[:_MAX_NAME_LENGTH] for name in http_request.files if name != _FILE]
     if others:
-        raise invalid("", dict.fromkeys(others[:_MOST_FIELDS], "unknown"))
+        raise invalid("", dict.fromkeys(others[:_MAX_FIELDS], "unknown"))
     return http_request.files[_FILE]
 
 
 def _refuse_repeated(sent: MultiDict[str, Any]) -> None:
     """Refuse a field that was sent twice, rather than use only its first value. Raises: Invalid."""
-    repeated = [name[:_LONGEST_NAME] for name, values in sent.lists() if len(values) > 1]
+    repeated = [name[:_MAX_NAME_LENGTH] for name, values in sent.lists() if len(values) > 1]
     if repeated:
-        raise invalid("", dict.fromkeys(repeated[:_MOST_FIELDS], _ONLY_ONE))
+        raise invalid("", dict.fromkeys(repeated[:_MAX_FIELDS], _ONLY_ONE))
 
 
-def code_in_path(text: str) -> str:
+def check_path_code(text: str) -> str:
     """Return a code from a path. Raises: NotFound if it does not have the form of a code."""
     if not is_code(text):
         raise NotFound
@@ -145,7 +145,7 @@ def _flatten_errors(messages: Any, path: str) -> Iterator[tuple[str, str]]:
     if isinstance(messages, Mapping):
         for name, inner in messages.items():
             yield from _flatten_errors(
-                inner, path if name == "_schema" else f"{path}.{str(name)[:_LONGEST_NAME]}"
+                inner, path if name == "_schema" else f"{path}.{str(name)[:_MAX_NAME_LENGTH]}"
             )
     else:
         words = messages if isinstance(messages, list) else [messages]

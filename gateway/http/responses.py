@@ -75,7 +75,7 @@ class PreparedResponse(NamedTuple):
         return response
 
 
-def cacheable_response(value: msgspec.Struct | msgspec.Raw) -> Response:
+def build_cacheable_response(value: msgspec.Struct | msgspec.Raw) -> Response:
     """Return a JSON response that clients and proxies may cache but must revalidate; 304 if unchanged.
 
     The entity tag is weak, because it does not depend on the compression.

@@ -22,7 +22,7 @@ EXTENSIONS = "creation,creation-with-upload,expiration,checksum,termination"
 PIECES = "application/offset+octet-stream"
 RESUMABLE, OFFSET, LENGTH = "Tus-Resumable", "Upload-Offset", "Upload-Length"
 METADATA, CHECKSUM, EXPIRES = "Upload-Metadata", "Upload-Checksum", "Upload-Expires"
-LONGEST_METADATA = 2048
+MAX_METADATA_LENGTH = 2048
 # The protocol requires SHA-1, which is enough to detect transmission errors.
 ALGORITHMS: dict[str, Callable[[], Any]] = {"sha1": hashlib.sha1, "sha256": hashlib.sha256}
 _NUMBER = re.compile(r"[0-9]{1,12}")
@@ -54,7 +54,7 @@ def _add_version_header(response: Response) -> Response:
     return response
 
 
-def integer_header(header: str) -> int:
+def read_integer_header(header: str) -> int:
     """Return the integer value of a header. Raises: MalformedRequest."""
     sent = request.headers.get(header, "")
     if not _NUMBER.fullmatch(sent):
@@ -62,11 +62,11 @@ def integer_header(header: str) -> int:
     return int(sent)
 
 
-def metadata() -> tuple[str, dict[str, str]]:
+def read_metadata() -> tuple[str, dict[str, str]]:
     """Return the metadata as it was sent, and its decoded values. Raises: MalformedRequest."""
     sent = request.headers.get(METADATA, "")
-    if len(sent) > LONGEST_METADATA:
-        raise MalformedRequest(f"{METADATA} has at most {LONGEST_METADATA} characters", header=METADATA)
+    if len(sent) > MAX_METADATA_LENGTH:
+        raise MalformedRequest(f"{METADATA} has at most {MAX_METADATA_LENGTH} characters", header=METADATA)
     values: dict[str, str] = {}
     for pair in filter(None, sent.split(",")):
         key, _, value = pair.strip().partition(" ")
@@ -76,7 +76,7 @@ def metadata() -> tuple[str, dict[str, str]]:
     return sent, values
 
 
-def checksum() -> Checksum | None:
+def read_checksum() -> Checksum | None:
     """Return the checksum of the body, None if the client has sent none. Raises: MalformedRequest."""
     sent = request.headers.get(CHECKSUM)
     if sent is None:
@@ -94,13 +94,13 @@ def require_content_type() -> None:
 
 
 @contextmanager
-def pieces(temporary_folder: Callable[[], AbstractContextManager[Path]]) -> Iterator[Iterator[bytes]]:
+def read_pieces(temporary_folder: Callable[[], AbstractContextManager[Path]]) -> Iterator[Iterator[bytes]]:
     """Provide the body in pieces of a megabyte. With a checksum the whole body is verified first.
 
     If the connection breaks, the data that has arrived is provided before the error.
     Raises: ChecksumDiffers, MalformedRequest.
     """
-    expected = checksum()
+    expected = read_checksum()
     if expected is None:
         yield _read_pieces()
         return

@@ -70,7 +70,7 @@ class IdentityProvider:
         With `reauthenticate`, the user's session at the provider is not enough. Raises: ProviderUnavailable.
         """
         options = {"prompt": "login", "max_age": "0"} if reauthenticate else {}
-        with self._provider_slot():
+        with self._reserve_slot():
             begun = self._client.create_authorization_url(redirect_uri, **options)
         ticket = Ticket(
             state=begun["state"],
@@ -83,7 +83,7 @@ class IdentityProvider:
 
     def identify(self, ticket: Ticket, code: str) -> Identity:
         """Exchange a code for the verified identity. Raises: ProviderUnavailable, IdentityNotVerified."""
-        with self._provider_slot():
+        with self._reserve_slot():
             token = self._client.fetch_access_token(
                 ticket.redirect_uri, code=code, code_verifier=ticket.verifier
             )
@@ -117,7 +117,7 @@ class IdentityProvider:
         return ""
 
     @contextmanager
-    def _provider_slot(self) -> Iterator[None]:
+    def _reserve_slot(self) -> Iterator[None]:
         """Limit concurrent requests to the provider, and convert their errors to refusals."""
         if not self._slots.acquire(timeout=_SLOT_WAIT_S):
             raise ProviderUnavailable
@@ -142,10 +142,10 @@ class _Session(OAuth2Session):  # type: ignore[misc]
         super().__init__(*arguments, default_timeout=_TIMEOUTS_S, **options)
         self.max_redirects = 0
         self.mount("https://", _TlsAdapter())
-        self.register_client_auth_method((_BASIC, _basic_authentication))
+        self.register_client_auth_method((_BASIC, _add_basic_authentication))
 
 
-def _basic_authentication(
+def _add_basic_authentication(
     client: Any, _method: str, uri: str, headers: dict[str, str], body: str
 ) -> tuple[str, dict[str, str], str]:
     """RFC 6749, 2.3.1: id and secret are form-encoded first, which Authlib leaves out."""

@@ -37,16 +37,16 @@ class ProviderSettings(msgspec.Struct, frozen=True, kw_only=True):
         return isinstance(url, str) and (_is_https(url) or (self.allows_loopback and _is_loopback(url)))
 
 
-def provider_settings(settings: GatewaySettings) -> ProviderSettings | None:
+def read_provider_settings(settings: GatewaySettings) -> ProviderSettings | None:
     """Return the provider's settings, or None if none is set up. Raises: InvalidProviderSettingsError."""
-    given = {
+    params = {
         "ISSUER": settings.oidc_issuer,
         "CLIENT_ID": settings.oidc_client_id,
         "CLIENT_SECRET": settings.oidc_client_secret,
     }
-    if not any(given.values()):
+    if not any(params.values()):
         return None
-    if missing := [f"{_PREFIX}{name}" for name, value in given.items() if not value]:
+    if missing := [f"{_PREFIX}{name}" for name, value in params.items() if not value]:
         raise InvalidProviderSettingsError(
             f"{', '.join(missing)} missing: an identity provider needs all three"
         )
@@ -64,11 +64,11 @@ def provider_settings(settings: GatewaySettings) -> ProviderSettings | None:
 
 
 def _is_https(url: str) -> bool:
-    return _scheme_and_host(url)[0] == "https"
+    return _parse_scheme_and_host(url)[0] == "https"
 
 
 def _is_loopback(url: str) -> bool:
-    scheme, host = _scheme_and_host(url)
+    scheme, host = _parse_scheme_and_host(url)
     if scheme != "http":
         return False
     try:
@@ -77,7 +77,7 @@ def _is_loopback(url: str) -> bool:
         return False
 
 
-def _scheme_and_host(url: str) -> tuple[str, str]:
+def _parse_scheme_and_host(url: str) -> tuple[str, str]:
     """Return the scheme and the host of a URL, or two empty strings if it is malformed."""
     try:
         parts = urlsplit(url)

@@ -40,7 +40,7 @@ def main() -> int:
     OPEN_STREAMS.set_function(lambda: len(streams))
 
     def take(_link: Link, batch: list[Inbound]) -> None:
-        streams.tell([change for each in batch for change in read(each.body)])
+        streams.broadcast([change for each in batch for change in read(each.body)])
         changed.set()
 
     consumer = Consumer(settings.amqp_uri, [name_live_queue(settings.host_number)], take, service="live")

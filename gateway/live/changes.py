@@ -117,17 +117,17 @@ def concerns(principal: Principal, change: News) -> bool:
         principal.has(*_DISTRICT)
         or (principal.has(*_COMMUNITY) and scope.get("community") == change.community)
         or (principal.has(Role.GRID_WORKER) and change.grid in principal.grids)
-        or (principal.has(Role.DEPARTMENT) and scope.get("department") in _involved_departments(change))
+        or (principal.has(Role.DEPARTMENT) and scope.get("department") in _list_involved_departments(change))
         # A change does not say whether its case is an earlier confidential one.
         or (principal.subject == str(change.reporter_id) and principal.unconfirmed_since is None)
     )
 
 
-def _involved_departments(change: Change) -> tuple[str | None, ...]:
+def _list_involved_departments(change: Change) -> tuple[str | None, ...]:
     return (change.department, change.lead, *change.co_handlers)
 
 
-def message(change: News) -> bytes:
+def encode_change(change: News) -> bytes:
     """Encode a change as a server-sent event. Clients that only follow cases ignore named events."""
     if isinstance(change, NewMessage):
         return b"event: told\ndata: {}\n\n"

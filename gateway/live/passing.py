@@ -23,7 +23,7 @@ retry: 3000
 """
 
 
-def handoff_body(
+def build_handoff_body(
     environ: dict[str, Any], principal: Principal, *, address: str, overview: bool = False
 ) -> Iterator[bytes]:
     """Return a response body that, when iterated, hands the connection over instead of sending data.

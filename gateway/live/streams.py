@@ -14,14 +14,14 @@ from pathlib import Path
 import msgspec
 
 from chassis.principal import Principal
-from gateway.live.changes import AccountChange, AnyChange, concerns, message
+from gateway.live.changes import AccountChange, AnyChange, concerns, encode_change
 
 # After this time a page has to connect again, which checks its session.
 LIFETIME_S = 300.0
 _HEARTBEAT_S = 20.0
 # A page with more unread data is disconnected; it connects again.
-_MOST_UNREAD_BYTES = 64 * 1024
-_MOST_STREAMS = 10_000
+_MAX_UNREAD_BYTES = 64 * 1024
+_MAX_STREAMS = 10_000
 _MAX_HANDOFF_BYTES = 8 * 1024
 _HEARTBEAT = b":\n\n"
 
@@ -75,7 +75,7 @@ class Streams:
         """The number of open pages."""
         return len(self._open)
 
-    def tell(self, changes: list[AnyChange]) -> None:
+    def broadcast(self, changes: list[AnyChange]) -> None:
         """Send changes to their recipients. Thread-safe."""
         self._changes.extend(changes)
         os.write(self._waker, b"!")
@@ -103,7 +103,7 @@ class Streams:
     def close(self) -> None:
         """Close all connections and the socket for new ones."""
         for stream in list(self._open.values()):
-            self._drop(stream)
+            self._close_stream(stream)
         self._selector.close()
         self._arrivals.close()
         os.close(self._woken)
@@ -130,7 +130,7 @@ class Streams:
         handoff, passed, _, _ = socket.recv_fds(self._arrivals, _MAX_HANDOFF_BYTES, 1)
         for descriptor in passed:
             connection = socket.socket(fileno=descriptor)
-            if len(self._open) >= _MOST_STREAMS:
+            if len(self._open) >= _MAX_STREAMS:
                 connection.close()
                 continue
             connection.settimeout(0)
@@ -143,9 +143,9 @@ class Streams:
     def _send_change(self, change: AnyChange) -> None:
         if isinstance(change, AccountChange):
             for stream in [each for each in self._open.values() if change.outdates(each.principal)]:
-                self._drop(stream)
+                self._close_stream(stream)
             return
-        event = message(change)
+        event = encode_change(change)
         for stream in list(self._open.values()):
             if concerns(stream.principal, change):
                 self._send(stream, event)
@@ -159,8 +159,8 @@ class Streams:
     def _send(self, stream: Stream, data: bytes) -> None:
         """Buffer data for a stream and try to send it; close the stream if its client is too far behind."""
         stream.unread += data
-        if len(stream.unread) > _MOST_UNREAD_BYTES:
-            self._drop(stream)
+        if len(stream.unread) > _MAX_UNREAD_BYTES:
+            self._close_stream(stream)
         else:
             self._write(stream)
 
@@ -171,7 +171,7 @@ class Streams:
         except BlockingIOError:
             sent = 0
         except OSError:
-            self._drop(stream)
+            self._close_stream(stream)
             return
         del stream.unread[:sent]
         wanted = selectors.EVENT_READ | (selectors.EVENT_WRITE if stream.unread else 0)
@@ -186,7 +186,7 @@ class Streams:
         except OSError:
             ended = True
         if ended:
-            self._drop(stream)
+            self._close_stream(stream)
 
     def _expire_and_heartbeat(self) -> None:
         """End old streams, and send heartbeats to the others, which detect broken connections."""
@@ -196,11 +196,11 @@ class Streams:
         self._beaten = now
         for stream in list(self._open.values()):
             if stream.until < now:
-                self._drop(stream)
+                self._close_stream(stream)
             else:
                 self._send(stream, _HEARTBEAT)
 
-    def _drop(self, stream: Stream) -> None:
+    def _close_stream(self, stream: Stream) -> None:
         """Close a stream and stop tracking it."""
         if self._open.pop(stream.connection.fileno(), None) is not None:
             self._selector.unregister(stream.connection)

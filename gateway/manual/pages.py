@@ -43,10 +43,10 @@ def load_page(name: str) -> Page:
     sections = {}
     for opening, content in pairwise(tokens):
         if opening.type == "heading_open":
-            opening.attrs["id"] = anchor = _anchor(content.content)
+            opening.attrs["id"] = anchor = _build_anchor(content.content)
             sections[anchor] = content.content
         if content.children:
-            content.children = list(_served(content.children))
+            content.children = list(_rewrite_links(content.children))
     return Page(
         title=head["title"],
         is_chinese=name == CHINESE_INDEX or name.endswith(CHINESE),
@@ -56,24 +56,24 @@ def load_page(name: str) -> Page:
     )
 
 
-def _anchor(heading: str) -> str:
+def _build_anchor(heading: str) -> str:
     """Return the anchor that GitHub gives a heading, so that one link works in both places."""
     return re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
 
 
-def _served(tokens: list[Token]) -> Iterator[Token]:
+def _rewrite_links(tokens: list[Token]) -> Iterator[Token]:
     """Point links at served pages. One that leaves the manual becomes text: the network may be closed."""
     target = None
     for token in tokens:
         if token.type == "link_open" and (target := _WITHIN_MANUAL.fullmatch(str(token.attrs["href"]))):
             token.attrs["href"] = target.expand(r"\g<page>\g<fragment>")
         if token.type == "image":
-            yield from _picture(token)
+            yield from _render_picture(token)
         elif target or token.tag != "a":
             yield token
 
 
-def _picture(token: Token) -> list[Token]:
+def _render_picture(token: Token) -> list[Token]:
     """Link a picture to its full size, and reserve its space so that the text does not move as it loads."""
     source = str(token.attrs["src"])
     with Image.open(FOLDER / source) as picture:

@@ -31,20 +31,20 @@ class Capture(msgspec.Struct, frozen=True, kw_only=True):
     taken_at: datetime | None = None
 
 
-def of_photo(picture: Image.Image) -> Capture:
+def read_from_photo(picture: Image.Image) -> Capture:
     """Read position and time from a photo's EXIF data, ignoring invalid values."""
     return _build_capture(
         _read_or_none(lambda: _read_photo_position(picture)), _read_or_none(lambda: _read_photo_time(picture))
     )
 
 
-def of_video(tags: Mapping[str, str]) -> Capture:
+def read_from_video(tags: Mapping[str, str]) -> Capture:
     """Read position and time from a video's tags, ignoring invalid values."""
     text = next((tags[name] for name in _PLACE_TAGS if name in tags), "")
     found = _ISO_6709.match(text)
-    place = None if found is None else _valid_position(float(found[2]), float(found[1]))
+    place = None if found is None else _parse_position(float(found[2]), float(found[1]))
     return _build_capture(
-        place, _read_or_none(lambda: _plausible_time(datetime.fromisoformat(tags.get(_TIME_TAG, ""))))
+        place, _read_or_none(lambda: _keep_if_plausible(datetime.fromisoformat(tags.get(_TIME_TAG, ""))))
     )
 
 
@@ -66,7 +66,7 @@ def _read_photo_position(picture: Image.Image) -> tuple[float, float] | None:
     if GPS.GPSLatitude not in gps or GPS.GPSLongitude not in gps:
         return None
     latitude = _to_decimal_degrees(gps[GPS.GPSLatitude], gps.get(GPS.GPSLatitudeRef), "S")
-    return _valid_position(
+    return _parse_position(
         _to_decimal_degrees(gps[GPS.GPSLongitude], gps.get(GPS.GPSLongitudeRef), "W"), latitude
     )
 
@@ -77,7 +77,7 @@ def _to_decimal_degrees(parts: Sequence[Any], side: object, negative: str) -> fl
     return (-1 if side == negative else 1) * (degrees + minutes / 60 + seconds / 3600)
 
 
-def _valid_position(longitude: float, latitude: float) -> tuple[float, float] | None:
+def _parse_position(longitude: float, latitude: float) -> tuple[float, float] | None:
     """Return a position if it is valid. Receivers without a fix often write zeros."""
     possible = math.isfinite(longitude) and abs(longitude) <= 180 and abs(latitude) <= 90  # noqa: PLR2004
     return (longitude, latitude) if possible and (longitude, latitude) != (0, 0) else None
@@ -88,16 +88,16 @@ def _read_photo_time(picture: Image.Image) -> datetime | None:
     exif, gps = (picture.getexif().get_ifd(directory) for directory in (IFD.Exif, IFD.GPSInfo))
     text = exif.get(Base.DateTimeOriginal)
     if text is not None and (zone := exif.get(Base.OffsetTimeOriginal)) is not None:
-        return _plausible_time(datetime.strptime(f"{text}{zone}", f"{_EXIF_TIME}%z"))
+        return _keep_if_plausible(datetime.strptime(f"{text}{zone}", f"{_EXIF_TIME}%z"))
     if GPS.GPSDateStamp in gps and GPS.GPSTimeStamp in gps:
         hours, minutes, seconds = (float(part) for part in gps[GPS.GPSTimeStamp])
         day = datetime.strptime(gps[GPS.GPSDateStamp], "%Y:%m:%d").replace(tzinfo=UTC)
-        return _plausible_time(day + timedelta(hours=hours, minutes=minutes, seconds=seconds))
+        return _keep_if_plausible(day + timedelta(hours=hours, minutes=minutes, seconds=seconds))
     if text is None:
         return None
-    return _plausible_time(datetime.strptime(text, _EXIF_TIME).replace(tzinfo=_CHINA))
+    return _keep_if_plausible(datetime.strptime(text, _EXIF_TIME).replace(tzinfo=_CHINA))
 
 
-def _plausible_time(at: datetime) -> datetime | None:
+def _keep_if_plausible(at: datetime) -> datetime | None:
     """Return a time in UTC, or None if its year suggests that the camera's clock was never set."""
     return at.astimezone(UTC) if at.tzinfo is not None and at.year in _YEARS else None

@@ -109,7 +109,7 @@ def is_installed() -> bool:
     return all(map(shutil.which, ("ffmpeg", "ffprobe")))
 
 
-def input_arguments(file: Path, reader: str, *, codecs: frozenset[str] = _EVERY_CODEC) -> list[str]:
+def build_input_arguments(file: Path, reader: str, *, codecs: frozenset[str] = _EVERY_CODEC) -> list[str]:
     """Return ffmpeg's input arguments, restricted to one demuxer, certain decoders and no network."""
     return [
         *("-protocol_whitelist", "file,pipe", "-codec_whitelist", ",".join(sorted(codecs))),
@@ -120,7 +120,16 @@ def input_arguments(file: Path, reader: str, *, codecs: frozenset[str] = _EVERY_
 def probe(file: Path, reader: str, folder: Path) -> Probe:
     """Describe a file. Raises: one of `UNREADABLE`."""
     output = run(
-        ["ffprobe", "-v", "error", "-of", "json", "-show_entries", _ASKED, *input_arguments(file, reader)],
+        [
+            "ffprobe",
+            "-v",
+            "error",
+            "-of",
+            "json",
+            "-show_entries",
+            _ASKED,
+            *build_input_arguments(file, reader),
+        ],
         folder=folder,
         within_s=_PROBE_S,
         most_written_bytes=_PROBE_BYTES,

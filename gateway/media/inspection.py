@@ -8,7 +8,7 @@ import structlog
 
 from contracts.vocabulary import MediaKind
 from gateway.http.refusals import MediaTypeRefused, PayloadTooLarge
-from gateway.media.unsupported import kind_of
+from gateway.media.unsupported import detect_kind
 from gateway.settings import MIB
 
 log = structlog.get_logger()
@@ -19,7 +19,7 @@ MAX_BYTES = {
     MediaKind.VIDEO: 100 * MIB,
     MediaKind.SOUND: 60 * MIB,
 }
-LARGEST_BYTES = max(MAX_BYTES.values())
+MAX_UPLOAD_BYTES = max(MAX_BYTES.values())
 HEAD_BYTES = 4096
 
 
@@ -70,7 +70,7 @@ _RELATIVES = {
 }
 
 
-def by_signature(head: bytes) -> FileType | None:
+def detect_by_signature(head: bytes) -> FileType | None:
     """Return the type by the signature of a file, None if it is not supported."""
     for signature, file_type in _SIGNATURES:
         if head.startswith(signature):
@@ -89,7 +89,7 @@ def by_signature(head: bytes) -> FileType | None:
     )
 
 
-def libmagic() -> MimeDetector | None:
+def load_libmagic() -> MimeDetector | None:
     """Return the detector of libmagic, None if libmagic is not installed."""
     try:
         import magic  # noqa: PLC0415 - the import fails without the C library
@@ -123,9 +123,9 @@ class Inspector:
 
     def identify(self, head: bytes) -> FileType:
         """Return the type by the first bytes of a file. Raises: MediaTypeRefused."""
-        file_type = by_signature(head)
+        file_type = detect_by_signature(head)
         if file_type is None:
-            kind = kind_of(head)
+            kind = detect_kind(head)
             raise MediaTypeRefused(**({} if kind is None else {"kind": kind}))
         # libmagic cannot see past the cover of an MP3, and no byte of a recording is served as it came.
         if self._detect_mime is not None and file_type.kind is not MediaKind.SOUND:

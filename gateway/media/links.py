@@ -17,7 +17,7 @@ from gateway.http.refusals import LinkExpired
 from gateway.media.serving import Variant
 
 LIFETIME = timedelta(minutes=10)
-LEAST_KEY_CHARACTERS = 32
+MIN_KEY_CHARACTERS = 32
 # Part of each signature, so that one for another purpose is not valid for a link.
 _PURPOSE = b"qiaotou.file.v1"
 # Media id, variant, expiry in seconds since 1970.
@@ -30,8 +30,8 @@ class Links:
     """Signs and verifies file links with the cell's key."""
 
     def __init__(self, key: str) -> None:
-        if len(key) < LEAST_KEY_CHARACTERS:
-            raise ValueError(f"QIAOTOU_FILE_KEY has at least {LEAST_KEY_CHARACTERS} characters")
+        if len(key) < MIN_KEY_CHARACTERS:
+            raise ValueError(f"QIAOTOU_FILE_KEY has at least {MIN_KEY_CHARACTERS} characters")
         self._key = key.encode()
 
     def token(self, media_id: UUID, variant: Variant, *, expires_at: datetime) -> str:
@@ -58,6 +58,6 @@ class Links:
         return hmac.digest(self._key, _PURPOSE + claims, "sha256")
 
 
-def random_key() -> str:
+def generate_key() -> str:
     """Return a random key, for a gateway without a configured one."""
-    return secrets.token_urlsafe(LEAST_KEY_CHARACTERS)
+    return secrets.token_urlsafe(MIN_KEY_CHARACTERS)

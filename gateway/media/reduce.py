@@ -11,13 +11,13 @@ from PIL import Image
 _LONGER_SIDE_PX = 1600
 # The width of a long screenshot whose text can be read.
 _SHORTER_SIDE_PX = 800
-_LONGEST_SIDE_PX = 16_000
+_MAX_SOURCE_SIDE_PX = 16_000
 
 
-def served_size(width: int, height: int) -> tuple[int, int]:
+def compute_served_size(width: int, height: int) -> tuple[int, int]:
     """Return the size at which a photo is served, in pixels."""
     longer, shorter = max(width, height), min(width, height)
-    scale = min(1, _LONGEST_SIDE_PX / longer, max(_LONGER_SIDE_PX / longer, _SHORTER_SIDE_PX / shorter))
+    scale = min(1, _MAX_SOURCE_SIDE_PX / longer, max(_LONGER_SIDE_PX / longer, _SHORTER_SIDE_PX / shorter))
     return max(1, round(width * scale)), max(1, round(height * scale))
 
 
@@ -42,7 +42,7 @@ def main(photo: str, png: str, most_pixels: str) -> None:
             sys.stdout.write(str(pixels))
             return
         exif = picture.getexif().tobytes()
-        picture.thumbnail(served_size(*picture.size), Image.Resampling.LANCZOS)
+        picture.thumbnail(compute_served_size(*picture.size), Image.Resampling.LANCZOS)
         colours = with_eight_bits(picture).convert("RGBA" if picture.has_transparency_data else "RGB")
     colours.save(png, "PNG", compress_level=1, exif=exif)
 

@@ -14,10 +14,10 @@ from chassis.refusal import Unavailable
 from contracts.vocabulary import MediaKind
 from gateway.http.refusals import MediaTypeRefused, PayloadTooLarge
 from gateway.media import confined, sound
-from gateway.media.capture import Capture, of_photo, of_video
+from gateway.media.capture import Capture, read_from_photo, read_from_video
 from gateway.media.inspection import HEIC, JPEG, PNG, FileType
-from gateway.media.preview import preview_of, preview_of_file
-from gateway.media.reduce import served_size, with_eight_bits
+from gateway.media.preview import make_preview, make_preview_of_file
+from gateway.media.reduce import compute_served_size, with_eight_bits
 from gateway.media.video import RenderedVideo
 from gateway.settings import MIB
 
@@ -31,10 +31,10 @@ _FORMATS = {"image/jpeg": "JPEG", "image/png": "PNG", "image/webp": "WEBP"}
 _WHITE = (255, 255, 255)
 
 # Larger ones are reduced in a program of their own, unless they can be decoded at a fraction of their size.
-_MOST_PIXELS_HERE = 6_000_000
+_MAX_PIXELS_IN_PROCESS = 6_000_000
 _REDUCE = Path(__file__).resolve().with_name("reduce.py")
 _REDUCE_S, _WAIT_S = 60.0, 30.0
-_MOST_REDUCED_BYTES = 40 * MIB
+_MAX_REDUCED_BYTES = 40 * MIB
 
 # A picture takes up to a hundred megabytes while it is converted, and that program up to a gigabyte.
 # They have threads of their own, because the allocator keeps memory for each thread that has needed much.
@@ -102,7 +102,7 @@ class MediaRenderer:
             made = sound.render(original, file_type, folder=folder)
             return Rendition(file=made.file, mime=sound.MIME, duration=made.duration)
         if file_type.kind is MediaKind.VIDEO:
-            return _video_rendition(self._videos.make(original, file_type, folder=folder))
+            return _build_video_rendition(self._videos.make(original, file_type, folder=folder))
         try:
             if _is_heavy(original, file_type):
                 original, file_type = (
@@ -125,7 +125,7 @@ def _run_in_pool(pool: ThreadPoolExecutor, work: Callable[[], T]) -> T:
     return future.result()
 
 
-def _video_rendition(video: RenderedVideo) -> Rendition:
+def _build_video_rendition(video: RenderedVideo) -> Rendition:
     return Rendition(
         file=video.video,
         mime=video.mime,
@@ -133,8 +133,8 @@ def _video_rendition(video: RenderedVideo) -> Rendition:
         height=video.height,
         duration=video.duration,
         poster=video.poster,
-        capture=of_video(video.tags),
-        preview=preview_of_file(video.poster),
+        capture=read_from_video(video.tags),
+        preview=make_preview_of_file(video.poster),
     )
 
 
@@ -147,7 +147,7 @@ def _is_heavy(original: Path, file_type: FileType) -> bool:
         return True
     with _open_image(original, file_type) as picture:
         is_drafted = file_type == JPEG and not picture.info.get("progressive")
-        return _pixel_count(picture) > _MOST_PIXELS_HERE and not is_drafted
+        return _count_pixels(picture) > _MAX_PIXELS_IN_PROCESS and not is_drafted
 
 
 def _reduce_in_subprocess(original: Path, file_type: FileType, folder: Path) -> Path:
@@ -156,15 +156,15 @@ def _reduce_in_subprocess(original: Path, file_type: FileType, folder: Path) -> 
     Raises: PayloadTooLarge, ProgramFailedError.
     """
     png = folder / "reduced.png"
-    limit = _pixel_limit(file_type)
+    limit = _get_pixel_limit(file_type)
     too_many = confined.run(
         (sys.executable, "-I", str(_REDUCE), str(original), str(png), str(limit)),
         folder=folder,
         within_s=_REDUCE_S,
-        most_written_bytes=_MOST_REDUCED_BYTES,
+        most_written_bytes=_MAX_REDUCED_BYTES,
     )
     if too_many:
-        raise _too_many_pixels_error(limit)
+        raise _build_too_many_pixels_error(limit)
     return png
 
 
@@ -172,26 +172,26 @@ def _open_image(original: Path, file_type: FileType) -> Image.Image:
     return Image.open(original, formats=[_FORMATS[file_type.mime]])
 
 
-def _pixel_count(picture: Image.Image) -> int:
+def _count_pixels(picture: Image.Image) -> int:
     return picture.width * picture.height
 
 
-def _pixel_limit(file_type: FileType) -> int:
+def _get_pixel_limit(file_type: FileType) -> int:
     return MAX_PIXELS if file_type in (JPEG, HEIC) else MAX_PIXELS_UNDRAFTED
 
 
-def _too_many_pixels_error(limit: int) -> PayloadTooLarge:
+def _build_too_many_pixels_error(limit: int) -> PayloadTooLarge:
     return PayloadTooLarge(f"at most {limit // 1_000_000} million pixels", limit_pixels=limit)
 
 
 def _render_photo(original: Path, file_type: FileType, into: Path) -> Rendition:
     with _open_image(original, file_type) as picture:
-        limit = _pixel_limit(file_type)
-        if _pixel_count(picture) > limit:
-            raise _too_many_pixels_error(limit)
+        limit = _get_pixel_limit(file_type)
+        if _count_pixels(picture) > limit:
+            raise _build_too_many_pixels_error(limit)
         # With this gap, a JPEG is decoded at the smallest fraction of its size that is not smaller.
-        picture.thumbnail(served_size(*picture.size), Image.Resampling.LANCZOS, reducing_gap=1.0)
-        capture = of_photo(picture)
+        picture.thumbnail(compute_served_size(*picture.size), Image.Resampling.LANCZOS, reducing_gap=1.0)
+        capture = read_from_photo(picture)
         bare = _without_metadata(with_eight_bits(ImageOps.exif_transpose(picture)))
     bare.save(into, "JPEG", quality=QUALITY, optimize=True)
     return Rendition(
@@ -200,7 +200,7 @@ def _render_photo(original: Path, file_type: FileType, into: Path) -> Rendition:
         width=bare.width,
         height=bare.height,
         capture=capture,
-        preview=preview_of(bare),
+        preview=make_preview(bare),
     )
 
 

@@ -29,8 +29,8 @@ _USE = sa.text(
 )
 _PUT_ON_RECORD = sa.text("UPDATE uploads SET on_record = true WHERE media_id = ANY(:media_ids)")
 _EXPIRED_AT = sa.text("SELECT deleted_at FROM expired_uploads WHERE media_id = :media_id")
-_DROP = sa.text("DELETE FROM uploads WHERE media_id = :media_id")
-_DROP_UNUSED = sa.text(
+_DELETE = sa.text("DELETE FROM uploads WHERE media_id = :media_id")
+_DELETE_UNUSED = sa.text(
     "DELETE FROM uploads WHERE NOT is_used AND created_at < clock_timestamp() - CAST(:older_than AS interval)"
     " RETURNING original_path, shown_path, poster_path"
 )
@@ -39,7 +39,7 @@ _TRANSFER = sa.select(*transfers.c[Transfer.__struct_fields__]).where(
     transfers.c.transfer_id == sa.bindparam("transfer_id"), transfers.c.expires_at > sa.func.clock_timestamp()
 )
 _REFUSE = sa.text("UPDATE transfers SET refused = :code WHERE transfer_id = :transfer_id")
-_DROP_TRANSFER = sa.text("DELETE FROM transfers WHERE transfer_id = :transfer_id")
+_DELETE_TRANSFER = sa.text("DELETE FROM transfers WHERE transfer_id = :transfer_id")
 _LOCK_TRANSFER = sa.text(
     "SELECT offset_bytes FROM transfers WHERE transfer_id = :transfer_id AND refused IS NULL"
     " AND expires_at > clock_timestamp() FOR UPDATE"
@@ -49,10 +49,10 @@ _COUNT_OPEN = sa.text(
     "SELECT count(*) FROM transfers WHERE owner = :owner AND offset_bytes < length_bytes"
     " AND refused IS NULL AND expires_at > clock_timestamp()"
 )
-_DROP_ONE_EXPIRED = sa.text(
+_DELETE_ONE_EXPIRED = sa.text(
     "DELETE FROM transfers WHERE transfer_id = :transfer_id AND expires_at <= clock_timestamp()"
 )
-_DROP_EXPIRED = sa.text("DELETE FROM transfers WHERE expires_at <= clock_timestamp() RETURNING path")
+_DELETE_EXPIRED = sa.text("DELETE FROM transfers WHERE expires_at <= clock_timestamp() RETURNING path")
 
 
 class SqlUploads:
@@ -96,15 +96,15 @@ class SqlUploads:
         with self._database.engine.begin() as connection:
             connection.execute(_PUT_ON_RECORD, {"media_ids": list(media_ids)})
 
-    def drop(self, media_id: UUID) -> None:
+    def delete(self, media_id: UUID) -> None:
         """Delete an upload, with its preview and the place where it was taken."""
         with self._database.engine.begin() as connection:
-            connection.execute(_DROP, {"media_id": media_id})
+            connection.execute(_DELETE, {"media_id": media_id})
 
-    def drop_unused(self, *, older_than: timedelta) -> list[str]:
+    def delete_unused(self, *, older_than: timedelta) -> list[str]:
         """Delete old uploads that nobody has used; return the paths of their files."""
         with self._database.engine.begin() as connection:
-            rows = connection.execute(_DROP_UNUSED, {"older_than": older_than}).all()
+            rows = connection.execute(_DELETE_UNUSED, {"older_than": older_than}).all()
         return sorted({path for row in rows for path in row if path is not None})
 
     def expired_at(self, media_id: UUID) -> datetime | None:
@@ -129,7 +129,7 @@ class SqlTransfers:
         """Store a transfer and return it, or the existing transfer with the same id."""
         with self._database.engine.begin() as connection:
             # An expired transfer with this id is replaced; its file is removed later.
-            connection.execute(_DROP_ONE_EXPIRED, {"transfer_id": transfer.transfer_id})
+            connection.execute(_DELETE_ONE_EXPIRED, {"transfer_id": transfer.transfer_id})
             connection.execute(_ADD_TRANSFER, msgspec.structs.asdict(transfer))
         found = self.find(transfer.transfer_id)
         if found is None:
@@ -164,17 +164,17 @@ class SqlTransfers:
         with self._database.engine.begin() as connection:
             connection.execute(_REFUSE, {"transfer_id": transfer_id, "code": code})
 
-    def drop(self, transfer_id: UUID) -> None:
+    def delete(self, transfer_id: UUID) -> None:
         """Delete a transfer."""
         with self._database.engine.begin() as connection:
-            connection.execute(_DROP_TRANSFER, {"transfer_id": transfer_id})
+            connection.execute(_DELETE_TRANSFER, {"transfer_id": transfer_id})
 
     def count_open(self, owner: str) -> int:
         """Return the number of incomplete transfers of an owner."""
         with self._database.reading() as connection:
             return int(connection.execute(_COUNT_OPEN, {"owner": owner}).scalar_one())
 
-    def drop_expired(self) -> list[str]:
+    def delete_expired(self) -> list[str]:
         """Delete expired transfers; return the paths of their files."""
         with self._database.engine.begin() as connection:
-            return list(connection.execute(_DROP_EXPIRED).scalars())
+            return list(connection.execute(_DELETE_EXPIRED).scalars())

@@ -15,11 +15,11 @@ from gateway.media.inspection import FileType
 from gateway.settings import MIB
 
 MIME = "audio/mp4"
-LONGEST = timedelta(minutes=5)
+MAX_DURATION = timedelta(minutes=5)
 # A recorder with that limit stops a moment later.
 _OVERSHOOT = timedelta(seconds=1)
 _WAIT_S, _CONVERT_S = 30, 60
-_MOST_BYTES = 8 * MIB
+_MAX_SOUND_BYTES = 8 * MIB
 
 # A spoken report does not wait behind videos.
 _converting = BoundedSemaphore(2)
@@ -38,7 +38,7 @@ def is_sound_alone(original: Path, file_type: FileType, *, folder: Path) -> bool
     Raises: Unavailable.
     """
     try:
-        with _slot():
+        with _reserve_slot():
             found = ffmpeg.probe(original, ffmpeg.READERS[file_type.mime], folder)
     except ffmpeg.UNREADABLE:
         return False
@@ -51,20 +51,20 @@ def render(original: Path, file_type: FileType, *, folder: Path) -> RenderedSoun
         raise VideoUnavailable
     shown = folder / "shown.m4a"
     try:
-        with _slot():
+        with _reserve_slot():
             _convert(original, ffmpeg.READERS[file_type.mime], shown)
             length = ffmpeg.probe(shown, "mov", folder).duration
     except ffmpeg.UNREADABLE as error:
         raise MediaTypeRefused("the recording cannot be played; record it again or choose another") from error
     if not length:
         raise MediaTypeRefused("the recording cannot be played; record it again or choose another")
-    if length > LONGEST + _OVERSHOOT:
+    if length > MAX_DURATION + _OVERSHOOT:
         raise MediaTypeRefused("the recording is longer than five minutes; shorten it")
     return RenderedSound(shown, length)
 
 
 @contextmanager
-def _slot() -> Iterator[None]:
+def _reserve_slot() -> Iterator[None]:
     """Limit how many recordings are read at once. Raises: Unavailable, so that a phone sends it again."""
     if not _converting.acquire(timeout=_WAIT_S):
         raise Unavailable("other recordings are being processed; try again")
@@ -81,13 +81,13 @@ def _convert(original: Path, reader: str, shown: Path) -> None:
     run(
         [
             *("ffmpeg", "-nostdin", "-v", "error", "-threads", "1", "-filter_threads", "1"),
-            *ffmpeg.input_arguments(original, reader),
-            *("-map", "0:a:0", "-t", str((LONGEST + 2 * _OVERSHOOT).total_seconds())),
+            *ffmpeg.build_input_arguments(original, reader),
+            *("-map", "0:a:0", "-t", str((MAX_DURATION + 2 * _OVERSHOOT).total_seconds())),
             *("-c:a", "aac", "-aac_coder", "fast", "-ac", "1", "-ar", "32000", "-b:a", "64k"),
             *(*ffmpeg.WITHOUT_METADATA, "-flags:a", "+bitexact"),
             *("-movflags", "+faststart", "-f", "ipod", str(shown)),
         ],
         folder=shown.parent,
         within_s=_CONVERT_S,
-        most_written_bytes=_MOST_BYTES,
+        most_written_bytes=_MAX_SOUND_BYTES,
     )

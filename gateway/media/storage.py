@@ -42,17 +42,17 @@ class Storage:
     @contextmanager
     def receiving(self, stream: IO[bytes]) -> Iterator[ReceivedFile]:
         """Write a stream to a temporary file, and yield that file."""
-        path = self._new_path(INCOMING)
+        path = self._choose_new_path(INCOMING)
         try:
             with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, FILE_MODE), "wb") as file:
                 shutil.copyfileobj(stream, file, _PIECE_BYTES)
-            yield received_file(path)
+            yield describe_file(path)
         finally:
             path.unlink(missing_ok=True)
 
     def begin(self) -> str:
         """Make an empty file for a resumable upload, and return its path."""
-        path = self._new_path(INCOMING)
+        path = self._choose_new_path(INCOMING)
         os.close(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, FILE_MODE))
         self._sync_folders(path)
         return str(path.relative_to(self._root))
@@ -70,7 +70,7 @@ class Storage:
     def delete_expired(self, *, older_than: timedelta) -> int:
         """Remove old incomplete files; return their number."""
         before = time.time() - older_than.total_seconds()
-        swept = [path for path in files_below(self._root / INCOMING) if _is_stale(path, before)]
+        swept = [path for path in list_files_below(self._root / INCOMING) if _is_stale(path, before)]
         for path in swept:
             path.unlink(missing_ok=True)
         return len(swept)
@@ -88,7 +88,7 @@ class Storage:
 
         The temporary file is not removed.
         """
-        kept = self._new_path(folder)
+        kept = self._choose_new_path(folder)
         os.link(file, kept)
         kept.chmod(FILE_MODE)
         _sync(kept)
@@ -111,11 +111,11 @@ class Storage:
         self.locate(path).unlink(missing_ok=True)
 
     def _sync_folders(self, file: Path) -> None:
-        """Make a file's name durable, and those of its folders, which may be new as well."""
+        """Write a file's folders to the disk, so that its name survives a crash."""
         for folder in file.relative_to(self._root).parents:
             _sync(self._root / folder, os.O_DIRECTORY)
 
-    def _new_path(self, folder: str) -> Path:
+    def _choose_new_path(self, folder: str) -> Path:
         """Return a random path that does not exist, in an existing folder."""
         name = uuid4().hex
         path = self._root / folder / name[:2] / name
@@ -123,7 +123,7 @@ class Storage:
         return path
 
 
-def files_below(folder: Path, *, without: Collection[str] = ()) -> Iterator[Path]:
+def list_files_below(folder: Path, *, without: Collection[str] = ()) -> Iterator[Path]:
     """Yield the files below a folder, except those in its subfolders `without`.
 
     Files that are removed meanwhile are left out. Raises: OSError if a folder cannot be read.
@@ -147,7 +147,7 @@ def _is_stale(path: Path, before: float) -> bool:
         return False
 
 
-def received_file(path: Path) -> ReceivedFile:
+def describe_file(path: Path) -> ReceivedFile:
     """Return a file with its size and its hash."""
     with path.open("rb") as file:
         digest = hashlib.file_digest(file, "sha256")

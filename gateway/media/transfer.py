@@ -23,13 +23,13 @@ from gateway.http.refusals import (
     TooManyUploads,
     VideoTooLong,
 )
-from gateway.media.inspection import HEAD_BYTES, LARGEST_BYTES, MAX_BYTES
-from gateway.media.storage import Storage, received_file
+from gateway.media.inspection import HEAD_BYTES, MAX_BYTES, MAX_UPLOAD_BYTES
+from gateway.media.storage import Storage, describe_file
 from gateway.media.upload import Quota, Upload, Uploads
 from gateway.settings import MIB
 
 LIFETIME = timedelta(hours=24)
-MOST_OPEN = 40
+MAX_OPEN_TRANSFERS = 40
 # Files of this age belong to no transfer any more.
 _STALE = LIFETIME + timedelta(hours=2)
 # Refusals that a repeat cannot change. After others the client can try again.
@@ -78,13 +78,13 @@ class TransferRepository(Protocol):
     def refuse(self, transfer_id: UUID, code: str) -> None:
         """Record why the file is refused."""
 
-    def drop(self, transfer_id: UUID) -> None:
+    def delete(self, transfer_id: UUID) -> None:
         """Delete a transfer."""
 
     def count_open(self, owner: str) -> int:
         """Return the number of incomplete transfers of an owner."""
 
-    def drop_expired(self) -> Sequence[str]:
+    def delete_expired(self) -> Sequence[str]:
         """Delete expired transfers; return the paths of their files."""
 
 
@@ -111,7 +111,7 @@ class Transfers:
 
         The hint `kind` allows an early size check. Raises: PayloadTooLarge, TooManyUploads, KeyReused.
         """
-        limit = MAX_BYTES[MediaKind(kind)] if kind in list(MediaKind) else LARGEST_BYTES
+        limit = MAX_BYTES[MediaKind(kind)] if kind in list(MediaKind) else MAX_UPLOAD_BYTES
         if length_bytes > limit:
             raise PayloadTooLarge(f"at most {limit // MIB} MB", limit_bytes=limit)
         found = self._repository.find(transfer_id)
@@ -167,15 +167,15 @@ class Transfers:
         self._storage.remove(transfer.path)
         return found
 
-    def drop(self, transfer_id: UUID, *, owner: str) -> None:
+    def delete(self, transfer_id: UUID, *, owner: str) -> None:
         """Delete a transfer, but not its upload. Raises: NotFound."""
         found = self._find_owned(transfer_id, owner)
-        self._repository.drop(transfer_id)
+        self._repository.delete(transfer_id)
         self._storage.remove(found.path)
 
     def delete_expired(self) -> int:
         """Remove expired transfers and old files; return the number of files."""
-        paths = self._repository.drop_expired()
+        paths = self._repository.delete_expired()
         for path in paths:
             self._storage.remove(path)
         return len(paths) + self._storage.delete_expired(older_than=_STALE)
@@ -188,8 +188,8 @@ class Transfers:
 
     def _begin(self, transfer: Transfer) -> Transfer:
         """Create the file and the row of a new transfer. Raises: TooManyUploads."""
-        if self._repository.count_open(transfer.owner) >= MOST_OPEN:
-            raise TooManyUploads("finish or delete some uploads first", limit=MOST_OPEN)
+        if self._repository.count_open(transfer.owner) >= MAX_OPEN_TRANSFERS:
+            raise TooManyUploads("finish or delete some uploads first", limit=MAX_OPEN_TRANSFERS)
         path = self._storage.begin()
         found = self._repository.add(msgspec.structs.replace(transfer, path=path))
         if found.path != path:
@@ -208,7 +208,7 @@ class Transfers:
         if not self._repository.extend(transfer.transfer_id, at=at, length=len(piece), write=write):
             raise OffsetDiffers("another request continues this upload")
         if at < HEAD_BYTES <= until:
-            with self._recording_refusals(transfer):
+            with self._record_refusals(transfer):
                 self._uploads.check_beginning(
                     self._storage.locate(transfer.path), size_bytes=transfer.length_bytes
                 )
@@ -217,8 +217,8 @@ class Transfers:
     def _store(self, transfer: Transfer) -> Upload:
         """Store the file of a complete transfer as an upload."""
         try:
-            with self._recording_refusals(transfer):
-                received = received_file(self._storage.locate(transfer.path))
+            with self._record_refusals(transfer):
+                received = describe_file(self._storage.locate(transfer.path))
                 return self._uploads.store(received, media_id=transfer.media_id, owner=transfer.owner)
         except FileNotFoundError:
             # Another process has stored the upload meanwhile.
@@ -228,7 +228,7 @@ class Transfers:
             return found
 
     @contextmanager
-    def _recording_refusals(self, transfer: Transfer) -> Iterator[None]:
+    def _record_refusals(self, transfer: Transfer) -> Iterator[None]:
         """Record a permanent refusal, so that repeated requests get the same answer."""
         try:
             yield

@@ -16,7 +16,7 @@ _BRANDS = {b"avif": "other_picture", b"avis": "other_picture"}
 _OFFICE = b"[Content_Types].xml"
 
 
-def kind_of(head: bytes) -> str | None:
+def detect_kind(head: bytes) -> str | None:
     """Identify a file by its first bytes; return its name in `contracts.details.VALUES`, or None."""
     if not head:
         return "empty"

@@ -17,9 +17,9 @@ from contracts.vocabulary import Evidence, MediaKind
 from gateway.http.refusals import MediaTypeRefused, UnknownMedia
 from gateway.media.capture import Capture
 from gateway.media.inspection import Inspector
-from gateway.media.preview import preview_of_file
+from gateway.media.preview import make_preview_of_file
 from gateway.media.rendering import MediaRenderer, Rendition
-from gateway.media.storage import ReceivedFile, Storage, received_file
+from gateway.media.storage import ReceivedFile, Storage, describe_file
 
 ORIGINALS, SHOWN, POSTERS = "original", "shown", "poster"
 _CACHE_SIZE = 4096
@@ -87,13 +87,13 @@ class UploadRepository(Protocol):
     def put_on_record(self, media_ids: Sequence[UUID]) -> None:
         """Mark uploads as part of a record other than a case."""
 
-    def drop(self, media_id: UUID) -> None:
+    def delete(self, media_id: UUID) -> None:
         """Delete an upload, with its preview and the place where it was taken."""
 
     def expired_at(self, media_id: UUID) -> datetime | None:
         """Return when the retention rule deleted an upload, if it did."""
 
-    def drop_unused(self, *, older_than: timedelta) -> list[str]:
+    def delete_unused(self, *, older_than: timedelta) -> list[str]:
         """Delete old uploads that nobody has used; return the paths of their files."""
 
 
@@ -170,13 +170,16 @@ class Uploads:
         return tuple(found[media_id].evidence() for media_id in media_ids)
 
     def erase(self, media_id: UUID) -> None:
-        """Delete an upload that no case has any more. Its files go first, so that a crash leaves none."""
+        """Delete an upload that no case uses any more.
+
+        The files are deleted before the row, so that a crash leaves no file without a row.
+        """
         upload = self._repository.find([media_id]).get(media_id)
         if upload is None or upload.on_record:
             return
         for path in upload.paths():
             self._storage.remove(path)
-        self._repository.drop(media_id)
+        self._repository.delete(media_id)
         with self._lock:
             self._cache.pop(media_id, None)
 
@@ -186,7 +189,7 @@ class Uploads:
 
     def delete_expired(self) -> int:
         """Delete old uploads that nobody has used; return the number of files."""
-        paths = self._repository.drop_unused(older_than=UNUSED_KEPT)
+        paths = self._repository.delete_unused(older_than=UNUSED_KEPT)
         for path in paths:
             self._storage.remove(path)
         return len(paths)
@@ -214,7 +217,7 @@ class Uploads:
         """Generate the preview of a photo or a video. That of any other file is empty."""
         if upload.kind not in (MediaKind.PHOTO, MediaKind.VIDEO):
             return b""
-        return preview_of_file(self._storage.locate(upload.poster_path or upload.shown_path))
+        return make_preview_of_file(self._storage.locate(upload.poster_path or upload.shown_path))
 
     def _store_new(
         self, received: ReceivedFile, *, media_id: UUID, owner: str, declared: str | None
@@ -238,7 +241,7 @@ class Uploads:
         """Store the files durably, before the row that refers to them."""
         original_path = self._storage.keep(received.path, folder=ORIGINALS)
         is_its_own = shown.file == received.path
-        seen = received if is_its_own else received_file(shown.file)
+        seen = received if is_its_own else describe_file(shown.file)
         return Upload(
             media_id=media_id,
             owner=owner,

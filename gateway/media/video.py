@@ -15,19 +15,19 @@ from gateway.http.refusals import MediaTypeRefused, ResolutionTooHigh, VideoTooL
 from gateway.media import ffmpeg
 from gateway.media.confined import run
 from gateway.media.ffmpeg import Probe, Stream
-from gateway.media.inspection import LARGEST_BYTES, FileType
+from gateway.media.inspection import MAX_UPLOAD_BYTES, FileType
 from gateway.settings import MIB
 
-LONGEST = timedelta(seconds=120)
+MAX_DURATION = timedelta(seconds=120)
 # A camera with a limit of two minutes stops a frame later.
 _OVERSHOOT = timedelta(seconds=1)
 # 4K, and the screen of any phone.
-LONGEST_SIDE_PX = 4096
+MAX_SOURCE_SIDE_PX = 4096
 POSTER_SIDE_PX = 640
 _WAIT_S, _COPY_S, _POSTER_S = 30, 60, 30
 _POSTER_BYTES = 4 * MIB
 # A copy has the same streams in another container.
-_COPY_BYTES = LARGEST_BYTES + 20 * MIB
+_COPY_BYTES = MAX_UPLOAD_BYTES + 20 * MIB
 # A file is truncated if its streams are much shorter than its declared duration.
 _CUT_SHORT, _CUT_SHORT_S = 0.9, 0.5
 
@@ -124,10 +124,10 @@ def _validate_video_stream(probe: Probe) -> Stream:
     picture = probe.picture
     if picture is None:
         raise MediaTypeRefused("the video has no picture; record it again")
-    if max(picture.width, picture.height) > LONGEST_SIDE_PX:
-        raise ResolutionTooHigh(limit_pixels=LONGEST_SIDE_PX, width=picture.width, height=picture.height)
-    if probe.duration is not None and probe.duration > LONGEST + _OVERSHOOT:
-        raise VideoTooLong(limit_seconds=LONGEST.seconds)
+    if max(picture.width, picture.height) > MAX_SOURCE_SIDE_PX:
+        raise ResolutionTooHigh(limit_pixels=MAX_SOURCE_SIDE_PX, width=picture.width, height=picture.height)
+    if probe.duration is not None and probe.duration > MAX_DURATION + _OVERSHOOT:
+        raise VideoTooLong(limit_seconds=MAX_DURATION.seconds)
     return picture
 
 
@@ -141,8 +141,8 @@ def _choose_output_format(picture: Stream, sound: Stream | None, reader: str) ->
 
 def _check_duration(length: timedelta, declared: timedelta | None) -> None:
     """Check that a video is neither too long nor truncated. Raises: VideoTooLong, MediaTypeRefused."""
-    if length > LONGEST + _OVERSHOOT:
-        raise VideoTooLong(limit_seconds=LONGEST.seconds)
+    if length > MAX_DURATION + _OVERSHOOT:
+        raise VideoTooLong(limit_seconds=MAX_DURATION.seconds)
     cut_short = declared is not None and length < declared * _CUT_SHORT - timedelta(seconds=_CUT_SHORT_S)
     if not length or cut_short:
         raise MediaTypeRefused("the video is incomplete; send it again")
@@ -163,7 +163,7 @@ def _copy_streams(
     run(
         [
             *("ffmpeg", "-nostdin", "-v", "error", "-xerror", "-threads", "1", "-filter_threads", "1"),
-            *ffmpeg.input_arguments(original, reader),
+            *ffmpeg.build_input_arguments(original, reader),
             *("-map", "0:V:0", "-c:v", "copy", *with_sound),
             *(*ffmpeg.WITHOUT_METADATA, "-flags:a", "+bitexact"),
             *("-movflags", "+faststart", "-f", form.muxer, str(video)),
@@ -182,8 +182,8 @@ def _write_poster(video: Path, reader: str, poster: Path, *, at: timedelta) -> N
         [
             *("ffmpeg", "-nostdin", "-y", "-v", "error", "-threads", "1", "-filter_threads", "1"),
             # The resolution of a stream can change.
-            *("-max_pixels", str(LONGEST_SIDE_PX**2), "-ss", f"{at.total_seconds():.3f}"),
-            *ffmpeg.input_arguments(video, reader, codecs=ffmpeg.VIDEO_CODECS),
+            *("-max_pixels", str(MAX_SOURCE_SIDE_PX**2), "-ss", f"{at.total_seconds():.3f}"),
+            *ffmpeg.build_input_arguments(video, reader, codecs=ffmpeg.VIDEO_CODECS),
             *("-map", "0:V:0", "-frames:v", "1", "-vf", fitted),
             *("-map_metadata", "-1", "-fflags", "+bitexact", "-flags:v", "+bitexact"),
             *("-f", "mjpeg", str(poster)),

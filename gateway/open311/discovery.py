@@ -11,7 +11,7 @@ _CONTACT = Text("The district's guidance centre", "区社会服务管理指导�
 _KEY_SERVICE = Text("Ask the operators of the district for an api_key", "请向本区运维人员申请 api_key")
 
 
-def discovery_document() -> Value:
+def build_discovery_document() -> Value:
     """Return the discovery document. Its changeset is today's date, since services can change daily."""
     changeset = f"{local_day(system_time())} 00:00"
     is_production = app_services().settings.mode == "production"

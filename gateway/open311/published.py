@@ -14,12 +14,12 @@ from contracts.terms import TERMS
 from contracts.vocabulary import Name
 from gateway.app_services import send_query, system_time
 from gateway.http.errors import wants_chinese
-from gateway.http.parsing import code_in_path
+from gateway.http.parsing import check_path_code
 from gateway.open311.rendering import Value
-from gateway.open311.services import name_of, names
+from gateway.open311.services import get_name, get_names
 
-LONGEST = timedelta(days=90)
-MOST = 1_000
+MAX_PERIOD = timedelta(days=90)
+MAX_REQUESTS = 1_000
 # Far from the ends of what can be calculated with.
 _YEARS = range(1900, 2900)
 _AS_IN_W3C = "write start_date and end_date like 2026-01-01T00:00:00Z"
@@ -27,17 +27,17 @@ _STATUS = {"open": True, "closed": False}
 _STATES = TERMS.life_cycles["case"].states
 
 
-def query_of(parameters: Mapping[str, str]) -> ListPublishedCases:
+def build_query(parameters: Mapping[str, str]) -> ListPublishedCases:
     """Build the query for a client's request parameters. Empty parameters count as missing.
 
     Raises: Invalid, NotFound.
     """
     numbers = _parse_codes(parameters, "service_request_id")
-    size = min(_parse_positive_int(parameters, "page_size", MOST), MOST)
+    size = min(_parse_positive_int(parameters, "page_size", MAX_REQUESTS), MAX_REQUESTS)
     offset = (_parse_positive_int(parameters, "page", 1) - 1) * size
     if numbers:
         return ListPublishedCases(numbers=numbers, offset=offset, limit=size)
-    since, until = _period(_parse_time(parameters, "start_date"), _parse_time(parameters, "end_date"))
+    since, until = _parse_period(_parse_time(parameters, "start_date"), _parse_time(parameters, "end_date"))
     wanted = {*_parse_codes(parameters, "status")}
     if not wanted <= {*_STATUS}:
         raise Invalid("choose one of the two values that the standard has for status")
@@ -51,32 +51,32 @@ def query_of(parameters: Mapping[str, str]) -> ListPublishedCases:
     )
 
 
-def requests(query: ListPublishedCases) -> list[Value]:
+def fetch_requests(query: ListPublishedCases) -> list[Value]:
     """Return the service requests for a query."""
     cases = send_query(query).items
-    known = names()
+    known = get_names()
     grids = {each.code: each for each in send_query(ListPlaces(tier=Tier.GRID, ended=True))} if cases else {}
     return [_to_service_request(each, known, grids.get(each.grid)) for each in cases]
 
 
-def exists(number: str) -> bool:
+def case_exists(number: str) -> bool:
     """Return whether a case with this number exists."""
-    return bool(send_query(ListPublishedCases(numbers=(code_in_path(number),))).items)
+    return bool(send_query(ListPublishedCases(numbers=(check_path_code(number),))).items)
 
 
 def _to_service_request(
     case: PublishedCase, names_by_code: Mapping[str, Name], grid: PlaceView | None
 ) -> Value:
-    places = (name_of(names_by_code, case.grid), name_of(names_by_code, case.community))
+    places = (get_name(names_by_code, case.grid), get_name(names_by_code, case.community))
     return {
         "service_request_id": case.number,
         "status": "open" if case.open else "closed",
-        "status_notes": name_of(_STATES, case.state),
-        "service_name": name_of(names_by_code, case.category),
+        "status_notes": get_name(_STATES, case.state),
+        "service_name": get_name(names_by_code, case.category),
         "service_code": case.category,
         "description": None,
-        "agency_responsible": name_of(names_by_code, case.lead),
-        "service_notice": _deadline_notice(case),
+        "agency_responsible": get_name(names_by_code, case.lead),
+        "service_notice": _format_deadline_notice(case),
         "requested_datetime": _format_time(case.reported_at),
         "updated_datetime": _format_time(case.updated_at),
         "expected_datetime": None if case.due_at is None else _format_time(case.due_at),
@@ -89,7 +89,7 @@ def _to_service_request(
     }
 
 
-def _deadline_notice(case: PublishedCase) -> str | None:
+def _format_deadline_notice(case: PublishedCase) -> str | None:
     if not case.open or case.due_at is None:
         return None
     due = f"{case.due_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}"
@@ -100,12 +100,12 @@ def _format_time(at: datetime) -> str:
     return at.astimezone(SHANGHAI).isoformat(timespec="seconds")
 
 
-def _period(since: datetime | None, until: datetime | None) -> tuple[datetime, datetime]:
+def _parse_period(since: datetime | None, until: datetime | None) -> tuple[datetime, datetime]:
     """Return a period of at most 90 days, by default the last 90. Raises: Invalid."""
     if until is None:
-        until = system_time() if since is None else since + LONGEST
-    since = until - LONGEST if since is None else since
-    if not timedelta() <= until - since <= LONGEST:
+        until = system_time() if since is None else since + MAX_PERIOD
+    since = until - MAX_PERIOD if since is None else since
+    if not timedelta() <= until - since <= MAX_PERIOD:
         raise Invalid("end_date is after start_date, by at most 90 days")
     return since, until
 
@@ -128,7 +128,7 @@ def _parse_time(parameters: Mapping[str, str], name: str) -> datetime | None:
 def _parse_codes(parameters: Mapping[str, str], name: str) -> tuple[str, ...]:
     """Parse a parameter that lists codes. Raises: NotFound for a malformed code."""
     parts = (part.strip() for part in parameters.get(name, "").split(","))
-    return tuple(code_in_path(part) for part in parts if part)[:MOST]
+    return tuple(check_path_code(part) for part in parts if part)[:MAX_REQUESTS]
 
 
 def _parse_positive_int(parameters: Mapping[str, str], name: str, default: int) -> int:

@@ -23,7 +23,7 @@ from contracts.registry.views.reference import CategoryView
 from contracts.vocabulary import Point
 from gateway.app_services import app_services, principal, send_command, send_query, system_time
 from gateway.auth.sessions import PROGRAM, Caller
-from gateway.emergencies import current_places, dangers_among, passages_of
+from gateway.emergencies import find_dangers, get_current_places, split_into_passages
 from gateway.http.headers import derived_id
 from gateway.http.parsing import is_code
 from gateway.place_names import PlaceNames
@@ -49,7 +49,7 @@ _CHINESE = re.compile(r"[\u3400-\u9fff]")
 Form = Mapping[str, str]
 
 
-def program_of(api_key: str) -> Caller:
+def authenticate_program(api_key: str) -> Caller:
     """Return the client program that an API key identifies. Raises: Forbidden."""
     found = app_services().sessions.find(api_key)
     if found is None or found.session.kind != PROGRAM:
@@ -62,8 +62,8 @@ def report(sent: Form, category: CategoryView) -> str:
 
     Raises: Invalid for a place or text that cannot be used.
     """
-    form, hour = _fields_of(sent), _this_hour()
-    if earlier := _earlier_number(form, hour):
+    form, hour = _read_fields(sent), _get_current_hour()
+    if earlier := _find_earlier_number(form, hour):
         return earlier
     command_id, text, point = (
         _derive_command_id(form, hour),
@@ -88,13 +88,16 @@ def report(sent: Form, category: CategoryView) -> str:
 
 
 def report_danger(sent: Form) -> str | None:
-    """Report what can be used of a faulty report and return its number; None if it tells of no danger."""
-    form, hour = _fields_of(sent), _this_hour()
+    """Report a danger to life from the valid fields of a faulty report, and return the case's number.
+
+    Return None if the report describes no danger.
+    """
+    form, hour = _read_fields(sent), _get_current_hour()
     description, address = (form[name].replace("\0", "") for name in ("description", "address_string"))
-    passages = [*passages_of(description), *passages_of(address)]
-    if not (found := dangers_among(passages)):
+    passages = [*split_into_passages(description), *split_into_passages(address)]
+    if not (found := find_dangers(passages)):
         return None
-    if earlier := _earlier_number(form, hour):
+    if earlier := _find_earlier_number(form, hour):
         return earlier
     command_id, point, caller = _derive_command_id(form, hour), None, None
     with suppress(Invalid):
@@ -104,7 +107,7 @@ def report_danger(sent: Form) -> str | None:
     try:
         grid = _find_grid(form, point)
     except Invalid:
-        grid, address = current_places().provisional_grid((address, description)), mark_as_guessed(address)
+        grid, address = get_current_places().guess_grid((address, description)), mark_as_guessed(address)
     command = ReportCase(
         # Intake may have stored its refusal of the whole report.
         command_id=derived_id(command_id, "danger"),
@@ -121,15 +124,15 @@ def report_danger(sent: Form) -> str | None:
     return send_command(command).number
 
 
-def _fields_of(sent: Form) -> Form:
+def _read_fields(sent: Form) -> Form:
     return {name: sent.get(name, "").strip() for name in _FIELDS}
 
 
-def _this_hour() -> datetime:
+def _get_current_hour() -> datetime:
     return system_time().replace(minute=0, second=0, microsecond=0)
 
 
-def _earlier_number(form: Form, hour: datetime) -> str | None:
+def _find_earlier_number(form: Form, hour: datetime) -> str | None:
     """Return the number that the same report got in the hour before."""
     case_id = derived_id(_derive_command_id(form, hour - _SAME_WITHIN), "case")
     return next((each.number for each in send_query(ListPublishedCases(case_ids=(case_id,))).items), None)
@@ -185,13 +188,13 @@ def _find_grid(form: Form, point: Point | None) -> str:
     if grid is None and point is not None:
         grid = send_query(FindGrid(points=(point,))).grid
     if grid is None and form["address_string"]:
-        grid = _grid_from_address(form["address_string"])
+        grid = _find_grid_by_address(form["address_string"])
     if grid is None:
         raise Invalid("this place is not found in the district; send its lat and long")
     return grid
 
 
-def _grid_from_address(address: str) -> str | None:
+def _find_grid_by_address(address: str) -> str | None:
     """Return the grid of the buildings that an address names, or else the grid that it names."""
     tiers = (send_query(ListPlaces(tier=tier)) for tier in (Tier.BUILDING, Tier.GRID))
     return next(filter(None, (PlaceNames(places).grid([address]) for places in tiers)), None)

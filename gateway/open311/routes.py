@@ -12,11 +12,11 @@ from contracts.vocabulary import Name
 from gateway.auth import limits
 from gateway.http import errors
 from gateway.http.errors import ProblemDocument
-from gateway.http.parsing import code_in_path
+from gateway.http.parsing import check_path_code
 from gateway.open311 import published, reporting
-from gateway.open311.discovery import discovery_document
+from gateway.open311.discovery import build_discovery_document
 from gateway.open311.rendering import TYPES, answer, encode
-from gateway.open311.services import current_services
+from gateway.open311.services import get_current_services
 
 PREFIX = "/open311"
 _VERSION = f"{PREFIX}/v2"
@@ -51,43 +51,43 @@ def _route(method: str, *paths: str) -> Callable[[View], View]:
 
 
 @_route("GET", f"{PREFIX}/discovery{_FORM}", f"{_VERSION}/discovery{_FORM}")
-def discovery(form: str) -> Response:
+def get_discovery(form: str) -> Response:
     """Return the discovery document: the API's URL and how to get a key."""
-    return answer("discovery", discovery_document(), form)
+    return answer("discovery", build_discovery_document(), form)
 
 
 @_route("GET", f"{_VERSION}/services{_FORM}")
-def services(form: str) -> Response:
+def list_services(form: str) -> Response:
     """Return the categories that can be reported."""
-    return answer("services", current_services().all(), form)
+    return answer("services", get_current_services().all(), form)
 
 
 @_route("GET", f"{_VERSION}/services/<code>{_FORM}")
-def service(code: str, form: str) -> Response:
+def get_service(code: str, form: str) -> Response:
     """Return a service's definition, which has no additional attributes."""
-    found = current_services().find(code)
+    found = get_current_services().find(code)
     return answer("service_definition", {"service_code": found.code, "attributes": []}, form)
 
 
 @_route("GET", f"{_VERSION}/requests{_FORM}")
-def requests(form: str) -> Response:
+def list_requests(form: str) -> Response:
     """Return the cases of a period."""
-    return answer(_REQUESTS, published.requests(published.query_of(request.args)), form)
+    return answer(_REQUESTS, published.fetch_requests(published.build_query(request.args)), form)
 
 
 @_route("GET", f"{_VERSION}/requests/<number>{_FORM}")
-def one_request(number: str, form: str) -> Response:
+def get_request(number: str, form: str) -> Response:
     """Return one case, wrapped in a list as Open311 requires."""
-    found = published.requests(ListPublishedCases(numbers=(code_in_path(number),)))
+    found = published.fetch_requests(ListPublishedCases(numbers=(check_path_code(number),)))
     if not found:
         raise NotFound("there is no request with this service_request_id")
     return answer(_REQUESTS, found, form)
 
 
 @_route("GET", f"{_VERSION}/tokens/<token>{_FORM}")
-def token(token: str, form: str) -> Response:
+def resolve_token(token: str, form: str) -> Response:
     """Resolve a token to a case number. Cases are numbered at once, so the token is the number."""
-    if not published.exists(token):
+    if not published.case_exists(token):
         raise NotFound("there is no request with this token")
     return answer(_REQUESTS, [{"service_request_id": token, "token": token}], form)
 
@@ -96,7 +96,7 @@ def token(token: str, form: str) -> Response:
 @limits.reporting
 def report(form: str) -> Response:
     """Report a case. A danger to life is taken whatever is wrong with its other fields."""
-    g.caller = reporting.program_of(request.form.get("api_key", ""))
+    g.caller = reporting.authenticate_program(request.form.get("api_key", ""))
     try:
         number, notice = _report_as_sent()
     except (Invalid, NotFound, RemoteRefusal):
@@ -114,19 +114,19 @@ def _report_as_sent() -> tuple[str, str]:
         raise Invalid("send the service_code of one of the services")
     if request.files:
         raise Invalid("files cannot be sent here; name their address in media_url")
-    found = current_services()
+    found = get_current_services()
     category = found.find(code)
     return reporting.report(request.form, category), found.notice(category)
 
 
 @_route("GET", f"{PREFIX}/<path:other>")
-def unknown(other: str) -> Response:  # noqa: ARG001 - the rest of the address
+def refuse_unknown_path(other: str) -> Response:  # noqa: ARG001 - the rest of the address
     """Return an Open311 error for any other path."""
     raise NotFound("addresses end with the format, xml or json")
 
 
 @blueprint.after_request
-def in_standard_form(response: Response) -> Response:
+def convert_error(response: Response) -> Response:
     """Convert a problem document to the Open311 error format."""
     if response.content_type != errors.CONTENT_TYPE:
         return response

@@ -44,7 +44,7 @@ class Services:
 
     def notice(self, category: CategoryView) -> str:
         """Return the service notice of a category: the responsible department and the time limit."""
-        department = name_of(self._names, category.department) or category.department or ""
+        department = get_name(self._names, category.department) or category.department or ""
         limit = _LIMIT.fullmatch(category.limit or "")
         if limit is None:
             return department
@@ -64,22 +64,22 @@ class Services:
             "metadata": False,
             "type": "realtime",
             "keywords": ", ".join(word.replace(",", "") for word in words),
-            "group": name_of(self._names, category.parent),
+            "group": get_name(self._names, category.parent),
         }
 
 
-def current_services() -> Services:
+def get_current_services() -> Services:
     """Return the services that can currently be reported."""
     categories = send_query(ListCategories())
-    return Services(categories, names())
+    return Services(categories, get_names())
 
 
-def names() -> Mapping[str, Name]:
+def get_names() -> Mapping[str, Name]:
     """Return the names of communities, grids, categories and departments by code."""
     return app_services().names.get() or {}
 
 
-def name_of(names_by_code: Mapping[str, Name], code: str | None) -> str | None:
+def get_name(names_by_code: Mapping[str, Name], code: str | None) -> str | None:
     """Return the name of a code in the caller's language, or None if it has no name."""
     name = names_by_code.get(code or "")
     if name is None:

@@ -14,7 +14,7 @@ import structlog
 
 from contracts.vocabulary import Name
 from deploy.panels import DISK_DAYS_LEFT, PANELS, WINDOW, GraphPanel, GraphUnit
-from gateway.operations.words import part_names
+from gateway.operations.words import list_part_names
 from gateway.settings import GatewaySettings
 
 log = structlog.get_logger()
@@ -155,6 +155,7 @@ def read_graphs(settings: GatewaySettings, query: GraphsQuery, *, names: Mapping
 
 
 def _read_all(prometheus: _Prometheus, query: GraphsQuery, names: Mapping[str, Name]) -> Graphs:
+    """Query Prometheus for every graph of the period."""
     resolution = _RESOLUTIONS[query.period]
     # Prometheus has the machine's time, also where a demo has moved the cell's clock.
     now = datetime.now(UTC)
@@ -165,28 +166,29 @@ def _read_all(prometheus: _Prometheus, query: GraphsQuery, names: Mapping[str, N
     for panel in PANELS:
         window_s = resolution.smooth_window_s if panel.smooth else resolution.window_s
         found = prometheus.query(panel.expression.replace(WINDOW, f"{window_s}s"), times)
-        values = {each.metric.get(panel.label, ""): _values(each, times) for each in found}
-        graphs.append(_graph(panel, values, window_s=window_s, names=names))
-    days = (_values(each, times)[-1] for each in prometheus.query(DISK_DAYS_LEFT, times[-1:]))
+        values = {each.metric.get(panel.label, ""): _align_values(each, times) for each in found}
+        graphs.append(_build_graph(panel, values, window_s=window_s, names=names))
+    days = (_align_values(each, times)[-1] for each in prometheus.query(DISK_DAYS_LEFT, times[-1:]))
     return Graphs(
         state=GraphsState.OK, times=tuple(times), graphs=tuple(graphs), disk_days_left=next(days, None)
     )
 
 
-def _values(series: _Series, times: range) -> tuple[float | None, ...]:
-    """Return a value of four significant digits for each time. The mean of nothing is NaN, and a gap."""
+def _align_values(series: _Series, times: range) -> tuple[float | None, ...]:
+    """Return a value for each time, rounded to four significant digits; None if it is missing or NaN."""
     known = {at: float(f"{float(text):.4g}") for at, text in series.values if math.isfinite(float(text))}
     return tuple(map(known.get, times))
 
 
-def _graph(
+def _build_graph(
     panel: GraphPanel,
     values: Mapping[str, tuple[float | None, ...]],
     *,
     window_s: int,
     names: Mapping[str, Name],
 ) -> Graph:
-    known = {**names, **part_names(values), **panel.lines}
+    """Build a panel's graph from the values of its lines."""
+    known = {**names, **list_part_names(values), **panel.lines}
     codes = [*sorted(values.keys() - panel.lines.keys()), *(each for each in panel.lines if each in values)]
     return Graph(
         code=panel.code,

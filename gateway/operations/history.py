@@ -8,7 +8,7 @@ from types import MappingProxyType
 from gateway.operations.samples import Sample, Selector
 
 NOTHING: Mapping[str, datetime] = MappingProxyType({})
-_LONGEST, _APART = timedelta(minutes=5), timedelta(seconds=15)
+_MAX_AGE, _APART = timedelta(minutes=5), timedelta(seconds=15)
 
 
 class ConditionStarts:
@@ -42,7 +42,7 @@ class CounterHistory:
         self._now = [each for each in samples if each.name in self._metrics]
         if self._now and (not self._seen or now - self._seen[-1][0] >= _APART):
             self._seen.append((now, self._now))
-        while self._seen and now - self._seen[0][0] > _LONGEST:
+        while self._seen and now - self._seen[0][0] > _MAX_AGE:
             self._seen.popleft()
 
     def increase(self, selector: Selector, within: timedelta) -> float:
@@ -51,10 +51,10 @@ class CounterHistory:
             return 0
         earliest = self._seen[-1][0] - within
         then = next(samples for at, samples in self._seen if at >= earliest)
-        before = _values_by_labels(selector.of(then))
-        now = _values_by_labels(selector.of(self._now))
+        before = _index_values_by_labels(selector.of(then))
+        now = _index_values_by_labels(selector.of(self._now))
         return sum(value - (old if (old := before.get(key, 0)) <= value else 0) for key, value in now.items())
 
 
-def _values_by_labels(samples: Sequence[Sample]) -> dict[frozenset[tuple[str, str]], float]:
+def _index_values_by_labels(samples: Sequence[Sample]) -> dict[frozenset[tuple[str, str]], float]:
     return {frozenset(each.labels.items()): each.value for each in samples}

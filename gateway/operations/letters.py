@@ -30,7 +30,7 @@ _TEXTS = {
 }
 
 
-def subject(notice: Notice) -> str:
+def write_subject(notice: Notice) -> str:
     """Return a subject that names the first alert."""
     keys, what = (notice.begun, "需要处理") if notice.begun else (notice.over, "已恢复")
     alerts = list(dict.fromkeys(alert for alert, _ in keys))
@@ -38,7 +38,7 @@ def subject(notice: Notice) -> str:
     return f"【桥头】{what}：{ALERTS[alerts[0]].title.zh}{more}"
 
 
-def text(notice: Notice, state: Operations, names: Mapping[str, Name], *, site: str) -> str:
+def write_body(notice: Notice, state: Operations, names: Mapping[str, Name], *, site: str) -> str:
     """Return the e-mail body: new and resolved alerts, in Chinese and then in English."""
     known = {**names, **state.names}
     parts = ["\n".join(_Report(state, known, language).lines(notice)) for language in _TEXTS]

@@ -26,7 +26,7 @@ from chassis.mail import (
 from contracts.vocabulary import Name
 from gateway.answers import Departments
 from gateway.operations.answers import Operations
-from gateway.operations.letters import subject, text
+from gateway.operations.letters import write_body, write_subject
 from gateway.operations.notices import Key, Notice, Notices
 from gateway.operations.samples import Sample
 from gateway.operations.words import ALERTS
@@ -38,7 +38,7 @@ ALERTS_TO = "QIAOTOU_ALERTS_TO"
 FAILING = "qiaotou_alert_mail_failing"
 # Whoever cannot be told of this by e-mail sees it on the page.
 _NOT_MAILED = "AlertsNotMailed"
-_EVERY_S, _FIRST_PAUSE_S, _LONGEST_PAUSE_S = 5.0, 30.0, 900.0
+_EVERY_S, _FIRST_PAUSE_S, _MAX_PAUSE_S = 5.0, 30.0, 900.0
 _TIMEOUT_S = 5.0
 _REFUSED = "refused"
 
@@ -52,7 +52,7 @@ class AlertMailSettings(msgspec.Struct, frozen=True):
     recipients: tuple[str, ...]
 
 
-def alert_mail_settings(environ: Mapping[str, str]) -> AlertMailSettings | None:
+def read_alert_mail_settings(environ: Mapping[str, str]) -> AlertMailSettings | None:
     """Read the settings; return None if there are no recipients. Raises: InvalidMailSettingsError."""
     recipients = tuple(filter(None, (each.strip() for each in environ.get(ALERTS_TO, "").split(","))))
     if not recipients:
@@ -103,7 +103,7 @@ class AlertMailer:
         """Return the mailer's own metric, for the alert in `checks.yml`."""
         return [] if self._settings is None else [Sample(FAILING, {}, self.is_failing)]
 
-    def tell(self, state: Operations, holding: Collection[Key]) -> None:
+    def notify(self, state: Operations, holding: Collection[Key]) -> None:
         """Send an e-mail if an alert has begun or is resolved. Failures are retried with back-off."""
         notice = self._notices.due(state, holding)
         notice = notice._replace(begun=tuple(key for key in notice.begun if key[0] != _NOT_MAILED))
@@ -113,7 +113,7 @@ class AlertMailer:
             log.warning("alerts.not_mailed", reason=reason)
             self.is_failing = True
             self._next_at = self._monotonic() + self._pause_s
-            self._pause_s = min(2 * self._pause_s, _LONGEST_PAUSE_S)
+            self._pause_s = min(2 * self._pause_s, _MAX_PAUSE_S)
             return
         self.is_failing, self._pause_s = False, _FIRST_PAUSE_S
         if notice:
@@ -127,7 +127,7 @@ class AlertMailer:
             time.sleep(_EVERY_S)
             try:
                 if (found := get_state()) is not None:
-                    self.tell(*found)
+                    self.notify(*found)
             except Exception as error:  # noqa: BLE001 - the next alert must not be lost with this one
                 log.warning("alerts.not_mailed", reason=type(error).__name__)
                 self.is_failing = True
@@ -158,8 +158,8 @@ class AlertMailer:
             settings.server.sender,
             self._message_id,
             to=", ".join(settings.recipients),
-            subject=subject(notice),
-            text=text(notice, state, self._names(), site=self._site),
+            subject=write_subject(notice),
+            text=write_body(notice, state, self._names(), site=self._site),
         )
 
     def _save(self) -> None:
@@ -175,17 +175,17 @@ class AlertMailer:
             log.warning("alerts.not_recorded", error=type(error).__name__)
 
 
-def mailer_of(settings: GatewaySettings) -> AlertMailer:
+def create_mailer(settings: GatewaySettings) -> AlertMailer:
     """Return the mailer of a gateway. Raises: InvalidMailSettingsError."""
     return AlertMailer(
-        alert_mail_settings(os.environ),
+        read_alert_mail_settings(os.environ),
         record=Path(settings.alerts_record) if settings.alerts_record else None,
-        names=lambda: department_names(settings.http_bind),
+        names=lambda: fetch_department_names(settings.http_bind),
         site=settings.public_url,
     )
 
 
-def department_names(address: str) -> Mapping[str, Name]:
+def fetch_department_names(address: str) -> Mapping[str, Name]:
     """Fetch the departments' names from the gateway at `address`; empty if that fails."""
     url = f"http://{address}/api/v1/reference/departments"
     try:

@@ -13,12 +13,12 @@ from chassis.bus.nodes import split_node_urls
 from gateway.operations import parts
 from gateway.operations.answers import Affected, Operations, Problem, Urgency, Watched
 from gateway.operations.history import NOTHING, ConditionStarts, CounterHistory
-from gateway.operations.rules import Rule, Share, Values, metrics_of, read_rules
+from gateway.operations.rules import Rule, Share, Values, list_metrics, read_rules
 from gateway.operations.samples import Sample
-from gateway.operations.scraping import Scrape, scrape_all, targets_of
+from gateway.operations.scraping import Scrape, parse_targets, scrape_all
 from gateway.operations.software import REPLIES, DepartmentSoftware, store_connected
 from gateway.operations.upkeep import Upkeep
-from gateway.operations.words import ALERTS, FIGURES, part_names
+from gateway.operations.words import ALERTS, FIGURES, list_part_names
 from gateway.settings import GatewaySettings
 
 OWN_RULES = Path(__file__).with_name("checks.yml")
@@ -67,7 +67,7 @@ class Observer:
         self.holding: set[tuple[str, str]] = set()
         self._begun_at: datetime | None = None
         self._since = ConditionStarts()
-        self._growth = CounterHistory(_counter_names(rules))
+        self._growth = CounterHistory(_list_counter_names(rules))
 
     def look(self, now: Callable[[], datetime]) -> Operations:
         """Scrape every process and return the state of the cell."""
@@ -84,8 +84,8 @@ class Observer:
         queues = parts.Queues(samples)
         departments = self.software.note(queues.departments(), samples)
         samples += self.software.samples()
-        samples += parts.own_samples(scrapes, samples, self._free_bytes)
-        samples += parts.unread_samples(departments)
+        samples += parts.build_own_samples(scrapes, samples, self._free_bytes)
+        samples += parts.build_unread_samples(departments)
         samples += self._upkeep.look(at)
         samples += self._further()
         self._growth.note(samples, at)
@@ -112,21 +112,21 @@ class Observer:
                 )
                 for each in self._rules
             ),
-            processes=parts.processes_of(scrapes),
-            departments=parts.unread_since(departments, unread),
-            services=parts.services_of(samples, queues),
-            disks=parts.disks_of(samples),
+            processes=parts.describe_processes(scrapes),
+            departments=parts.track_unread_queues(departments, unread),
+            services=parts.describe_services(samples, queues),
+            disks=parts.describe_disks(samples),
             certificate_until=self._upkeep.certificate_until,
             backed_up_at=self._upkeep.backed_up_at,
             backup_checked_at=self._upkeep.backup_checked_at,
-            names=part_names(each.process for each in scrapes),
+            names=list_part_names(each.process for each in scrapes),
         )
 
     def _evaluate_rule(
         self, rule: Rule, samples: Sequence[Sample], at: datetime, known: Mapping[str, datetime]
     ) -> Problem | None:
         """Return a rule's problem: the subjects for which it fires or, failing that, is pending."""
-        values = _by_code(rule.beyond(samples, self._growth.increase))
+        values = _group_by_code(rule.beyond(samples, self._growth.increase))
         self.holding.update((rule.name, code) for code in values)
         since = self._since.note(rule.name, values, at, known=known)
         fires = {code for code, first in since.items() if at - first >= rule.after}
@@ -148,11 +148,11 @@ class Observer:
         )
 
 
-def observer_of(settings: GatewaySettings, further: Callable[[], Sequence[Sample]] = tuple) -> Observer:
+def create_observer(settings: GatewaySettings, further: Callable[[], Sequence[Sample]] = tuple) -> Observer:
     """Create the observer of the configured processes; `further` supplies additional samples."""
     rules = (*read_rules(), *read_rules(OWN_RULES))
-    targets = targets_of(settings.observed)
-    wanted = metrics_of(rules) | _SHOWN | {REPLIES, _RELAY_STANDBY}
+    targets = parse_targets(settings.observed)
+    wanted = list_metrics(rules) | _SHOWN | {REPLIES, _RELAY_STANDBY}
     return Observer(
         lambda: scrape_all(targets, wanted=wanted),
         rules=rules,
@@ -169,13 +169,13 @@ def observer_of(settings: GatewaySettings, further: Callable[[], Sequence[Sample
     )
 
 
-def _counter_names(rules: Sequence[Rule]) -> frozenset[str]:
+def _list_counter_names(rules: Sequence[Rule]) -> frozenset[str]:
     """Return the names of the counters whose increase the rules use."""
     shares = (each for rule in rules for each in rule.conditions if isinstance(each, Share))
     return frozenset(part.metric for each in shares for part in (each.part, each.whole))
 
 
-def _by_code(values: Values) -> Mapping[str, float]:
+def _group_by_code(values: Values) -> Mapping[str, float]:
     """Return the values by department or process; several queues may belong to one."""
     found: dict[str, float] = defaultdict(float)
     for about, value in values.items():

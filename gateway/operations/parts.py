@@ -57,7 +57,7 @@ class Queues:
         ]
 
 
-def processes_of(scrapes: Sequence[Scrape]) -> tuple[ProcessView, ...]:
+def describe_processes(scrapes: Sequence[Scrape]) -> tuple[ProcessView, ...]:
     """Return the status of each process, and of the database as the processes report it."""
     seen = [each.health[DATABASE] for each in scrapes if DATABASE in each.health]
     ours = [
@@ -73,7 +73,7 @@ def processes_of(scrapes: Sequence[Scrape]) -> tuple[ProcessView, ...]:
     return (*ours, ProcessView(code=POSTGRES, up=any(seen), since=None, version=None, failing=()))
 
 
-def services_of(samples: Sequence[Sample], queues: Queues) -> tuple[ServiceQueues, ...]:
+def describe_services(samples: Sequence[Sample], queues: Queues) -> tuple[ServiceQueues, ...]:
     """Return the message counts of each service."""
 
     def read_gauge(metric: str, label: str, service: str) -> int | None:
@@ -96,14 +96,14 @@ def services_of(samples: Sequence[Sample], queues: Queues) -> tuple[ServiceQueue
     return tuple(map(of, RPC_SERVICES))
 
 
-def disks_of(samples: Iterable[Sample]) -> tuple[Disk, ...]:
+def describe_disks(samples: Iterable[Sample]) -> tuple[Disk, ...]:
     """Return the free space of each disk."""
     return tuple(
         Disk(code=each.labels["process"], free_bytes=int(each.value)) for each in samples if each.name == FREE
     )
 
 
-def own_samples(
+def build_own_samples(
     scrapes: Iterable[Scrape], samples: Iterable[Sample], free_bytes: Callable[[], int]
 ) -> list[Sample]:
     """Return the samples that Prometheus would add itself, and those for `checks.yml`."""
@@ -118,7 +118,7 @@ def own_samples(
     return found
 
 
-def unread_samples(departments: Iterable[DepartmentQueue]) -> list[Sample]:
+def build_unread_samples(departments: Iterable[DepartmentQueue]) -> list[Sample]:
     """Return the queue length of each department whose software is not connected."""
     return [
         Sample(UNREAD, {"queue": name_department_queue(each.code)}, each.messages)
@@ -127,7 +127,7 @@ def unread_samples(departments: Iterable[DepartmentQueue]) -> list[Sample]:
     ]
 
 
-def unread_since(
+def track_unread_queues(
     departments: Iterable[DepartmentQueue], since: Mapping[str, datetime]
 ) -> tuple[DepartmentQueue, ...]:
     """Return the department queues, each with the time since which it has had no consumer."""

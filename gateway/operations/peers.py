@@ -13,7 +13,7 @@ HOST_UP = "qiaotou_host_up"
 _TIMEOUT_S = 3.0
 
 
-def peer_samples(settings: GatewaySettings) -> list[Sample]:
+def probe_other_hosts(settings: GatewaySettings) -> list[Sample]:
     """Return for each other host whether its gateway answers, and reaches the database and the broker."""
     hosts = read_hosts(Path(settings.hosts_file)) if settings.hosts_file else []
     return [

@@ -20,10 +20,10 @@ from gateway.http.headers import command_id
 from gateway.http.responses import answer
 from gateway.operations.answers import Operations, ParkedView, ParkedViews
 from gateway.operations.graphs import Graphs, GraphsQuery, read_graphs
-from gateway.operations.scraping import targets_of
+from gateway.operations.scraping import parse_targets
 from gateway.operations.traces import CaseMessages, Tracer
 from gateway.operations.watch import STATE
-from gateway.operations.words import reason_of
+from gateway.operations.words import explain_reason
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of, query_of
 from gateway.settings import GatewaySettings
@@ -44,7 +44,7 @@ def operations() -> Response:
     The data is a few seconds old. It is unavailable while the database is down, because sessions cannot be
     checked.
     """
-    found = _cell_state(app_services().settings)
+    found = _fetch_cell_state(app_services().settings)
     names = {**(app_services().names.get() or {}), **found.names}
     codes = {each.code for each in found.departments} | found.names.keys()
     return answer(
@@ -124,19 +124,19 @@ def _list_parked(rpc: Rpc, request_context: Context, service: str) -> list[Parke
     except (RemoteRefusal, ServiceUnavailable, NoAnswer):
         return None
     return [
-        ParkedView(**msgspec.structs.asdict(each), service=service, title=reason_of(each.reason))
+        ParkedView(**msgspec.structs.asdict(each), service=service, title=explain_reason(each.reason))
         for each in found.items
     ]
 
 
-def _cell_state(settings: GatewaySettings) -> Operations:
+def _fetch_cell_state(settings: GatewaySettings) -> Operations:
     """Fetch the cell's state from the first gateway's master, falling back to this gateway's.
 
     The first gateway sends the alert e-mails, and the page should not depend on which gateway serves it.
     Raises: ServiceUnavailable just after startup.
     """
     host = "127.0.0.1" if settings.metrics_host == _EVERYWHERE else settings.metrics_host
-    known = {each.process: (each.host, each.port) for each in targets_of(settings.observed)}
+    known = {each.process: (each.host, each.port) for each in parse_targets(settings.observed)}
     own = (host, settings.metrics_port)
     if settings.process and known.get(_FIRST, own) != own:
         with suppress(ServiceUnavailable):

@@ -129,7 +129,7 @@ def _parse_rule(rule: Mapping[str, Any]) -> Rule:
     )
 
 
-def metrics_of(rules: Sequence[Rule]) -> frozenset[str]:
+def list_metrics(rules: Sequence[Rule]) -> frozenset[str]:
     """Return the names of the metrics that make rules fire."""
     conditions = [condition for rule in rules for condition in rule.conditions]
     limits = {each.selector.metric for each in conditions if isinstance(each, Limit)}

@@ -52,7 +52,7 @@ class Scrape(msgspec.Struct, frozen=True, kw_only=True):
     since: datetime | None = None
 
 
-def targets_of(text: str) -> tuple[Target, ...]:
+def parse_targets(text: str) -> tuple[Target, ...]:
     """Parse `intake=127.0.0.1:9101,rabbitmq=127.0.0.1:15692` into scrape targets."""
     found = (each.partition("=") for each in text.split(",") if each)
     addresses = ((process, *address.rpartition(":")[::2]) for process, _, address in found)
@@ -68,10 +68,10 @@ def scrape_all(targets: Sequence[Target], *, wanted: frozenset[str]) -> list[Scr
 def _scrape(target: Target, *, wanted: frozenset[str]) -> Scrape:
     is_broker = target.process == BROKER
     try:
-        text = _http_get(target, "/metrics")
-        told = _http_get(target, _QUEUES) if is_broker else _http_get(target, "/health")
+        text = _fetch(target, "/metrics")
+        told = _fetch(target, _QUEUES) if is_broker else _fetch(target, "/health")
         found = parse(f"{text}\n{told}" if is_broker else text, wanted=wanted)
-        about = _broker_fields(found) if is_broker else _health_fields(json.loads(told))
+        about = _parse_broker_metrics(found) if is_broker else _parse_health(json.loads(told))
     except (OSError, HTTPException, ValueError):
         return Scrape(process=target.process, up=False)
     samples = tuple(
@@ -80,13 +80,13 @@ def _scrape(target: Target, *, wanted: frozenset[str]) -> Scrape:
     return Scrape(process=target.process, up=True, samples=samples, **about)
 
 
-def _http_get(target: Target, path: str) -> str:
+def _fetch(target: Target, path: str) -> str:
     with closing(HTTPConnection(target.host, target.port, timeout=_TIMEOUT_S)) as connection:
         connection.request("GET", path)
         return connection.getresponse().read().decode()
 
 
-def _health_fields(health: Mapping[str, Any]) -> dict[str, Any]:
+def _parse_health(health: Mapping[str, Any]) -> dict[str, Any]:
     # A process from before an upgrade does not tell its version.
     """Return the fields of a `Scrape` from a process's health report."""
     started = health.get("started_at")
@@ -97,7 +97,7 @@ def _health_fields(health: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def _broker_fields(samples: Iterable[Sample]) -> dict[str, Any]:
+def _parse_broker_metrics(samples: Iterable[Sample]) -> dict[str, Any]:
     """Return the fields of a `Scrape` from the broker's metrics."""
     by_name = {each.name: each for each in samples}
     version, uptime = by_name.get(_BROKER_VERSION), by_name.get(_BROKER_UPTIME)

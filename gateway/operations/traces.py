@@ -20,13 +20,13 @@ from contracts.streams import STREAMS, is_subscribed
 from contracts.traces import ListReceived, ListSent, ReceivedMessage, Reception, SentMessage
 from contracts.vocabulary import Name
 from gateway.app_services import Rpc
-from gateway.operations.words import reason_of
+from gateway.operations.words import explain_reason
 from gateway.thread_pool import ThreadPool
 
 A = TypeVar("A")
 _TIMEOUT_S = 5.0
 _DEPARTMENT = name_department_queue("")
-_MOST_ALIKE = 20
+_MAX_ALIKE = 20
 
 
 class Progress(StrEnum):
@@ -88,7 +88,7 @@ class Tracer:
 
     def trace(self, number: str) -> CaseMessages:
         """Return the messages of the case with this number. Raises: NotFound, or any refusal from intake."""
-        page = self._rpc.query(ListCases(q=number, limit=_MOST_ALIKE), context=self._context)
+        page = self._rpc.query(ListCases(q=number, limit=_MAX_ALIKE), context=self._context)
         case = next((each for each in page.items if each.number == number), None)
         if case is None:
             raise NotFound
@@ -119,7 +119,7 @@ class Tracer:
         subjects: dict[tuple[str, str], set[str]] = defaultdict(set)
         for source, messages in sent.items():
             for message in messages:
-                for service in _receiving_services(message):
+                for service in _list_receiving_services(message):
                     subjects[service, source].add(message.subject)
         queries = [
             to(service, ListReceived)(source=source, subjects=tuple(sorted(about)))
@@ -142,7 +142,7 @@ class Tracer:
             return None
 
 
-def _receiving_services(message: SentMessage) -> Iterator[str]:
+def _list_receiving_services(message: SentMessage) -> Iterator[str]:
     if not message.destination.startswith(_DEPARTMENT):
         yield from (service for service in STREAMS if is_subscribed(service, message.type))
 
@@ -159,7 +159,7 @@ def _to_traced_message(
         sent_at=message.sent_at,
         department=message.destination.removeprefix(_DEPARTMENT) if is_for_department else None,
         received=tuple(
-            _to_handling(each, received.get((each, message.id))) for each in _receiving_services(message)
+            _to_handling(each, received.get((each, message.id))) for each in _list_receiving_services(message)
         ),
     )
 
@@ -172,5 +172,5 @@ def _to_handling(service: str, found: ReceivedMessage | None) -> Handling:
         state=Progress(found.state),
         at=found.at,
         tries=found.tries,
-        reason=None if found.reason is None else reason_of(found.reason),
+        reason=None if found.reason is None else explain_reason(found.reason),
     )

@@ -52,10 +52,10 @@ class Upkeep:
             self._asked_at = self._monotonic()
             # Where the address cannot be reached from here, nobody knows.
             with suppress(OSError, ValueError):
-                self.certificate_until = certificate_expiry(
+                self.certificate_until = fetch_certificate_expiry(
                     self._address.hostname or "", self._address.port or 443
                 )
-        found = _broker_expiry(self._broker_certificate, now)
+        found = _measure_broker_expiry(self._broker_certificate, now)
         if self.certificate_until is not None:
             found.append(Sample(CERTIFICATE, {}, (self.certificate_until - now).total_seconds()))
         if self._record is None:
@@ -71,8 +71,8 @@ class Upkeep:
         return found
 
 
-def _broker_expiry(file: str, now: datetime) -> list[Sample]:
-    """Return the time left to the broker's certificate, whose file exists only while it has one."""
+def _measure_broker_expiry(file: str, now: datetime) -> list[Sample]:
+    """Return a sample with the seconds until the broker's certificate expires, if it has one."""
     try:
         chain = x509.load_pem_x509_certificates(Path(file).read_bytes())
     except (OSError, ValueError):
@@ -80,7 +80,7 @@ def _broker_expiry(file: str, now: datetime) -> list[Sample]:
     return [Sample(BROKER_CERTIFICATE, {}, (chain[0].not_valid_after_utc - now).total_seconds())]
 
 
-def certificate_expiry(host: str, port: int) -> datetime:
+def fetch_certificate_expiry(host: str, port: int) -> datetime:
     """Return the expiry of a server's certificate, without verifying it. Raises: OSError, ValueError."""
     context = ssl.create_default_context()
     context.check_hostname = False

@@ -8,9 +8,9 @@ import msgspec
 import structlog
 from prometheus_client.registry import Collector
 
-from gateway.operations.mailing import Seen, mailer_of
-from gateway.operations.observer import observer_of
-from gateway.operations.peers import peer_samples
+from gateway.operations.mailing import Seen, create_mailer
+from gateway.operations.observer import create_observer
+from gateway.operations.peers import probe_other_hosts
 from gateway.settings import GatewaySettings
 
 log = structlog.get_logger()
@@ -25,8 +25,10 @@ class CellMonitor:
     """Polls the state of the cell in the background and caches the latest result."""
 
     def __init__(self, settings: GatewaySettings) -> None:
-        self._mailer = mailer_of(settings)
-        self._observer = observer_of(settings, lambda: self._mailer.samples() + peer_samples(settings))
+        self._mailer = create_mailer(settings)
+        self._observer = create_observer(
+            settings, lambda: self._mailer.samples() + probe_other_hosts(settings)
+        )
         self.metrics: Collector = self._observer.software
         self._seen: Seen | None = None
         self._answer = b""

@@ -72,7 +72,7 @@ PARTS: Mapping[str, Name] = {
 }
 
 
-def part_names(codes: Iterable[str]) -> Mapping[str, Name]:
+def list_part_names(codes: Iterable[str]) -> Mapping[str, Name]:
     """Return the names of the parts, with a number for further processes such as `intake-2`."""
     numbered = {}
     for code in codes:
@@ -94,7 +94,7 @@ REASONS: Mapping[str, Name] = {
 }
 
 
-def reason_of(reason: str) -> Name:
+def explain_reason(reason: str) -> Name:
     """Return a readable explanation of why a message was parked."""
     return next(name for begins, name in REASONS.items() if reason.startswith(begins))
 

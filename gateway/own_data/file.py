@@ -12,7 +12,7 @@ from contracts.vocabulary import Name
 from gateway.app_services import app_services
 from gateway.http.errors import wants_chinese
 from gateway.own_data.gathering import OwnData
-from gateway.site.pages import day, moment
+from gateway.site.pages import format_day, format_moment
 from gateway.site.words import Words
 
 HTML = "text/html"
@@ -41,9 +41,9 @@ def as_file(data: OwnData) -> Response:
         name=name,
         state=state,
         known=lambda code: words.of(_TEXTS[code]) if code in _TEXTS else code,
-        day=lambda at: day(words, at),
-        moment=lambda at: moment(words, at),
-        json=_embeddable_json(data),
+        day=lambda at: format_day(words, at),
+        moment=lambda at: format_moment(words, at),
+        json=_encode_embeddable_json(data),
     )
     response = Response(html, content_type=f"{HTML}; charset=utf-8")
     response.headers["Cache-Control"] = "private, no-store"
@@ -51,6 +51,6 @@ def as_file(data: OwnData) -> Response:
     return response
 
 
-def _embeddable_json(data: Any) -> str:
+def _encode_embeddable_json(data: Any) -> str:
     """Return the data as JSON, escaped so that it cannot close its HTML element."""
     return msgspec.json.format(msgspec.json.encode(data), indent=1).decode().replace("<", "\\u003c")

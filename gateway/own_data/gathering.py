@@ -26,7 +26,7 @@ from contracts.vocabulary import Role
 from gateway.app_services import TIMEOUT_S, app_services, context, principal, send_query, system_time
 
 T = TypeVar("T")
-_LARGEST_PAGE = 100
+_MAX_PAGE_SIZE = 100
 Ask = Callable[[Query[Any]], Any]
 
 
@@ -47,21 +47,21 @@ class OwnData(msgspec.Struct, frozen=True, kw_only=True):
     questions: tuple[AnsweredQuestion, ...] = ()
 
 
-def own_data() -> OwnData:
+def collect_own_data() -> OwnData:
     """Collect the caller's personal data. Raises: RemoteRefusal."""
     return _collect_own_data(send_query(GetOwnRecord()), send_query)
 
 
-def data_for_handout(person_id: UUID, reason: str) -> OwnData:
+def collect_data_for_handout(person_id: UUID, reason: str) -> OwnData:
     """Collect a person's data for a clerk, after registry has logged the access.
 
     The other services are queried on the person's behalf. Raises: RemoteRefusal.
     """
     record = send_query(HandOutRecord(person_id=person_id, reason=reason))
-    return _without_confidential(_collect_own_data(record, _query_on_behalf_of(person_id)))
+    return _omit_confidential(_collect_own_data(record, _query_on_behalf_of(person_id)))
 
 
-def _without_confidential(data: OwnData) -> OwnData:
+def _omit_confidential(data: OwnData) -> OwnData:
     """Omit the reports that whoever prints the file may not read, and their messages."""
     hidden = {
         each.case_id
@@ -78,10 +78,11 @@ def _without_confidential(data: OwnData) -> OwnData:
     )
 
 
-def open_cases_of(person_id: UUID, *, confidential: bool = False) -> int:
+def count_open_cases(person_id: UUID, *, confidential: bool = False) -> int:
     """Return the number of a person's reports that are still open. Raises: RemoteRefusal.
 
-    The `confidential` ones may count only in an answer to that person: it would give them away to staff.
+    Pass `confidential` only when that person gets the answer, since the number would reveal confidential
+    reports to staff.
     """
     ask_for = _query_on_behalf_of(person_id)
     pages = _fetch_all_pages(lambda cursor: ask_for(ListOwnReports(cursor=cursor)))
@@ -103,7 +104,7 @@ def _query_on_behalf_of(person_id: UUID) -> Ask:
 def _collect_own_data(record: PersonRecord, run_query: Ask) -> OwnData:
     pages = list(_fetch_all_pages(lambda cursor: run_query(ListOwnReports(cursor=cursor))))
     messages = _fetch_all_pages(
-        lambda cursor: run_query(ListMessages(cursor=cursor, limit=_LARGEST_PAGE, everything=True))
+        lambda cursor: run_query(ListMessages(cursor=cursor, limit=_MAX_PAGE_SIZE, everything=True))
     )
     homes = tuple(
         OwnHome(household=each.household, since=each.since, until=each.until) for each in record.homes

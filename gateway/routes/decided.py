@@ -26,9 +26,9 @@ _PAGES = {
 Listed = TypeVar("Listed", bound=CaseExcerpt | CaseSummary)
 
 
-def case(view: CaseView) -> CaseView:
+def add_decision(view: CaseView) -> CaseView:
     """Return a case with the words and the origin of its decision, if it has one."""
-    found = _work_of([view.case_id] if view.text.startswith(DECIDED_WORK) else [])
+    found = _fetch_decided_work([view.case_id] if view.text.startswith(DECIDED_WORK) else [])
     if not found.items:
         return view
     (work,) = found.items
@@ -38,10 +38,12 @@ def case(view: CaseView) -> CaseView:
     return replace(view, text=work.text, decision=decision)
 
 
-def excerpts(items: Iterable[Listed]) -> tuple[Listed, ...]:
+def add_decisions_to_excerpts(items: Iterable[Listed]) -> tuple[Listed, ...]:
     """Return the lines of a list, those of decided work with the beginning of its words."""
     items = tuple(items)
-    found = _work_of([each.case_id for each in items if (each.excerpt or "").startswith(DECIDED_WORK)])
+    found = _fetch_decided_work(
+        [each.case_id for each in items if (each.excerpt or "").startswith(DECIDED_WORK)]
+    )
     work = {each.case_id: each for each in found.items}
     return tuple(
         replace(each, excerpt=work[each.case_id].text[:EXCERPT_CHARACTERS]) if each.case_id in work else each
@@ -49,13 +51,15 @@ def excerpts(items: Iterable[Listed]) -> tuple[Listed, ...]:
     )
 
 
-def texts(of_cases: dict[UUID, str]) -> dict[UUID, str]:
+def add_decisions_to_texts(of_cases: dict[UUID, str]) -> dict[UUID, str]:
     """Return the whole texts of cases, those of decided work with its words."""
-    found = _work_of([case_id for case_id, text in of_cases.items() if text.startswith(DECIDED_WORK)])
+    found = _fetch_decided_work(
+        [case_id for case_id, text in of_cases.items() if text.startswith(DECIDED_WORK)]
+    )
     return of_cases | {each.case_id: each.text for each in found.items}
 
 
-def messages(page: MessagePage) -> MessagePage:
+def add_titles(page: MessagePage) -> MessagePage:
     """Return a page of messages in which those about a vote or another matter begin with its title."""
     votes = tuple({each.vote_id for each in page.items if each.vote_id is not None})
     matters = tuple({each.case_id for each in page.items if each.path is not None})
@@ -64,17 +68,17 @@ def messages(page: MessagePage) -> MessagePage:
         _ask(GetMatterTitles(ids=matters)) if matters else None,
     )
     titles = {key: title for each in found if each is not None for key, title in each.titles.items()}
-    return replace(page, items=tuple(_titled(each, titles) for each in page.items))
+    return replace(page, items=tuple(_prefix_title(each, titles) for each in page.items))
 
 
-def _titled(message: MessageView, titles: dict[UUID, str]) -> MessageView:
+def _prefix_title(message: MessageView, titles: dict[UUID, str]) -> MessageView:
     title = titles.get(message.vote_id or message.case_id)
     if title is None:
         return message
     return replace(message, text_zh=f"“{title}”：{message.text_zh}", text_en=f"“{title}”: {message.text_en}")
 
 
-def _work_of(case_ids: list[UUID]) -> WorkOfCases:
+def _fetch_decided_work(case_ids: list[UUID]) -> WorkOfCases:
     found = _ask(GetWorkOfCases(case_ids=tuple(case_ids))) if case_ids else None
     return found or WorkOfCases(items=())
 

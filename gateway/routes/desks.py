@@ -81,7 +81,7 @@ routes.query(
     DISPATCHER,
     name="triage",
     without=("q",),
-    finish=lists.triage,
+    finish=lists.enrich_triage,
     problems=_PROBLEMS,
 )
 
@@ -98,13 +98,13 @@ routes.query(
 )
 def search_triage(body: dict[str, Any]) -> Response:
     """Return the same reports as `GET /desks/triage`, also by words, which stand in no URL."""
-    return answer(lists.triage(send_query(ListTriage(**body))))
+    return answer(lists.enrich_triage(send_query(ListTriage(**body))))
 
 
 @routes.view("GET", "/desks/checks", GRID_WORKER, query=_OWN_PLACE, answer=CasePage, problems=_PROBLEMS)
 def checks(query: dict[str, Any]) -> Response:
     """Return the answered cases of your own grids that wait for your check, oldest first by default."""
-    own = _own_place("grid")
+    own = _get_own_place("grid")
     # Without a grid, the list has those of every grid that the caller looks after.
     return answer(
         _list_cases(
@@ -120,7 +120,9 @@ def visits(query: dict[str, Any]) -> Response:
     They are listed oldest first by default. Your own work and reports, and what the centre follows up, are
     left out.
     """
-    return answer(_list_cases(CaseState.CHECKED, community=_own_place("community"), follow_up=True, **query))
+    return answer(
+        _list_cases(CaseState.CHECKED, community=_get_own_place("community"), follow_up=True, **query)
+    )
 
 
 @routes.view(
@@ -158,14 +160,14 @@ def _fetch_counts(message: type[Query[DeskCounts]]) -> tuple[DeskCount, ...]:
 def _list_cases(state: str, **filters: Any) -> CasePage:
     # A cursor knows the order of its list.
     usual = {} if filters.get("cursor") else {"order": PageOrder.OLDEST}
-    return lists.cases(send_query(ListCases(state=state, **{**usual, **filters})))
+    return lists.enrich_cases(send_query(ListCases(state=state, **{**usual, **filters})))
 
 
 def _list_orders(waiting: Waiting) -> OrderPage:
-    return lists.orders(send_query(ListOrders(waiting=waiting, order=PageOrder.OLDEST)))
+    return lists.enrich_orders(send_query(ListOrders(waiting=waiting, order=PageOrder.OLDEST)))
 
 
-def _own_place(place: str) -> str:
+def _get_own_place(place: str) -> str:
     """Return the caller's own place. Raises: Forbidden if the account has none."""
     code = principal().scope.get(place)
     if code is None:

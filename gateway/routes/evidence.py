@@ -23,7 +23,7 @@ def from_own_uploads(media_ids: Sequence[UUID]) -> tuple[Evidence, ...]:
     return app_services().uploads.evidence(media_ids, owner=principal().subject)
 
 
-def of_case(case_id: UUID, media_id: UUID) -> Evidence | None:
+def find_in_case(case_id: UUID, media_id: UUID) -> Evidence | None:
     """Return the reference of a case's file, None if there is none that the caller may see."""
     try:
         return send_query(GetEvidence(case_id=case_id, media_id=media_id))
@@ -40,7 +40,7 @@ def list_for_case(case_id: UUID) -> EvidenceListing:
     return _with_results(listing, orders.items)
 
 
-def for_department(order: OrderView) -> EvidenceListing:
+def list_for_department(order: OrderView) -> EvidenceListing:
     """Return the evidence of an order's case and of the order's result, for its department."""
     try:
         listing = send_query(ListEvidence(case_id=order.case_id))

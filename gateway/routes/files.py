@@ -18,7 +18,7 @@ from gateway.media.links import LIFETIME
 from gateway.media.serving import CACHED_S, SHOWN_TYPES, Variant, send
 from gateway.routes import evidence
 from gateway.routes.common import CASE
-from gateway.routes.dispatch.department import ORDER, own_order
+from gateway.routes.dispatch.department import ORDER, fetch_own_order
 from gateway.routes.intake.cases import READERS
 from gateway.routing.routes import Routes
 
@@ -38,8 +38,8 @@ def order_evidence(order_id: UUID) -> Response:
 
     Once the case has gone to another department, only the result's evidence is returned.
     """
-    order = own_order(order_id)
-    listing = evidence.for_department(order)
+    order = fetch_own_order(order_id)
+    listing = evidence.list_for_department(order)
     return answer(EvidenceFiles(items=_to_evidence_files(listing.items), exactly=listing.exactly))
 
 

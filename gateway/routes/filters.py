@@ -56,5 +56,5 @@ def save_filter(body: dict[str, Any], name: str) -> Response:
 def forget_filter(name: str) -> Response:
     """Delete one of your saved filters if it exists."""
     if is_valid_name(name):
-        app_services().filters.drop(principal().subject, name)
+        app_services().filters.delete(principal().subject, name)
     return Response(status=204)

@@ -16,7 +16,7 @@ from gateway.auth.access import PUBLIC, RESIDENT
 from gateway.auth.sessions import STAFF
 from gateway.http.refusals import WrongLookupCode
 from gateway.http.responses import answer
-from gateway.own_data.gathering import open_cases_of
+from gateway.own_data.gathering import count_open_cases
 from gateway.routes.registry.sessions import set_cookie
 from gateway.routing.guests import take_turn
 from gateway.routing.routes import Routes
@@ -44,8 +44,8 @@ _BY = "lookup_code"
 def open_guest_session(body: dict[str, Any]) -> Response:
     """Open a session for somebody who leaves no phone number. It can only report and follow its reports."""
     take_turn()
-    code = lookup_codes.new_code()
-    return _open(_account_of(code), body["device"], GuestSessionOpened, lookup_code=code)
+    code = lookup_codes.generate_code()
+    return _open(_build_guest_account(code), body["device"], GuestSessionOpened, lookup_code=code)
 
 
 @routes.view(
@@ -64,7 +64,7 @@ def open_guest_session(body: dict[str, Any]) -> Response:
 def open_lookup_session(body: dict[str, Any]) -> Response:
     """Sign a guest in again by the lookup code under which they have reported."""
     take_turn()
-    account = _account_of(body["lookup_code"])
+    account = _build_guest_account(body["lookup_code"])
     guest = Principal(subject=account.account_id, roles=frozenset(account.roles), scope={GUEST: _BY})
     asking = replace(context(), principal=guest)
     if not app_services().rpc.query(ListCases(mine=True, limit=1), context=asking).items:
@@ -90,15 +90,15 @@ def delete_guest(body: dict[str, Any]) -> Response:
     guest = principal()
     # Anybody can open such sessions without limit, and nothing is stored of one that has not reported.
     if guest.scope.get(GUEST) != _BY or send_query(ListCases(mine=True, limit=1)).items:
-        send_query(DeleteGuest(**body, open_cases=open_cases_of(own_account(guest), confidential=True)))
+        send_query(DeleteGuest(**body, open_cases=count_open_cases(own_account(guest), confidential=True)))
         app_services().erasure_signal.send()
     app_services().sessions.close_account(guest.subject)
     return Response(status=204)
 
 
-def _account_of(code: str) -> Account:
+def _build_guest_account(code: str) -> Account:
     return Account(
-        account_id=str(lookup_codes.account_of(code)),
+        account_id=str(lookup_codes.derive_account_id(code)),
         display_name="访客",
         roles=(Role.RESIDENT,),
         community=None,

@@ -24,7 +24,7 @@ from contracts.intake.views.nearby import PublicMatters
 from contracts.vocabulary import WRONGDOING, Name
 from gateway.app_services import app_services, principal, send_query
 from gateway.auth.access import DISTRICT
-from gateway.media.preview import data_url
+from gateway.media.preview import encode_data_url
 from gateway.routes import decided
 
 # A list of orders is useful without excerpts.
@@ -34,41 +34,41 @@ EXCERPTS_MAX = 100
 Summary = TypeVar("Summary", bound=CaseSummary)
 
 
-def cases(page: CasePage) -> CasePage:
+def enrich_cases(page: CasePage) -> CasePage:
     """Return a page of cases with previews and with the names of its codes."""
     return msgspec.structs.replace(
         page,
-        items=_with_previews(decided.excerpts(page.items)),
-        names=_names_by_code(_codes_of_cases(page.items)),
+        items=_with_previews(decided.add_decisions_to_excerpts(page.items)),
+        names=_get_names_by_code(_list_codes_of_cases(page.items)),
     )
 
 
-def triage(page: TriagePage) -> TriagePage:
+def enrich_triage(page: TriagePage) -> TriagePage:
     """Return reports that wait to be classified, with previews and with the names of all codes."""
     suggested = (each for item in page.items for each in item.suggestions)
     codes = (
-        *_codes_of_cases(page.items),
+        *_list_codes_of_cases(page.items),
         *(code for each in suggested for code in (each.category, each.lead)),
     )
     items = _with_colleagues(_with_previews(page.items))
-    return msgspec.structs.replace(page, items=items, names=_names_by_code(codes))
+    return msgspec.structs.replace(page, items=items, names=_get_names_by_code(codes))
 
 
-def automatic(found: AutomaticCases) -> AutomaticCases:
+def enrich_automatic(found: AutomaticCases) -> AutomaticCases:
     """Return automatic dispatches with the names of their departments and categories."""
     codes = (code for each in found.items for code in (each.lead, each.category))
-    return msgspec.structs.replace(found, names=_names_by_code(codes))
+    return msgspec.structs.replace(found, names=_get_names_by_code(codes))
 
 
-def dangers(found: OpenDangers) -> OpenDangers:
+def enrich_dangers(found: OpenDangers) -> OpenDangers:
     """Return open dangers with the names of their places and departments."""
     codes = (code for each in found.items for code in (each.community, each.grid, each.lead, each.moves_to))
-    return msgspec.structs.replace(found, names=_names_by_code(codes))
+    return msgspec.structs.replace(found, names=_get_names_by_code(codes))
 
 
-def nearby(found: NearbyCases) -> NearbyCases:
+def enrich_nearby(found: NearbyCases) -> NearbyCases:
     """Return nearby cases with their previews."""
-    previews = _preview_urls(each.picture for each in found.items)
+    previews = _load_preview_urls(each.picture for each in found.items)
     items = (
         msgspec.structs.replace(each, preview=previews.get(each.picture)) if each.picture else each
         for each in found.items
@@ -76,31 +76,31 @@ def nearby(found: NearbyCases) -> NearbyCases:
     return NearbyCases(items=tuple(items))
 
 
-def public_matters(found: PublicMatters) -> PublicMatters:
+def enrich_public_matters(found: PublicMatters) -> PublicMatters:
     """Return public matters with the previews of released photos, and with the names of all codes."""
-    previews = _preview_urls(each.picture.media_id for each in found.items if each.picture)
+    previews = _load_preview_urls(each.picture.media_id for each in found.items if each.picture)
     items = tuple(
         msgspec.structs.replace(each, preview=previews.get(each.picture.media_id)) if each.picture else each
         for each in found.items
     )
     codes = (code for each in items for code in (each.community, each.grid, each.category, each.lead))
     return msgspec.structs.replace(
-        found, items=items, names=_names_by_code((found.community, found.grid, *codes))
+        found, items=items, names=_get_names_by_code((found.community, found.grid, *codes))
     )
 
 
-def orders(page: OrderPage) -> OrderPage:
+def enrich_orders(page: OrderPage) -> OrderPage:
     """Return a page of orders with excerpts of their cases and with the names of its codes."""
     items = _with_case_excerpts(page.items)
-    return msgspec.structs.replace(page, items=items, names=_names_by_code(_codes_of_orders(items)))
+    return msgspec.structs.replace(page, items=items, names=_get_names_by_code(_list_codes_of_orders(items)))
 
 
-def order(view: OrderView) -> OrderView:
+def enrich_order(view: OrderView) -> OrderView:
     """Return an order with the excerpt of its case."""
     return _with_case_excerpts([view])[0]
 
 
-def agenda(found: Agenda) -> Agenda:
+def enrich_agenda(found: Agenda) -> Agenda:
     """Return an agenda with excerpts of the cases that it shows first.
 
     A committee gets only the items whose cases intake lets it see.
@@ -129,7 +129,7 @@ def agenda(found: Agenda) -> Agenda:
 def _with_case_excerpts(views: Iterable[OrderView]) -> tuple[OrderView, ...]:
     views = tuple(views)
     excerpts = _fetch_excerpts({each.case_id for each in views if not each.sandbox})
-    previews = _preview_urls(each.picture for each in excerpts.values())
+    previews = _load_preview_urls(each.picture for each in excerpts.values())
     return tuple(_with_case_excerpt(each, excerpts.get(each.case_id), previews) for each in views)
 
 
@@ -149,15 +149,15 @@ def _fetch_excerpts(case_ids: set[UUID]) -> dict[UUID, CaseExcerpt]:
         found = send_query(ListExcerpts(case_ids=tuple(case_ids)), timeout_s=_EXCERPTS_TIMEOUT_S)
     except (RemoteRefusal, ServiceUnavailable, NoAnswer):
         return {}
-    return {each.case_id: each for each in decided.excerpts(found.items)}
+    return {each.case_id: each for each in decided.add_decisions_to_excerpts(found.items)}
 
 
-def _preview_urls(pictures: Iterable[UUID | None]) -> dict[UUID, str]:
+def _load_preview_urls(pictures: Iterable[UUID | None]) -> dict[UUID, str]:
     found = app_services().uploads.previews([each for each in pictures if each is not None])
-    return {media_id: data_url(preview) for media_id, preview in found.items()}
+    return {media_id: encode_data_url(preview) for media_id, preview in found.items()}
 
 
-def _names_by_code(codes: Iterable[str | None]) -> dict[str, Name]:
+def _get_names_by_code(codes: Iterable[str | None]) -> dict[str, Name]:
     known = app_services().names.get() or {}
     return {
         code: known[code] for code in sorted({code for code in codes if code is not None}) if code in known
@@ -166,25 +166,25 @@ def _names_by_code(codes: Iterable[str | None]) -> dict[str, Name]:
 
 def _with_colleagues(items: tuple[TriageItem, ...]) -> tuple[TriageItem, ...]:
     """Add to each report the name of the colleague who is working on it."""
-    found = app_services().holds.of([each.case_id for each in items])
+    found = app_services().holds.find([each.case_id for each in items])
     held = {case_id: each.name for case_id, each in found.items() if each.account_id != principal().subject}
     return tuple(msgspec.structs.replace(each, held_by=held.get(each.case_id)) for each in items)
 
 
 def _with_previews(items: Iterable[Summary]) -> tuple[Summary, ...]:
     items = tuple(items)
-    previews = _preview_urls(each.picture for each in items)
+    previews = _load_preview_urls(each.picture for each in items)
     return tuple(
         msgspec.structs.replace(each, preview=previews.get(each.picture)) if each.picture else each
         for each in items
     )
 
 
-def _codes_of_cases(items: Iterable[CaseSummary]) -> Iterable[str | None]:
+def _list_codes_of_cases(items: Iterable[CaseSummary]) -> Iterable[str | None]:
     return (code for each in items for code in (each.community, each.grid, each.category, each.lead))
 
 
-def _codes_of_orders(views: Iterable[OrderView]) -> Iterable[str | None]:
+def _list_codes_of_orders(views: Iterable[OrderView]) -> Iterable[str | None]:
     for each in views:
         yield from (each.community, each.grid, each.category, each.department, *each.co_handlers)
         yield None if each.ending is None else each.ending.suggested

@@ -7,7 +7,7 @@ from flask import Response, request
 from chassis.refusal import Forbidden
 from gateway.app_services import app_services, principal
 from gateway.auth.access import DISTRICT, SIGNED_IN
-from gateway.live.passing import handoff_body
+from gateway.live.passing import build_handoff_body
 from gateway.routing.routes import Routes
 from gateway.schemas.fields import QueryFlag, Strict
 
@@ -43,7 +43,7 @@ def changes(query: dict[str, Any]) -> Response:
     wants_overview = bool(query["overview"])
     if wants_overview and not DISTRICT.allows(principal().roles):
         raise Forbidden
-    passed = handoff_body(
+    passed = build_handoff_body(
         request.environ, principal(), address=app_services().settings.live_socket, overview=wants_overview
     )
     return Response(passed, mimetype="text/event-stream")

@@ -10,11 +10,11 @@ from contracts.registry.queries.reference import FindGrid
 from contracts.registry.views.reference import GridFound, PlaceView
 from contracts.vocabulary import Evidence, Point, Role
 from gateway.app_services import app_services, principal, send_query
-from gateway.emergencies import current_places, dangers_among
-from gateway.place_names import grid_of
+from gateway.emergencies import find_dangers, get_current_places
+from gateway.place_names import get_grid_code
 
 
-def place_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
+def locate_report(report: Mapping[str, Any]) -> dict[str, Any]:
     """Return the fields of a report's command that are looked up: its grid, and the chosen place.
 
     A grid worker reports in their own grid. Registry finds the grid for workers with several, and for other
@@ -28,13 +28,17 @@ def place_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in fields.items() if value}
 
 
-def checked_place_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
+def locate_and_check_report(report: Mapping[str, Any]) -> dict[str, Any]:
     """Return the looked-up fields, with `place_in_doubt` if that should prevent automatic dispatch."""
-    fields = place_of_report(report)
+    fields = locate_report(report)
     grid, chosen = report.get("grid") or fields.get("found_grid"), fields.get("found_place")
     # A phone guesses for itself; a program that passes on the city's tickets has nobody to ask.
-    if not grid and principal().has(Role.HOTLINE) and (report.get("danger") or dangers_among(_words(report))):
-        guess = current_places().provisional_grid(_words(report))
+    if (
+        not grid
+        and principal().has(Role.HOTLINE)
+        and (report.get("danger") or find_dangers(_get_place_texts(report)))
+    ):
+        guess = get_current_places().guess_grid(_get_place_texts(report))
         return {"found_grid": guess, "address": mark_as_guessed(report.get("address", ""))}
     if not grid or report.get("category") or report.get("danger"):
         return fields
@@ -45,28 +49,31 @@ def checked_place_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
 def _is_in_doubt(report: Mapping[str, Any], *, grid: str, building: str | None) -> bool:
     """Return whether the words of a report name another place, or cannot be checked."""
     names = app_services().place_names.get()
-    return names is None or names.contradict(_words(report), grid=grid, building=building)
+    return names is None or names.contradict(_get_place_texts(report), grid=grid, building=building)
 
 
-def place_of_correction(correction: Mapping[str, Any]) -> dict[str, Any]:
+def locate_correction(correction: Mapping[str, Any]) -> dict[str, Any]:
     """Return the building that a correction names as a field for its command."""
     code = correction.get("building")
     return {"found_place": send_query(FindGrid(building=code)).place} if code else {}
 
 
-def place_of_question(question: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the grids that a question names as a field for its command, in case it tells of a danger."""
-    named = places_named(question, near=question.get("grid") or None)
-    return {"named_grids": tuple(dict.fromkeys(map(grid_of, named)))} if named else {}
+def locate_question(question: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the grids that a question mentions, as a field for its command.
+
+    They are needed if the question turns out to describe a danger to life.
+    """
+    named = find_named_places(question, near=question.get("grid") or None)
+    return {"named_grids": tuple(dict.fromkeys(map(get_grid_code, named)))} if named else {}
 
 
-def places_named(report: Mapping[str, Any], near: str | None) -> list[PlaceView]:
+def find_named_places(report: Mapping[str, Any], near: str | None) -> list[PlaceView]:
     """Return the places that the address and the text of a report may mean."""
     names = app_services().place_names.get()
-    return [] if names is None else names.find(_words(report), near=near)
+    return [] if names is None else names.find(_get_place_texts(report), near=near)
 
 
-def _words(report: Mapping[str, Any]) -> tuple[str, str]:
+def _get_place_texts(report: Mapping[str, Any]) -> tuple[str, str]:
     return report.get("address", "")[:MAX_PLACE_LENGTH], report.get("text", "")[:MAX_TEXT_LENGTH]
 
 
@@ -83,13 +90,13 @@ def _find(report: Mapping[str, Any], *, is_grid_known: bool) -> GridFound:
         return GridFound(grid=None)
     points = [report["point"]] if report.get("point") else []
     files = (each for name in ("evidence", "before", "after") for each in report.get(name, ()))
-    return GridFound(grid=_likeliest_grid(report, (*points, *_positions(files))))
+    return GridFound(grid=_guess_grid(report, (*points, *_read_positions(files))))
 
 
-def _likeliest_grid(report: Mapping[str, Any], points: tuple[Point, ...]) -> str | None:
+def _guess_grid(report: Mapping[str, Any], points: tuple[Point, ...]) -> str | None:
     """Return the grid of a position away from home, or else of the words, or else of the home."""
     found = send_query(FindGrid(points=points)).grid
-    named = [grid_of(each) for each in places_named(report, near=found)]
+    named = [get_grid_code(each) for each in find_named_places(report, near=found)]
     if found is None:
         return named[0] if len(set(named)) == 1 else None
     if not named or found in named:
@@ -99,7 +106,7 @@ def _likeliest_grid(report: Mapping[str, Any], points: tuple[Point, ...]) -> str
     return named[0] if is_home else found
 
 
-def _positions(evidence: Iterable[Evidence]) -> Iterable[Point]:
+def _read_positions(evidence: Iterable[Evidence]) -> Iterable[Point]:
     """Yield the positions in the metadata of photos and videos."""
     uploads = app_services().uploads
     found = uploads.find([each.media_id for each in evidence])

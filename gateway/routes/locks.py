@@ -37,7 +37,7 @@ class DeskLock(msgspec.Struct, frozen=True, kw_only=True):
 @routes.view("GET", _PATH, SIGNED_IN, answer=DeskLock)
 def get_desk_lock() -> Response:
     """Return when your session locks. A locked session may ask too."""
-    return answer(_lock_of(caller().session))
+    return answer(_describe_lock(caller().session))
 
 
 @routes.view("PUT", _PATH, SIGNED_IN, answer=DeskLock)
@@ -49,13 +49,14 @@ def postpone_desk_lock() -> Response:
     """
     services, session = app_services(), caller().session
     if session.locks_at is not None or session.device is not None:
-        session = services.sessions.postpone_lock(session, services.desk_rules.idle_limit(session.roles))
-    return answer(_lock_of(session))
+        session = services.sessions.postpone_lock(session, services.desk_rules.get_idle_limit(session.roles))
+    return answer(_describe_lock(session))
 
 
-def _lock_of(session: Session) -> DeskLock:
+def _describe_lock(session: Session) -> DeskLock:
+    """Return when a session locks and, for a locked dispatcher, how many dangers are waiting."""
     left = None if session.locks_at is None else session.locks_at - datetime.now(UTC)
-    dangers = _open_dangers() if session.is_locked and Role.DISPATCHER in session.roles else ()
+    dangers = _fetch_open_dangers() if session.is_locked and Role.DISPATCHER in session.roles else ()
     only_possible = bool(dangers and not any(each.certain for each in dangers))
     return DeskLock(
         locks_in_s=None if left is None else max(0, ceil(left.total_seconds())),
@@ -65,7 +66,7 @@ def _lock_of(session: Session) -> DeskLock:
     )
 
 
-def _open_dangers() -> tuple[OpenDanger, ...] | None:
+def _fetch_open_dangers() -> tuple[OpenDanger, ...] | None:
     try:
         return send_query(ListDangers()).items
     except (RemoteRefusal, ServiceUnavailable, NoAnswer):

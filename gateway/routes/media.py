@@ -12,11 +12,11 @@ from gateway.answers import MediaStored
 from gateway.app_services import app_services, principal
 from gateway.auth.access import only
 from gateway.http.headers import command_id, derived_id
-from gateway.http.parsing import only_file
+from gateway.http.parsing import get_only_file
 from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES, send
 from gateway.media.upload import Upload
-from gateway.routing.guests import file_quota
+from gateway.routing.guests import reserve_file_quota
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import UploadForm
 
@@ -61,15 +61,15 @@ def upload(form: dict[str, Any]) -> Response:
     Photos are reduced to 1600 pixels on the longer side; long screenshots keep 800 on the shorter one. All
     but a PDF is served without metadata, and videos have a poster. `sha256` is that of the served file.
     """
-    file = only_file(request)
+    file = get_only_file(request)
     owner = principal().subject
     media_id = derived_id(command_id(owner), "media")
     with app_services().storage.receiving(file.stream) as received:
         kept = app_services().uploads.store(
-            received, media_id=media_id, owner=owner, declared=form["kind"], quota=file_quota
+            received, media_id=media_id, owner=owner, declared=form["kind"], quota=reserve_file_quota
         )
     metrics.UPLOADS.labels(kept.kind).inc()
-    return answer(upload_response(kept), status=201, location=f"/media/{kept.media_id}")
+    return answer(build_upload_response(kept), status=201, location=f"/media/{kept.media_id}")
 
 
 @routes.view("GET", "/media/<uuid:media_id>", UPLOADERS, binary=SHOWN_TYPES, problems=("not_found",))
@@ -81,7 +81,7 @@ def own_media(media_id: UUID) -> Response:
     return send(kept, app_services().storage)
 
 
-def upload_response(stored: Upload) -> MediaStored:
+def build_upload_response(stored: Upload) -> MediaStored:
     """Return the response body for a stored upload."""
     return MediaStored(
         media_id=stored.media_id,

@@ -16,7 +16,7 @@ from gateway.schemas.fields import Nothing
 
 routes = Routes("messages", "Your messages.")
 
-routes.query("/messages", ListMessages, SIGNED_IN, finish=decided.messages, problems=("malformed_cursor",))
+routes.query("/messages", ListMessages, SIGNED_IN, finish=decided.add_titles, problems=("malformed_cursor",))
 routes.query("/me/notifications", GetNotifications, SIGNED_IN)
 routes.query("/operations/texts", PreviewTexts, OPERATOR)
 routes.command(

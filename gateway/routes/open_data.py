@@ -19,7 +19,7 @@ from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
 
 _CSV = "text/csv"
-_MOST_ROWS = 2_000
+_MAX_ROWS = 2_000
 _PAGE = 100
 # Spreadsheets recognise UTF-8 by this byte order mark.
 _MARK = "\ufeff"
@@ -33,7 +33,7 @@ class _CsvOptions(msgspec.Struct):
     plain_codes: PlainCodes = False
 
 
-def csv_query(message: type[Query[Any]], *, without: Collection[str] = ()) -> type[ma.Schema]:
+def build_csv_query(message: type[Query[Any]], *, without: Collection[str] = ()) -> type[ma.Schema]:
     """Return the query string of a CSV file: the filters of its list, and `plain_codes`."""
     options = query_of(_CsvOptions)
     assert options is not None
@@ -41,7 +41,7 @@ def csv_query(message: type[Query[Any]], *, without: Collection[str] = ()) -> ty
     return filters.from_dict(dict(options().fields), name=message.__name__)
 
 
-def csv_route(
+def declare_csv_route(
     routes: Routes,
     path: str,
     message: type[Query[Any]],
@@ -59,17 +59,17 @@ def csv_route(
         plain_codes = query.pop("plain_codes")
         items: list[msgspec.Struct] = []
         cursor: str | None = ""
-        while cursor is not None and len(items) < _MOST_ROWS:
+        while cursor is not None and len(items) < _MAX_ROWS:
             page = send_query(message(cursor=cursor or None, limit=_PAGE, **query))
             items.extend(page.items)
             cursor = page.next_cursor
-        return _csv_response(
-            name, columns, [row(_to_row(each)) for each in items[:_MOST_ROWS]], plain_codes=plain_codes
+        return _build_csv_response(
+            name, columns, [row(_to_row(each)) for each in items[:_MAX_ROWS]], plain_codes=plain_codes
         )
 
     view.__name__ = f"{message.method}_file"
     view.__doc__ = f"{(message.__doc__ or '').partition('.')[0]}: the newest 2,000, as CSV."
-    routes.view("GET", path, PUBLIC, query=csv_query(message), binary=(_CSV,))(view)
+    routes.view("GET", path, PUBLIC, query=build_csv_query(message), binary=(_CSV,))(view)
 
 
 def _to_row(item: msgspec.Struct) -> Row:
@@ -77,7 +77,9 @@ def _to_row(item: msgspec.Struct) -> Row:
     return found
 
 
-def _csv_response(name: str, columns: Sequence[str], rows: Sequence[Row], *, plain_codes: bool) -> Response:
+def _build_csv_response(
+    name: str, columns: Sequence[str], rows: Sequence[Row], *, plain_codes: bool
+) -> Response:
     stream = io.StringIO()
     writer = csv.writer(stream, lineterminator="\r\n")
     writer.writerow(columns)

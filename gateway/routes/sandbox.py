@@ -11,7 +11,7 @@ _POINT = Point(longitude_deg=113.58, latitude_deg=37.87)
 _IN_PROGRESS = 3
 
 
-def example_case(order: OrderView) -> CaseView:
+def build_example_case(order: OrderView) -> CaseView:
     """Return an example case for an order, as its department would see it. It is not stored."""
     return CaseView(
         case_id=order.case_id,

@@ -12,11 +12,11 @@ from gateway.http import tus
 from gateway.http.headers import command_id, derived_id
 from gateway.http.refusals import PayloadTooLarge
 from gateway.http.responses import answer
-from gateway.media.inspection import LARGEST_BYTES
+from gateway.media.inspection import MAX_UPLOAD_BYTES
 from gateway.media.transfer import Transfer
 from gateway.media.upload import Upload
-from gateway.routes.media import FILE_PROBLEMS, UPLOADERS, upload_response
-from gateway.routing.guests import file_quota
+from gateway.routes.media import FILE_PROBLEMS, UPLOADERS, build_upload_response
+from gateway.routing.guests import reserve_file_quota
 from gateway.routing.routes import Routes
 
 routes = Routes("uploads", "Resumable uploads by tus 1.0.0.")
@@ -39,7 +39,7 @@ def describe_uploads() -> Response:
             tus.RESUMABLE: tus.VERSION,
             "Tus-Version": tus.VERSION,
             "Tus-Extension": tus.EXTENSIONS,
-            "Tus-Max-Size": str(LARGEST_BYTES),
+            "Tus-Max-Size": str(MAX_UPLOAD_BYTES),
             "Tus-Checksum-Algorithm": ",".join(tus.ALGORITHMS),
         }
     )
@@ -66,21 +66,21 @@ def begin_upload() -> Response:
     tus.check_version()
     owner = principal().subject
     command = command_id(owner)
-    sent, values = tus.metadata()
+    sent, values = tus.read_metadata()
     transfer = app_services().transfers.open(
         derived_id(command, "upload"),
         media_id=derived_id(command, "media"),
         owner=owner,
-        length_bytes=tus.integer_header(tus.LENGTH),
+        length_bytes=tus.read_integer_header(tus.LENGTH),
         metadata=sent,
         kind=values.get("kind", ""),
-        quota=file_quota,
+        quota=reserve_file_quota,
     )
     transfer = _append_initial_body(transfer)
     upload = app_services().transfers.finish(transfer)
     location = f"/uploads/{transfer.transfer_id}"
     return _add_state_headers(
-        answer(_upload_state(transfer, upload), status=201, location=location), transfer, upload
+        answer(_build_upload_state(transfer, upload), status=201, location=location), transfer, upload
     )
 
 
@@ -101,7 +101,7 @@ def upload_state(upload_id: UUID) -> Response:
         tus.check_version()
     transfer = app_services().transfers.find(upload_id, owner=principal().subject)
     upload = app_services().transfers.finish(transfer)
-    response = _add_state_headers(answer(_upload_state(transfer, upload)), transfer, upload)
+    response = _add_state_headers(answer(_build_upload_state(transfer, upload)), transfer, upload)
     response.headers[tus.LENGTH] = str(transfer.length_bytes)
     if transfer.metadata:
         response.headers[tus.METADATA] = transfer.metadata
@@ -126,7 +126,7 @@ def add_piece(upload_id: UUID) -> Response:
     tus.check_version()
     tus.require_content_type()
     transfer = app_services().transfers.find(upload_id, owner=principal().subject)
-    transfer = _append_body(transfer, at=tus.integer_header(tus.OFFSET))
+    transfer = _append_body(transfer, at=tus.read_integer_header(tus.OFFSET))
     return _add_state_headers(Response(status=204), transfer, app_services().transfers.finish(transfer))
 
 
@@ -141,7 +141,7 @@ def add_piece(upload_id: UUID) -> Response:
 def give_upload_up(upload_id: UUID) -> Response:
     """Delete an upload. If it was complete, its file stays."""
     tus.check_version()
-    app_services().transfers.drop(upload_id, owner=principal().subject)
+    app_services().transfers.delete(upload_id, owner=principal().subject)
     return Response(status=204)
 
 
@@ -158,17 +158,17 @@ def _append_body(transfer: Transfer, *, at: int) -> Transfer:
     length = request.content_length
     if length is not None and at == transfer.offset_bytes and at + length > transfer.length_bytes:
         raise PayloadTooLarge("longer than the declared length", limit_bytes=transfer.length_bytes)
-    with tus.pieces(app_services().storage.temporary_folder) as pieces:
+    with tus.read_pieces(app_services().storage.temporary_folder) as pieces:
         return app_services().transfers.append(transfer, pieces, at=at)
 
 
-def _upload_state(transfer: Transfer, upload: Upload | None) -> UploadState:
+def _build_upload_state(transfer: Transfer, upload: Upload | None) -> UploadState:
     return UploadState(
         upload_id=transfer.transfer_id,
         offset_bytes=transfer.offset_bytes,
         length_bytes=transfer.length_bytes,
         expires_at=transfer.expires_at,
-        media=None if upload is None else upload_response(upload),
+        media=None if upload is None else build_upload_response(upload),
     )
 
 

@@ -27,7 +27,7 @@ def authorize(access: Access, http_request: Request) -> None:
     token = _read_token(http_request)
     found = app_services().sessions.find(token)
     if found is None:
-        raise _unauthenticated(token, http_request)
+        raise _build_refusal(token, http_request)
     # Tabs of one browser share a cookie. Without this check, what one person has made offline could be sent
     # with the session of the next one.
     if not _matches_account_header(http_request, found.principal.subject):
@@ -35,7 +35,7 @@ def authorize(access: Access, http_request: Request) -> None:
     # The key of a program only reports by Open311.
     if found.session.kind == PROGRAM:
         raise Unauthenticated
-    desks.limit(found.session, http_request)
+    desks.restrict_desk(found.session, http_request)
     g.caller = found
     if not access.allows(found.principal.roles):
         raise Forbidden
@@ -46,14 +46,14 @@ def authorize(access: Access, http_request: Request) -> None:
     ):
         raise Unavailable
     if found.principal.window_reports is not None:
-        window.limit(http_request)
+        window.restrict_window_session(http_request)
     elif found.principal.unconfirmed_since is not None:
-        unconfirmed.limit(http_request)
+        unconfirmed.restrict_unconfirmed_phone(http_request)
     if found.principal.is_guest:
-        guests.limit(http_request)
+        guests.restrict_guest(http_request)
 
 
-def locked_session(http_request: Request) -> Session | None:
+def find_locked_session(http_request: Request) -> Session | None:
     """Return the session in the browser's cookie if it is locked."""
     found = app_services().sessions.find(http_request.cookies.get(COOKIE, ""))
     return found.session if found is not None and found.session.is_locked else None
@@ -63,7 +63,7 @@ def _matches_account_header(http_request: Request, account_id: str) -> bool:
     return http_request.headers.get(ACCOUNT, account_id) == account_id
 
 
-def _unauthenticated(token: str, http_request: Request) -> Unauthenticated:
+def _build_refusal(token: str, http_request: Request) -> Unauthenticated:
     """Return the refusal for a token without a session, with a reason if the client must delete data."""
     ended = app_services().sessions.ended(token)
     if ended is None or not _matches_account_header(http_request, ended.account_id):

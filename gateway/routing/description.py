@@ -79,7 +79,7 @@ _CHECKSUM: Document = {
 _PIECE: Document = {"content": {tus.PIECES: {"schema": {"type": "string", "format": "binary"}}}}
 
 
-def security_schemes() -> Document:
+def describe_security_schemes() -> Document:
     """Return the two ways to authenticate."""
     return {
         "bearer": {
@@ -96,10 +96,10 @@ def security_schemes() -> Document:
     }
 
 
-def shared_components(codes: Iterable[str]) -> Document:
+def describe_shared_components(codes: Iterable[str]) -> Document:
     """Return the components that operations refer to, except schemas."""
     return {
-        "securitySchemes": security_schemes(),
+        "securitySchemes": describe_security_schemes(),
         "parameters": {REQUEST_ID: _REQUEST_ID},
         "examples": {code: {"value": msgspec.to_builtins(document(code))} for code in sorted(codes)},
     }
@@ -110,15 +110,15 @@ def answer_schemas(answers: Iterable[Any]) -> Document:
     structs = {each for each in answers if _is_struct(each)} | {ProblemDocument}
     ordered = sorted(structs, key=lambda struct: struct.__name__)
     _, schemas = msgspec.json.schema_components(ordered, ref_template=_REF)
-    for struct in _nested_structs(ordered):
+    for struct in _list_nested_structs(ordered):
         _mark_times(struct, schemas[struct.__name__])
     for schema in schemas.values():
         schema["description"] = cleandoc(schema.get("description", ""))
-    _drop_boolean_items(schemas)
+    _remove_boolean_items(schemas)
     return schemas
 
 
-def _drop_boolean_items(node: object) -> None:
+def _remove_boolean_items(node: object) -> None:
     """Remove `"items": false` from tuples: `maxItems` says the same, and client generators refuse it."""
     if isinstance(node, dict):
         if node.get("items") is False:
@@ -126,7 +126,7 @@ def _drop_boolean_items(node: object) -> None:
         node = list(node.values())
     if isinstance(node, list):
         for each in node:
-            _drop_boolean_items(each)
+            _remove_boolean_items(each)
 
 
 def complete_operation(entry: Document, operation: Operation, *, schemas: Document) -> None:
@@ -137,15 +137,18 @@ def complete_operation(entry: Document, operation: Operation, *, schemas: Docume
         roles = ", ".join(f"`{role}`" for role in sorted(operation.access.roles))
         entry["description"] = f"{entry.get('description', '')}\n\nRoles: {roles}.".strip()
     parameters = entry.setdefault("parameters", [])
-    parameters.extend(_request_headers(operation))
+    parameters.extend(_describe_request_headers(operation))
     if operation.multipart:
         _add_file(entry, schemas)
     if operation.pieces:
         entry["requestBody"] = {**_PIECE, "required": operation.pieces == "required"}
-    entry["responses"] = {**_success_responses(operation), **_error_responses(_error_codes(entry, operation))}
+    entry["responses"] = {
+        **_describe_success_responses(operation),
+        **_describe_error_responses(_list_error_codes(entry, operation)),
+    }
 
 
-def _request_headers(operation: Operation) -> Iterable[Document]:
+def _describe_request_headers(operation: Operation) -> Iterable[Document]:
     for name in operation.required_headers:
         yield {"in": "header", "name": name, "required": True, **_HEADERS[name]}
     if operation.pieces:
@@ -193,13 +196,13 @@ def _add_file(entry: Document, schemas: Document) -> None:
     entry["requestBody"] = {"required": True, "content": {FORM: {"schema": whole}}}
 
 
-def _success_responses(operation: Operation) -> Document:
+def _describe_success_responses(operation: Operation) -> Document:
     response: Document = {"description": HTTPStatus(operation.status).phrase}
     if operation.binary:
         schema = {"type": "string", "format": "binary"}
         response["content"] = {mime: {"schema": schema} for mime in operation.binary}
     elif operation.answer is not None:
-        response["content"] = {JSON: {"schema": _schema_of(operation.answer)}}
+        response["content"] = {JSON: {"schema": _describe_answer(operation.answer)}}
     if operation.headers:
         response["headers"] = {name: _HEADERS[name] for name in operation.headers}
     answers = {str(operation.status): response}
@@ -210,13 +213,13 @@ def _success_responses(operation: Operation) -> Document:
     return answers
 
 
-def _schema_of(answer_type: Any) -> Document:
+def _describe_answer(answer_type: Any) -> Document:
     if _is_struct(answer_type):
         return {"$ref": _REF.format(name=answer_type.__name__)}
     return {"type": "object"}
 
 
-def _error_codes(entry: Document, operation: Operation) -> list[str]:
+def _list_error_codes(entry: Document, operation: Operation) -> list[str]:
     """Return every error code of a route: those that it declares, and those of all similar routes."""
     codes = [*_ALWAYS, *operation.problems]
     codes += _SIGNED_IN if operation.access.signed_in else ()
@@ -234,17 +237,19 @@ def _error_codes(entry: Document, operation: Operation) -> list[str]:
     return list(dict.fromkeys(codes))
 
 
-def _error_responses(codes: Iterable[str]) -> Document:
+def _describe_error_responses(codes: Iterable[str]) -> Document:
     by_status: dict[int, list[str]] = defaultdict(list)
     for code in codes:
         by_status[CODES[code].status].append(code)
-    return {str(status): _error_response(status, named) for status, named in sorted(by_status.items())}
+    return {
+        str(status): _describe_error_response(status, named) for status, named in sorted(by_status.items())
+    }
 
 
-def _error_response(status: int, codes: list[str]) -> Document:
+def _describe_error_response(status: int, codes: list[str]) -> Document:
     words = "; ".join(f"`{code}`: {CODES[code].title}" for code in codes)
     response: Document = {
-        "description": f"{_phrase(status)}. {words}.",
+        "description": f"{_get_status_phrase(status)}. {words}.",
         "content": {
             PROBLEM: {
                 "schema": {"$ref": _REF.format(name=ProblemDocument.__name__)},
@@ -257,7 +262,7 @@ def _error_response(status: int, codes: list[str]) -> Document:
     return response
 
 
-def _phrase(status: int) -> str:
+def _get_status_phrase(status: int) -> str:
     """Return the phrase of a status, the same with every version of Python. Status 460 of tus has none."""
     if status in _OLDER_PHRASES:
         return _OLDER_PHRASES[status]
@@ -271,7 +276,7 @@ def _is_struct(answer_type: Any) -> bool:
     return isinstance(answer_type, type) and issubclass(answer_type, msgspec.Struct)
 
 
-def _nested_structs(structs: Iterable[Any]) -> set[Any]:
+def _list_nested_structs(structs: Iterable[Any]) -> set[Any]:
     """Return the structs and all structs in their fields."""
     found: set[Any] = set()
     waiting = list(structs)

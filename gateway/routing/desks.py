@@ -27,7 +27,7 @@ ALLOWED_WHILE_LOCKED = frozenset(
 )
 
 
-def limit(session: Session, http_request: Request) -> None:
+def restrict_desk(session: Session, http_request: Request) -> None:
     """Check a request against the address ranges and the session's lock. Raises: Unauthenticated."""
     if session.kind != STAFF or http_request.endpoint == _SIGN_OUT:
         return
@@ -60,7 +60,10 @@ def _is_outside(roles: Iterable[str], http_request: Request) -> bool:
 
 
 def _has_unknown_proxy(http_request: Request) -> bool:
-    """Return whether the request's address is a proxy's, which would admit everybody if it is in a range."""
+    """Return whether the request came through a proxy that is not configured as trusted.
+
+    Its address must not be checked against the ranges: it would admit everybody who uses that proxy.
+    """
     forwarded = http_request.headers.get("X-Forwarded-For")
     return forwarded is not None and not 0 < app_services().settings.trusted_proxies <= len(
         forwarded.split(",")

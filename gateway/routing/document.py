@@ -8,7 +8,7 @@ from flask import Flask
 from flask_smorest import Api
 
 from contracts.errors import CODES
-from gateway.routing.description import answer_schemas, complete_operation, shared_components
+from gateway.routing.description import answer_schemas, complete_operation, describe_shared_components
 from gateway.routing.routes import Operation, Routes
 from gateway.routing.successors import mark_deprecated
 
@@ -76,13 +76,13 @@ def build(app: Flask) -> Document:
     mark_deprecated(spec["paths"])
     return {
         **spec,
-        "info": _info_object(),
+        "info": _build_info_object(),
         "servers": [{"url": "/", "description": "The cell that serves this document."}],
-        "components": {"schemas": schemas, **shared_components(CODES)},
+        "components": {"schemas": schemas, **describe_shared_components(CODES)},
     }
 
 
-def _info_object() -> Document:
+def _build_info_object() -> Document:
     """Return the `info` object of the OpenAPI document."""
     return {
         "title": "Qiaotou",

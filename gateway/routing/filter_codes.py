@@ -31,12 +31,12 @@ def check_codes(query: Mapping[str, Any]) -> None:
     A dissolved place still matches its old cases, so a code is only checked when the result is empty.
     """
     named = {name: query[name] for name in _LISTINGS if query.get(name) is not None}
-    wrong = [name for name, code in named.items() if not _exists(code, _LISTINGS[name])]
+    wrong = [name for name, code in named.items() if not _code_exists(code, _LISTINGS[name])]
     if wrong:
         raise invalid("", dict.fromkeys(wrong, "not_one_of_these"))
 
 
-def _exists(code: str, listing: Query[Iterable[_HasCode]]) -> bool:
+def _code_exists(code: str, listing: Query[Iterable[_HasCode]]) -> bool:
     """Return whether registry lists a code; True while registry is unavailable."""
     try:
         return any(each.code == code for each in send_query(listing, timeout_s=_TIMEOUT_S))

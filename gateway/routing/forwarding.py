@@ -9,7 +9,7 @@ from flask import Response
 from contracts.rpc import Command, Query
 from gateway.app_services import app_services, principal, send_command, send_query
 from gateway.http.headers import command_id, derived_id, expected_version
-from gateway.http.parsing import code_in_path
+from gateway.http.parsing import check_path_code
 from gateway.http.responses import answer
 from gateway.routing.filter_codes import check_codes
 from gateway.schemas.derived import fields_of, is_evidence
@@ -20,13 +20,13 @@ WorkOut = Callable[[Mapping[str, Any]], Mapping[str, Any]]
 Finish = Callable[[Any], msgspec.Struct]
 
 
-def generated_fields(message: type[Command[Any]], makes: str) -> frozenset[str]:
+def list_generated_fields(message: type[Command[Any]], makes: str) -> frozenset[str]:
     """Return the fields of a command that the gateway fills in."""
     by_name = {"command_id", "expected_version", f"{makes}_id"} & {*message.__struct_fields__}
     return frozenset({*by_name, *message.worked_out})
 
 
-def command_view(
+def make_command_view(
     message: type[Command[Any]],
     *,
     makes: str,
@@ -41,32 +41,32 @@ def command_view(
     creates nothing new. `location` is the new object's path, with fields of the receipt in braces. `check`
     validates the body first, and `work_out` computes further fields of the command from the others.
     """
-    given_here = generated_fields(message, makes)
+    generated = list_generated_fields(message, makes)
     files = [field.name for field in fields_of(message) if is_evidence(field)]
 
     def view(body: dict[str, Any], **path: Any) -> Response:
         if check is not None:
             check(body)
-        given = {**body, **_validate_path(path)}
-        if "command_id" in given_here:
-            given["command_id"] = command_id(principal().subject)
-        if "expected_version" in given_here:
-            given["expected_version"] = expected_version()
+        params = {**body, **_validate_path(path)}
+        if "command_id" in generated:
+            params["command_id"] = command_id(principal().subject)
+        if "expected_version" in generated:
+            params["expected_version"] = expected_version()
         if makes:
-            given[f"{makes}_id"] = derived_id(given["command_id"], makes)
+            params[f"{makes}_id"] = derived_id(params["command_id"], makes)
         for name in files:
-            given[name] = app_services().uploads.evidence(
+            params[name] = app_services().uploads.evidence(
                 body[name], owner=principal().subject, on_record=message.service not in {"intake", "dispatch"}
             )
         if work_out is not None:
-            given |= work_out(given)
-        receipt = cast("msgspec.Struct", send_command(message(**given)))
+            params |= work_out(params)
+        receipt = cast("msgspec.Struct", send_command(message(**params)))
         return answer(receipt, status=status, location=location.format_map(msgspec.structs.asdict(receipt)))
 
     return view
 
 
-def query_view(message: type[Query[Any]], finish: Finish | None = None) -> View:
+def make_query_view(message: type[Query[Any]], finish: Finish | None = None) -> View:
     """Return the view for a query; `finish` can add to the answer of the service."""
 
     def view(query: dict[str, Any] | None = None, **path: Any) -> Response:
@@ -81,4 +81,4 @@ def query_view(message: type[Query[Any]], finish: Finish | None = None) -> View:
 
 def _validate_path(path: dict[str, Any]) -> dict[str, Any]:
     """Return the variables of a path after checking its codes. Raises: NotFound."""
-    return {name: code_in_path(part) if isinstance(part, str) else part for name, part in path.items()}
+    return {name: check_path_code(part) if isinstance(part, str) else part for name, part in path.items()}

@@ -34,22 +34,22 @@ ALLOWED = window.ALLOWED | {
 _LIMITS = {"cases.support_case": SUPPORTS, "nearby.follow_case": SUPPORTS, "joining.leave_incident": REPORTS}
 
 
-def limit(http_request: Request) -> None:
-    """Check the request of a guest. Raises: Forbidden, GuestLimit."""
+def restrict_guest(http_request: Request) -> None:
+    """Check that a guest may use the route, and has not reached a limit. Raises: Forbidden, GuestLimit."""
     if http_request.endpoint not in ALLOWED:
         raise Forbidden("this is for people on the register; the community service centre can add you")
     if counted := _LIMITS.get(http_request.endpoint or ""):
         allowances, sender = app_services().allowances, (principal().subject, client_address())
         if allowances.is_exceeded(counted, *sender):
             raise GuestLimit
-        _if_accepted(lambda _: allowances.count(counted, *sender))
+        _run_if_accepted(lambda _: allowances.count(counted, *sender))
 
 
-def file_quota(size_bytes: int) -> AbstractContextManager[None]:
+def reserve_file_quota(size_bytes: int) -> AbstractContextManager[None]:
     """Count a new file against the caller's allowance, if the caller is a guest. Raises: GuestFileLimit."""
     if not principal().is_guest:
         return nullcontext()
-    return app_services().allowances.reserving_file(principal().subject, client_address(), size_bytes)
+    return app_services().allowances.reserve_file(principal().subject, client_address(), size_bytes)
 
 
 def take_turn() -> None:
@@ -64,7 +64,7 @@ def end_turn(_error: BaseException | None) -> None:
         turn.close()
 
 
-def allowance_of_report() -> dict[str, Any]:
+def check_report_allowance() -> dict[str, Any]:
     """Return the field that tells intake of a guest's report beyond the limit; only intake knows a danger.
 
     Raises: Unavailable.
@@ -87,7 +87,7 @@ def allowance_of_report() -> dict[str, Any]:
         else:
             allowances.count_alarm()
 
-    _if_accepted(count)
+    _run_if_accepted(count)
     if not is_exceeded:
         return {}
     return {
@@ -96,7 +96,7 @@ def allowance_of_report() -> dict[str, Any]:
     }
 
 
-def _if_accepted(count: Callable[[Response], None]) -> None:
+def _run_if_accepted(count: Callable[[Response], None]) -> None:
     @after_this_request
     def after(response: Response) -> Response:
         if response.status_code < HTTPStatus.BAD_REQUEST:

@@ -14,14 +14,14 @@ from gateway.auth.access import Access
 from gateway.http.headers import REQUEST_ID, SYSTEM_TIME, request_id
 from gateway.http.refusals import PayloadTooLarge
 from gateway.http.responses import PREFIX
-from gateway.media.inspection import LARGEST_BYTES
+from gateway.media.inspection import MAX_UPLOAD_BYTES
 from gateway.routing.authentication import authorize
 from gateway.routing.guests import end_turn
 from gateway.server.paced_socket import SHORT_BODY_BYTES, SILENCE_S
 from gateway.settings import MIB
 
 JSON_MAX_BYTES = MIB
-UPLOAD_MAX_BYTES = LARGEST_BYTES + 64 * 1024
+UPLOAD_MAX_BYTES = MAX_UPLOAD_BYTES + 64 * 1024
 IMPORT_MAX_BYTES = 5 * MIB + 64 * 1024
 LONG_IMPORT_MAX_BYTES = 20 * MIB + 64 * 1024
 HISTORY_MAX_BYTES = 50 * MIB + 64 * 1024
@@ -37,8 +37,8 @@ _LIMITS = {
     "tickets.import_city_tickets": IMPORT_MAX_BYTES,
     "tickets.city_ticket_results": IMPORT_MAX_BYTES,
     "tickets.import_history": HISTORY_MAX_BYTES,
-    "uploads.begin_upload": LARGEST_BYTES,
-    "uploads.add_piece": LARGEST_BYTES,
+    "uploads.begin_upload": MAX_UPLOAD_BYTES,
+    "uploads.add_piece": MAX_UPLOAD_BYTES,
 }
 _HEALTH = f"{PREFIX}/healthz"
 # Long enough for photos to finish, but not for slow videos.
@@ -136,7 +136,7 @@ def _after_request(response: Response) -> Response:
     seconds = time.perf_counter() - g.started
     rule = request.url_rule
     route = metrics.UNMATCHED if rule is None else rule.rule
-    method = metrics.method_label(request.method)
+    method = metrics.get_method_label(request.method)
     response.headers[REQUEST_ID] = g.request_id
     if (now := services.clock.now()) is not None:
         response.headers[SYSTEM_TIME] = now.isoformat(timespec="milliseconds").replace("+00:00", "Z")

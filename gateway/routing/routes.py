@@ -18,7 +18,14 @@ from contracts.rpc import Command, Query
 from gateway.auth.access import Access
 from gateway.http.parsing import Parser
 from gateway.http.responses import PREFIX, has_version
-from gateway.routing.forwarding import Check, Finish, WorkOut, command_view, generated_fields, query_view
+from gateway.routing.forwarding import (
+    Check,
+    Finish,
+    WorkOut,
+    list_generated_fields,
+    make_command_view,
+    make_query_view,
+)
 from gateway.schemas.derived import body_of, query_of
 
 View = TypeVar("View", bound=Callable[..., Response])
@@ -74,11 +81,11 @@ class Routes:
     ) -> None:
         """Declare a route for a query. The query's fields that are not in the path become query parameters.
 
-        `finish` can add to the service's answer; see `query_view`.
+        `finish` can add to the service's answer; see `make_query_view`.
         """
         schema = query_of(message, without={*_PARAMETER.findall(path), *without})
         view = self.view("GET", path, access, answer=message.answer_type(), query=schema, problems=problems)
-        view(_name_view(query_view(message, finish), name or message.method, message))
+        view(_name_view(make_query_view(message, finish), name or message.method, message))
 
     def command(
         self,
@@ -97,23 +104,23 @@ class Routes:
     ) -> None:
         """Declare a route for a command. The body has the fields that the gateway does not fill in.
 
-        See `command_view` for the meaning of `makes`, `check`, `work_out` and `location`.
+        See `make_command_view` for the meaning of `makes`, `check`, `work_out` and `location`.
         """
-        given = {*_PARAMETER.findall(path), *generated_fields(message, makes)}
+        filled_in = {*_PARAMETER.findall(path), *list_generated_fields(message, makes)}
         view = self.view(
             "POST",
             path,
             access,
             answer=message.answer_type(),
-            body=body_of(message, without=given),
+            body=body_of(message, without=filled_in),
             status=status,
             problems=problems,
-            keyed="command_id" in given,
-            versioned="expected_version" in given,
+            keyed="command_id" in filled_in,
+            versioned="expected_version" in filled_in,
             headers=("Location",) if location else (),
             example=example,
         )
-        passed_on = command_view(
+        passed_on = make_command_view(
             message, makes=makes, status=status, location=location, check=check, work_out=work_out
         )
         view(_name_view(passed_on, name or message.method, message))

@@ -6,8 +6,8 @@ from chassis.refusal import Forbidden
 from gateway.routing.window import require_visible_case
 
 
-def limit(http_request: Request) -> None:
-    """Check the request of an unconfirmed number. Raises: Forbidden; NotFound for a case kept from it."""
+def restrict_unconfirmed_phone(http_request: Request) -> None:
+    """Hide earlier confidential cases until the caller's phone is confirmed. Raises: Forbidden, NotFound."""
     # An upload does not know its report. The files of a visible case are read through that case.
     if http_request.endpoint == "media.own_media":
         raise Forbidden("your number is not confirmed yet; ask the guidance centre to confirm it")

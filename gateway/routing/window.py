@@ -62,7 +62,7 @@ ALLOWED = frozenset(
 )
 
 
-def limit(http_request: Request) -> None:
+def restrict_window_session(http_request: Request) -> None:
     """Check the request of a window code's session. Raises: Forbidden; NotFound for a case kept from it."""
     if http_request.endpoint not in ALLOWED:
         raise Forbidden(

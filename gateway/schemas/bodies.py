@@ -18,7 +18,7 @@ from gateway.schemas.fields import Day, Flag, OneOf, QueryFlag, Strict, Text
 from gateway.schemas.tables import SheetForm
 
 
-def _length_validator(least: int, most: int) -> validate.Length:
+def _make_length_validator(least: int, most: int) -> validate.Length:
     return validate.Length(min=least, max=most, error="length")
 
 
@@ -28,7 +28,7 @@ class _OnDevice(Strict):
     device = Text(
         load_default=None,
         allow_none=True,
-        validate=_length_validator(1, 80),
+        validate=_make_length_validator(1, 80),
         metadata={"description": "A name for this device. Its session lasts 30 days from the last use."},
     )
 
@@ -46,23 +46,26 @@ class _AtDesk(_OnDevice):
 class SignInSearch(Strict):
     """A part `q` of a login, a name or an address; whether to list only failures; the last day to list."""
 
-    q = Text(load_only=True, validate=_length_validator(0, 128))
+    q = Text(load_only=True, validate=_make_length_validator(0, 128))
     failed = Flag()
     last_day = Day()
     limit = fields.Integer(strict=True, validate=validate.Range(min=1, max=100, error="out_of_range"))
-    cursor = Text(validate=_length_validator(1, 200))
+    cursor = Text(validate=_make_length_validator(1, 200))
 
 
 class OwnCredentials(Strict):
     """A login, its password and, if the account has a second factor, a second-factor code."""
 
-    login = Text(required=True, validate=_length_validator(1, 128))
+    login = Text(required=True, validate=_make_length_validator(1, 128))
     password = Text(
-        required=True, load_only=True, validate=_length_validator(1, 1024), metadata={"format": "password"}
+        required=True,
+        load_only=True,
+        validate=_make_length_validator(1, 1024),
+        metadata={"format": "password"},
     )
     code = Text(
         load_only=True,
-        validate=_length_validator(1, 64),
+        validate=_make_length_validator(1, 64),
         metadata={"description": "Of the authenticator app, or a recovery code."},
     )
 
@@ -74,13 +77,13 @@ class Credentials(_AtDesk, OwnCredentials):
 class ProviderAnswer(_AtDesk):
     """The parameters from the identity provider's redirect, and a second-factor code if one is needed."""
 
-    authorization_code = Text(required=True, load_only=True, validate=_length_validator(1, 4096))
-    state = Text(required=True, load_only=True, validate=_length_validator(1, 256))
+    authorization_code = Text(required=True, load_only=True, validate=_make_length_validator(1, 4096))
+    state = Text(required=True, load_only=True, validate=_make_length_validator(1, 256))
     code = Text(
         load_default=None,
         allow_none=True,
         load_only=True,
-        validate=_length_validator(1, 64),
+        validate=_make_length_validator(1, 64),
         metadata={"description": "Of the authenticator app, or a recovery code."},
     )
 
@@ -88,21 +91,24 @@ class ProviderAnswer(_AtDesk):
 class SecondFactorCode(OwnCredentials):
     """A login and its password, and a code of the new authenticator app."""
 
-    code = Text(required=True, load_only=True, validate=_length_validator(1, 64))
+    code = Text(required=True, load_only=True, validate=_make_length_validator(1, 64))
 
 
-def _password_field() -> Text:
+def _make_password_field() -> Text:
     return Text(
-        required=True, load_only=True, validate=_length_validator(12, 128), metadata={"format": "password"}
+        required=True,
+        load_only=True,
+        validate=_make_length_validator(12, 128),
+        metadata={"format": "password"},
     )
 
 
-def _email_field(
+def _make_email_field(
     description: str = "Where the link is sent, if there is a mail server.", *, required: bool = False
 ) -> Text:
     return Text(
         required=required,
-        validate=validate.And(_length_validator(1, MAX_ADDRESS_LENGTH), _validate_email_address),
+        validate=validate.And(_make_length_validator(1, MAX_ADDRESS_LENGTH), _validate_email_address),
         metadata={"format": "email", "description": description},
     )
 
@@ -115,42 +121,45 @@ def _validate_email_address(text: str) -> None:
 class NewAccount(body_of(InviteAccount, without=("command_id", "account_id"))):  # type: ignore[misc]
     """A new account, whose owner will be invited to set a password."""
 
-    email = _email_field()
+    email = _make_email_field()
 
 
 class InvitationAddress(Strict):
     """The address for an invitation, and whether to reset a lost second factor too."""
 
-    email = _email_field()
+    email = _make_email_field()
     remove_second_factor = Flag()
 
 
 class EmailAddress(Strict):
     """The address for an account's messages."""
 
-    email = _email_field("Where messages are sent, if there is a mail server.", required=True)
+    email = _make_email_field("Where messages are sent, if there is a mail server.", required=True)
 
 
 class InvitationToken(Strict):
     """The token of an invitation."""
 
-    token = Text(required=True, load_only=True, validate=_length_validator(1, 128))
+    token = Text(required=True, load_only=True, validate=_make_length_validator(1, 128))
 
 
 class NewPassword(Strict):
     """The token of an invitation, and a password of 12 to 128 characters."""
 
-    token = Text(required=True, load_only=True, validate=_length_validator(1, 128))
-    password = _password_field()
+    token = Text(required=True, load_only=True, validate=_make_length_validator(1, 128))
+    password = _make_password_field()
 
 
 class PasswordChange(Strict):
     """The current password, and a new one of 12 to 128 characters."""
 
     current = Text(
-        required=True, load_only=True, validate=_length_validator(1, 1024), metadata={"format": "password"}
+        required=True,
+        load_only=True,
+        validate=_make_length_validator(1, 1024),
+        metadata={"format": "password"},
     )
-    new = _password_field()
+    new = _make_password_field()
 
 
 class CodeRequest(Strict):
@@ -158,7 +167,7 @@ class CodeRequest(Strict):
 
     phone = Text(
         required=True,
-        validate=_length_validator(1, 32),
+        validate=_make_length_validator(1, 32),
         metadata={"description": "With or without +86, spaces and hyphens."},
     )
 
@@ -166,13 +175,13 @@ class CodeRequest(Strict):
 class PhoneNumber(CodeRequest):
     """The phone of a resident who calls, and the name where several people share it."""
 
-    name = Text(load_default=None, allow_none=True, load_only=True, validate=_length_validator(1, 64))
+    name = Text(load_default=None, allow_none=True, load_only=True, validate=_make_length_validator(1, 64))
 
 
 class CallSearch(Strict):
     """A case's number or its last digits, words of its text or address, or the phone of whoever called."""
 
-    q = Text(required=True, load_only=True, validate=_length_validator(2, 40))
+    q = Text(required=True, load_only=True, validate=_make_length_validator(2, 40))
     related = Flag(
         load_default=False, metadata={"description": "List related cases after the exact matches."}
     )
@@ -181,24 +190,24 @@ class CallSearch(Strict):
 class PersonSearch(Strict):
     """The search term for a person: a name, a phone or an identity number."""
 
-    name = Text(load_only=True, validate=_length_validator(2, 64))
-    phone = Text(load_only=True, validate=_length_validator(1, 32))
-    id_number = Text(load_only=True, validate=_length_validator(1, 32))
-    address = Text(load_only=True, validate=_length_validator(1, 64))
+    name = Text(load_only=True, validate=_make_length_validator(2, 64))
+    phone = Text(load_only=True, validate=_make_length_validator(1, 32))
+    id_number = Text(load_only=True, validate=_make_length_validator(1, 32))
+    address = Text(load_only=True, validate=_make_length_validator(1, 64))
 
 
 class PlaceSearch(Strict):
     """The words of a report, and the grid `near` in whose estates a number alone is looked for."""
 
-    text = Text(required=True, load_only=True, validate=_length_validator(0, MAX_TEXT_LENGTH))
-    address = Text(load_only=True, validate=_length_validator(0, MAX_PLACE_LENGTH))
-    near = Text(load_only=True, allow_none=True, validate=_length_validator(1, 64))
+    text = Text(required=True, load_only=True, validate=_make_length_validator(0, MAX_TEXT_LENGTH))
+    address = Text(load_only=True, validate=_make_length_validator(0, MAX_PLACE_LENGTH))
+    near = Text(load_only=True, allow_none=True, validate=_make_length_validator(1, 64))
 
 
 class HomeSearch(Strict):
     """A part of an address, such as `1号楼101`."""
 
-    address = Text(required=True, load_only=True, validate=_length_validator(1, 64))
+    address = Text(required=True, load_only=True, validate=_make_length_validator(1, 64))
 
 
 class OneTimeCode(Strict):
@@ -223,7 +232,7 @@ class CodeSignIn(OneTimeCode, _OnDevice):
         load_default=None,
         allow_none=True,
         load_only=True,
-        validate=_length_validator(4, 4),
+        validate=_make_length_validator(4, 4),
         metadata={"description": "The last four characters of the identity number; needed to vote."},
     )
     as_guest = Flag(
@@ -234,13 +243,13 @@ class CodeSignIn(OneTimeCode, _OnDevice):
 class WindowCodeSignIn(_OnDevice):
     """A window code: twelve digits."""
 
-    code = Text(required=True, load_only=True, validate=_length_validator(1, 32))
+    code = Text(required=True, load_only=True, validate=_make_length_validator(1, 32))
 
 
 class WechatSignIn(_OnDevice):
     """What WeChat's web authorization calls `code`."""
 
-    authorization_code = Text(required=True, load_only=True, validate=_length_validator(1, 512))
+    authorization_code = Text(required=True, load_only=True, validate=_make_length_validator(1, 512))
 
 
 class NewGuest(_OnDevice):
@@ -250,7 +259,7 @@ class NewGuest(_OnDevice):
 class LookupCodeSignIn(_OnDevice):
     """A lookup code; case, spaces and hyphens do not matter."""
 
-    lookup_code = Text(required=True, load_only=True, validate=_length_validator(1, 64))
+    lookup_code = Text(required=True, load_only=True, validate=_make_length_validator(1, 64))
 
 
 class UploadForm(Strict):
@@ -290,11 +299,11 @@ class LongImportForm(ImportForm, SheetForm):
 
     skip_faulty = QueryFlag(load_default=False)
     grid = Text(
-        validate=_length_validator(1, 80),
+        validate=_make_length_validator(1, 80),
         metadata={"description": "The grid of the addresses that name none."},
     )
     estates = Text(
-        validate=_length_validator(1, 20_000),
+        validate=_make_length_validator(1, 20_000),
         metadata={"description": "A JSON object with the right name for each misspelt estate."},
     )
     language = OneOf(Language, load_default=Language.ZH)
@@ -328,7 +337,7 @@ class StaffForm(_ListOfPeople, SheetForm):
         validate=_ROW_NUMBERS,
         metadata={"description": "Rows with the warning `same_name` that are another person, as `3,17`."},
     )
-    ending = Text(validate=_length_validator(1, 100_000))
+    ending = Text(validate=_make_length_validator(1, 100_000))
 
 
 class YearForm(Strict):
@@ -342,7 +351,7 @@ class HandOut(Strict):
 
     reason = Text(
         required=True,
-        validate=_length_validator(1, 400),
+        validate=_make_length_validator(1, 400),
         metadata={"description": "5 to 200 characters; it stays on record.", **length(5, 200)},
     )
 
@@ -354,7 +363,7 @@ class Reveal(HandOut):
         OneOf(Revealable),
         required=True,
         data_key="fields",
-        validate=_length_validator(1, len(Revealable)),
+        validate=_make_length_validator(1, len(Revealable)),
         post_load=tuple,
     )
 
@@ -386,7 +395,7 @@ class _Agenda(_Counted):
     agenda = fields.List(
         fields.Nested(body_of(Point, without=("point_id",), name="AgendaPoint")),
         required=True,
-        validate=_length_validator(1, 20),
+        validate=_make_length_validator(1, 20),
     )
 
 

@@ -18,7 +18,7 @@ from contracts.intake.commands.cases import (
 from gateway.schemas.derived import body_of
 from gateway.schemas.fields import OneOf, Strict
 
-MOST_ITEMS = 100
+MAX_ITEMS = 100
 
 
 class BulkStep(StrEnum):
@@ -41,7 +41,7 @@ COMMANDS: Mapping[BulkStep, type[CaseCommand]] = {
 _ITEMS = {step: body_of(command, without=("command_id",)) for step, command in COMMANDS.items()}
 
 
-def _item_schema_for_docs() -> type[ma.Schema]:
+def _describe_item() -> type[ma.Schema]:
     """Return the documented schema of an item, with the fields of all steps."""
     described: dict[str, Any] = {}
     for step, schema in _ITEMS.items():
@@ -70,9 +70,9 @@ class Bulk(Strict):
 
     step = OneOf(BulkStep, required=True)
     items = _RawItems(
-        fields.Nested(_item_schema_for_docs()),
+        fields.Nested(_describe_item()),
         required=True,
-        validate=validate.Length(min=1, max=MOST_ITEMS, error="length"),
+        validate=validate.Length(min=1, max=MAX_ITEMS, error="length"),
     )
 
     @ma.post_load

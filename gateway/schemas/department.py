@@ -28,21 +28,21 @@ class _HandedIn(Strict):
     def check(self, read: dict[str, Any]) -> None:
         """Check that there is either the content or its id and hash. Raises: ValidationError."""
         named = [name for name in self.NAMES if name in read]
-        given = [name for name in self.CONTENT if name in read]
-        if named and given:
+        sent = [name for name in self.CONTENT if name in read]
+        if named and sent:
             raise ma.ValidationError("not_both", field_name=named[0])
-        wanted = self.NAMES if named else self.CONTENT if given or self.needed else ()
+        wanted = self.NAMES if named else self.CONTENT if sent or self.needed else ()
         missing = [name for name in wanted if name not in read]
         if missing:
             raise ma.ValidationError({name: ["required"] for name in missing})
 
 
-def _text_field() -> Text:
+def _make_text_field() -> Text:
     description = f"1 to {MAX_TEXT_LENGTH:,} characters. {_OR_NAME}"
     return Text(metadata={"description": description, **length(1, MAX_TEXT_LENGTH)})
 
 
-def _sha256_field() -> Text:
+def _make_sha256_field() -> Text:
     return Text(validate=validate.Regexp("^[0-9a-f]{64}$", error="not_a_sha256"))
 
 
@@ -50,9 +50,9 @@ class _Statement(_HandedIn):
     NAMES = ("statement_id", "statement_sha256")
     CONTENT = ("text",)
 
-    text = _text_field()
+    text = _make_text_field()
     statement_id = fields.UUID()
-    statement_sha256 = _sha256_field()
+    statement_sha256 = _make_sha256_field()
 
 
 class _ReturnStatement(_Statement):
@@ -67,11 +67,11 @@ class _Result(_HandedIn):
     NAMES = _RESULT
     CONTENT = ("text", "contact")
 
-    text = _text_field()
+    text = _make_text_field()
     contact = nested_struct(ContactRecord)
     evidence = evidence()
     result_id = fields.UUID()
-    result_sha256 = _sha256_field()
+    result_sha256 = _make_sha256_field()
 
 
 Completion = body_of(

@@ -60,7 +60,7 @@ def body_of(
     `base` is a schema with further fields. `name` is the name of the schema in the document, by default that
     of the message. If not `nullable`, a field that can be None can only be left out, not sent as null.
     """
-    described = _schema_fields(message, without, in_query=False, nullable=nullable)
+    described = _make_schema_fields(message, without, in_query=False, nullable=nullable)
     if not described and base is Strict:
         return Nothing
     return base.from_dict(described, name=name or message.__name__)
@@ -70,7 +70,7 @@ def query_of(
     message: type[msgspec.Struct], *, without: Collection[str] = (), nullable: bool = False
 ) -> type[ma.Schema] | None:
     """Return the schema of a query string with the fields of a message except `without`, None if empty."""
-    described = _schema_fields(message, without, in_query=True, nullable=nullable)
+    described = _make_schema_fields(message, without, in_query=True, nullable=nullable)
     return Strict.from_dict(described, name=message.__name__) if described else None
 
 
@@ -90,7 +90,7 @@ def _is_evidence_tuple(type_: inspect.VarTupleType) -> bool:
     return isinstance(type_.item_type, inspect.StructType) and type_.item_type.cls is Evidence
 
 
-def _schema_fields(
+def _make_schema_fields(
     message: type[msgspec.Struct], without: Collection[str], **options: Any
 ) -> dict[str, fields.Field[Any]]:
     return {
@@ -110,10 +110,10 @@ def _to_schema_field(field: inspect.Field, *, in_query: bool, nullable: bool) ->
         options["load_default"] = tuple
     elif field.default is not NODEFAULT and (nullable or field.default is not None):
         options["load_default"] = field.default
-    return _field_for_type(field.type, in_query=in_query, nullable=nullable, **options)
+    return _make_field_for_type(field.type, in_query=in_query, nullable=nullable, **options)
 
 
-def _field_for_type(
+def _make_field_for_type(
     type_: inspect.Type,
     *,
     in_query: bool = False,
@@ -128,26 +128,26 @@ def _field_for_type(
         case inspect.Metadata(type=inspect.DateType(), extra={"any_century": True}):
             return fields.Date(**options)
         case inspect.Metadata(type=inner, extra_json_schema=more):
-            return _field_for_type(
+            return _make_field_for_type(
                 inner, in_query=in_query, nullable=nullable, keywords={**keywords, **(more or {})}, **options
             )
         case inspect.UnionType(types=(inner, inspect.NoneType())):
-            return _field_for_type(
+            return _make_field_for_type(
                 inner, in_query=in_query, keywords=keywords, allow_none=nullable, **options
             )
-    kind, more = _field_class(type_, keywords, in_query=in_query)
+    kind, more = _choose_field_class(type_, keywords, in_query=in_query)
     metadata = {name: value for name, value in keywords.items() if name == "description" or name[:2] == "x-"}
     return kind(metadata=metadata, **more, **options)
 
 
-def _field_class(
+def _choose_field_class(
     type_: inspect.Type, keywords: Mapping[str, Any], *, in_query: bool
 ) -> tuple[Callable[..., fields.Field[Any]], dict[str, Any]]:
     """Return the class of the field for a type, and its options."""
     match type_:
         case inspect.StrType():
             return Text, {
-                "validate": _length_validator(
+                "validate": _make_length_validator(
                     keywords.get("minLength"), keywords.get("maxLength"), error="length"
                 )
             }
@@ -162,11 +162,11 @@ def _field_class(
             return OneOf, {"values": values}
         case inspect.VarTupleType(item_type=item):
             least = keywords.get("minItems")
-            number = _length_validator(
+            number = _make_length_validator(
                 least, keywords.get("maxItems"), error="too_many" if least is None else "length"
             )
             return fields.List, {
-                "cls_or_instance": _field_for_type(item),
+                "cls_or_instance": _make_field_for_type(item),
                 "validate": number,
                 "post_load": tuple,
             }
@@ -179,13 +179,15 @@ def nested_struct(
     cls: type[msgspec.Struct], schema: type[ma.Schema] | None = None, **options: Any
 ) -> fields.Nested:
     """Return a field for an object that is converted to a struct of the contracts."""
-    return fields.Nested(schema or _schema_for_struct(cls), post_load=lambda sent: cls(**sent), **options)
+    return fields.Nested(
+        schema or _make_schema_for_struct(cls), post_load=lambda sent: cls(**sent), **options
+    )
 
 
 @cache
-def _schema_for_struct(cls: type[msgspec.Struct]) -> type[ma.Schema]:
+def _make_schema_for_struct(cls: type[msgspec.Struct]) -> type[ma.Schema]:
     return Position if cls is Point else body_of(cls, name=_SCHEMA_NAMES.get(cls.__name__, ""))
 
 
-def _length_validator(least: int | None, most: int | None, *, error: str) -> validate.Length | None:
+def _make_length_validator(least: int | None, most: int | None, *, error: str) -> validate.Length | None:
     return None if least is None and most is None else validate.Length(min=least, max=most, error=error)

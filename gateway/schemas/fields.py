@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 import marshmallow as ma
 from marshmallow import fields, validate
 
-MOST_EVIDENCE = 20
+MAX_EVIDENCE_FILES = 20
 _YEARS = (2000, 2100)
 _UNSAFE = "unsafe_character"
 _NO_CHOICE = "not_one_of_these"
@@ -154,7 +154,7 @@ def evidence(**options: Any) -> fields.List[Any]:
     return fields.List(
         fields.UUID(),
         load_default=tuple,
-        validate=validate.Length(max=MOST_EVIDENCE, error="too_many"),
+        validate=validate.Length(max=MAX_EVIDENCE_FILES, error="too_many"),
         metadata={"description": "Ids of your own uploads."},
         **options,
     )

@@ -17,7 +17,7 @@ from gateway.schemas.orders import WORKED_OUT, OrdersOfStreet
 
 # A cursor only belongs to one list that was read, and a search can contain the name of a person.
 _NOT_SAVED = ("cursor", "q")
-_LONGEST_JSON = 8_000
+_MAX_JSON_LENGTH = 8_000
 
 
 class Listed(StrEnum):
@@ -37,7 +37,7 @@ class _Column(msgspec.Struct, forbid_unknown_fields=True):
     heading: str = ""
 
 
-def _json_text(kind: Any) -> fields.String:
+def _make_json_field(kind: Any) -> fields.String:
     """Return a field for a text that holds a value of this type as JSON."""
 
     def check(text: str) -> None:
@@ -46,13 +46,15 @@ def _json_text(kind: Any) -> fields.String:
         except (msgspec.DecodeError, UnicodeError, RecursionError) as error:
             raise ma.ValidationError("malformed") from error
 
-    return fields.String(required=True, validate=[validate.Length(max=_LONGEST_JSON, error="length"), check])
+    return fields.String(
+        required=True, validate=[validate.Length(max=_MAX_JSON_LENGTH, error="length"), check]
+    )
 
 
 _SCHEMAS: Mapping[Listed, Any] = {
     Listed.CASES: query_of(ListCases),
     Listed.RESIDENTS: Strict.from_dict(
-        {"filter": _json_text(PeopleFilter), "columns": _json_text(list[_Column])}
+        {"filter": _make_json_field(PeopleFilter), "columns": _make_json_field(list[_Column])}
     ),
     Listed.TABLE: query_of(ListTableIds),
     Listed.ORDERS: query_of(OrdersOfStreet, without=WORKED_OUT),

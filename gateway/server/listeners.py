@@ -5,7 +5,7 @@ import socket
 _LOOPBACK = "127.0.0.1"
 
 
-def shared_listeners(address: str, *, backlog: int) -> tuple[list[str], str]:
+def open_shared_listeners(address: str, *, backlog: int) -> tuple[list[str], str]:
     """Listen at a shared `host:port`, and at a port that leads to this gateway's own workers.
 
     Returns both for gunicorn's `bind`, and the address of the second.

@@ -9,12 +9,12 @@ from flask import Response, request
 
 # The worker answers a postponed request after this time.
 POSTPONED_S = 1.0
-_MOST_ON_THREADS = 4
-_threads = BoundedSemaphore(_MOST_ON_THREADS)
+_MAX_WAITING_THREADS = 4
+_threads = BoundedSemaphore(_MAX_WAITING_THREADS)
 
 
 @contextmanager
-def waiting_thread(*, wanted: bool) -> Iterator[bool]:
+def reserve_waiting_thread(*, wanted: bool) -> Iterator[bool]:
     """Try to reserve a long-polling slot for the block, and yield whether that succeeded.
 
     A request with a slot may keep its thread while it waits. No slot is reserved unless `wanted` is true.
@@ -33,12 +33,12 @@ def can_postpone() -> bool:
     return client is not None and not getattr(client, "was_postponed", False)
 
 
-def postponed() -> Response:
+def postpone_request() -> Response:
     """Return a response that sends nothing: the worker calls the application again later."""
-    return Response(_postponing_body(request.environ["gunicorn.socket"]))
+    return Response(_build_postponing_body(request.environ["gunicorn.socket"]))
 
 
-def _postponing_body(client: object) -> Iterator[bytes]:
+def _build_postponing_body(client: object) -> Iterator[bytes]:
     """Return a response body that marks the request as postponed instead of sending data."""
     client.is_postponed = True  # type: ignore[attr-defined]
     # gunicorn treats this as a closed connection: it sends nothing.

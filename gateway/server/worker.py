@@ -29,7 +29,7 @@ from gunicorn.workers.base import Worker as BaseWorker
 
 from contracts.errors import CODES
 from gateway.http.errors import CONTENT_TYPE, document, log_exception
-from gateway.media.inspection import LARGEST_BYTES
+from gateway.media.inspection import MAX_UPLOAD_BYTES
 from gateway.server.connection import Connection
 from gateway.server.paced_socket import has_arrived
 from gateway.server.postponing import POSTPONED_S
@@ -46,7 +46,7 @@ _MAX_BUFFERED_BYTES = 64 * 1024
 # A client reads the answer only after it has sent its body, so the rest of the body is received and
 # discarded.
 LINGER_S = 10.0
-_MAX_DRAINED_BYTES = LARGEST_BYTES
+_MAX_DRAINED_BYTES = MAX_UPLOAD_BYTES
 # The time limit for every client that the worker waits for while it stops.
 _STOPPING_S = 2.0
 # How often time limits are checked at least, and how often the worker polls for closed connections.
@@ -106,7 +106,7 @@ class Worker(BaseWorker):  # type: ignore[misc]
         log.warning("http.unreadable", error=type(exc).__name__, code=code)
         # The client may have closed the connection.
         with contextlib.suppress(OSError):
-            util.write_nonblock(client, raw_problem(code))
+            util.write_nonblock(client, encode_raw_problem(code))
 
     def _accept(self, wait_s: float) -> None:
         """Accept pending connections, waiting at most `wait_s` or until a signal arrives."""
@@ -283,7 +283,7 @@ class Worker(BaseWorker):  # type: ignore[misc]
         self._connections.discard(connection)
 
 
-def raw_problem(code: str) -> bytes:
+def encode_raw_problem(code: str) -> bytes:
     """Return an HTTP response with a problem document, for errors before the application is called."""
     body = msgspec.json.encode(document(code))
     status = CODES[code].status

@@ -9,6 +9,6 @@ from gateway.site.words import Words
 
 
 @page("/services", "services.html")
-def services(_words: Words) -> dict[str, Any]:
+def show_services(_words: Words) -> dict[str, Any]:
     """Show each service with its conditions, papers and time limit."""
     return {"services": [each for each in send_query(GetCatalogue()).items if each.offered]}

@@ -28,7 +28,7 @@ from contracts.rpc import Query
 from gateway.app_services import send_query
 from gateway.concerned import with_concerned
 from gateway.site import elections, results
-from gateway.site.notices import end_of_display, if_ahead
+from gateway.site.notices import end_of_display, keep_if_ahead
 from gateway.site.pages import page
 from gateway.site.words import Words
 
@@ -42,14 +42,14 @@ _LISTS: Mapping[str, Callable[..., Query[Any]]] = {
 
 
 @page("/decisions", "decisions.html")
-def decisions(_words: Words) -> dict[str, Any]:
+def show_decisions(_words: Words) -> dict[str, Any]:
     """Show the newest topics, hearings, assemblies, votes and elections."""
     lists = {kind: send_query(query(limit=_NEWEST)) for kind, query in _LISTS.items()}
     return {"lists": lists, "elections": send_query(ListElections()).items[:_NEWEST]}
 
 
 @page("/<any(topics, hearings, assemblies, votes):kind>", "list.html", asks=("community", "cursor"))
-def listed(
+def show_list(
     _words: Words, kind: str, community: str | None = None, cursor: str | None = None
 ) -> dict[str, Any]:
     """Show one page of topics, hearings, assemblies or votes, newest first."""
@@ -58,19 +58,19 @@ def listed(
 
 
 @page("/topics/<uuid:topic_id>", "topic.html")
-def topic(_words: Words, topic_id: UUID) -> dict[str, Any]:
+def show_topic(_words: Words, topic_id: UUID) -> dict[str, Any]:
     """Show a topic."""
     return {"found": send_query(GetTopic(topic_id=topic_id))}
 
 
 @page("/conferences", "conferences.html")
-def conferences(_words: Words) -> dict[str, Any]:
+def show_conferences(_words: Words) -> dict[str, Any]:
     """Show the results of the latest joint conferences."""
     return {"found": send_query(ListMeetingResults())}
 
 
 @page("/courtyards", "courtyards.html", asks=("community",))
-def courtyards(_words: Words, community: str | None = None) -> dict[str, Any]:
+def show_courtyards(_words: Words, community: str | None = None) -> dict[str, Any]:
     """Show the newest consultations and small hearings."""
     consultations = send_query(ListConsultations(community=community, limit=100))
     hearings = send_query(ListSmallHearings(community=community, limit=100))
@@ -78,69 +78,75 @@ def courtyards(_words: Words, community: str | None = None) -> dict[str, Any]:
 
 
 @page("/consultations/<uuid:consultation_id>", "courtyard.html")
-def consultation(words: Words, consultation_id: UUID) -> dict[str, Any]:
+def show_consultation(words: Words, consultation_id: UUID) -> dict[str, Any]:
     """Show a consultation with its result so far."""
-    return _courtyard(words, "consultation", send_query(GetConsultation(consultation_id=consultation_id)))
+    return _describe_courtyard(
+        words, "consultation", send_query(GetConsultation(consultation_id=consultation_id))
+    )
 
 
 @page("/small-hearings/<uuid:small_hearing_id>", "courtyard.html")
-def small_hearing(words: Words, small_hearing_id: UUID) -> dict[str, Any]:
+def show_small_hearing(words: Words, small_hearing_id: UUID) -> dict[str, Any]:
     """Show a small hearing with its record."""
-    return _courtyard(words, "small_hearing", send_query(GetSmallHearing(small_hearing_id=small_hearing_id)))
+    return _describe_courtyard(
+        words, "small_hearing", send_query(GetSmallHearing(small_hearing_id=small_hearing_id))
+    )
 
 
-def _courtyard(words: Words, kind: str, found: ConsultationView | SmallHearingView) -> dict[str, Any]:
-    return {"kind": kind, "found": found, "concerned": _names_of(words, found.places)}
+def _describe_courtyard(
+    words: Words, kind: str, found: ConsultationView | SmallHearingView
+) -> dict[str, Any]:
+    return {"kind": kind, "found": found, "concerned": _join_names(words, found.places)}
 
 
-def _names_of(words: Words, places: tuple[ConcernedPlace, ...]) -> str:
+def _join_names(words: Words, places: tuple[ConcernedPlace, ...]) -> str:
     return " / ".join(each.name_zh if words.is_chinese else each.name_en for each in places)
 
 
 @page("/hearings/<uuid:hearing_id>", "hearing.html")
-def hearing(_words: Words, hearing_id: UUID) -> dict[str, Any]:
+def show_hearing(_words: Words, hearing_id: UUID) -> dict[str, Any]:
     """Show a hearing with the answers to its opinions."""
     return {"found": send_query(GetHearing(hearing_id=hearing_id))}
 
 
 @page("/assemblies/<uuid:assembly_id>", "assembly.html")
-def assembly(words: Words, assembly_id: UUID) -> dict[str, Any]:
+def show_assembly(words: Words, assembly_id: UUID) -> dict[str, Any]:
     """Show an assembly with its counts."""
     found = send_query(GetAssembly(assembly_id=assembly_id))
-    doubts = {each.point_id: _subject_warning(words, each.doubted_subjects) for each in found.agenda}
+    doubts = {each.point_id: _build_subject_warning(words, each.doubted_subjects) for each in found.agenda}
     shares = {
-        each.point_id: results.percent(each.yes or 0, found.present or 0, needed=Fraction(1, 2))
+        each.point_id: results.format_percent(each.yes or 0, found.present or 0, needed=Fraction(1, 2))
         for each in found.agenda
     }
-    until = if_ahead(found.certifiable_from) if found.state is AssemblyState.PUBLISHED else None
+    until = keep_if_ahead(found.certifiable_from) if found.state is AssemblyState.PUBLISHED else None
     return {"found": found, "doubts": doubts, "shares": shares, "objections_until": until}
 
 
 @page("/votes/<uuid:vote_id>", "vote.html")
-def vote(words: Words, vote_id: UUID) -> dict[str, Any]:
+def show_vote(words: Words, vote_id: UUID) -> dict[str, Any]:
     """Show a vote with its result and the work that followed."""
     found = with_concerned(send_query(GetVote(vote_id=vote_id)))
-    boxes = elections.boxes_of(found)
+    boxes = elections.fetch_boxes(found)
     return {
         "found": found,
-        "doubt": _subject_warning(words, found.doubted_subjects),
-        "elected": results.verdict_of_election(words, found),
-        "sentences": results.sentences(words, found),
-        "objections_until": if_ahead(end_of_display(found)),
-        "sequel": results.sequel(words, found),
-        "turnout_needed": results.turnout_needed(words, found),
-        "lines": results.lines(words, found),
-        "replaced": results.replaced(words, found),
-        "concerned": _names_of(words, found.concerned),
-        "posts": elections.posts(words, found),
+        "doubt": _build_subject_warning(words, found.doubted_subjects),
+        "elected": results.describe_winners(words, found),
+        "sentences": results.describe_shares(words, found),
+        "objections_until": keep_if_ahead(end_of_display(found)),
+        "sequel": results.describe_next_step(words, found),
+        "turnout_needed": results.describe_turnout_needed(words, found),
+        "lines": results.list_options(words, found),
+        "replaced": results.list_earlier_counts(words, found),
+        "concerned": _join_names(words, found.concerned),
+        "posts": elections.list_posts(words, found),
         "boxes": boxes,
         "box_names": {each.number: each.name for each in boxes.items} if boxes else {},
-        "box_places": elections.places_of(words, boxes),
-        "subtotals": elections.subtotals(words, found, boxes),
+        "box_places": elections.name_box_places(words, boxes),
+        "subtotals": elections.build_subtotals(words, found, boxes),
     }
 
 
-def _subject_warning(words: Words, codes: tuple[str, ...]) -> str | None:
+def _build_subject_warning(words: Words, codes: tuple[str, ...]) -> str | None:
     """Return a warning if a vote's question may concern listed subjects, else None."""
     if not codes:
         return None

@@ -41,20 +41,20 @@ class SubtotalTable(NamedTuple):
 
 
 @page("/elections", "elections.html", asks=("community",))
-def elections(_words: Words, community: str | None = None) -> dict[str, Any]:
+def show_elections(_words: Words, community: str | None = None) -> dict[str, Any]:
     """Show the latest elections of residents' committees."""
     return {"found": send_query(ListElections(community=community))}
 
 
 @page("/elections/<uuid:election_id>", "election.html")
-def election(_words: Words, election_id: UUID) -> dict[str, Any]:
+def show_election(_words: Words, election_id: UUID) -> dict[str, Any]:
     """Show an election with its election committee, its rounds and its winners."""
     return {"found": send_query(GetElection(election_id=election_id))}
 
 
-def posts(words: Words, vote: VoteView) -> list[PostSection]:
+def list_posts(words: Words, vote: VoteView) -> list[PostSection]:
     """Return the posts of a vote, highest first."""
-    lines = results.lines(words, vote)
+    lines = results.list_options(words, vote)
     vacant = {each.post: each.elected.vacant for each in vote.post_results if each.elected.valid}
     return [
         PostSection(
@@ -67,12 +67,12 @@ def posts(words: Words, vote: VoteView) -> list[PostSection]:
     ]
 
 
-def boxes_of(vote: VoteView) -> Boxes | None:
+def fetch_boxes(vote: VoteView) -> Boxes | None:
     """Return the ballot boxes of a vote, or None if it has announced none."""
     return None if vote.polls_open_at is None else send_query(ListBoxes(vote_id=vote.vote_id))
 
 
-def places_of(words: Words, boxes: Boxes | None) -> dict[int, str]:
+def name_box_places(words: Words, boxes: Boxes | None) -> dict[int, str]:
     """Return the names of the places whose electors vote at each box, by the box's number."""
     found = {}
     for box in () if boxes is None else boxes.items:
@@ -81,20 +81,20 @@ def places_of(words: Words, boxes: Boxes | None) -> dict[int, str]:
     return found
 
 
-def subtotals(words: Words, vote: VoteView, boxes: Boxes | None) -> SubtotalTable | None:
+def build_subtotals(words: Words, vote: VoteView, boxes: Boxes | None) -> SubtotalTable | None:
     """Return the published subtotals, or None before the result."""
     if boxes is None or not boxes.subtotals:
         return None
     parts = boxes.subtotals
     figures = [Row(words(f"box_{name}"), [getattr(each, name) for each in parts]) for name in _FIGURES]
     options = [
-        Row(results.with_post(words, line), [each.votes.get(line.code, 0) for each in parts])
-        for line in results.lines(words, vote)
+        Row(results.format_candidate(words, line), [each.votes.get(line.code, 0) for each in parts])
+        for line in results.list_options(words, vote)
     ]
-    return SubtotalTable([_name_of(words, each, boxes) for each in parts], [*figures, *options])
+    return SubtotalTable([_name_subtotal(words, each, boxes) for each in parts], [*figures, *options])
 
 
-def _name_of(words: Words, subtotal: Subtotal, boxes: Boxes) -> str:
+def _name_subtotal(words: Words, subtotal: Subtotal, boxes: Boxes) -> str:
     names = [each.name for each in boxes.items if each.number in subtotal.boxes]
     if subtotal.online or not names:
         names.append(words("online_ballots"))

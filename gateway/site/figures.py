@@ -14,14 +14,14 @@ _SCOPES = ("community", "department", "category")
 _RATES = ("completion", "on_time", "satisfaction")
 _MONTHS = 6
 # Like the ranking of communities.
-_LEAST = 10
+_MIN_CASES = 10
 _TIMEOUT_S = 5.0
 
 
 @page("/figures", "figures.html", asks=("month", "scope", "cut_on"))
-def figures(_words: Words, month: str = "", scope: str = "", cut_on: str = "") -> dict[str, Any]:
+def show_figures(_words: Words, month: str = "", scope: str = "", cut_on: str = "") -> dict[str, Any]:
     """Show every figure of the district, and three rates of each month and of each group."""
-    (first, until), cut = month_period(month), _parse_date(cut_on)
+    (first, until), cut = parse_month_period(month), _parse_date(cut_on)
     district = send_query(GetFigures(since=first, until=until))
     chosen = scope if scope in _SCOPES else _SCOPES[0]
     return {
@@ -30,38 +30,38 @@ def figures(_words: Words, month: str = "", scope: str = "", cut_on: str = "") -
         "month": first,
         "every": [
             (FIGURES[each.figure], each, format_figure(each))
-            for each in _first_group_figures(district)
+            for each in _get_first_group_figures(district)
             if each.figure in FIGURES
         ],
         "rates": [FIGURES[name] for name in _RATES],
-        "months": _monthly_rates(district.at.date()),
+        "months": _fetch_monthly_rates(district.at.date()),
         "scope": chosen,
         "scopes": _SCOPES,
         "groups": [
-            (group.group, _formatted_rates(group.figures))
+            (group.group, _format_rates(group.figures))
             for group in send_query(GetFigures(scope=chosen, since=first, until=until, cut_on=cut)).groups
         ],
-        "least": _LEAST,
+        "least": _MIN_CASES,
         "cut_on": cut,
     }
 
 
-def month_period(month: str) -> tuple[date | None, date | None]:
+def parse_month_period(month: str) -> tuple[date | None, date | None]:
     """Return the first day of a month such as `2012-09`, and of the next; None for anything else."""
     first = _parse_date(f"{month}-01")
-    return (None, None) if first is None or first.year == date.max.year else (first, _next_month(first))
+    return (None, None) if first is None or first.year == date.max.year else (first, _get_next_month(first))
 
 
-def _first_group_figures(found: Figures) -> tuple[FigureView, ...]:
+def _get_first_group_figures(found: Figures) -> tuple[FigureView, ...]:
     return next((group.figures for group in found.groups), ())
 
 
-def _formatted_rates(found: tuple[FigureView, ...]) -> list[tuple[FigureView, str | None]]:
+def _format_rates(found: tuple[FigureView, ...]) -> list[tuple[FigureView, str | None]]:
     known = {each.figure: each for each in found}
     return [(known[name], format_figure(known[name])) for name in _RATES if name in known]
 
 
-def _monthly_rates(today: date) -> list[tuple[date, list[tuple[FigureView, str | None]]]]:
+def _fetch_monthly_rates(today: date) -> list[tuple[date, list[tuple[FigureView, str | None]]]]:
     """Return the rates of recent months, newest first, as far back as there were cases."""
     months = [today.replace(day=1)]
     while len(months) < _MONTHS:
@@ -69,12 +69,14 @@ def _monthly_rates(today: date) -> list[tuple[date, list[tuple[FigureView, str |
     rpc, request_context = app_services().rpc, context(_TIMEOUT_S)
     found = app_services().thread_pool.map(
         lambda first: rpc.query(
-            GetFigures(since=first, until=_next_month(first)), context=request_context, timeout_s=_TIMEOUT_S
+            GetFigures(since=first, until=_get_next_month(first)),
+            context=request_context,
+            timeout_s=_TIMEOUT_S,
         ),
         months,
     )
     rates = [
-        (first, _formatted_rates(_first_group_figures(each)))
+        (first, _format_rates(_get_first_group_figures(each)))
         for first, each in zip(months, found, strict=True)
     ]
     while len(rates) > 1 and not any(figure.denominator for figure, _ in rates[-1][1]):
@@ -90,5 +92,5 @@ def _parse_date(text: str) -> date | None:
         return None
 
 
-def _next_month(first: date) -> date:
+def _get_next_month(first: date) -> date:
     return (first + timedelta(days=31)).replace(day=1)

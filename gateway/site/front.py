@@ -15,7 +15,7 @@ from contracts.intake.incident_queries import ListPublicIncidents
 from contracts.intake.queries import CountReportedCases, GetFigures
 from contracts.registry.queries.announcements import ListPublicAnnouncements
 from gateway.app_services import app_services, send_query, system_time
-from gateway.site.latest_results import latest_results
+from gateway.site.latest_results import list_latest_results
 from gateway.site.pages import page
 from gateway.site.rates import FIGURES, format_figure
 from gateway.site.words import Words
@@ -25,11 +25,11 @@ _WORK, _COMING, _LOOKED_AT = 6, 8, 50
 # An announcement that nobody has ended then moves to the foot of the page, unless it warns of a danger.
 _NEWS_FOR = timedelta(days=7)
 # A picture with more dots is no pile of matters any more.
-_MOST_DOTS = 3000
+_MAX_DOTS = 3000
 # How much wider than high the dots are together.
 _WIDE = 5.5
 # A few matters are as small as many.
-_FEWEST_COLUMNS = 60
+_MIN_COLUMNS = 60
 _VOTING = {"noticed": "vote_begins", "open": "vote_ends", "extended": "vote_ends"}
 _HEARING = (
     HearingState.NOTICED,
@@ -53,7 +53,7 @@ class UpcomingEvent(msgspec.Struct, frozen=True, kw_only=True):
 
 
 @page("/", "front.html", asks=("community",))
-def front(words: Words, community: str | None = None) -> dict[str, Any]:
+def show_front_page(words: Words, community: str | None = None) -> dict[str, Any]:
     """Show the main figures, the latest results, decided work, and the next votes and hearings."""
     found = send_query(GetFigures())
     figures = {each.figure: each for group in found.groups for each in group.figures}
@@ -70,34 +70,34 @@ def front(words: Words, community: str | None = None) -> dict[str, Any]:
         "incidents": send_query(ListPublicIncidents(place=here)).items,
         "totals": totals,
         "of_workers": figures.get("completion"),
-        "dots": _dot_chart(totals.reported - totals.refused, totals.closed),
+        "dots": _build_dot_chart(totals.reported - totals.refused, totals.closed),
         "rates": [
             (FIGURES[name], figures[name], format_figure(figures[name])) for name in _RATES if name in figures
         ],
         "work": send_query(ListDecidedWork(community=here, limit=_WORK)).items,
         "announcements": news,
         "earlier_announcements": [each for each in announcements if each not in news],
-        "coming": _upcoming_events(here, votes=votes, assemblies=assemblies),
-        "results": latest_results(words, votes, assemblies),
+        "coming": _list_upcoming_events(here, votes=votes, assemblies=assemblies),
+        "results": list_latest_results(words, votes, assemblies),
         "communities": sorted(set((app_services().places.get() or {}).values())),
         "community": here,
     }
 
 
-def _dot_chart(everything: int, closed: int) -> dict[str, Any]:
+def _build_dot_chart(everything: int, closed: int) -> dict[str, Any]:
     """Return the dot chart, column by column; each dot stands for one case or several."""
-    each = max(1, -(-everything // _MOST_DOTS))
+    each = max(1, -(-everything // _MAX_DOTS))
     number, done = -(-everything // each), closed // each
     rows = max(1, round(math.sqrt(number / _WIDE)))
     return {
         "each": each,
-        "columns": max(_FEWEST_COLUMNS, -(-number // rows)),
+        "columns": max(_MIN_COLUMNS, -(-number // rows)),
         "rows": rows,
         "places": [(at // rows, at % rows, at < done) for at in range(number)],
     }
 
 
-def _upcoming_events(
+def _list_upcoming_events(
     community: str | None, *, votes: Iterable[VoteSummary], assemblies: Iterable[AssemblySummary]
 ) -> list[UpcomingEvent]:
     hearings = send_query(ListHearings(community=community, limit=_LOOKED_AT)).items

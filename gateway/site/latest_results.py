@@ -29,7 +29,7 @@ class Result(NamedTuple):
     sentences: list[str]
 
 
-def latest_results(
+def list_latest_results(
     words: Words, votes: Iterable[VoteSummary], assemblies: Iterable[AssemblySummary]
 ) -> list[Result]:
     """Return the latest results among these votes and assemblies, newest first."""
@@ -42,22 +42,22 @@ def latest_results(
         *((each.published_at or each.held_at, each) for each in assemblies if each.state in _HELD),
     ]
     return [
-        _vote_result(words, each, at=at)
+        _build_vote_result(words, each, at=at)
         if isinstance(each, VoteSummary)
-        else _assembly_result(words, each, at=at)
+        else _build_assembly_result(words, each, at=at)
         for at, each in sorted(finished, key=lambda pair: pair[0], reverse=True)[:_SHOWN]
     ]
 
 
-def _vote_result(words: Words, summary: VoteSummary, *, at: datetime) -> Result:
+def _build_vote_result(words: Words, summary: VoteSummary, *, at: datetime) -> Result:
     vote = send_query(GetVote(vote_id=summary.vote_id))
-    sentences = results.sentences(words, vote)
+    sentences = results.describe_shares(words, vote)
     if vote.outcome is not None:
-        sentences.insert(0, results.verdict(words, vote, vote.outcome))
+        sentences.insert(0, results.describe_verdict(words, vote, vote.outcome))
     return Result(at, "vote", vote.state, vote.title, vote.community, f"/votes/{vote.vote_id}", sentences)
 
 
-def _assembly_result(words: Words, summary: AssemblySummary, *, at: datetime) -> Result:
+def _build_assembly_result(words: Words, summary: AssemblySummary, *, at: datetime) -> Result:
     found = send_query(GetAssembly(assembly_id=summary.assembly_id))
     sentences = [
         words(

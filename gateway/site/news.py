@@ -39,26 +39,26 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
 
 
 @pages.page("/data", "data.html")
-def data(_words: Words) -> dict[str, Any]:
+def show_data_sets(_words: Words) -> dict[str, Any]:
     """Show the list of open data sets."""
     return {"sources": [(what, f"{PREFIX}{path}", form) for what, path, form in _DATA]}
 
 
-def feed() -> Response:
+def serve_feed() -> Response:
     """Return the newest topics, hearings, assemblies and votes."""
     base = f"{public_url().rstrip('/')}{pages.ADDRESS}"
-    entries = _newest_feed_entries()
+    entries = _list_newest_feed_entries()
     words = Words(chinese=True)
     root = Element("feed", xmlns=_ATOM)
     _add_text_elements(
         root,
         id=f"{base}/feed",
-        title=pages.site_name(words),
+        title=pages.get_site_name(words),
         updated=_format_time(entries[0].at if entries else datetime.now(UTC)),
     )
     SubElement(root, "link", rel="self", href=f"{base}/feed")
     author = SubElement(root, "author")
-    _add_text_elements(author, name=pages.site_name(words))
+    _add_text_elements(author, name=pages.get_site_name(words))
     for each in entries:
         entry = SubElement(root, "entry")
         _add_text_elements(
@@ -74,7 +74,7 @@ def feed() -> Response:
     return response
 
 
-def _newest_feed_entries() -> list[Entry]:
+def _list_newest_feed_entries() -> list[Entry]:
     found = [
         *(
             (each.raised_at, "topic", each.title, f"/topics/{each.topic_id}")
@@ -106,4 +106,4 @@ def _format_time(at: datetime) -> str:
     return at.astimezone(UTC).isoformat(timespec="seconds")
 
 
-pages.add("/feed", "feed", feed)
+pages.add("/feed", "feed", serve_feed)

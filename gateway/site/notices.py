@@ -16,7 +16,7 @@ from contracts.governance.views.assemblies import AssemblyState
 from contracts.governance.views.hearings import HearingState
 from contracts.governance.views.votes import VoteView
 from gateway.app_services import app_services, send_query
-from gateway.site.community_reports import period_key
+from gateway.site.community_reports import format_period_key
 from gateway.site.pages import page
 from gateway.site.words import Words
 
@@ -36,10 +36,15 @@ class Notice(msgspec.Struct, frozen=True, kw_only=True):
 
 
 @page("/notices", "notices.html")
-def notices(words: Words) -> dict[str, Any]:
+def show_notices(words: Words) -> dict[str, Any]:
     """Show every notice, ordered by its end date."""
     now = _now()
-    found = [*_vote_notices(), *_hearing_notices(), *_assembly_notices(), *_report_notices(words)]
+    found = [
+        *_list_vote_notices(),
+        *_list_hearing_notices(),
+        *_list_assembly_notices(),
+        *_list_report_notices(words),
+    ]
     current = [
         Notice(
             kind=kind, title=title, community=place, path=path, until=until, days_left=(until - now) // _A_DAY
@@ -57,7 +62,7 @@ def end_of_display(vote: VoteView) -> datetime | None:
     return vote.roll_objections_until if vote.state == "roll_published" else None
 
 
-def if_ahead(moment: datetime | None) -> datetime | None:
+def keep_if_ahead(moment: datetime | None) -> datetime | None:
     """Return a moment unless it has passed on the cell's clock."""
     return moment if moment is not None and moment > _now() else None
 
@@ -69,7 +74,7 @@ def _now() -> datetime:
 _Found = tuple[str, str, str, str, datetime | None]
 
 
-def _vote_notices() -> list[_Found]:
+def _list_vote_notices() -> list[_Found]:
     found: list[_Found] = []
     for state, kind in (
         ("roll_published", "roll_notice"),
@@ -84,7 +89,7 @@ def _vote_notices() -> list[_Found]:
     return found
 
 
-def _hearing_notices() -> list[_Found]:
+def _list_hearing_notices() -> list[_Found]:
     return [
         (
             "hearing_notice",
@@ -98,7 +103,7 @@ def _hearing_notices() -> list[_Found]:
     ]
 
 
-def _assembly_notices() -> list[_Found]:
+def _list_assembly_notices() -> list[_Found]:
     return [
         (
             "result_notice",
@@ -112,9 +117,9 @@ def _assembly_notices() -> list[_Found]:
     ]
 
 
-def _report_notices(words: Words) -> list[_Found]:
+def _list_report_notices(words: Words) -> list[_Found]:
     latest = {
-        f"/communities/{each.community}/reports?period={period_key(each)}": each
+        f"/communities/{each.community}/reports?period={format_period_key(each)}": each
         for each in reversed(send_query(ListCommunityReports()).items)
     }
     return [

@@ -30,7 +30,7 @@ _POLICY = (
 )
 _LANGUAGES = ("zh", "en")
 # A cursor has less than two hundred characters.
-_LONGEST = 500
+_MAX_ARGUMENT_LENGTH = 500
 _FROM_HERE = Path(__file__).resolve()
 _STYLE = (_FROM_HERE.parents[2] / "web" / "src" / "ui" / "tokens.css", _FROM_HERE.with_name("site.css"))
 
@@ -38,8 +38,8 @@ site = Blueprint("site", __name__, url_prefix=ADDRESS, template_folder="template
 # Method and path of everything here, which is public.
 ROUTES: set[tuple[str, str]] = set()
 
-Given = Mapping[str, Any]
-View = Callable[..., Given]
+Params = Mapping[str, Any]
+View = Callable[..., Params]
 
 
 def page(path: str, template: str, *, asks: tuple[str, ...] = ()) -> Callable[[View], View]:
@@ -47,12 +47,12 @@ def page(path: str, template: str, *, asks: tuple[str, ...] = ()) -> Callable[[V
 
     def declare(view: View) -> View:
         def answer(**parts: Any) -> Response:
-            given = {name: argument for name in asks if (argument := request.args.get(name))}
-            if any(len(argument) > _LONGEST for argument in given.values()):
+            params = {name: argument for name in asks if (argument := request.args.get(name))}
+            if any(len(argument) > _MAX_ARGUMENT_LENGTH for argument in params.values()):
                 raise NotFound
-            words = request_words()
-            make = partial(_render_page, template, view, words, parts, given)
-            key = (f"{request.path}?{urlencode(given)}", _language_cache_key(words))
+            words = choose_language()
+            make = partial(_render_page, template, view, words, parts, params)
+            key = (f"{request.path}?{urlencode(params)}", _build_language_cache_key(words))
             return as_page(app_services().pages.get(key, make), words)
 
         add(path, view.__name__, answer)
@@ -77,11 +77,11 @@ def as_page(html: str, words: Words, *, status: int = HTTPStatus.OK) -> Response
     return response
 
 
-def _render_page(template: str, view: View, words: Words, parts: Given, given: Given) -> str:
-    return render_template(template, **_template_globals(words), **view(words, **parts, **given))
+def _render_page(template: str, view: View, words: Words, parts: Params, params: Params) -> str:
+    return render_template(template, **_build_template_globals(words), **view(words, **parts, **params))
 
 
-def site_name(words: Words) -> str:
+def get_site_name(words: Words) -> str:
     """Return the name of the site, which begins with that of the district once it has one."""
     district = app_services().district.get()
     if district is None or district.code is None:
@@ -89,7 +89,7 @@ def site_name(words: Words) -> str:
     return f"{words.of(Name(zh=district.name_zh, en=district.name_en))} · {words('site')}"
 
 
-def _filings(imprint: Imprint) -> list[tuple[str, str]]:
+def _list_filings(imprint: Imprint) -> list[tuple[str, str]]:
     """Return each filing number with the official register in which a reader can check it."""
     code = "".join(filter(str.isdigit, imprint.police_filing))
     links = (
@@ -99,23 +99,23 @@ def _filings(imprint: Imprint) -> list[tuple[str, str]]:
     return [(number, link) for number, link in links if number]
 
 
-def _template_globals(words: Words) -> dict[str, Any]:
+def _build_template_globals(words: Words) -> dict[str, Any]:
     district = app_services().district.get()
     imprint = district.imprint if district else Imprint()
     return {
-        "site": site_name(words),
+        "site": get_site_name(words),
         "emblem": f"{PREFIX}/district/emblem?v={district.emblem}"
         if district and district.emblem
         else "/icon.svg",
         "phones": district.phones if district else (),
         "imprint": imprint,
-        "filings": _filings(imprint),
+        "filings": _list_filings(imprint),
         "t": words,
-        "to": partial(_url, words),
-        "name": partial(_code_name, words),
-        "state": partial(_state_name, words),
-        "day": partial(day, words),
-        "moment": partial(moment, words),
+        "to": partial(_build_url, words),
+        "name": partial(_get_code_name, words),
+        "state": partial(_get_state_name, words),
+        "day": partial(format_day, words),
+        "moment": partial(format_moment, words),
         "yuan": lambda fen: f"{Decimal(fen).scaleb(-2):,}",
         "area": lambda hundredths_m2: f"{hundredths_m2 / 100:,.0f}",
         "here": request.path,
@@ -124,69 +124,69 @@ def _template_globals(words: Words) -> dict[str, Any]:
     }
 
 
-def request_words() -> Words:
+def choose_language() -> Words:
     """Return the translations for the request's language: `?lang=`, or else the browser's preference."""
     language = request.args.get("lang")
     return Words(chinese=language == "zh" if language in _LANGUAGES else wants_chinese())
 
 
-def _language_cache_key(words: Words) -> str:
+def _build_language_cache_key(words: Words) -> str:
     chosen = request.args.get("lang", "")
     return f"{words.is_chinese}{chosen if chosen in _LANGUAGES else ''}"
 
 
-def _url(_words: Words, path: str = "", **given: object) -> str:
+def _build_url(_words: Words, path: str = "", **params: object) -> str:
     """Return a URL of this site that preserves the chosen language."""
     chosen = request.args.get("lang")
     language = {"lang": chosen} if chosen in _LANGUAGES else {}
-    query = urlencode({name: value for name, value in {**given, **language}.items() if value})
+    query = urlencode({name: value for name, value in {**params, **language}.items() if value})
     separator = "&" if "?" in path else "?"
     return f"{ADDRESS}{path}{separator if query else ''}{query}"
 
 
-def _code_name(words: Words, code: str | None) -> str:
+def _get_code_name(words: Words, code: str | None) -> str:
     found = (app_services().names.get() or {}).get(code or "")
     return code or "" if found is None else words.of(found)
 
 
-def _state_name(words: Words, kind: str, state: str) -> str:
+def _get_state_name(words: Words, kind: str, state: str) -> str:
     found = TERMS.life_cycles[kind].states.get(str(state))
     return str(state) if found is None else words.of(found)
 
 
-def day(words: Words, at: date | datetime) -> str:
+def format_day(words: Words, at: date | datetime) -> str:
     """Format a date, or the date of a timestamp, for display."""
     local = at.astimezone(SHANGHAI).date() if isinstance(at, datetime) else at
     return f"{local.year}年{local.month}月{local.day}日" if words.is_chinese else f"{local.day} {local:%B %Y}"
 
 
-def moment(words: Words, at: datetime) -> str:
+def format_moment(words: Words, at: datetime) -> str:
     """Format a date and time for display."""
-    return f"{day(words, at)}{'' if words.is_chinese else ', '}{at.astimezone(SHANGHAI):%H:%M}"
+    return f"{format_day(words, at)}{'' if words.is_chinese else ', '}{at.astimezone(SHANGHAI):%H:%M}"
 
 
-def _style() -> Response:
+def _serve_style() -> Response:
     """Serve the site's style sheet."""
     response = Response("".join(path.read_text(encoding="utf-8") for path in _STYLE), content_type="text/css")
     response.headers["Cache-Control"] = "public, max-age=3600"
     return response
 
 
-def _nowhere(rest: str) -> Response:  # noqa: ARG001 - any other address
+def _refuse_unknown_path(rest: str) -> Response:  # noqa: ARG001 - any other address
     """Refuse any path that matches no page. Raises: NotFound."""
     raise NotFound
 
 
-def _error_page(error: Exception) -> Response:
+def _render_error_page(error: Exception) -> Response:
     """Render a refusal as a page; data that is not public is reported as not found."""
-    words = request_words()
+    words = choose_language()
     is_away = isinstance(error, (ServiceUnavailable, NoAnswer))
     status = HTTPStatus.SERVICE_UNAVAILABLE if is_away else HTTPStatus.NOT_FOUND
-    html = render_template("nothing.html", **_template_globals(words), is_away=is_away)
+    html = render_template("nothing.html", **_build_template_globals(words), is_away=is_away)
     return as_page(html, words, status=status)
 
 
-add("/site.css", "style", _style)
-add("/<path:rest>", "nowhere", _nowhere)
+add("/site.css", "style", _serve_style)
+add("/<path:rest>", "nowhere", _refuse_unknown_path)
 for refusal in (NotFound, RemoteRefusal, ServiceUnavailable, NoAnswer):
-    site.register_error_handler(refusal, _error_page)
+    site.register_error_handler(refusal, _render_error_page)

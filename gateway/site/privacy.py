@@ -11,7 +11,7 @@ import yaml
 from contracts.retention import Kept, list_rules_in_force
 from contracts.vocabulary import Name
 from gateway.app_services import app_services
-from gateway.site.pages import Given, page
+from gateway.site.pages import Params, page
 from gateway.site.words import Words
 
 _YEAR_DAYS = 365
@@ -32,37 +32,38 @@ _NOTICE = msgspec.convert(yaml.safe_load(Path(__file__).with_suffix(".yml").read
 WORDING: dict[str, Name] = {key: kind for kind in _NOTICE.kinds for key in kind.rules}
 
 
-def key_of(rule: Kept) -> str:
+def get_rule_key(rule: Kept) -> str:
     """Return the name of a rule in privacy.yml."""
     return f"{rule.database}.{rule.table}" + ("" if rule.only == "true" else f" where {rule.only}")
 
 
 @page("/privacy", "privacy.html")
-def privacy(words: Words) -> Given:
-    """Say who processes which personal data, why and for how long, and how people use their rights."""
+def show_privacy_notice(words: Words) -> Params:
+    """Show the privacy notice: who processes which data, why, for how long, and people's rights."""
     settings, district = app_services().settings, app_services().district.get()
     notice = Words(chinese=words.is_chinese, texts=_NOTICE.texts)
     name = words.of(Name(zh=district.name_zh, en=district.name_en)) if district else ""
     return {
         "notice": notice,
         "district": name or notice("this_district"),
-        "periods": _by_period(notice, list_rules_in_force(settings.media_days)),
+        "periods": _group_by_period(notice, list_rules_in_force(settings.media_days)),
         "media_expire": bool(settings.media_days),
         "has_map_service": bool(settings.map_tiles),
     }
 
 
-def _by_period(notice: Words, rules: Iterable[Kept]) -> dict[str, list[str]]:
+def _group_by_period(notice: Words, rules: Iterable[Kept]) -> dict[str, list[str]]:
     """Return the kinds of data under the heading of each period, the longest first."""
     kinds: dict[str, list[str]] = defaultdict(list)
     for rule in sorted(rules, key=lambda each: each.period or timedelta.max, reverse=True):
-        listed, text = kinds[_heading(notice, rule.period)], notice.of(WORDING[key_of(rule)])
+        listed, text = kinds[_format_period(notice, rule.period)], notice.of(WORDING[get_rule_key(rule)])
         if text not in listed:
             listed.append(text)
     return kinds
 
 
-def _heading(notice: Words, period: timedelta | None) -> str:
+def _format_period(notice: Words, period: timedelta | None) -> str:
+    """Return a retention period in years or days, in the language of the notice."""
     if period is None:
         return notice("no_period")
     years, leap_days = divmod(period.days, _YEAR_DAYS)

@@ -45,33 +45,42 @@ class Replaced(NamedTuple):
     sentence: str
 
 
-def replaced(words: Words, vote: VoteView) -> list[Replaced]:
+def list_earlier_counts(words: Words, vote: VoteView) -> list[Replaced]:
     """Return the earlier counts of a vote, oldest first."""
     return [
-        Replaced(each.decided_at or each.count.counted_at, each.reason, _earlier(words, vote, each.count))
+        Replaced(
+            each.decided_at or each.count.counted_at,
+            each.reason,
+            _describe_earlier_count(words, vote, each.count),
+        )
         for each in vote.corrections
         if each.count is not None
     ]
 
 
-def _earlier(words: Words, vote: VoteView, count: EarlierCount) -> str:
+def _describe_earlier_count(words: Words, vote: VoteView, count: EarlierCount) -> str:
+    """Return a sentence that gives the result of a count that was later replaced."""
     if count.totals is None or count.outcome is None:
         return words("changed_by_nobody")
     then = replace(vote, totals=count.totals, outcome=count.outcome, elected=count.elected)
     if vote.posts:
-        then = replace(then, candidates=_with_unnamed_write_ins(words, vote, count.totals))
+        then = replace(then, candidates=_hide_write_in_names(words, vote, count.totals))
     ballots = (
-        words("ballots_for", name=with_post(words, each), number=each.ballots) for each in lines(words, then)
+        words("ballots_for", name=format_candidate(words, each), number=each.ballots)
+        for each in list_options(words, then)
     )
     return words(
         "count_before",
         ballots=("，" if words.is_chinese else ", ").join(ballots),
-        verdict=verdict(words, then, count.outcome),
+        verdict=describe_verdict(words, then, count.outcome),
     )
 
 
-def _with_unnamed_write_ins(words: Words, vote: VoteView, earlier: Totals) -> tuple[CandidateView, ...]:
-    """Return an earlier count's candidates. Each count numbers its write-ins anew, so none is named."""
+def _hide_write_in_names(words: Words, vote: VoteView, earlier: Totals) -> tuple[CandidateView, ...]:
+    """Return an earlier count's candidates, with a general label in place of each write-in's name.
+
+    Each count numbers its write-ins anew, so today's names would not match.
+    """
     printed = {each.code: each for each in vote.candidates if not each.write_in}
     unnamed = partial(
         CandidateView, name=words("a_write_in"), nominated_by=NominatedBy.ELECTORS, nominators=0
@@ -79,13 +88,13 @@ def _with_unnamed_write_ins(words: Words, vote: VoteView, earlier: Totals) -> tu
     return tuple(printed.get(code) or unnamed(code=code) for code in earlier.options)
 
 
-def sentences(words: Words, vote: VoteView) -> list[str]:
+def describe_shares(words: Words, vote: VoteView) -> list[str]:
     """Return one sentence for each share that the vote's rule demands."""
     judged = () if vote.outcome is None else vote.outcome.inequalities
-    return [text for each in judged if (text := _sentence(words, each, vote.roll_kind))]
+    return [text for each in judged if (text := _describe_inequality(words, each, vote.roll_kind))]
 
 
-def lines(words: Words, vote: VoteView) -> list[Line]:
+def list_options(words: Words, vote: VoteView) -> list[Line]:
     """Return the options by their names; candidates by post, those with most ballots first."""
     if vote.totals is None:
         return []
@@ -111,42 +120,42 @@ def lines(words: Words, vote: VoteView) -> list[Line]:
     return sorted(found, key=lambda line: ([*Post, None].index(line.post), -line.ballots))
 
 
-def with_post(words: Words, named: Line | CandidateView) -> str:
+def format_candidate(words: Words, named: Line | CandidateView) -> str:
     """Return a candidate's name, with their post if the paper has several."""
     if named.post is None:
         return named.name
     return words("for_post", name=named.name, post=words(f"post_{named.post}"))
 
 
-def verdict(words: Words, vote: VoteView, outcome: Outcome) -> str:
+def describe_verdict(words: Words, vote: VoteView, outcome: Outcome) -> str:
     """Return who was elected, or else whether the vote passed."""
     key = "invalid" if not outcome.valid else "passed" if outcome.passed else "rejected"
-    return verdict_of_election(words, vote) or words(key)
+    return describe_winners(words, vote) or words(key)
 
 
-def verdict_of_election(words: Words, vote: VoteView) -> str | None:
+def describe_winners(words: Words, vote: VoteView) -> str | None:
     """Return who was elected; None for a vote that is no valid election."""
     if vote.elected is None or not vote.elected.valid:
         return None
     candidates = {each.code: each for each in vote.candidates}
     winners = [candidates[code] for code in vote.elected.elected]
     comma = "、" if words.is_chinese else ", "
-    elected = comma.join(with_post(words, each) for each in winners if not each.withdrawn)
+    elected = comma.join(format_candidate(words, each) for each in winners if not each.withdrawn)
     withdrawn = comma.join(each.name for each in winners if each.withdrawn)
     text = words("elected_are", names=elected) if elected else words("nobody_elected")
     return text + words("seats_vacated", names=withdrawn) if withdrawn else text
 
 
-def sequel(words: Words, vote: VoteView) -> str | None:
+def describe_next_step(words: Words, vote: VoteView) -> str | None:
     """Return what follows a count that has failed or has left seats vacant, or else None."""
     if vote.outcome is None or vote.void_reason:
         return None
     if vote.election_id is not None:
-        return _sequel_in_election(words, vote, vote.outcome)
-    return _sequel_of_vote(words, vote, vote.outcome)
+        return _describe_step_in_election(words, vote, vote.outcome)
+    return _describe_step_after_vote(words, vote, vote.outcome)
 
 
-def _sequel_of_vote(words: Words, vote: VoteView, outcome: Outcome) -> str | None:
+def _describe_step_after_vote(words: Words, vote: VoteView, outcome: Outcome) -> str | None:
     if vote.run_off is not None:
         return words("run_off_follows", seats=vote.run_off.seats)
     if outcome.passed:
@@ -158,22 +167,24 @@ def _sequel_of_vote(words: Words, vote: VoteView, outcome: Outcome) -> str | Non
     return words("stays_in_office" if vote.subject is Subject.RECALL else "not_carried_out")
 
 
-def _sequel_in_election(words: Words, vote: VoteView, outcome: Outcome) -> str | None:
+def _describe_step_in_election(words: Words, vote: VoteView, outcome: Outcome) -> str | None:
     if any(each.run_off for each in vote.post_results):
         return words("election_next_run_off")
     return None if outcome.passed else words("election_next_repetition")
 
 
-def turnout_needed(words: Words, vote: VoteView) -> str | None:
+def describe_turnout_needed(words: Words, vote: VoteView) -> str | None:
     """Return the turnout that a vote's rule demands; None once the vote has a result or is void."""
     if vote.rule_data is None or vote.outcome is not None or vote.void_reason:
         return None
     demands = (each for each in vote.rule_data.valid_if if each.left.name in ("p", "P_heads", "P_area"))
-    shares = ("，" if words.is_chinese else " and ").join(_turnout(words, vote, each) for each in demands)
+    shares = ("，" if words.is_chinese else " and ").join(
+        _describe_turnout(words, vote, each) for each in demands
+    )
     return words("turnout_needed", shares=shares) if shares else None
 
 
-def _turnout(words: Words, vote: VoteView, demand: Inequality) -> str:
+def _describe_turnout(words: Words, vote: VoteView, demand: Inequality) -> str:
     needed, is_strict = Fraction(demand.right.times, demand.left.times), demand.op is Comparison.MORE
     share = words(_FRACTIONS[needed]) if needed in _FRACTIONS else str(needed)
     bar = words("above" if is_strict else "at_least", share=share)
@@ -188,7 +199,7 @@ def _turnout(words: Words, vote: VoteView, demand: Inequality) -> str:
     return text + words(f"fewest_{unit}", count=f"{fewest:,}")
 
 
-def percent(part: int, whole: int, *, needed: Fraction) -> float:
+def format_percent(part: int, whole: int, *, needed: Fraction) -> float:
     """Return a share in percent, to one decimal; rounded down if it would seem to reach `needed`, or all."""
     if not whole:
         return 0.0
@@ -197,7 +208,7 @@ def percent(part: int, whole: int, *, needed: Fraction) -> float:
     return (1000 * part // whole if misleads else rounded) / 10
 
 
-def _sentence(words: Words, judged: Judged, roll_kind: RollKind) -> str | None:
+def _describe_inequality(words: Words, judged: Judged, roll_kind: RollKind) -> str | None:
     """Return an inequality in words, or None if it compares no share of ballots or areas."""
     share = _SHARE.fullmatch(judged.inequality)
     if share is None:
@@ -215,7 +226,7 @@ def _sentence(words: Words, judged: Judged, roll_kind: RollKind) -> str | None:
     return words(
         "share_took_part" if share["part"] in "pP" else "share_agreed",
         amount=amount,
-        percent=f"{percent(part, whole, needed=Fraction(above, below)):.1f}",
+        percent=f"{format_percent(part, whole, needed=Fraction(above, below)):.1f}",
         verdict=words(
             bar if judged.holds else f"not_{bar}", share=words(needed) if needed else f"{above}/{below}"
         ),

@@ -12,32 +12,32 @@ from contracts.intake.queries import GetFigures, ListFigureRows
 from gateway.app_services import app_services, send_query
 from gateway.caches.finished import AGE_S
 from gateway.site import pages
-from gateway.site.figures import month_period
+from gateway.site.figures import parse_month_period
 
 PATH = "/figures/rows.csv"
 # So that no answer on the bus is large.
-_AT_ONCE = timedelta(days=7)
+_BATCH_PERIOD = timedelta(days=7)
 # Spreadsheets recognise UTF-8 by this byte order mark.
 _MARK = "\ufeff"
 
 
-def figure_rows() -> Response:
+def serve_figure_rows() -> Response:
     """Return a row for each case of the last half-year, or of `?month=`."""
-    since, until = month_period(request.args.get("month", ""))
-    text = app_services().pages.get((f"{PATH}?{since}", ""), partial(_table, since, until))
+    since, until = parse_month_period(request.args.get("month", ""))
+    text = app_services().pages.get((f"{PATH}?{since}", ""), partial(_write_csv, since, until))
     response = Response(text, content_type="text/csv; charset=utf-8; header=present")
     response.headers["Content-Disposition"] = 'attachment; filename="figure-rows.csv"'
     response.headers["Cache-Control"] = f"public, max-age={AGE_S:.0f}"
     return response
 
 
-def _table(since: date | None, until: date | None) -> str:
+def _write_csv(since: date | None, until: date | None) -> str:
     period = send_query(GetFigures(since=since, until=until))
     stream = io.StringIO()
     writer = csv.writer(stream, lineterminator="\r\n")
     first = period.since
     while first < period.until:
-        after = min(first + _AT_ONCE, period.until)
+        after = min(first + _BATCH_PERIOD, period.until)
         found = send_query(ListFigureRows(since=first, until=after))
         if first == period.since:
             writer.writerow(found.columns)
@@ -48,4 +48,4 @@ def _table(since: date | None, until: date | None) -> str:
     return _MARK + stream.getvalue()
 
 
-pages.add(PATH, "figure_rows", figure_rows)
+pages.add(PATH, "figure_rows", serve_figure_rows)

@@ -20,9 +20,9 @@ class Words:
         self.is_chinese = chinese
         self._texts = texts
 
-    def __call__(self, key: str, **given: object) -> str:
+    def __call__(self, key: str, **params: object) -> str:
         """Return a text with its values."""
-        return self.of(self._texts[key]).format(**given)
+        return self.of(self._texts[key]).format(**params)
 
     def of(self, name: Name) -> str:
         """Return a name in the language of the page."""

@@ -8,14 +8,14 @@ from chassis.tables.reader import Line
 from contracts.intake.views.hotline import REMARKS, TicketCase, hash_ticket_text, normalise_ticket_number
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.states import CaseState
-from gateway.emergencies import dangers_among, passages_of
+from gateway.emergencies import find_dangers, split_into_passages
 from gateway.tickets import results, rows
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
-from gateway.tickets.secrecy import with_secrecy
+from gateway.tickets.secrecy import mark_secrecy
 from gateway.tickets.sheet import Sheet
 
 _TITLE = re.compile("标题|主题|摘要|title|subject", re.IGNORECASE)
-_LONGEST_NAME = 4
+_MAX_NAME_LENGTH = 4
 _ENDED = results.WITH_RESULT | {CaseState.CANCELLED, CaseState.REFUSED}
 
 
@@ -29,11 +29,11 @@ class DangerRow(NamedTuple):
 
     @property
     def fingerprint(self) -> str:
-        """What identifies the row without its number."""
+        """A hash of the row's text, address and time, which identifies it without its number."""
         return hash_ticket_text(f"{self.ticket.text}|{self.ticket.address}|{self.line.text('reported')}")
 
-    def by_digest(self, *, owns_number: bool) -> dict[str, str]:
-        """Return the passages by what identifies them in this and every later file."""
+    def index_passages(self, *, owns_number: bool) -> dict[str, str]:
+        """Return the passages by a hash that is the same when a later file repeats them."""
         row = normalise_ticket_number(self.ticket.number) + ("" if owns_number else self.fingerprint)
         return {hash_ticket_text(f"{row}|{each}"): each for each in self.passages}
 
@@ -44,22 +44,24 @@ def find(sheet: Sheet, known: Mapping[str, TicketCase]) -> dict[int, DangerRow]:
         return {}
     read = {each.number: each for each in sheet.lines}
     lines = [
-        read.get(each.number) or with_secrecy(Line(each.number, {}, row=each.cells), sheet.heading)
+        read.get(each.number) or mark_secrecy(Line(each.number, {}, row=each.cells), sheet.heading)
         for each in sheet.rows[sheet.heading.below :]
     ]
-    passages = {line.number: dict(_passages(line, sheet, known)) for line in lines}
-    found = dangers_among(text for each in passages.values() for text in each)
+    passages = {line.number: dict(_list_passages_to_check(line, sheet, known)) for line in lines}
+    found = find_dangers(text for each in passages.values() for text in each)
     return {
-        line.number: _danger_row(line, passages[line.number], found)
+        line.number: _build_danger_row(line, passages[line.number], found)
         for line in lines
         if not found.isdisjoint(passages[line.number])
     }
 
 
-def _passages(line: Line, sheet: Sheet, known: Mapping[str, TicketCase]) -> Iterator[tuple[str, str]]:
-    """Yield the words of each cell that needs a check, with its heading."""
+def _list_passages_to_check(
+    line: Line, sheet: Sheet, known: Mapping[str, TicketCase]
+) -> Iterator[tuple[str, str]]:
+    """Yield the passages of a row that must be checked for a danger, each with its column's heading."""
     headings = {each.position: each.heading for each in sheet.heading.columns}
-    ticket, faults = rows.readable_part_of(line)
+    ticket, faults = rows.read_leniently(line)
     case, checked = known.get(normalise_ticket_number(ticket.number)), set[str]()
     if case and case.text_digest == hash_ticket_text(ticket.text) and not (faults or line.differing):
         checked |= {sheet.columns["text"], sheet.columns["remarks"]}
@@ -70,14 +72,14 @@ def _passages(line: Line, sheet: Sheet, known: Mapping[str, TicketCase]) -> Iter
         heading = headings.get(position, "")
         if cell.text != heading and not (heading and heading in checked):
             # In a row whose cells have slipped, the report may stand where the name should.
-            has_slipped = cell is line.cells.get("name") and len(cell.text) > _LONGEST_NAME
-            text = rows.without_caller(cell.text, line._replace(cells={}) if has_slipped else line)
-            yield from ((each, heading) for each in passages_of(text))
+            has_slipped = cell is line.cells.get("name") and len(cell.text) > _MAX_NAME_LENGTH
+            text = rows.remove_caller(cell.text, line._replace(cells={}) if has_slipped else line)
+            yield from ((each, heading) for each in split_into_passages(text))
 
 
-def _danger_row(line: Line, headings: Mapping[str, str], found: set[str]) -> DangerRow:
-    """Return a row whose text also has its title and the dangers of its other cells, as remarks."""
-    ticket, faults = rows.readable_part_of(line)
+def _build_danger_row(line: Line, headings: Mapping[str, str], found: set[str]) -> DangerRow:
+    """Build a `DangerRow`, appending the row's title and the dangers in other cells to its text."""
+    ticket, faults = rows.read_leniently(line)
     if line.differing:
         faults.append(SheetFault(row=line.number, cause=SheetCause.COLUMNS_DIFFER))
     further = (

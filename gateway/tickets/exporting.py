@@ -8,10 +8,10 @@ from contracts.dispatch.queries import ListLatestResults
 from contracts.intake.hotline_queries import FindTicketResults
 from contracts.intake.views.hotline import TicketResults, normalise_ticket_number
 from gateway.app_services import app_services, send_query
-from gateway.emergencies import current_places
+from gateway.emergencies import get_current_places
 from gateway.tickets import results, rows
-from gateway.tickets.numbers import clashes
-from gateway.tickets.plan import Placing, unplaced
+from gateway.tickets.numbers import find_clashes
+from gateway.tickets.plan import Placing, build_place_fault
 from gateway.tickets.sheet import Sheet
 
 # This many of the longest results still fit into one message.
@@ -20,26 +20,26 @@ _BATCH_SIZE = 500
 
 def export_sheet(sheet: Sheet) -> bytes:
     """Return a sheet of tickets as a workbook with the result of each."""
-    numbers = {line.number: rows.number_in(line) or "" for line in sheet.lines}
+    numbers = {line.number: rows.find_number(line) or "" for line in sheet.lines}
     found = send_query(FindTicketResults(tickets=tuple(numbers.values())))
     known, cells = {normalise_ticket_number(each.ticket): each for each in found.items}, _build_cells(found)
-    tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
-    placing = Placing(current_places(), {})
+    tickets, faults = rows.parse(sheet.lines, rows.read_ticket)
+    placing = Placing(get_current_places(), {})
     faults += (
-        unplaced(each)
+        build_place_fault(each)
         for each in tickets
-        if normalise_ticket_number(each.number) not in known and not placing.grid_of(each)
+        if normalise_ticket_number(each.number) not in known and not placing.find_grid(each)
     )
-    clashing = clashes(tickets, known)
+    clashing = find_clashes(tickets, known)
     causes = {each.row: each.cause for each in (*faults, *clashing.values())}
     # Of rows with one number, the case belongs to the one that an import takes, or else to the first.
     owners = {normalise_ticket_number(each.number): each.row for each in tickets}
-    written = {row: results.not_imported(causes.get(row)) for row in numbers}
+    written = {row: results.format_not_imported(causes.get(row)) for row in numbers}
     for row, number in numbers.items():
         key = normalise_ticket_number(number)
         if key in known and owners.setdefault(key, row) == row and row not in clashing:
             written[row] = cells[key]
-    return results.workbook_of(sheet, written)
+    return results.write_into_sheet(sheet, written)
 
 
 def export_day(day: date) -> bytes:
@@ -49,7 +49,7 @@ def export_day(day: date) -> bytes:
         {normalise_ticket_number(each.ticket): each.ticket for each in found.items},
         _build_cells(found),
     )
-    return results.list_of({numbers[key]: cells[key] for key in sorted(numbers)})
+    return results.write_list({numbers[key]: cells[key] for key in sorted(numbers)})
 
 
 def _build_cells(found: TicketResults) -> dict[str, tuple[str, ...]]:
@@ -66,11 +66,11 @@ def _build_cells(found: TicketResults) -> dict[str, tuple[str, ...]]:
             texts.get(ticket.handled_as, ""),
         )
         if withdrawal := found.withdrawals.get(ticket.case_id):
-            cells[key] = results.ended_by_hotline(ticket, withdrawal)
+            cells[key] = results.format_withdrawal(ticket, withdrawal)
         else:
             result = text and "\n更正：".join((text, *ticket.corrections))
             department = names[lead].zh if lead in names else lead
-            cells[key] = results.cells_of(ticket, department=department, result=result)
+            cells[key] = results.format_result(ticket, department=department, result=result)
     return cells
 
 

@@ -37,19 +37,19 @@ from contracts.registry.events import Tier
 from contracts.registry.queries.reference import GetCalendarYear, ListCategories, ListDepartments, ListPlaces
 from contracts.tables import TableMatch
 from gateway.app_services import app_services, send_command, send_query
-from gateway.emergencies import current_places
+from gateway.emergencies import get_current_places
 from gateway.gazetteer import Gazetteer
 from gateway.http.headers import derived_id
 from gateway.tickets import dangers, rows
-from gateway.tickets.plan import Entry, Placing, Plan, plan_of
+from gateway.tickets.plan import Entry, Placing, Plan, plan_import
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
-from gateway.tickets.sheet import Sheet, columns_to_remember
+from gateway.tickets.sheet import Sheet, build_column_mapping
 
 # A request stops after this time and says what is left, so that no proxy gives up on it.
 _WITHIN_S = 20.0
 # With the longest texts, these still fit into one message; and reports wait for one such part at most.
-_PART, _PART_TIMEOUT_S = 200, 30.0
-_MOST_FAULTS, _SAMPLES = 2_000, 3
+_BATCH_SIZE, _BATCH_TIMEOUT_S = 200, 30.0
+_MAX_FAULTS, _SAMPLES = 2_000, 3
 
 
 class RowSample(msgspec.Struct, frozen=True, kw_only=True):
@@ -128,16 +128,16 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
 
     `grids` has the grids that were chosen by hand, by row number.
     """
-    sheet = _with_deadlines(sheet)
-    known = _cases_of([number for line in sheet.lines if (number := rows.number_in(line))])
+    sheet = _resolve_deadlines(sheet)
+    known = _fetch_known_tickets([number for line in sheet.lines if (number := rows.find_number(line))])
     found = dangers.find(sheet, known)
-    plan = plan_of(sheet, known, found, Placing(current_places(), grids))
-    plan = plan._replace(entries=_without_raised(plan.entries))
+    plan = plan_import(sheet, known, found, Placing(get_current_places(), grids))
+    plan = plan._replace(entries=_skip_raised_dangers(plan.entries))
     if dry_run or not sheet.match.is_settled:
-        report = _check(sheet, plan, key)
+        report = _preview_import(sheet, plan, key)
     else:
-        _remember(sheet, SheetKind.TICKETS, key)
-        report = _carry_out(sheet, plan, key)
+        _save_columns(sheet, SheetKind.TICKETS, key)
+        report = _run_import(sheet, plan, key)
     total = len({*found, *(each.number for each in sheet.lines)})
     samples = (
         RowSample(
@@ -150,7 +150,7 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
         rows=total,
         known=total - report.new - report.faulty - report.left,
         samples=tuple(samples),
-        reworded=_reworded(
+        reworded=_list_reworded(
             [
                 each
                 for each in plan.tickets
@@ -159,21 +159,24 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
             plan.known,
         ),
         warnings=tuple(
-            sorted(plan.warnings, key=lambda each: (each.row not in found, each.row))[:_MOST_FAULTS]
+            sorted(plan.warnings, key=lambda each: (each.row not in found, each.row))[:_MAX_FAULTS]
         ),
     )
 
 
-def _with_deadlines(sheet: Sheet) -> Sheet:
-    """Turn limits such as 5个工作日 into times. Without the calendar they only warn: a danger cannot wait."""
-    calendar_from = cache(_calendar_from)
+def _resolve_deadlines(sheet: Sheet) -> Sheet:
+    """Replace limits such as 5个工作日 by their due times.
+
+    If the calendar is unavailable they stay, and cause warnings, so that a danger is not held up.
+    """
+    calendar_from = cache(_fetch_calendar)
     try:
-        return sheet._replace(lines=[rows.with_deadline(each, calendar_from) for each in sheet.lines])
+        return sheet._replace(lines=[rows.resolve_deadline(each, calendar_from) for each in sheet.lines])
     except (RemoteRefusal, ServiceUnavailable, NoAnswer):
         return sheet
 
 
-def _calendar_from(year: int) -> Calendar:
+def _fetch_calendar(year: int) -> Calendar:
     views = [send_query(GetCalendarYear(year=each)) for each in (year, year + 1)]
     years = (
         Year(year=each.year, holidays=each.holidays, working_weekends=each.working_weekends) for each in views
@@ -181,29 +184,31 @@ def _calendar_from(year: int) -> Calendar:
     return Calendar.of(years, hours=Hours.parse(views[0].working_hours))
 
 
-def _without_raised(entries: list[Entry]) -> list[Entry]:
-    """Return the entries that have a new ticket or a new danger."""
+def _skip_raised_dangers(entries: list[Entry]) -> list[Entry]:
+    """Return the entries that have a new ticket, or a danger that no earlier import has raised."""
     digests = tuple(digest for each in entries for digest in each.passages)
     raised = send_query(FindRaisedDangers(digests=digests)) if digests else ()
     fresh = set(digests).difference(raised)
     return [each for each in entries if (each.is_new and each.owns_number) or each.passages.keys() & fresh]
 
 
-def _check(sheet: Sheet, plan: Plan, key: UUID) -> SheetReport:
+def _preview_import(sheet: Sheet, plan: Plan, key: UUID) -> SheetReport:
+    """Return the report of what an import would do, without changing anything."""
     new = (each for each in plan.tickets if normalise_ticket_number(each.number) not in plan.known)
     phones = (SheetFault(row=each.row, cause=SheetCause.PHONE) for each in new if _has_bad_phone(each))
-    return _report(
+    return _build_report(
         sheet,
         [*plan.faults, *phones],
         new=sum(each.is_new for each in plan.entries),
-        rescheduled=len(_deadline_changes(plan.tickets, plan.known, key)),
-        updated=len(_updates(plan.tickets, plan.known, key)),
+        rescheduled=len(_build_deadline_changes(plan.tickets, plan.known, key)),
+        updated=len(_build_updates(plan.tickets, plan.known, key)),
         renumbered={wrong: each.ticket for wrong, each in plan.displaced.items()},
-        waiting_dangers=_waiting(plan.entries),
+        waiting_dangers=_list_waiting_dangers(plan.entries),
     )
 
 
-def _carry_out(sheet: Sheet, plan: Plan, key: UUID) -> SheetReport:
+def _run_import(sheet: Sheet, plan: Plan, key: UUID) -> SheetReport:
+    """Send the plan's commands until the time is up, and report what was done and what is left."""
     entries, faults, until = list(plan.entries), list(plan.faults), time.monotonic() + _WITHIN_S
     done: list[tuple[TicketRow, TicketReceipt]] = []
     while entries and (not done or time.monotonic() < until):
@@ -211,15 +216,15 @@ def _carry_out(sheet: Sheet, plan: Plan, key: UUID) -> SheetReport:
         if receipt := _import_entry(entry, key, faults):
             done.append((entry.ticket, receipt))
     changes: list[UpdateTicket | ChangeTicketDeadline] = [
-        *_deadline_changes(plan.tickets, plan.known, key),
-        *_updates(plan.tickets, plan.known, key),
+        *_build_deadline_changes(plan.tickets, plan.known, key),
+        *_build_updates(plan.tickets, plan.known, key),
     ]
     sent: list[type] = []
     while changes and (not sent or time.monotonic() < until):
         sent.append(type(changes[-1]))
         send_command(changes.pop())
     unchanged = {each.ticket for each in changes} - {each.ticket.number for each in entries}
-    return _report(
+    return _build_report(
         sheet,
         faults,
         new=sum(receipt.new for _, receipt in done),
@@ -231,11 +236,11 @@ def _carry_out(sheet: Sheet, plan: Plan, key: UUID) -> SheetReport:
             for ticket, receipt in done
             if receipt.danger
         ),
-        waiting_dangers=_waiting(entries),
+        waiting_dangers=_list_waiting_dangers(entries),
     )
 
 
-def _waiting(entries: Sequence[Entry]) -> tuple[WaitingDanger, ...]:
+def _list_waiting_dangers(entries: Sequence[Entry]) -> tuple[WaitingDanger, ...]:
     return tuple(
         WaitingDanger(
             row=each.ticket.row,
@@ -249,14 +254,16 @@ def _waiting(entries: Sequence[Entry]) -> tuple[WaitingDanger, ...]:
 
 
 def _has_other_words(danger: dangers.DangerRow, known: Mapping[str, TicketCase]) -> bool:
-    """Return whether a row may have changed in words that are not passed on with its danger."""
+    """Return whether a known ticket's text has changed outside the passages about its danger."""
     case = known.get(normalise_ticket_number(danger.ticket.number))
-    parts = rows.readable_part_of(danger.line)[0].text.split(REMARKS)
+    parts = rows.read_leniently(danger.line)[0].text.split(REMARKS)
     others = REMARKS.join(each for each in parts if each not in danger.passages)
     return case is not None and bool(others) and hash_ticket_text(others) != case.text_digest
 
 
-def _reworded(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> tuple[RewordedTicket, ...]:
+def _list_reworded(
+    tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]
+) -> tuple[RewordedTicket, ...]:
     return tuple(
         RewordedTicket(row=each.row, case_id=case.case_id, text=each.text)
         for each in tickets
@@ -265,7 +272,7 @@ def _reworded(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> 
     )
 
 
-def _deadline_changes(
+def _build_deadline_changes(
     tickets: Sequence[TicketRow], known: Mapping[str, TicketCase], key: UUID
 ) -> list[ChangeTicketDeadline]:
     """Return a command for each known ticket with another deadline. An empty cell removes none."""
@@ -280,7 +287,9 @@ def _deadline_changes(
     ]
 
 
-def _updates(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase], key: UUID) -> list[UpdateTicket]:
+def _build_updates(
+    tickets: Sequence[TicketRow], known: Mapping[str, TicketCase], key: UUID
+) -> list[UpdateTicket]:
     """Return a command for each known ticket with a new urgency or secrecy. An empty cell removes neither."""
     return [
         UpdateTicket(
@@ -296,6 +305,7 @@ def _updates(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase], key:
 
 
 def _import_entry(entry: Entry, key: UUID, faults: list[SheetFault]) -> TicketReceipt | None:
+    """Send a row to intake as a ticket or a danger. If it is invalid, add a fault and return None."""
     ticket, grid = entry.ticket, entry.grid
     command_id = derived_id(key, f"danger {ticket.row}" if entry.danger else f"ticket {ticket.number}")
     names = app_services().place_names.get()
@@ -362,29 +372,31 @@ def import_history(sheet: Sheet, *, key: UUID, import_id: UUID, start: int, dry_
         for each in send_query(ListPlaces(tier=Tier.COMMUNITY))
         for name in (each.name_zh, each.name_en, *(earlier.name_zh for earlier in each.earlier_names))
     )
-    cases, faults = rows.parse(sheet.lines, partial(rows.historical_case_of, community_of=communities.find))
+    cases, faults = rows.parse(sheet.lines, partial(rows.read_historical_case, community_of=communities.find))
     samples = tuple(
         RowSample(number=each.number, excerpt=each.text[:EXCERPT_CHARACTERS], address=each.address)
         for each in cases[:_SAMPLES]
     )
     faulty = {each.row for each in faults}
-    unread = (each for line in sheet.lines if line.number not in faulty for each in rows.warnings_of(line))
-    report = partial(_report, sheet, faults, samples=samples, warnings=tuple(islice(unread, _MOST_FAULTS)))
+    unread = (each for line in sheet.lines if line.number not in faulty for each in rows.list_warnings(line))
+    report = partial(
+        _build_report, sheet, faults, samples=samples, warnings=tuple(islice(unread, _MAX_FAULTS))
+    )
     if dry_run or not sheet.match.is_settled:
         return report(new=len(cases))
-    _remember(sheet, SheetKind.HISTORY, key)
-    with_codes = _coder()
+    _save_columns(sheet, SheetKind.HISTORY, key)
+    with_codes = _make_code_lookup()
     at, new, until = start, 0, time.monotonic() + _WITHIN_S
     while at < len(cases) and time.monotonic() < until:
-        part = tuple(map(with_codes, cases[at : at + _PART]))
+        part = tuple(map(with_codes, cases[at : at + _BATCH_SIZE]))
         adding = AddHistory(command_id=derived_id(key, f"part {at}"), import_id=import_id, cases=part)
-        new += send_command(adding, timeout_s=_PART_TIMEOUT_S).cases
+        new += send_command(adding, timeout_s=_BATCH_TIMEOUT_S).cases
         at += len(part)
     left = max(0, len(cases) - at)
     return report(new=new, known=at - start - new, left=left, next_start=at)
 
 
-def _coder() -> Callable[[HistoricalCase], HistoricalCase]:
+def _make_code_lookup() -> Callable[[HistoricalCase], HistoricalCase]:
     """Return a function that adds the codes of the category and the department that a case names."""
     categories = Gazetteer((each.name_zh, each.code) for each in send_query(ListCategories()) if each.parent)
     departments = Gazetteer((each.name_zh, each.code) for each in send_query(ListDepartments()))
@@ -393,20 +405,20 @@ def _coder() -> Callable[[HistoricalCase], HistoricalCase]:
     )
 
 
-def _cases_of(numbers: Sequence[str]) -> dict[str, TicketCase]:
+def _fetch_known_tickets(numbers: Sequence[str]) -> dict[str, TicketCase]:
     return {
         normalise_ticket_number(each.ticket): each
         for each in send_query(FindTickets(tickets=tuple(numbers))).items
     }
 
 
-def _remember(sheet: Sheet, kind: SheetKind, key: UUID) -> None:
-    columns = columns_to_remember(sheet, kind)
+def _save_columns(sheet: Sheet, kind: SheetKind, key: UUID) -> None:
+    columns = build_column_mapping(sheet, kind)
     send_command(RememberColumns(command_id=derived_id(key, "columns"), kind=kind, columns=columns))
 
 
-def _report(sheet: Sheet, faults: Sequence[SheetFault], **counts: object) -> SheetReport:
-    listed = sorted(faults, key=lambda each: (each.cause is SheetCause.PHONE, each.row))[:_MOST_FAULTS]
+def _build_report(sheet: Sheet, faults: Sequence[SheetFault], **counts: object) -> SheetReport:
+    listed = sorted(faults, key=lambda each: (each.cause is SheetCause.PHONE, each.row))[:_MAX_FAULTS]
     report = SheetReport(
         headings=tuple(dict.fromkeys(each.heading for each in sheet.heading.columns)),
         columns=sheet.columns,

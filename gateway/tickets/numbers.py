@@ -10,7 +10,7 @@ from contracts.limits import EXCERPT_CHARACTERS
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 
 
-def clashes(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> dict[int, SheetFault]:
+def find_clashes(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> dict[int, SheetFault]:
     """Return a fault, by row, for each ticket whose number was imported with another text."""
     return {
         each.row: SheetFault(row=each.row, cause=SheetCause.OTHER_TEXT, value=case.excerpt)
@@ -20,13 +20,15 @@ def clashes(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> di
     }
 
 
-def renumberings(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> dict[str, Renumbering]:
+def find_renumberings(
+    tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]
+) -> dict[str, Renumbering]:
     """Return, by clashing number, the case whose words now stand under exactly one new number."""
     new: dict[str, list[str]] = {}
     for each in tickets:
         if normalise_ticket_number(each.number) not in known:
             new.setdefault(_without_remarks(each.text[:EXCERPT_CHARACTERS]), []).append(each.number)
-    clashing, found = clashes(tickets, known), {}
+    clashing, found = find_clashes(tickets, known), {}
     for number in (each.number for each in tickets if each.row in clashing):
         case = known[normalise_ticket_number(number)]
         if len(right := new.pop(_without_remarks(case.excerpt), [])) == 1:

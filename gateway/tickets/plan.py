@@ -10,20 +10,20 @@ from contracts.limits import EXCERPT_CHARACTERS
 from gateway.place_names import PlaceNames
 from gateway.tickets import rows
 from gateway.tickets.dangers import DangerRow
-from gateway.tickets.numbers import clashes, renumberings
+from gateway.tickets.numbers import find_clashes, find_renumberings
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 from gateway.tickets.sheet import Sheet
 
 
 class Placing(NamedTuple):
-    """The district's places, and the grids that were `chosen` by hand, by row number."""
+    """Finds the grid of a ticket, by the district's place `names` or as `chosen` by hand for its row."""
 
     names: PlaceNames
     chosen: Mapping[str, str]
 
-    def grid_of(self, ticket: TicketRow) -> str | None:
+    def find_grid(self, ticket: TicketRow) -> str | None:
         """Return the grid of a ticket, if it is known."""
-        grid = self.chosen.get(str(ticket.row)) or self.names.grid(_place_words(ticket))
+        grid = self.chosen.get(str(ticket.row)) or self.names.grid(_get_place_texts(ticket))
         return grid if grid in self.names.grids else None
 
 
@@ -39,12 +39,12 @@ class Entry(NamedTuple):
 
     @property
     def passages(self) -> dict[str, str]:
-        """The words that tell of a danger, by digest."""
-        return self.danger.by_digest(owns_number=self.owns_number) if self.danger else {}
+        """The passages that describe a danger, by their hash."""
+        return self.danger.index_passages(owns_number=self.owns_number) if self.danger else {}
 
 
 class Plan(NamedTuple):
-    """The `entries` with dangers first. `faults` keep a row out; `warnings` do not."""
+    """What an import will do. `entries` has dangers first; rows with `faults` are not imported."""
 
     tickets: list[TicketRow]
     known: dict[str, TicketCase]
@@ -54,32 +54,32 @@ class Plan(NamedTuple):
     warnings: list[SheetFault]
 
 
-def plan_of(
+def plan_import(
     sheet: Sheet, known: Mapping[str, TicketCase], dangers: Mapping[int, DangerRow], placing: Placing
 ) -> Plan:
-    """Return the plan for a sheet, of whose numbers some are `known`."""
+    """Work out what to do with each row of a sheet. `known` has the tickets imported before."""
     tickets, faults = rows.parse(
         (dangers[each.number].line if each.number in dangers else each for each in sheet.lines),
-        lambda line: dangers[line.number].ticket if line.number in dangers else rows.ticket_of(line),
+        lambda line: dangers[line.number].ticket if line.number in dangers else rows.read_ticket(line),
     )
-    displaced = renumberings(tickets, known)
+    displaced = find_renumberings(tickets, known)
     freed = set(map(normalise_ticket_number, displaced))
     kept = {key: case for key, case in known.items() if key not in freed}
-    clashing = clashes(tickets, kept)
+    clashing = find_clashes(tickets, kept)
     tickets = [each for each in tickets if each.row not in clashing]
     with_case = {*kept, *(normalise_ticket_number(each.ticket) for each in displaced.values())}
     new = [each for each in tickets if normalise_ticket_number(each.number) not in with_case]
-    grids = {each.row: placing.grid_of(each) for each in new}
-    faults += (*clashing.values(), *(unplaced(each) for each in new if grids[each.row] is None))
+    grids = {each.row: placing.find_grid(each) for each in new}
+    faults += (*clashing.values(), *(build_place_fault(each) for each in new if grids[each.row] is None))
     faults += (fault for each in dangers.values() for fault in each.faults)
-    urgent = _danger_entries(dangers, tickets, with_case, displaced, placing)
+    urgent = _build_danger_entries(dangers, tickets, with_case, displaced, placing)
     ordinary = (
         Entry(each, grid, displaced.get(each.number))
         for each in new
         if each.row not in dangers and (grid := grids[each.row])
     )
     accepted = {*dangers, *(each.row for each in tickets)}
-    unread = [each for line in sheet.lines if line.number in accepted for each in rows.warnings_of(line)]
+    unread = [each for line in sheet.lines if line.number in accepted for each in rows.list_warnings(line)]
     return Plan(
         tickets,
         kept,
@@ -90,13 +90,14 @@ def plan_of(
     )
 
 
-def _danger_entries(
+def _build_danger_entries(
     dangers: Mapping[int, DangerRow],
     tickets: Sequence[TicketRow],
     with_case: set[str],
     displaced: Mapping[str, Renumbering],
     placing: Placing,
 ) -> Iterator[Entry]:
+    """Yield an entry for each row with a danger, guessing its grid if the place is unclear."""
     owners = {normalise_ticket_number(each.number): each for each in tickets}
     # Until it is displaced, a case is found under its wrong number.
     former = {each.ticket: wrong for wrong, each in displaced.items()}
@@ -105,11 +106,11 @@ def _danger_entries(
         owner = owners.get(key)
         if owner and owner.confidential:
             ticket = ticket._replace(confidential=True)
-        if owner and not ticket.address and placing.grid_of(ticket) is None:
+        if owner and not ticket.address and placing.find_grid(ticket) is None:
             ticket = ticket._replace(address=owner.address, place=owner.place)
-        if (grid := placing.grid_of(ticket)) is None:
-            grid = placing.names.provisional_grid(_place_words(ticket))
-            address = rows.without_caller(f"{ticket.place} {ticket.address}", danger.line)
+        if (grid := placing.find_grid(ticket)) is None:
+            grid = placing.names.guess_grid(_get_place_texts(ticket))
+            address = rows.remove_caller(f"{ticket.place} {ticket.address}", danger.line)
             ticket = ticket._replace(address=mark_as_guessed(address))
         owns_number = owner is danger.ticket
         yield Entry(
@@ -122,15 +123,15 @@ def _danger_entries(
         )
 
 
-def _place_words(ticket: TicketRow) -> tuple[str, ...]:
+def _get_place_texts(ticket: TicketRow) -> tuple[str, ...]:
     return ticket.place, ticket.address, ticket.text
 
 
-def unplaced(ticket: TicketRow) -> SheetFault:
+def build_place_fault(ticket: TicketRow) -> SheetFault:
     """Return the fault of a ticket whose grid is not known."""
     return SheetFault(
         row=ticket.row,
         cause=SheetCause.PLACE,
-        value=" ".join(_place_words(ticket)).strip()[: 2 * EXCERPT_CHARACTERS],
+        value=" ".join(_get_place_texts(ticket)).strip()[: 2 * EXCERPT_CHARACTERS],
         address=ticket.address and f"{ticket.place} {ticket.address}".strip(),
     )

@@ -42,37 +42,37 @@ REFUSALS = {
 }
 # Longer numbers would be shown as 1.38E+10.
 _SHORT_NUMBER = 9
-_NARROWEST, _WIDEST = 8, 50
+_MIN_WIDTH, _MAX_WIDTH = 8, 50
 
 
-def cells_of(ticket: TicketCase, *, department: str, result: str) -> tuple[str, ...]:
+def format_result(ticket: TicketCase, *, department: str, result: str) -> tuple[str, ...]:
     """Return what a ticket's row says under `HEADINGS`."""
     return (
         ticket.number,
         TERMS.life_cycles["case"].states[ticket.state].zh,
         department,
         f"不予受理：{REFUSALS[ticket.refusal]}" if ticket.refusal else result,
-        _minute(ticket.closed_at),
+        _format_minute(ticket.closed_at),
         "" if ticket.score is None else str(ticket.score),
     )
 
 
-def ended_by_hotline(ticket: TicketCase, withdrawal: TicketWithdrawal) -> tuple[str, ...]:
+def format_withdrawal(ticket: TicketCase, withdrawal: TicketWithdrawal) -> tuple[str, ...]:
     """Return what a ticket that the hotline has returned, answered or withdrawn says under `HEADINGS`."""
-    return (ticket.number, "热线已处理", "", withdrawal.text, _minute(withdrawal.at), "")
+    return (ticket.number, "热线已处理", "", withdrawal.text, _format_minute(withdrawal.at), "")
 
 
-def _minute(at: datetime | None) -> str:
+def _format_minute(at: datetime | None) -> str:
     return f"{at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}" if at else ""
 
 
-def not_imported(cause: SheetCause | None) -> tuple[str, ...]:
+def format_not_imported(cause: SheetCause | None) -> tuple[str, ...]:
     """Return what a row without a case says under `HEADINGS`."""
     reason = (_CAUSES.get(cause) if cause else None) or "待热线导入或登记"
     return ("", f"未导入：{reason}", "", "", "", "")
 
 
-def workbook_of(sheet: Sheet, results: Mapping[int, Sequence[str]]) -> bytes:
+def write_into_sheet(sheet: Sheet, results: Mapping[int, Sequence[str]]) -> bytes:
     """Return the sheet as .xlsx, with the `results` of each row number under `HEADINGS`.
 
     Columns that the file has for them are filled in, and the others are added at its end.
@@ -96,18 +96,19 @@ def workbook_of(sheet: Sheet, results: Mapping[int, Sequence[str]]) -> bytes:
             # What somebody has written as a result stays until there is one of ours.
             if cells[index] or not is_result:
                 grid[number, position] = Cell(cells[index])
-    return _saved(grid, heading_row)
+    return _write_workbook(grid, heading_row)
 
 
-def list_of(results: Mapping[str, Sequence[str]]) -> bytes:
+def write_list(results: Mapping[str, Sequence[str]]) -> bytes:
     """Return an .xlsx file with a row for each ticket's number, and its `results` under `HEADINGS`."""
     table = [("工单编号", *HEADINGS), *((number, *cells) for number, cells in results.items())]
-    return _saved(
+    return _write_workbook(
         {(row, at): Cell(text) for row, cells in enumerate(table, 1) for at, text in enumerate(cells)}, 1
     )
 
 
-def _saved(grid: Mapping[tuple[int, int], Cell], heading_row: int) -> bytes:
+def _write_workbook(grid: Mapping[tuple[int, int], Cell], heading_row: int) -> bytes:
+    """Return the cells, keyed by row and column, as an .xlsx file."""
     book, widths = Workbook(), dict[int, int]()
     page, wrapped = book.worksheets[0], Alignment(wrap_text=True, vertical="top")
     for (number, position), (original, numeric) in grid.items():
@@ -122,9 +123,9 @@ def _saved(grid: Mapping[tuple[int, int], Cell], heading_row: int) -> bytes:
             cell.font = Font(bold=True)
         if number >= heading_row:
             cell.alignment = wrapped
-            widths[position] = max(widths.get(position, _NARROWEST), len(text.encode("gb18030")) + 2)
+            widths[position] = max(widths.get(position, _MIN_WIDTH), len(text.encode("gb18030")) + 2)
     for position, width in widths.items():
-        page.column_dimensions[get_column_letter(position + 1)].width = min(width, _WIDEST)
+        page.column_dimensions[get_column_letter(position + 1)].width = min(width, _MAX_WIDTH)
     file = io.BytesIO()
     book.save(file)
     return file.getvalue()

@@ -25,8 +25,8 @@ from contracts.intake.views.hotline import REMARKS, HistoricalCase, normalise_ti
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 
 T = TypeVar("T")
-_LONGEST_NUMBER = _LONGEST_NAME = 64
-_LONGEST_URGENCY = 20
+_MAX_NUMBER_LENGTH = _MAX_NAME_LENGTH = 64
+_MAX_URGENCY_LENGTH = 20
 # A spreadsheet keeps 15 digits of a number.
 _EXACT_DIGITS = 15
 _ROUNDED = re.compile(r"\d([.,]\d+)?e\+\d+|\d+[.,]\d+e\d+|#.*", re.IGNORECASE)
@@ -100,7 +100,7 @@ class TicketRow(NamedTuple):
 class _FaultyRowError(Exception):
     def __init__(self, cause: SheetCause, value: str = "") -> None:
         super().__init__(cause)
-        self.cause, self.value = cause, value[:_LONGEST_NUMBER]
+        self.cause, self.value = cause, value[:_MAX_NUMBER_LENGTH]
 
 
 def parse(lines: Iterable[Line], one: Callable[[Line], T]) -> tuple[list[T], list[SheetFault]]:
@@ -108,7 +108,7 @@ def parse(lines: Iterable[Line], one: Callable[[Line], T]) -> tuple[list[T], lis
     found, faults, seen = [], [], set[str]()
     for line in lines:
         try:
-            key = normalise_ticket_number(_new_number(line, seen))
+            key = normalise_ticket_number(_read_new_number(line, seen))
             found.append(one(line))
             seen.add(key)
         except _FaultyRowError as fault:
@@ -116,16 +116,19 @@ def parse(lines: Iterable[Line], one: Callable[[Line], T]) -> tuple[list[T], lis
     return found, faults
 
 
-def ticket_of(line: Line) -> TicketRow:
+def read_ticket(line: Line) -> TicketRow:
     """Return the ticket in a line that has no faulty cell."""
-    ticket, faults = readable_part_of(line)
+    ticket, faults = read_leniently(line)
     if faults:
         raise _FaultyRowError(faults[0].cause, faults[0].value)
     return ticket
 
 
-def readable_part_of(line: Line) -> tuple[TicketRow, list[SheetFault]]:
-    """Return what can be read of a ticket, and its faults. A deadline without an hour ends with its day."""
+def read_leniently(line: Line) -> tuple[TicketRow, list[SheetFault]]:
+    """Return a ticket with the cells that can be read, and the faults of the others.
+
+    A deadline without an hour ends with its day.
+    """
     faults = [SheetFault(row=line.number, cause=SheetCause.SURPLUS)] if line.shifted else []
 
     def read(cell: Callable[[], T]) -> T | None:
@@ -136,75 +139,76 @@ def readable_part_of(line: Line) -> tuple[TicketRow, list[SheetFault]]:
             return None
 
     def cut(column: str, longest: int) -> str:
-        return without_caller(line.text(column) or "", line)[:longest]
+        return remove_caller(line.text(column) or "", line)[:longest]
 
     ticket = TicketRow(
         row=line.number,
-        number=read(lambda: _number(line)) or "",
-        text=read(lambda: _text(line)) or cut("text", MAX_TEXT_LENGTH),
-        address=read(lambda: _words(line, "address", MAX_PLACE_LENGTH)) or cut("address", MAX_PLACE_LENGTH),
+        number=read(lambda: _read_number(line)) or "",
+        text=read(lambda: _read_text(line)) or cut("text", MAX_TEXT_LENGTH),
+        address=read(lambda: _read_short_text(line, "address", MAX_PLACE_LENGTH))
+        or cut("address", MAX_PLACE_LENGTH),
         place=line.text("place") or "",
-        name=(line.text("name") or "")[:_LONGEST_NAME] or None,
-        phone=_phone(line),
-        reported_at=_moment(line, "reported"),
-        due_at=_moment(line, "due", otherwise=_END_OF_DAY),
+        name=(line.text("name") or "")[:_MAX_NAME_LENGTH] or None,
+        phone=_read_phone(line),
+        reported_at=_read_moment(line, "reported"),
+        due_at=_read_moment(line, "due", otherwise=_END_OF_DAY),
         confidential="confidential" in line.cells,
-        urgency=_urgency(line),
+        urgency=_read_urgency(line),
     )
     return ticket, faults
 
 
-def with_deadline(line: Line, calendar_from: Callable[[int], Calendar]) -> Line:
+def resolve_deadline(line: Line, calendar_from: Callable[[int], Calendar]) -> Line:
     """Replace a limit such as 5个工作日 by its end, counted from the report in that year's calendar."""
     limit = _LIMIT.fullmatch(convert_to_digits(compact(line.text("due") or "").replace("两", "二")))
-    if limit is None or (reported := _moment(line, "reported")) is None:
+    if limit is None or (reported := _read_moment(line, "reported")) is None:
         return line
     end = compute_due(reported, Limit(int(limit[1]), _UNITS[limit[2]]), calendar_from(reported.year)).at
     return line._replace(cells={**line.cells, "due": Cell(end.isoformat())})
 
 
-def warnings_of(line: Line) -> list[SheetFault]:
-    """Return the cells that a line is imported without."""
-    unread = {each: text for each in _TIMES if (text := line.text(each)) and _moment(line, each) is None}
+def list_warnings(line: Line) -> list[SheetFault]:
+    """Return a warning for each optional cell of a line that cannot be read."""
+    unread = {each: text for each in _TIMES if (text := line.text(each)) and _read_moment(line, each) is None}
     if line.surplus and not line.shifted:
         words = " ".join(line.row[at].text for at in line.surplus)
-        unread[SheetCause.NO_HEADING] = without_caller(words, line)
+        unread[SheetCause.NO_HEADING] = remove_caller(words, line)
     return [
-        SheetFault(row=line.number, cause=cause, value=text[:_LONGEST_NUMBER])
+        SheetFault(row=line.number, cause=cause, value=text[:_MAX_NUMBER_LENGTH])
         for cause, text in unread.items()
     ]
 
 
-def historical_case_of(line: Line, community_of: Callable[[Sequence[str]], str | None]) -> HistoricalCase:
+def read_historical_case(line: Line, community_of: Callable[[Sequence[str]], str | None]) -> HistoricalCase:
     """Return the historical case in a line."""
     if line.shifted:
         raise _FaultyRowError(SheetCause.SURPLUS)
-    address = _words(line, "address", MAX_PLACE_LENGTH)
-    category = _words(line, "category", MAX_PLACE_LENGTH)
+    address = _read_short_text(line, "address", MAX_PLACE_LENGTH)
+    category = _read_short_text(line, "category", MAX_PLACE_LENGTH)
     return HistoricalCase(
-        number=_number(line),
-        text=_text(line),
+        number=_read_number(line),
+        text=_read_text(line),
         address=address,
         community=community_of((line.text("place") or "", address)),
         category=category,
-        department=_words(line, "department", MAX_PLACE_LENGTH),
-        result=_words(line, "result", MAX_TEXT_LENGTH),
-        reported_on=_day(line, "reported"),
-        closed_on=_day(line, "closed"),
+        department=_read_short_text(line, "department", MAX_PLACE_LENGTH),
+        result=_read_short_text(line, "result", MAX_TEXT_LENGTH),
+        reported_on=_read_day(line, "reported"),
+        closed_on=_read_day(line, "closed"),
         confidential="confidential" in line.cells or "检举" in category or "纪检" in category,
     )
 
 
-def number_in(line: Line) -> str | None:
+def find_number(line: Line) -> str | None:
     """Return a line's number, or None if it has none that can be read."""
     try:
-        return _number(line)
+        return _read_number(line)
     except _FaultyRowError:
         return None
 
 
-def _new_number(line: Line, seen: set[str]) -> str:
-    number = _number(line)
+def _read_new_number(line: Line, seen: set[str]) -> str:
+    number = _read_number(line)
     if normalise_ticket_number(number) in seen:
         raise _FaultyRowError(SheetCause.REPEATED, number)
     if line.differing:
@@ -212,40 +216,40 @@ def _new_number(line: Line, seen: set[str]) -> str:
     return number
 
 
-def _number(line: Line) -> str:
+def _read_number(line: Line) -> str:
     cell = line.cells.get("number")
     number = "" if cell is None else _CONTROL.sub("", compact(cell.text))
     number = number.replace(",", "") if _GROUPED.fullmatch(number) else _WRAPPED.sub("", number)
     if cell is None or not number:
         raise _FaultyRowError(SheetCause.NO_NUMBER)
-    if len(number) > (_EXACT_DIGITS if cell.numeric else _LONGEST_NUMBER) or _ROUNDED.fullmatch(number):
+    if len(number) > (_EXACT_DIGITS if cell.numeric else _MAX_NUMBER_LENGTH) or _ROUNDED.fullmatch(number):
         raise _FaultyRowError(SheetCause.NUMBER, number)
     return number
 
 
-def _text(line: Line) -> str:
-    text = _words(line, "text", MAX_TEXT_LENGTH)
+def _read_text(line: Line) -> str:
+    text = _read_short_text(line, "text", MAX_TEXT_LENGTH)
     if not text:
         raise _FaultyRowError(SheetCause.NO_TEXT)
-    if remarks := _words(line, "remarks", max(0, MAX_TEXT_LENGTH - len(text + REMARKS))):
+    if remarks := _read_short_text(line, "remarks", max(0, MAX_TEXT_LENGTH - len(text + REMARKS))):
         return text + REMARKS + remarks
     return text
 
 
-def _phone(line: Line) -> str | None:
+def _read_phone(line: Line) -> str | None:
     """Return the phone without a remark such as （儿子）, or else the cell as it is."""
     text = line.text("phone")
     found = _PHONE_WITH_REMARK.fullmatch(compact(text or ""))
     return re.sub("[()]", "", found[1]) if found and not _UNREACHABLE.search(found[0]) else text
 
 
-def _urgency(line: Line) -> str:
-    said = without_caller(line.text("urgency") or "", line)[:_LONGEST_URGENCY]
+def _read_urgency(line: Line) -> str:
+    said = remove_caller(line.text("urgency") or "", line)[:_MAX_URGENCY_LENGTH]
     return {"是": "紧急", "否": "一般"}.get(said, said)
 
 
-def without_caller(text: str, line: Line) -> str:
-    """Return a text of a line without its caller's name, and without phone and identity numbers."""
+def remove_caller(text: str, line: Line) -> str:
+    """Remove the caller's name, and all phone and identity numbers, from a text of a line."""
     text, name = _CONTROL.sub("", text), normalise_name(line.text("name") or "")
     # "市民" and "匿名" stand in this column for no name.
     if len(name) > 1 and name not in {"市民", "匿名", "居民", "群众", "保密", "先生", "女士"}:
@@ -253,21 +257,21 @@ def without_caller(text: str, line: Line) -> str:
     return masked(text, keep_accounts=True).strip()
 
 
-def _words(line: Line, column: str, longest: int) -> str:
-    text = without_caller(line.text(column) or "", line)
+def _read_short_text(line: Line, column: str, longest: int) -> str:
+    text = remove_caller(line.text(column) or "", line)
     if len(text) > longest:
         raise _FaultyRowError(SheetCause.TOO_LONG)
     return text
 
 
-def _day(line: Line, column: str) -> date | None:
-    moment = _moment(line, column)
+def _read_day(line: Line, column: str) -> date | None:
+    moment = _read_moment(line, column)
     return None if moment is None else moment.date()
 
 
-def _with_year(text: str, line: Line) -> str:
+def _add_year(text: str, line: Line) -> str:
     """Put the year before a day such as 1月8日, if that falls within half a year after the report."""
-    if (found := _WITHOUT_YEAR.match(text)) and (reported := _day(line, "reported")):
+    if (found := _WITHOUT_YEAR.match(text)) and (reported := _read_day(line, "reported")):
         for year in (reported.year, reported.year + 1):
             with suppress(ValueError):
                 if reported <= date(year, int(found[1]), int(found[2])) <= reported + _HALF_A_YEAR:
@@ -275,14 +279,14 @@ def _with_year(text: str, line: Line) -> str:
     return text
 
 
-def _moment(line: Line, column: str, *, otherwise: timedelta = timedelta()) -> datetime | None:
+def _read_moment(line: Line, column: str, *, otherwise: timedelta = timedelta()) -> datetime | None:
     """Return a cell's time in the district's zone, if it is clear; `otherwise` is the default time of day."""
     text = line.text(column)
     if text is None:
         return None
     plain = to_half_width(text).strip().removesuffix("前")
     if column != "reported":
-        plain = _with_year(plain, line)
+        plain = _add_year(plain, line)
     clock = _CLOCK.search(plain)
     try:
         day = parse_day(plain[: clock.start()] if clock else re.sub(r"(?<=^\d{5}),", ".", plain))

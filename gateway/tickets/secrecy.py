@@ -17,9 +17,9 @@ _CLOSED = re.compile("[不非].{0,2}(公开|实名|透露)")
 _EMPTY = re.compile(r"[-—/\\]*|暂?无|没有|不详|未知|n/a|null")
 
 
-def with_secrecy(line: Line, heading: Heading) -> Line:
-    """Return a line that has a cell `confidential` exactly if its row asks for secrecy."""
-    tests = _tests_of(heading.columns)
+def mark_secrecy(line: Line, heading: Heading) -> Line:
+    """Return the line with a cell `confidential` if its row asks for secrecy, and without one otherwise."""
+    tests = _choose_secrecy_tests(heading.columns)
     cells = {name: cell for name, cell in line.cells.items() if name != "confidential"}
     words = ";".join(cell.text for at, cell in enumerate(line.row) if at not in tests)
     answers = (
@@ -33,8 +33,11 @@ def with_secrecy(line: Line, heading: Heading) -> Line:
 
 
 @lru_cache(maxsize=1)
-def _tests_of(columns: tuple[Column, ...]) -> dict[int, Callable[[str], bool]]:
-    """Return, by position, the test for each column that does not hold the caller's words."""
+def _choose_secrecy_tests(columns: tuple[Column, ...]) -> dict[int, Callable[[str], bool]]:
+    """Return, by column position, the function that decides whether a cell asks for secrecy.
+
+    Columns with the caller's own text get none.
+    """
     tests: dict[int, Callable[[str], bool]] = {}
     for position, heading, name in columns:
         is_secrecy = _SECRECY_HEADING.search(compact(heading))
@@ -48,7 +51,7 @@ def _tests_of(columns: tuple[Column, ...]) -> dict[int, Callable[[str], bool]]:
 
 
 def _wants_secrecy(said: str) -> bool:
-    """Under 是否保密, anything but a clear no asks for it."""
+    """Return whether a cell under 是否保密 asks for secrecy. Anything but a clear no does."""
     return not any(each.fullmatch(said) for each in (_EMPTY, _NO, _OPEN))
 
 

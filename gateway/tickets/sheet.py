@@ -12,10 +12,10 @@ from chassis.tables.reader import Line
 from chassis.yielding import iter_yielding
 from contracts.intake.views.hotline import SheetKind
 from contracts.tables import NO_CHOICE, TableChoice
-from gateway.tickets.secrecy import with_secrecy
+from gateway.tickets.secrecy import mark_secrecy
 
 NEEDED = ("number", "text")
-MOST_ROWS = {SheetKind.TICKETS: 2_000, SheetKind.HISTORY: 100_000}
+MAX_ROWS = {SheetKind.TICKETS: 2_000, SheetKind.HISTORY: 100_000}
 _BOTH = {
     "number": "工单编号 工单号 工单流水号 受理编号 诉求编号 案件编号 案件号 任务号 流水号 编号 ticket",
     "text": "诉求内容 工单内容 反映内容 来电内容 主要内容 问题描述 案件描述 事件描述 内容 description",
@@ -65,7 +65,7 @@ def read(
     content: bytes, kind: SheetKind, choice: TableChoice = NO_CHOICE, *, remembered: Mapping[str, str]
 ) -> Sheet:
     """Read a file. Raises: InvalidFile."""
-    match = match_file(content, _LAYOUTS[kind], choice, remembered=remembered, max_rows=MOST_ROWS[kind])
+    match = match_file(content, _LAYOUTS[kind], choice, remembered=remembered, max_rows=MAX_ROWS[kind])
     rows, heading = match.rows, match.heading
     if len(heading.columns) < len(NEEDED):
         raise InvalidFile("not_a_table")
@@ -75,20 +75,20 @@ def read(
     sheet = Sheet(rows, heading, columns, match)
     if match.missing or (choice.ask and not match.is_settled):
         return sheet
-    lines = reader.build_table(match, max_rows=MOST_ROWS[kind]).lines
-    lines = _with_long_rows_marked(lines, rows[heading.below - 1])
-    return sheet._replace(lines=[with_secrecy(each, heading) for each in iter_yielding(lines)])
+    lines = reader.build_table(match, max_rows=MAX_ROWS[kind]).lines
+    lines = _mark_long_rows(lines, rows[heading.below - 1])
+    return sheet._replace(lines=[mark_secrecy(each, heading) for each in iter_yielding(lines)])
 
 
-def _with_long_rows_marked(lines: list[Line], heading_row: Row) -> list[Line]:
-    """Mark the odd long rows of a text file as shifted, even if the cell that was pushed out is empty."""
+def _mark_long_rows(lines: list[Line], heading_row: Row) -> list[Line]:
+    """Mark the unusually long rows of a text file as shifted, even if their extra cell is empty."""
     width = len(heading_row.cells)
     if not heading_row.delimited or 2 * sum(len(each.row) == width for each in lines) < len(lines):
         return lines
     return [each._replace(shifted=True) if len(each.row) > width else each for each in lines]
 
 
-def columns_to_remember(sheet: Sheet, kind: SheetKind) -> dict[str, str]:
+def build_column_mapping(sheet: Sheet, kind: SheetKind) -> dict[str, str]:
     """Return the mapping for the next file. A field counts as left out only if this file offered it."""
     offered = {_LAYOUTS[kind].find_column(each.heading) for each in sheet.heading.columns}
     return {name: heading for name, heading in sheet.columns.items() if heading or name in offered}

@@ -30,7 +30,7 @@ from ops.runtime.supervision import Supervisor
 from ops.servers.broker_access import BrokerAccess
 from ops.servers.department_queues import DepartmentQueues
 from ops.servers.servers import Servers
-from services.dispatch.work_order.desk_counts import department_orders
+from services.dispatch.work_order.desk_counts import count_department_orders
 from services.registry.places.departments.handlers import check_removable, set_standing
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.repository import list_all_departments, lock_definitions
@@ -140,7 +140,9 @@ class DepartmentAdmin:
                     f"There is no department {code}; ./qiaotou department list shows them all."
                 )
             with open_service_database(servers.databases, "dispatch") as database:
-                orders = department_orders(database, AT_THE_MACHINE, CountDepartmentOrders()).departments
+                orders = count_department_orders(
+                    database, AT_THE_MACHINE, CountDepartmentOrders()
+                ).departments
             with _write_to_registry(servers) as uow:
                 check_removable(code, uow, open_orders=orders.get(code, 0))
                 withdraw_department(code, uow)

@@ -8,7 +8,7 @@ from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
 
-from gateway.media.storage import files_below
+from gateway.media.storage import list_files_below
 from ops.errors import OperatorError
 
 DIRECTORY_MODE, FILE_MODE = 0o700, 0o600
@@ -22,7 +22,7 @@ def pack(folder: Path, archive: Path, *, without: Collection[str] = ()) -> int:
     number = 0
     with archive.open("xb") as file:
         with tarfile.open(fileobj=file, mode="w|", format=tarfile.PAX_FORMAT) as tar:
-            for path in files_below(folder, without=without):
+            for path in list_files_below(folder, without=without):
                 number += _add_file(tar, path, str(path.relative_to(folder)))
         file.flush()
         os.fsync(file.fileno())

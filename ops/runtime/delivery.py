@@ -6,7 +6,7 @@ import psutil
 import psycopg
 
 from chassis.mail import SENDER, SMTP_URL, InvalidMailSettingsError
-from gateway.operations.mailing import ALERTS_TO, alert_mail_settings
+from gateway.operations.mailing import ALERTS_TO, read_alert_mail_settings
 from ops.errors import OperatorError
 from services.registry.messaging.delivery.message import (
     WARNED,
@@ -44,7 +44,7 @@ def read_delivery_variables(environ: Mapping[str, str]) -> dict[str, str]:
 def read_alert_variables(environ: Mapping[str, str]) -> dict[str, str]:
     """Return the variables with which the gateway sends alerts by e-mail. Raises: OperatorError."""
     try:
-        if alert_mail_settings(environ) is None:
+        if read_alert_mail_settings(environ) is None:
             return {}
     except InvalidMailSettingsError as error:
         raise OperatorError(f"{error}. See docs/operator/monitoring.md.") from error

@@ -6,7 +6,7 @@ from gateway.identity.settings import (
     VARIABLES,
     InvalidProviderSettingsError,
     ProviderSettings,
-    provider_settings,
+    read_provider_settings,
 )
 from gateway.settings import GatewaySettings
 from ops.errors import OperatorError
@@ -22,6 +22,6 @@ def read_provider_variables(environ: Mapping[str, str], *, mode: str) -> dict[st
 def read_provider(environ: Mapping[str, str]) -> ProviderSettings | None:
     """Return the provider that a gateway with this environment uses, if any. Raises: OperatorError."""
     try:
-        return provider_settings(GatewaySettings.from_env(environ))
+        return read_provider_settings(GatewaySettings.from_env(environ))
     except InvalidProviderSettingsError as error:
         raise OperatorError(f"{error}. See docs/operator/sign-in.md.") from error

@@ -29,8 +29,11 @@ def erase_in_orders(database: Database, context: Context, query: EraseInOrders) 
         )
 
 
-def files_in_orders(database: Database, _context: Context, query: FindFilesInOrders) -> FilesInOrders:
-    """Return the cases whose results have these files; intake knows only the lead's accepted results."""
+def find_files_in_orders(database: Database, _context: Context, query: FindFilesInOrders) -> FilesInOrders:
+    """Return the cases whose results contain these files.
+
+    Intake cannot answer this alone, since it knows only the lead's accepted results.
+    """
     with database.engine.begin() as connection:
         connection.execute(_ALLOW_SCAN)
         rows = connection.execute(_RESULT_FILES, {"media_ids": list(query.media_ids)}).mappings()
@@ -38,4 +41,7 @@ def files_in_orders(database: Database, _context: Context, query: FindFilesInOrd
         return FilesInOrders(results=results, supervised=tuple(connection.scalars(_SUPERVISED)))
 
 
-QUERIES = (answer_system(EraseInOrders, erase_in_orders), answer_system(FindFilesInOrders, files_in_orders))
+QUERIES = (
+    answer_system(EraseInOrders, erase_in_orders),
+    answer_system(FindFilesInOrders, find_files_in_orders),
+)

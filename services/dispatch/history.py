@@ -45,7 +45,7 @@ ORDER BY t.position
 """)
 
 
-def steps_of(connection: Connection, order_ids: Sequence[UUID]) -> dict[UUID, list[OrderEntry]]:
+def load_steps(connection: Connection, order_ids: Sequence[UUID]) -> dict[UUID, list[OrderEntry]]:
     """Return the history of each order, oldest first."""
     found: dict[UUID, list[OrderEntry]] = {each: [] for each in order_ids}
     for row in connection.execute(_STEPS, {"ids": list(order_ids)}):

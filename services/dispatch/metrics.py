@@ -52,17 +52,17 @@ REPLIES = Counter(
 )
 
 
-def signed_after(waited: timedelta) -> None:
+def record_time_to_sign(waited: timedelta) -> None:
     """Record how long an order waited to be signed."""
     SECONDS.labels("sign").observe(max(0.0, waited.total_seconds()))
 
 
-def completed_after(worked: timedelta) -> None:
+def record_time_to_complete(worked: timedelta) -> None:
     """Record how long an order took from signing to completion."""
     SECONDS.labels("complete").observe(max(0.0, worked.total_seconds()))
 
 
-def answered(department: str, *, in_time: bool) -> None:
+def count_answer(department: str, *, in_time: bool) -> None:
     """Count a result from a lead or co-handler, as on time or late."""
     ANSWERS.labels(department, "yes" if in_time else "no").inc()
 

@@ -11,7 +11,7 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from gateway.map_tiles import map_of, origin_of
+from gateway.map_tiles import list_tile_origins, read_map_settings
 from gateway.settings import GatewaySettings
 from gateway.web_client import WebClient
 from tests.e2e.district import PASSWORD, WORKER, a_report
@@ -44,10 +44,12 @@ class Tianditu(BaseHTTPRequestHandler):
 @pytest.fixture
 def tiles(district, phone):
     """Make the phone's gateway one that is set up for 天地图, and answer in its place."""
-    view = map_of(GatewaySettings.from_env({"QIAOTOU_MAP_TILES": "tianditu", "QIAOTOU_MAP_KEY": KEY}))
+    view = read_map_settings(
+        GatewaySettings.from_env({"QIAOTOU_MAP_TILES": "tianditu", "QIAOTOU_MAP_KEY": KEY})
+    )
     headers = {}
     page = {"PATH_INFO": "/", "REQUEST_METHOD": "GET"}
-    WebClient(None, pictures_from=origin_of(view))(page, lambda _, given: headers.update(given))
+    WebClient(None, pictures_from=list_tile_origins(view))(page, lambda _, given: headers.update(given))
     policy = {"content-security-policy": headers["Content-Security-Policy"]}
 
     def with_policy(route):

@@ -20,7 +20,7 @@ from fault.final_state import load
 from fault.history import RESTORES, Log, RestoreRecord, read_received_messages
 from fault.load.loops import REST, Loops, Pace
 from fault.load.participants import CATEGORIES, sign_in_participants
-from gateway.media.storage import received_file
+from gateway.media.storage import describe_file
 from ops.program import find_processes
 from ops.recovery import manifest
 from ops.recovery.backup import Backup
@@ -254,5 +254,5 @@ def test_every_uploaded_file_is_restored_unchanged(restored: RestoredCell) -> No
     media = restored.cell.cell.media
     assert len(found) >= 18
     for original, original_sha256, shown, sha256 in found:
-        assert received_file(media / original).sha256 == original_sha256
-        assert received_file(media / shown).sha256 == sha256
+        assert describe_file(media / original).sha256 == original_sha256
+        assert describe_file(media / shown).sha256 == sha256

@@ -11,7 +11,7 @@ import pytest
 
 from contracts import naming, topology
 from ops.cell import Cell
-from services.dispatch.work_order.replies.handlers import MOST
+from services.dispatch.work_order.replies.handlers import MAX_PARKED
 from tests.support.departments import MISBEHAVING, DispatchService
 from tests.support.messages import rows
 from tests.support.toy.process import eventually
@@ -67,11 +67,11 @@ def test_garbage_holds_up_no_other_department_and_only_samples_are_kept(dispatch
         eventually(lambda: dispatch.depth(REPLIES_QUEUE) >= 0.9 * topology.REPLIES_HELD, every_s=0.2)
         check_that_others_are_served(dispatch)
     waiting = dispatch.depth(REPLIES_QUEUE)
-    eventually(lambda: dispatch.depth(REPLIES_QUEUE) <= max(0, waiting - 4 * MOST), within_s=120)
+    eventually(lambda: dispatch.depth(REPLIES_QUEUE) <= max(0, waiting - 4 * MAX_PARKED), within_s=120)
     ((kept,),) = rows(
         dispatch.database, "SELECT count(*) FROM inbox_parked WHERE routing_key = :code", code=MISBEHAVING
     )
-    assert 0 < kept <= 2 * MOST
+    assert 0 < kept <= 2 * MAX_PARKED
 
 
 def test_huge_messages_raise_no_memory_alarm(dispatch: DispatchService, server_cell: Cell) -> None:

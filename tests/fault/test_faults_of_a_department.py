@@ -78,7 +78,7 @@ def test_a_department_that_purges_its_queue_is_offered_its_orders_again(dispatch
 def test_a_department_that_uses_the_name_of_another_is_refused(dispatch: DispatchService) -> None:
     """Without a name, under another's, under another's key, and about another's order: nothing is signed.
 
-    Seen failing: with a `sender_of` that trusts the routing key if there is no `user_id`.
+    Seen failing: with a `verify_sender` that trusts the routing key if there is no `user_id`.
     """
     (order_id,) = orders_of(dispatch, [dispatch.offer(MISBEHAVING)])
     about = SignOrder(order_id=order_id)

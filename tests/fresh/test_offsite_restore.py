@@ -17,7 +17,7 @@ from bench.votes import Committee, make_ballot, sign_in_voters
 from chassis.crypto.sealing import ColumnRef, Vault
 from demo.http_client import Client
 from gateway import backup_records
-from gateway.media.storage import files_below
+from gateway.media.storage import list_files_below
 from ops import settings
 from ops.cell import REPOSITORY, Cell
 from ops.offsite import target
@@ -93,7 +93,7 @@ def assert_no_ballot_or_key_in_repository(cell: Cell, ballots: list[Trace], *, p
         for snapshot in repository.list_snapshots():
             folder = connection.folder / snapshot.id
             repository.download(snapshot, folder)
-            content = b"".join(each.read_bytes().replace(bytes(64), b"") for each in files_below(folder))
+            content = b"".join(each.read_bytes().replace(bytes(64), b"") for each in list_files_below(folder))
             assert present in content
             assert not any_in(content, ballots)
             assert not any(each.encode() in content for each in secrets)

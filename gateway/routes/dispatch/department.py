@@ -24,8 +24,8 @@ from gateway.http.refusals import UnknownOrder
 from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES
 from gateway.routes import decided, evidence, lists
-from gateway.routes.dispatch.listing import orders_listed
-from gateway.routes.sandbox import example_case
+from gateway.routes.dispatch.listing import answer_with_orders
+from gateway.routes.sandbox import build_example_case
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of, query_of
 from gateway.schemas.orders import WORKED_OUT, OrdersOfStreet
@@ -69,7 +69,7 @@ def list_orders(query: dict[str, Any]) -> Response:
     `q` finds the orders of the newest thousand cases that contain the words. If `state` is that of an open
     order, only open cases are searched. An order that was returned or recalled is found by its number.
     """
-    return _orders_found(query)
+    return _find_orders(query)
 
 
 @routes.view(
@@ -84,23 +84,24 @@ def list_orders(query: dict[str, Any]) -> Response:
 )
 def search_orders(body: dict[str, Any]) -> Response:
     """Return the same orders as `GET /department/orders`, without putting search words into a URL."""
-    return _orders_found(body)
+    return _find_orders(body)
 
 
-def _orders_found(query: dict[str, Any]) -> Response:
+def _find_orders(query: dict[str, Any]) -> Response:
+    """Answer with a page of orders. If there are search terms, intake first finds the matching cases."""
     if (words := query.pop("q", None)) is not None:
         found = send_query(FindHandledCases(q=words, unfinished=query.get("state") in OPEN_ORDER_STATES))
         query["case_ids"] = found.case_ids
         if number := _NUMBER.fullmatch(normalize("NFKC", words).strip()):
             query["or_number"] = number[1]
-    return orders_listed(query)
+    return answer_with_orders(query)
 
 
 @routes.view("GET", ORDER, HANDLERS, answer=DepartmentOrder, problems=("unknown_order",))
 def get_order(order_id: UUID) -> Response:
     """Return one of your orders with its case; a sandbox order has an example case."""
-    order = lists.order(own_order(order_id))
-    case = example_case(order) if order.sandbox else _get_case(order.case_id)
+    order = lists.enrich_order(fetch_own_order(order_id))
+    case = build_example_case(order) if order.sandbox else _get_case(order.case_id)
     return answer(DepartmentOrder(**msgspec.structs.asdict(order), case=case))
 
 
@@ -113,9 +114,9 @@ def get_order(order_id: UUID) -> Response:
 )
 def order_media(order_id: UUID, media_id: UUID) -> Response:
     """Return a file of one of your orders: of its case, or of its result."""
-    order = own_order(order_id)
+    order = fetch_own_order(order_id)
     held = next((each for each in order.evidence if each.media_id == media_id), None)
-    held = held or evidence.of_case(order.case_id, media_id)
+    held = held or evidence.find_in_case(order.case_id, media_id)
     if held is None:
         raise NotFound
     return evidence.send(held)
@@ -130,8 +131,8 @@ def get_answer(message_id: UUID) -> Response:
     return answer(send_query(GetAnswer(message_id=message_id)))
 
 
-def own_order(order_id: UUID) -> views.OrderView:
-    """Return an order that the caller handles. A community's staff may see others too, but not here."""
+def fetch_own_order(order_id: UUID) -> views.OrderView:
+    """Return an order that the caller's department or community handles. Raises: UnknownOrder."""
     order = send_query(GetOrder(order_id=order_id))
     is_own = principal().department_at(order.community) in (order.department, *order.co_handlers)
     if principal().working_community is not None and not is_own:
@@ -142,7 +143,7 @@ def own_order(order_id: UUID) -> views.OrderView:
 def _get_case(case_id: UUID) -> CaseView | None:
     """Return the case of an order, None once another department has it."""
     try:
-        return decided.case(send_query(GetCaseForDepartment(case_id=case_id)))
+        return decided.add_decision(send_query(GetCaseForDepartment(case_id=case_id)))
     except RemoteRefusal as refusal:
         if refusal.code != NotFound.code:
             raise

@@ -9,12 +9,12 @@ from contracts.registry.events import Tier
 from contracts.registry.queries.reference import ListPlaces
 from gateway.app_services import send_query
 from gateway.routes import lists
-from gateway.routing.forwarding import query_view
+from gateway.routing.forwarding import make_query_view
 
-_list = query_view(ListOrders, lists.orders)
+_list = make_query_view(ListOrders, lists.enrich_orders)
 
 
-def orders_listed(query: dict[str, Any]) -> Response:
+def answer_with_orders(query: dict[str, Any]) -> Response:
     """Return a page of orders. Dispatch knows no street offices, so it is given their communities."""
     if (street := query.pop("street", None)) is not None:
         communities = send_query(ListPlaces(tier=Tier.COMMUNITY, ended=True))

@@ -36,7 +36,7 @@ _RESULT = (*WORDS, "unknown_result", "result_differs", "unknown_media", "evidenc
 HandIn = Callable[[dict[str, Any], UUID, UUID], dict[str, Any]]
 
 
-def _statement_submitter(kind: StatementKind) -> HandIn:
+def _make_statement_submitter(kind: StatementKind) -> HandIn:
     """Return a function that submits the statement in a request body and returns its id and hash."""
 
     def hand_in(body: dict[str, Any], order_id: UUID, command: UUID) -> dict[str, Any]:
@@ -58,6 +58,7 @@ def _statement_submitter(kind: StatementKind) -> HandIn:
 
 
 def _submit_result(body: dict[str, Any], order_id: UUID, command: UUID) -> dict[str, Any]:
+    """Store the result in a request body, and return its id and hash; nothing if the body names one."""
     if "result_id" in body:
         return {}
     receipt = send_command(
@@ -87,9 +88,9 @@ def _declare_step(
     def view(body: dict[str, Any], order_id: UUID) -> Response:
         command, version = command_id(principal().subject), expected_version()
         named = hand_in(body, order_id, derived_id(command, "hand in"))
-        given = {name: value for name, value in body.items() if name in message.__struct_fields__}
-        given |= {**named, "command_id": command, "order_id": order_id, "expected_version": version}
-        return answer(send_command(message(**given)))
+        params = {name: value for name, value in body.items() if name in message.__struct_fields__}
+        params |= {**named, "command_id": command, "order_id": order_id, "expected_version": version}
+        return answer(send_command(message(**params)))
 
     view.__name__, view.__doc__ = message.method, message.__doc__
     routes.view(
@@ -115,7 +116,7 @@ _declare_step(
     "return",
     commands.ReturnOrder,
     schemas.OrderReturn,
-    _statement_submitter(StatementKind.RETURN),
+    _make_statement_submitter(StatementKind.RETURN),
     problems=(*_LEADS, *_STATEMENT, "designated", "returned_before", "unknown_department"),
     example={
         "text": "该路段路灯由供电公司维护, 不属我局职责。",
@@ -127,7 +128,7 @@ _declare_step(
     "extension",
     commands.AskExtension,
     schemas.Extension,
-    _statement_submitter(StatementKind.EXTENSION),
+    _make_statement_submitter(StatementKind.EXTENSION),
     problems=(*_LEADS, *_STATEMENT, "never_extended", "past_due", "asked_before", "too_many_days"),
     example={"days": 2, "text": "配件须从外地调运, 申请延期两个工作日。"},
 )
@@ -135,7 +136,7 @@ _declare_step(
     "suspension",
     commands.AskSuspension,
     schemas.Suspension,
-    _statement_submitter(StatementKind.SUSPENSION),
+    _make_statement_submitter(StatementKind.SUSPENSION),
     problems=(*_LEADS, *_STATEMENT, "asked_before", "review_too_far"),
     example={"reason": "season", "review_on": "2026-03-20", "text": "沥青须在气温回升后铺设, 申请挂起。"},
 )

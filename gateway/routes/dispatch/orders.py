@@ -10,7 +10,7 @@ from contracts.dispatch.views import OrderPage
 from gateway.auth.access import CENTRE, DISTRICT
 from gateway.routes import lists
 from gateway.routes.common import WORDS
-from gateway.routes.dispatch.listing import orders_listed
+from gateway.routes.dispatch.listing import answer_with_orders
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
 from gateway.schemas.orders import WORKED_OUT, OrdersOfStreet
@@ -31,7 +31,7 @@ _STEP = ("unknown_order", "illegal_transition", "stale_version", "key_reused", "
 )
 def list_district_orders(query: dict[str, Any]) -> Response:
     """Return a page of the district's orders, newest first unless `order` says otherwise."""
-    return orders_listed(query)
+    return answer_with_orders(query)
 
 
 routes.query(
@@ -39,7 +39,7 @@ routes.query(
     GetOrder,
     DISTRICT,
     name="get_district_order",
-    finish=lists.order,
+    finish=lists.enrich_order,
     problems=("unknown_order",),
 )
 routes.command(

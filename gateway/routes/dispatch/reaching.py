@@ -15,7 +15,7 @@ from gateway.auth.access import HANDLERS
 from gateway.http.refusals import NotInHand
 from gateway.http.responses import answer
 from gateway.routes.common import CASE, STEP, WORDS
-from gateway.routes.dispatch.department import ORDER, own_order
+from gateway.routes.dispatch.department import ORDER, fetch_own_order
 from gateway.routing.routes import Routes
 
 routes = Routes("reaching", "How a department reaches the reporter.")
@@ -44,8 +44,8 @@ def phone_of_reporter(order_id: UUID) -> Response:
 
     It is withheld if the report is anonymous, confidential, or a complaint about your department.
     """
-    order = own_order(order_id)
-    department = _department_at_work(order)
+    order = fetch_own_order(order_id)
+    department = _require_department_at_work(order)
     name = (app_services().names.get() or {}).get(department)
     reporter = send_query(
         GetReporterForDepartment(case_id=order.case_id, department_name="" if name is None else name.zh)
@@ -56,7 +56,7 @@ def phone_of_reporter(order_id: UUID) -> Response:
     return answer(send_query(reveal))
 
 
-def _department_at_work(order: OrderView) -> str:
+def _require_department_at_work(order: OrderView) -> str:
     """Return the caller's department, if the order is signed and its part is open. Raises: NotInHand."""
     own = principal().department_at(order.community)
     at_work = [

@@ -20,7 +20,7 @@ from gateway.http.responses import answer
 from gateway.routes import decided
 from gateway.routes.common import WORDS
 from gateway.routes.dispatch.department import ORDER
-from gateway.routes.intake.notes import names_of
+from gateway.routes.intake.notes import fetch_display_names
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 
@@ -28,7 +28,7 @@ routes = Routes("steering", "Supervision, progress reports, and the work inside 
 
 _SUPERVISION = "/orders/<uuid:order_id>/supervision"
 _OF_CASE = "/cases/<uuid:case_id>/supervision"
-_MOST_EXCERPTS = 100
+_MAX_EXCERPTS = 100
 _SUPERVISORS = only(Role.INSPECTOR, Role.DISPATCHER)
 _HANDLING = (Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE)
 _OF_ORDER = ("unknown_order", "key_reused")
@@ -97,20 +97,26 @@ def case_supervision(case_id: UUID) -> Response:
     # Whoever supervises has read the report, and may quote it.
     if found.items and send_query(GetCase(case_id=case_id)).withheld:
         found = replace(found, items=())
-    return answer(replace(found, items=tuple(map(_with_names, found.items))))
+    return answer(replace(found, items=tuple(map(_add_names, found.items))))
 
 
-def _with_names(given: steering.CentreSupervision) -> steering.CentreSupervision:
-    names = names_of({each.by for each in given.entries})
-    return replace(given, entries=tuple(replace(each, name=names.get(each.by, "")) for each in given.entries))
+def _add_names(supervision: steering.CentreSupervision) -> steering.CentreSupervision:
+    names = fetch_display_names({each.by for each in supervision.entries})
+    return replace(
+        supervision, entries=tuple(replace(each, name=names.get(each.by, "")) for each in supervision.entries)
+    )
 
 
 @routes.view("GET", "/centre-supervisions", _SUPERVISORS, answer=steering.CentreSupervisions)
 def centre_supervisions() -> Response:
     """Return the supervised cases that no department has; the first hundred have an excerpt."""
     found = send_query(steering.ListCentreSupervisions())
-    case_ids = tuple(each.case_id for each in found.items[:_MOST_EXCERPTS])
-    cases = decided.excerpts(send_query(ListExcerpts(case_ids=case_ids)).items) if case_ids else ()
+    case_ids = tuple(each.case_id for each in found.items[:_MAX_EXCERPTS])
+    cases = (
+        decided.add_decisions_to_excerpts(send_query(ListExcerpts(case_ids=case_ids)).items)
+        if case_ids
+        else ()
+    )
     excerpts = {each.case_id: each.excerpt for each in cases}
     items = tuple(replace(each, excerpt=excerpts.get(each.case_id, "")) for each in found.items)
     return answer(replace(found, items=items))

@@ -18,7 +18,7 @@ from gateway.http.headers import command_id, derived_id
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
 from gateway.routes.governance.hearings import ORGANISERS
-from gateway.routes.open_data import csv_route
+from gateway.routes.open_data import declare_csv_route
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import CorrectedEntitled, NewAssembly
 
@@ -45,9 +45,9 @@ _COLUMNS = (
 _PERSON = {"person_id": "0d4f6c1e-6a53-5d2b-8a70-3f6b7e0c9a11"}
 
 
-def _find_adult(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Look the person of a command up on the roll of adults."""
-    return {"found_adults": send_query(FindAdults(person_ids=(given["person_id"],)))}
+def _find_adult(params: Mapping[str, Any]) -> dict[str, Any]:
+    """Look up the person whom a command names on the roll of adults."""
+    return {"found_adults": send_query(FindAdults(person_ids=(params["person_id"],)))}
 
 
 def _find_members(_given: Mapping[str, Any]) -> dict[str, Any]:
@@ -57,7 +57,7 @@ def _find_members(_given: Mapping[str, Any]) -> dict[str, Any]:
 
 
 routes.query("/assemblies", ListAssemblies, PUBLIC, problems=("malformed_cursor",))
-csv_route(routes, "/assemblies/csv", ListAssemblies, _COLUMNS, name="assemblies")
+declare_csv_route(routes, "/assemblies/csv", ListAssemblies, _COLUMNS, name="assemblies")
 routes.query(_ASSEMBLY, GetAssembly, PUBLIC, problems=("not_found",))
 routes.query(f"{_ASSEMBLY}/record", GetAssemblyRecord, ORGANISERS, problems=("not_found",))
 

@@ -33,21 +33,21 @@ _ON_BOX = ("not_found", "conflict", "illegal_transition", "key_reused")
 _LIST_TIMEOUT_S = 30.0
 
 
-def _find_entitlements(given: Mapping[str, Any]) -> dict[str, Any]:
+def _find_entitlements(params: Mapping[str, Any]) -> dict[str, Any]:
     """Look up who lives at the places of each box."""
-    roll = send_query(GetVote(vote_id=given["vote_id"])).roll
-    groups = tuple(each.places for each in given["boxes"])
+    roll = send_query(GetVote(vote_id=params["vote_id"])).roll
+    groups = tuple(each.places for each in params["boxes"])
     if roll is None or roll.frozen_at is None or not any(groups):
         return {}
     return {"found_entitlements": send_query(FindEntitlementsAt(roll_id=roll.roll_id, groups=groups))}
 
 
-def _find_write_ins(given: Mapping[str, Any]) -> dict[str, Any]:
+def _find_write_ins(params: Mapping[str, Any]) -> dict[str, Any]:
     """Look up the published names of those who were written in."""
-    persons = tuple(each.person_id for each in given["write_ins"])
+    persons = tuple(each.person_id for each in params["write_ins"])
     if not persons:
         return {}
-    community = send_query(GetVote(vote_id=given["vote_id"])).community
+    community = send_query(GetVote(vote_id=params["vote_id"])).community
     return {"found_persons": send_query(DescribeElectors(community=community, person_ids=persons))}
 
 

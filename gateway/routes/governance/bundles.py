@@ -24,7 +24,7 @@ def bundle(vote_id: UUID) -> Response:
 
     `docs/reference/bundle.md` describes its content, and `qiaotou-verify vote` recounts it.
     """
-    return _bundle_response(vote_id, Audience.PUBLIC)
+    return _build_bundle_response(vote_id, Audience.PUBLIC)
 
 
 @routes.view("GET", f"{_BUNDLE}/notice", PUBLIC, answer=BundleView, problems=("not_found",))
@@ -42,10 +42,10 @@ def bundle_notice(vote_id: UUID) -> Response:
 )
 def bundle_of_electors(vote_id: UUID) -> Response:
     """Return the bundle of an open vote with all named ballots, for electors and responsible staff."""
-    return _bundle_response(vote_id, Audience.ELECTORS)
+    return _build_bundle_response(vote_id, Audience.ELECTORS)
 
 
-def _bundle_response(vote_id: UUID, audience: Audience) -> Response:
+def _build_bundle_response(vote_id: UUID, audience: Audience) -> Response:
     view = _get_bundle(vote_id, audience)
     response = Response(stream_with_context(_fetch_parts(view)), content_type=JSON)
     # With its length a client recognises an incomplete file.

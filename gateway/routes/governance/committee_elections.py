@@ -28,14 +28,14 @@ _CHOSEN = {"members": _PERSONS, "assembly_id": "c3b1f0de-2f4a-4a57-8f0e-7d9b5a1e
 _POSTS = {"title": "第十二届居民委员会选举", "deputies": 1, "members": 3}
 
 
-def _look_up(persons: Callable[[Mapping[str, Any]], Iterable[UUID]]) -> WorkOut:
-    """Return the step that finds the published names of the persons whom a command names."""
+def _make_name_lookup(persons: Callable[[Mapping[str, Any]], Iterable[UUID]]) -> WorkOut:
+    """Return a `work_out` function that looks up the published names of a command's persons."""
 
-    def work_out(given: Mapping[str, Any]) -> dict[str, Any]:
-        community = given.get("community")
+    def work_out(params: Mapping[str, Any]) -> dict[str, Any]:
+        community = params.get("community")
         if community is None:
-            community = send_query(queries.GetElection(election_id=given["election_id"])).community
-        query = DescribeElectors(community=community, person_ids=tuple(persons(given)))
+            community = send_query(queries.GetElection(election_id=params["election_id"])).community
+        query = DescribeElectors(community=community, person_ids=tuple(persons(params)))
         return {"found_persons": send_query(query)}
 
     return work_out
@@ -57,7 +57,7 @@ routes.command(
     makes="election",
     status=201,
     location="/elections/{election_id}",
-    work_out=_look_up(lambda given: given["members"]),
+    work_out=_make_name_lookup(lambda given: given["members"]),
     problems=_STEP,
     example={"community": "c01", **_CHOSEN},
 )
@@ -65,7 +65,7 @@ routes.command(
     f"{_ELECTION}/committee",
     commands.ReplaceElectionCommittee,
     _RECORDERS,
-    work_out=_look_up(lambda given: given["members"]),
+    work_out=_make_name_lookup(lambda given: given["members"]),
     problems=_STEP,
     example=_CHOSEN,
 )
@@ -80,7 +80,7 @@ routes.command(
     f"{_ELECTION}/committee/relatives",
     commands.DeclareRelatives,
     RESIDENT,
-    work_out=_look_up(lambda given: given["relatives"]),
+    work_out=_make_name_lookup(lambda given: given["relatives"]),
     problems=_STEP,
     example={"person_id": _PERSONS[0], "relatives": [_PERSONS[1]]},
 )
@@ -102,7 +102,7 @@ routes.command(
     f"{_ELECTION}/candidates",
     commands.NominateCandidates,
     RESIDENT,
-    work_out=_look_up(lambda given: (each.person_id for each in given["candidates"])),
+    work_out=_make_name_lookup(lambda given: (each.person_id for each in given["candidates"])),
     problems=(*_STEP, "illegal_transition"),
     example={
         "candidates": [

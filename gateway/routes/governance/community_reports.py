@@ -10,10 +10,10 @@ from contracts.governance.queries import GetCivicSummary, ListCommunityReports
 from contracts.governance.views.community_reports import ReportContent
 from contracts.vocabulary import Role
 from gateway.auth.access import COMMITTEE, PUBLIC, only
-from gateway.http.parsing import code_in_path
+from gateway.http.parsing import check_path_code
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
-from gateway.routes.governance.report_content import assemble
+from gateway.routes.governance.report_content import assemble_report
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
 
@@ -34,12 +34,12 @@ _EXAMPLE = {"year": 2026, "quarter": 1, "texts": [{"subject": "plans", "text": "
 )
 def community_report_draft(query: dict[str, Any], code: str) -> Response:
     """The draft of your community's report: today's figures and the saved texts."""
-    return answer(assemble(GetCivicSummary(code=code_in_path(code), **query)))
+    return answer(assemble_report(GetCivicSummary(code=check_path_code(code), **query)))
 
 
-def _content(given: Mapping[str, Any]) -> dict[str, ReportContent]:
-    period = GetCivicSummary(code=given["code"], year=given["year"], quarter=given.get("quarter", 0))
-    return {"content": assemble(period)}
+def _build_content(params: Mapping[str, Any]) -> dict[str, ReportContent]:
+    period = GetCivicSummary(code=params["code"], year=params["year"], quarter=params.get("quarter", 0))
+    return {"content": assemble_report(period)}
 
 
 routes.command(
@@ -51,7 +51,7 @@ routes.command(
     COMMITTEE,
     makes="report",
     status=201,
-    work_out=_content,
+    work_out=_build_content,
     problems=("not_found", "text_too_long"),
     example=_EXAMPLE,
 )

@@ -17,7 +17,7 @@ _DECISION = (*WORDS, "not_found", "already_resolved", "key_reused", "quorum_miss
 _CHANGE = (*WORDS, "not_found", "conflict", "key_reused")
 _READERS = only(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR, Role.COMMITTEE)
 
-routes.query("/conference/agenda", GetAgenda, _READERS, finish=lists.agenda)
+routes.query("/conference/agenda", GetAgenda, _READERS, finish=lists.enrich_agenda)
 routes.query("/conference/results", ListMeetingResults, PUBLIC)
 routes.command(
     "/conference/meetings",

@@ -22,9 +22,9 @@ _QUESTION = {"title": "楼前的空地做什么用？", "closes_at": "2026-03-20
 _NOTICE = {"title": "院里养鸡的事", "held_at": "2026-03-20T15:00:00+08:00", "venue": "1号楼前"}
 
 
-def _locate(given: Mapping[str, Any]) -> dict[str, Any]:
+def _locate(params: Mapping[str, Any]) -> dict[str, Any]:
     """Look up the places or the household that a command names, or else the caller's home."""
-    codes = (given["household"],) if "household" in given else tuple(given.get("places") or ())
+    codes = (params["household"],) if "household" in params else tuple(params.get("places") or ())
     return {"found_places": send_query(LocatePlaces(codes=codes))}
 
 

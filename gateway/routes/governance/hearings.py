@@ -11,7 +11,7 @@ from contracts.governance.queries import (
 from contracts.vocabulary import Role
 from gateway.auth.access import COMMITTEE, PUBLIC, only
 from gateway.routes.common import WORDS
-from gateway.routes.open_data import csv_route
+from gateway.routes.open_data import declare_csv_route
 from gateway.routing.routes import Routes
 
 routes = Routes("hearings", "Preparation, publication and outcome of hearings.")
@@ -48,7 +48,7 @@ _NOTICE = {
 }
 
 routes.query("/hearings", ListHearings, PUBLIC, problems=("malformed_cursor",))
-csv_route(routes, "/hearings/csv", ListHearings, _COLUMNS, name="hearings")
+declare_csv_route(routes, "/hearings/csv", ListHearings, _COLUMNS, name="hearings")
 routes.query("/hearings/drafts", ListHearingDrafts, COMMITTEE, problems=("malformed_cursor",))
 routes.query(HEARING, GetHearing, PUBLIC, problems=("not_found",))
 routes.query(f"{HEARING}/actions", ListHearingActions, COMMITTEE, problems=("not_found",))

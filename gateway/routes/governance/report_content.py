@@ -28,7 +28,7 @@ _SMALLEST_SHOWN = 5
 _RATES = ("completion", "on_time", "satisfaction")
 
 
-def assemble(query: GetCivicSummary) -> ReportContent:
+def assemble_report(query: GetCivicSummary) -> ReportContent:
     """Return the draft of a report, with today's figures and the saved texts. Petitions are left out."""
     civic = send_query(query)
     figures = send_query(GetFigures(scope="community", since=civic.since, until=civic.until))
@@ -36,26 +36,26 @@ def assemble(query: GetCivicSummary) -> ReportContent:
     care = send_query(GetCareCounts(code=query.code, since=civic.since, until=civic.until))
     cared = {**msgspec.structs.asdict(care), "applications": matters.applications}
     lines = {
-        ReportSubject.CASES: tuple(_case_lines(figures, query.code)),
-        ReportSubject.DECISIONS: tuple(_decision_lines(civic)),
-        ReportSubject.MONEY: tuple(_money_lines(civic)),
+        ReportSubject.CASES: tuple(_build_case_lines(figures, query.code)),
+        ReportSubject.DECISIONS: tuple(_build_decision_lines(civic)),
+        ReportSubject.MONEY: tuple(_build_money_lines(civic)),
         ReportSubject.DISPUTES: (
-            _line("disputes", matters.disputes),
-            _line("disputes_settled", matters.disputes_settled),
-            _line("agreements_kept", matters.agreements_kept),
+            _build_line("disputes", matters.disputes),
+            _build_line("disputes_settled", matters.disputes_settled),
+            _build_line("agreements_kept", matters.agreements_kept),
         ),
         ReportSubject.CARE: tuple(
-            _care_line(key, count) for key, count in cared.items() if count is not None
+            _build_care_line(key, count) for key, count in cared.items() if count is not None
         ),
     }
     return ReportContent(
-        title=_words("quarter" if query.quarter else "year", year=query.year, quarter=query.quarter),
+        title=_format_label("quarter" if query.quarter else "year", year=query.year, quarter=query.quarter),
         first_day=civic.since,
         last_day=civic.until - timedelta(days=1),
         sections=tuple(
             ReportSection(
                 subject=each,
-                title=_words(f"on_{each}"),
+                title=_format_label(f"on_{each}"),
                 lines=lines.get(each, ()),
                 text=civic.texts.get(each, ""),
             )
@@ -64,57 +64,64 @@ def assemble(query: GetCivicSummary) -> ReportContent:
     )
 
 
-def _case_lines(figures: Figures, community: str) -> Iterator[ReportLine]:
+def _build_case_lines(figures: Figures, community: str) -> Iterator[ReportLine]:
+    """Yield the report's lines about a community's cases."""
     own = {
         each.figure: each for group in figures.groups if group.group == community for each in group.figures
     }
     accepted, spot = own.get("acceptance"), own.get("spot")
-    yield _line("reported", accepted.denominator if accepted else 0)
-    yield _line("accepted", accepted.numerator if accepted else 0)
-    yield _line("answered", own["rework"].denominator if "rework" in own else 0)
-    yield _line("solved", own["resolution"].numerator if "resolution" in own else 0)
-    yield _line("spot", spot.numerator if spot else 0)
+    yield _build_line("reported", accepted.denominator if accepted else 0)
+    yield _build_line("accepted", accepted.numerator if accepted else 0)
+    yield _build_line("answered", own["rework"].denominator if "rework" in own else 0)
+    yield _build_line("solved", own["resolution"].numerator if "resolution" in own else 0)
+    yield _build_line("spot", spot.numerator if spot else 0)
     for name in _RATES:
         if (rate := own.get(name)) and rate.denominator:
-            label = _words(name) if name == "completion" else FIGURES[name].name
+            label = _format_label(name) if name == "completion" else FIGURES[name].name
             yield ReportLine(
-                label=label, value=_same(f"{format_figure(rate)} ({rate.numerator}/{rate.denominator})")
+                label=label,
+                value=_repeat_in_both_languages(
+                    f"{format_figure(rate)} ({rate.numerator}/{rate.denominator})"
+                ),
             )
 
 
-def _decision_lines(civic: CivicSummary) -> Iterator[ReportLine]:
+def _build_decision_lines(civic: CivicSummary) -> Iterator[ReportLine]:
+    """Yield the report's lines about consultations, hearings and decisions."""
     for key in ("consultations", "hearings", "work_decided", "work_done"):
-        yield _line(key, civic.counts[key])
+        yield _build_line(key, civic.counts[key])
     for each in civic.decisions:
         yield ReportLine(
-            label=_words(each.kind, title=each.title), value=TERMS.life_cycles[each.kind].states[each.state]
+            label=_format_label(each.kind, title=each.title),
+            value=TERMS.life_cycles[each.kind].states[each.state],
         )
 
 
-def _money_lines(civic: CivicSummary) -> Iterator[ReportLine]:
+def _build_money_lines(civic: CivicSummary) -> Iterator[ReportLine]:
+    """Return the report's lines about the community's funds, in yuan."""
     amounts_fen = {
         "opening": sum(each.opening_fen for each in civic.funds),
         "received": sum(each.received_fen for each in civic.funds),
         **{f"paid_{each.fund}": each.paid_fen for each in civic.funds},
         "closing": sum(each.closing_fen for each in civic.funds),
     }
-    return (_line(key, Decimal(fen).scaleb(-2)) for key, fen in amounts_fen.items())
+    return (_build_line(key, Decimal(fen).scaleb(-2)) for key, fen in amounts_fen.items())
 
 
-def _care_line(key: str, count: int) -> ReportLine:
+def _build_care_line(key: str, count: int) -> ReportLine:
     if 0 < count < _SMALLEST_SHOWN:
-        return ReportLine(label=_words(key), value=_words("few", count=_SMALLEST_SHOWN))
-    return _line(key, count)
+        return ReportLine(label=_format_label(key), value=_format_label("few", count=_SMALLEST_SHOWN))
+    return _build_line(key, count)
 
 
-def _line(key: str, number: int | Decimal) -> ReportLine:
-    return ReportLine(label=_words(key), value=_same(f"{number:,}"))
+def _build_line(key: str, number: int | Decimal) -> ReportLine:
+    return ReportLine(label=_format_label(key), value=_repeat_in_both_languages(f"{number:,}"))
 
 
-def _words(key: str, **given: object) -> Name:
+def _format_label(key: str, **params: object) -> Name:
     found = TEXTS[f"affairs_{key}"]
-    return Name(zh=found.zh.format(**given), en=found.en.format(**given))
+    return Name(zh=found.zh.format(**params), en=found.en.format(**params))
 
 
-def _same(text: str) -> Name:
+def _repeat_in_both_languages(text: str) -> Name:
     return Name(zh=text, en=text)

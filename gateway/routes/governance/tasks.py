@@ -122,7 +122,7 @@ def report_task_done(body: dict[str, Any], task_id: UUID) -> Response:
         command_id=command_id(caller.subject),
         task_id=task_id,
         text=body["text"],
-        counts=_count(task_id) if body["with_counts"] else UNSET,
+        counts=_fetch_counts(task_id) if body["with_counts"] else UNSET,
         evidence=app_services().uploads.evidence(body["evidence"], owner=caller.subject, on_record=True)
         or UNSET,
     )
@@ -132,7 +132,7 @@ def report_task_done(body: dict[str, Any], task_id: UUID) -> Response:
 @routes.view("GET", f"{_TASK}/counts", CLERK, answer=TaskCounts, problems=("not_found", "conflict"))
 def task_counts(task_id: UUID) -> Response:
     """Return the counts that a report on this check or list would carry now."""
-    return answer(_count(task_id))
+    return answer(_fetch_counts(task_id))
 
 
 @routes.view("GET", f"{_TASK}/media/<uuid:media_id>", HANDLERS, binary=SHOWN_TYPES, problems=("not_found",))
@@ -162,7 +162,7 @@ def task_media(task_id: UUID, media_id: UUID) -> Response:
 def start_task_canvass(body: dict[str, Any], task_id: UUID) -> Response:
     """Start the door-to-door check that a task asks for. The latest one gives the task its counts."""
     task, key = send_query(GetOwnTask(task_id=task_id)), command_id(principal().subject)
-    request = _request_in_force(task, TaskKind.CHECK)
+    request = _require_request_in_force(task, TaskKind.CHECK)
     if task.done_at:
         raise Conflict("this task is reported as done; reopen it if that is wrong")
     start = StartCanvass(
@@ -194,7 +194,7 @@ def release_task_names(body: dict[str, Any], task_id: UUID) -> Response:
     The release is recorded, and everybody on the list can see that.
     """
     task, key = send_query(GetOwnTask(task_id=task_id)), command_id(principal().subject)
-    request = _request_in_force(task, TaskKind.LIST)
+    request = _require_request_in_force(task, TaskKind.LIST)
     if not request.wants_names:
         raise Conflict("this task does not ask for that; reload the page to see what it needs")
     release = ReleaseList(
@@ -229,14 +229,17 @@ def reveal_task_names(task_id: UUID) -> Response:
     return answer(send_query(query, timeout_s=_LIST_TIMEOUT_S))
 
 
-def _request_in_force(task: OwnTask, kind: TaskKind) -> TaskRequest:
-    """Return a task's request, before registry acts on it. Raises: Conflict."""
+def _require_request_in_force(task: OwnTask, kind: TaskKind) -> TaskRequest:
+    """Return what a task asks for.
+
+    Raises: Conflict if the task asks for another kind of work, is disputed or is withdrawn.
+    """
     if task.request is None or task.request.kind is not kind or task.disputed_at or task.withdrawn_at:
         raise Conflict("this task does not ask for that; reload the page to see what it needs")
     return task.request
 
 
-def _count(task_id: UUID) -> TaskCounts:
+def _fetch_counts(task_id: UUID) -> TaskCounts:
     """Return the counts of a task's check or list. Raises: NotFound, Conflict."""
     task = send_query(GetOwnTask(task_id=task_id))
     if task.canvass_id:

@@ -23,7 +23,7 @@ from gateway.app_services import send_query
 from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT, only
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
-from gateway.routes.open_data import csv_route
+from gateway.routes.open_data import declare_csv_route
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 
@@ -71,7 +71,7 @@ _WORK = (
 
 routes.query("/topics/subjects", ListSubjects, PUBLIC)
 routes.query("/topics", ListTopics, PUBLIC, problems=("malformed_cursor",))
-csv_route(routes, "/topics/csv", ListTopics, _COLUMNS, name="topics")
+declare_csv_route(routes, "/topics/csv", ListTopics, _COLUMNS, name="topics")
 routes.query("/topics/raised", ListTopicsOfCommunity, _READERS, problems=("malformed_cursor",))
 routes.query(_TOPIC, GetTopic, PUBLIC, problems=("not_found",))
 routes.query(f"{_TOPIC}/course", GetTopicCourse, PUBLIC)
@@ -117,7 +117,7 @@ routes.command(
     example={"title": "在小区内兴办幼儿园"},
 )
 routes.query("/decided-work", ListDecidedWork, PUBLIC, problems=("malformed_cursor",))
-csv_route(routes, "/decided-work/csv", ListDecidedWork, _WORK, name="work")
+declare_csv_route(routes, "/decided-work/csv", ListDecidedWork, _WORK, name="work")
 
 
 @routes.view(

@@ -8,7 +8,7 @@ from contracts.vocabulary import Role
 from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT, only
 from gateway.concerned import with_concerned
 from gateway.routes.common import WORDS
-from gateway.routes.open_data import Row, csv_route
+from gateway.routes.open_data import Row, declare_csv_route
 from gateway.routing.routes import Routes
 
 routes = Routes("votes", "Votes, from the draft to the cases that carry out the result.")
@@ -37,7 +37,7 @@ _OPTIONS = ("yes", "no", "abstain")
 _DECIDED = ("valid", "passed", "decided_by")
 
 
-def _csv_row(vote: Row) -> Row:
+def _build_csv_row(vote: Row) -> Row:
     """Return a vote as a CSV row, with unpublished data left empty."""
     totals: dict[str, Any] = vote["totals"] or {}
     options, outcome = totals.get("options", {}), vote["outcome"] or {}
@@ -51,8 +51,13 @@ def _csv_row(vote: Row) -> Row:
 
 routes.query("/votes", ListVotes, PUBLIC, problems=("malformed_cursor",))
 routes.query("/me/votes", ListVotesForCaller, RESIDENT, problems=("malformed_cursor",))
-csv_route(
-    routes, "/votes/csv", ListVotes, (*_SAME, *_COUNTED, *_OPTIONS, *_DECIDED), name="votes", row=_csv_row
+declare_csv_route(
+    routes,
+    "/votes/csv",
+    ListVotes,
+    (*_SAME, *_COUNTED, *_OPTIONS, *_DECIDED),
+    name="votes",
+    row=_build_csv_row,
 )
 routes.query(VOTE, GetVote, PUBLIC, finish=with_concerned, problems=("not_found",))
 routes.query(f"{VOTE}/actions", ListVoteActions, LEADERS_OR_DISTRICT, problems=("not_found",))

@@ -14,7 +14,7 @@ from contracts.vocabulary import Role
 from gateway.answers import BulkDone, BulkOutcome
 from gateway.app_services import TIMEOUT_S, Rpc, app_services, context, principal
 from gateway.auth.access import only
-from gateway.http.errors import problem_for_refusal
+from gateway.http.errors import build_refusal_document
 from gateway.http.headers import command_id, derived_id
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
@@ -72,5 +72,5 @@ def _try_command(rpc: Rpc, request_context: Context, command: CaseCommand) -> _O
 def _to_outcome(case_id: UUID, outcome: _Outcome) -> BulkOutcome:
     if isinstance(outcome, CaseReceipt):
         return BulkOutcome(case_id=case_id, status=_OK, receipt=outcome)
-    problem = problem_for_refusal(outcome)
+    problem = build_refusal_document(outcome)
     return BulkOutcome(case_id=case_id, status=problem.status, problem=problem)

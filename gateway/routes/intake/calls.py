@@ -27,7 +27,7 @@ from gateway.auth.access import only
 from gateway.http.responses import answer
 from gateway.routes import lists
 from gateway.routes.common import CASE
-from gateway.routes.locating import place_of_question
+from gateway.routes.locating import locate_question
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import CallSearch
 from gateway.schemas.derived import body_of
@@ -56,8 +56,8 @@ def find_calls(body: dict[str, Any]) -> Response:
     typed = body["q"]
     tickets = send_query(FindTickets(tickets=(typed.strip(),))).items if principal().has(Role.HOTLINE) else ()
     words = tickets[0].number if tickets else typed
-    found = send_query(FindCalls(q=words, callers=_callers_with(typed), related=body["related"]))
-    return answer(lists.cases(found))
+    found = send_query(FindCalls(q=words, callers=_find_callers_by_phone(typed), related=body["related"]))
+    return answer(lists.enrich_cases(found))
 
 
 @routes.view(
@@ -118,7 +118,7 @@ routes.command(
     RecordQuestion,
     _TAKE_CALLS,
     makes="question",
-    work_out=place_of_question,
+    work_out=locate_question,
     status=201,
     problems=("key_reused", "conflict"),
     example={"text": "高龄津贴在哪里申请?", "answer": "带身份证到社区服务中心申请。"},
@@ -157,7 +157,7 @@ def phone_of_asker(question_id: UUID) -> Response:
 def find_questions(body: dict[str, Any]) -> Response:
     """Find up to fifty questions that your desk has answered, by words or phone, newest first."""
     typed = body.get("q")
-    return answer(send_query(FindQuestions(q=typed, callers=_callers_with(typed or ""))))
+    return answer(send_query(FindQuestions(q=typed, callers=_find_callers_by_phone(typed or ""))))
 
 
 @routes.view(
@@ -174,5 +174,5 @@ def find_answers(body: dict[str, Any]) -> Response:
     return answer(send_query(FindAnswers(**body)))
 
 
-def _callers_with(typed: str) -> tuple[UUID, ...]:
+def _find_callers_by_phone(typed: str) -> tuple[UUID, ...]:
     return send_query(ListCallers(phone=typed)) if _MAY_BE_PHONE.fullmatch(typed) else ()

@@ -29,13 +29,13 @@ from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES
 from gateway.routes import decided, evidence, lists
 from gateway.routes.common import CASE, PHOTO, WORDS
-from gateway.routes.intake.supervisors import with_supervisors
-from gateway.routes.intake.timeline import with_resolutions
-from gateway.routes.locating import checked_place_of_report, place_of_report
-from gateway.routing.guests import allowance_of_report
+from gateway.routes.intake.supervisors import add_supervisor_names
+from gateway.routes.intake.timeline import add_resolutions
+from gateway.routes.locating import locate_and_check_report, locate_report
+from gateway.routing.guests import check_report_allowance
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of, query_of
-from gateway.server.postponing import can_postpone, postponed, waiting_thread
+from gateway.server.postponing import can_postpone, postpone_request, reserve_waiting_thread
 
 routes = Routes("cases", "Cases.")
 
@@ -67,7 +67,7 @@ routes.command(
     status=201,
     location="/cases/{case_id}",
     check=_check_grid,
-    work_out=lambda report: allowance_of_report() | checked_place_of_report(report),
+    work_out=lambda report: check_report_allowance() | locate_and_check_report(report),
     problems=(*_REPORTED, "place_unclear", "guest_limit"),
     example={
         "grid": "c01-g01",
@@ -86,7 +86,7 @@ routes.command(
     status=201,
     location="/cases/{case_id}",
     check=_check_grid,
-    work_out=place_of_report,
+    work_out=locate_report,
     problems=(*_REPORTED, "not_small", "not_confirmed"),
     example={
         "grid": "c01-g01",
@@ -98,8 +98,10 @@ routes.command(
         "confirmed": True,
     },
 )
-routes.query("/cases", ListCases, SIGNED_IN, finish=lists.cases, problems=("invalid", "malformed_cursor"))
-routes.query("/cases/nearby", ListNearbyCases, REPORTING, finish=lists.nearby)
+routes.query(
+    "/cases", ListCases, SIGNED_IN, finish=lists.enrich_cases, problems=("invalid", "malformed_cursor")
+)
+routes.query("/cases/nearby", ListNearbyCases, REPORTING, finish=lists.enrich_nearby)
 routes.command(
     f"{CASE}/support",
     commands.SupportCase,
@@ -113,7 +115,7 @@ routes.command(
         "guest_limit",
     ),
 )
-routes.query(f"{CASE}/timeline", GetTimeline, SIGNED_IN, finish=with_resolutions, problems=("not_found",))
+routes.query(f"{CASE}/timeline", GetTimeline, SIGNED_IN, finish=add_resolutions, problems=("not_found",))
 routes.query(f"{CASE}/seal", GetSeal, READERS, problems=("not_found",))
 routes.query(f"{CASE}/supporters", CountSupporters, READERS, problems=("not_found",))
 
@@ -129,7 +131,7 @@ routes.query(f"{CASE}/supporters", CountSupporters, READERS, problems=("not_foun
 )
 def find_nearby_cases(body: dict[str, Any]) -> Response:
     """Find the same cases as `GET /cases/nearby`, with the reporter's words and position in no URL."""
-    return answer(lists.nearby(send_query(ListNearbyCases(**body))))
+    return answer(lists.enrich_nearby(send_query(ListNearbyCases(**body))))
 
 
 @routes.view(
@@ -144,14 +146,14 @@ def find_nearby_cases(body: dict[str, Any]) -> Response:
 def get_case(query: dict[str, Any], case_id: UUID) -> Response:
     """Return a case; `min_version` waits up to two seconds for the effect of your last command."""
     wanted = query.get("min_version")
-    with waiting_thread(wanted=wanted is not None) as may_wait:
+    with reserve_waiting_thread(wanted=wanted is not None) as may_wait:
         view = send_query(GetCase(case_id=case_id, min_version=wanted if may_wait else None))
     if wanted is not None and view.version < wanted and not may_wait and can_postpone():
-        return postponed()
+        return postpone_request()
     # An erasure changes words without a step, and so without a new version.
     if client_has_version(view.version) and BLACK.encode() not in msgspec.json.encode(view):
         return Response(status=304, headers={"ETag": etag(view.version)})
-    return answer(decided.case(view))
+    return answer(decided.add_decision(view))
 
 
 @routes.view("GET", f"{CASE}/orders", SIGNED_IN, answer=OrderPage, problems=("not_found",))
@@ -159,7 +161,7 @@ def orders(case_id: UUID) -> Response:
     """Return the work orders of a case with the departments' results, newest first."""
     # Intake checks whether the caller may see the case.
     send_query(GetCase(case_id=case_id))
-    return answer(lists.orders(with_supervisors(send_query(ListOrdersOfCase(case_id=case_id)))))
+    return answer(lists.enrich_orders(add_supervisor_names(send_query(ListOrdersOfCase(case_id=case_id)))))
 
 
 @routes.view("GET", f"{CASE}/deadlines", SIGNED_IN, answer=Ledger, problems=("not_found",))
@@ -172,12 +174,12 @@ def deadlines(case_id: UUID) -> Response:
 @routes.view("GET", f"{CASE}/media/<uuid:media_id>", READERS, binary=SHOWN_TYPES, problems=("not_found",))
 def case_media(case_id: UUID, media_id: UUID) -> Response:
     """Return a file of a case, or of a department's result for it."""
-    return evidence.send(_evidence_of(case_id, media_id))
+    return evidence.send(_find_evidence(case_id, media_id))
 
 
-def _evidence_of(case_id: UUID, media_id: UUID) -> Evidence:
+def _find_evidence(case_id: UUID, media_id: UUID) -> Evidence:
     """Return the reference of a file of the case or of a result of its orders. Raises: NotFound."""
-    held = evidence.of_case(case_id, media_id)
+    held = evidence.find_in_case(case_id, media_id)
     if held is None:
         found = send_query(ListOrdersOfCase(case_id=case_id))
         results = [each for order in found.items for each in order.evidence]
@@ -199,4 +201,4 @@ def _evidence_of(case_id: UUID, media_id: UUID) -> Evidence:
 )
 def find_cases(body: dict[str, Any]) -> Response:
     """Return the same cases as `GET /cases`, without putting the words of a search into a URL."""
-    return answer(lists.cases(send_query(ListCases(**body))))
+    return answer(lists.enrich_cases(send_query(ListCases(**body))))

@@ -56,7 +56,7 @@ _RULES = {
     "category": "0490",
 }
 
-routes.query("/desks/dangers", ListDangers, DISPATCHER, name="dangers", finish=lists.dangers)
+routes.query("/desks/dangers", ListDangers, DISPATCHER, name="dangers", finish=lists.enrich_dangers)
 routes.command(f"{CASE}/danger/confirmation", ConfirmDanger, CENTRE, problems=STEP)
 routes.command(f"{CASE}/danger/dismissal", DismissDanger, CENTRE, problems=STEP)
 routes.command(

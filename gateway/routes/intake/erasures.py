@@ -12,7 +12,7 @@ from contracts.vocabulary import Role
 from gateway.app_services import app_services
 from gateway.auth.access import only
 from gateway.routes.common import CASE
-from gateway.routes.intake.notes import names_of
+from gateway.routes.intake.notes import fetch_display_names
 from gateway.routing.routes import Routes
 
 routes = Routes("erasures", "Blacking out a passage or a file of a case, which takes two people.")
@@ -28,14 +28,16 @@ def wake_eraser(response: Response) -> Response:
     return response
 
 
-def _with_staff(found: Erasures) -> Erasures:
+def _add_staff_names(found: Erasures) -> Erasures:
     accounts = {account for each in found.items for account in (each.proposed_by, each.decided_by) if account}
-    return replace(found, staff={str(account): name for account, name in names_of(accounts).items()})
+    return replace(
+        found, staff={str(account): name for account, name in fetch_display_names(accounts).items()}
+    )
 
 
 routes.blueprint.after_request(wake_eraser)
-routes.query(f"{CASE}/erasures", ListErasures, _STAFF, finish=_with_staff, problems=("not_found",))
-routes.query("/erasures", ListProposedErasures, only(*_CENTRE), finish=_with_staff)
+routes.query(f"{CASE}/erasures", ListErasures, _STAFF, finish=_add_staff_names, problems=("not_found",))
+routes.query("/erasures", ListProposedErasures, only(*_CENTRE), finish=_add_staff_names)
 routes.command(
     f"{CASE}/erasures",
     ProposeErasure,

@@ -15,7 +15,7 @@ from gateway.auth.access import ARCHIVIST, only
 from gateway.http.responses import answer
 from gateway.routes.common import CASE, PHOTO, STEP, WORDS
 from gateway.routes.intake.reporter import REPORTERS, REPORTING
-from gateway.routes.locating import place_of_correction
+from gateway.routes.locating import locate_correction
 from gateway.routing.routes import Routes
 
 routes = Routes("follow-up", "The steps after a department's answer.")
@@ -66,7 +66,7 @@ routes.command(
     f"{CASE}/place",
     commands.CorrectPlace,
     only(Role.DISPATCHER, Role.INSPECTOR, Role.GRID_WORKER),
-    work_out=place_of_correction,
+    work_out=locate_correction,
     problems=(*STEP, *WORDS, "unknown_grid", "evidence_missing"),
     example={
         "reason": "地图上的位置偏了五百多米, 已到现场核对。",

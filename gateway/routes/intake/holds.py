@@ -38,5 +38,5 @@ def hold(case_id: UUID) -> Response:
 @routes.view("DELETE", _HOLD, _STAFF, status=204)
 def let_go(case_id: UUID) -> Response:
     """Release your hold on a case. Nothing happens if you have none."""
-    app_services().holds.drop(case_id, principal().subject)
+    app_services().holds.release(case_id, principal().subject)
     return Response(status=204)

@@ -22,8 +22,8 @@ from contracts.registry.queries.reference import NamePlaces
 from contracts.vocabulary import Role
 from gateway.app_services import app_services, send_query
 from gateway.auth.access import OPERATOR, PUBLIC, only
-from gateway.http.parsing import code_in_path
-from gateway.http.responses import cacheable_response
+from gateway.http.parsing import check_path_code
+from gateway.http.responses import build_cacheable_response
 from gateway.routes import evidence, lists
 from gateway.routes.common import CASE
 from gateway.routing.routes import Routes
@@ -52,8 +52,8 @@ def public_matters(query: dict[str, Any]) -> Response:
     All readers share one answer for five seconds. Nothing that anybody has written is in it.
     """
     place = query.get("place") or ""
-    body = app_services().nearby.get((place, ""), partial(_encoded_matters, place))
-    return cacheable_response(msgspec.Raw(body))
+    body = app_services().nearby.get((place, ""), partial(_encode_matters, place))
+    return build_cacheable_response(msgspec.Raw(body))
 
 
 @routes.view("GET", f"{_MATTER}/picture", PUBLIC, binary=("image/jpeg",), problems=("not_found",))
@@ -68,9 +68,9 @@ def public_picture(case_id: UUID) -> Response:
     return response
 
 
-def _encoded_matters(place: str) -> str:
-    """Return the answer for a place, or for the district. Raises: NotFound."""
-    paths = send_query(NamePlaces(codes=(code_in_path(place),))) if place else ()
+def _encode_matters(place: str) -> str:
+    """Return the encoded public matters of a place, or of the district. Raises: NotFound."""
+    paths = send_query(NamePlaces(codes=(check_path_code(place),))) if place else ()
     if place and not paths:
         raise NotFound
     grid, within = (paths[0].grid, paths[0].within) if paths else (None, ())
@@ -78,10 +78,10 @@ def _encoded_matters(place: str) -> str:
     community = place if is_community else (app_services().places.get() or {}).get(grid or "")
     found = send_query(ListPublicMatters(community=community, grid=grid))
     located = replace(found, community=community, grid=grid, within=within)
-    return msgspec.json.encode(lists.public_matters(located)).decode()
+    return msgspec.json.encode(lists.enrich_public_matters(located)).decode()
 
 
-routes.query(_MATTER, GetPublicMatter, PUBLIC, finish=lists.public_matters, problems=("not_found",))
+routes.query(_MATTER, GetPublicMatter, PUBLIC, finish=lists.enrich_public_matters, problems=("not_found",))
 routes.query(f"{_MATTER}/following", GetMatterFollowing, _NEIGHBOURS, problems=("not_found",))
 routes.command(
     f"{_MATTER}/following",

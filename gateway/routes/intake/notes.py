@@ -29,14 +29,16 @@ _AT_THE_CASE = only(
     *(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR),
     *(Role.CLERK, Role.COMMITTEE, Role.GRID_WORKER),
 )
-_NAMED_AT_ONCE = 100
+_NAMES_BATCH_SIZE = 100
 
 
 @routes.view("GET", f"{CASE}/notes", _AT_THE_CASE, answer=Notes, problems=("not_found",))
 def notes_on_case(case_id: UUID) -> Response:
     """Return the internal notes on a case with the names of their writers, latest first."""
     found = send_query(ListNotes(case_id=case_id))
-    names = names_of({account for each in found.items for account in (each.by, each.to) if account})
+    names = fetch_display_names(
+        {account for each in found.items for account in (each.by, each.to) if account}
+    )
     items = tuple(
         msgspec.structs.replace(
             each, by_name=names.get(each.by), to_name=names.get(each.to) if each.to else None
@@ -101,9 +103,9 @@ def list_colleagues(case_id: UUID) -> Colleagues:
     )
 
 
-def names_of(accounts: set[UUID]) -> dict[UUID, str]:
+def fetch_display_names(accounts: set[UUID]) -> dict[UUID, str]:
     """Return the display names of accounts, up to registry's limit for one query."""
     if not accounts:
         return {}
-    found = send_query(NameColleagues(account_ids=tuple(sorted(accounts)[:_NAMED_AT_ONCE])))
+    found = send_query(NameColleagues(account_ids=tuple(sorted(accounts)[:_NAMES_BATCH_SIZE])))
     return {each.account_id: each.name for each in found.items}

@@ -16,7 +16,7 @@ from gateway.auth.access import COMMITTEE, only
 from gateway.http.headers import command_id, derived_id
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
-from gateway.routes.intake.notes import names_of
+from gateway.routes.intake.notes import fetch_display_names
 from gateway.routing.pairs import send_pair
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
@@ -48,7 +48,7 @@ routes.command(f"{_PROBLEM}/rejoining", commands.RejoinProblem, _DECIDERS, probl
 def recurring_problem(problem_id: UUID) -> Response:
     """Return a recurring problem with its cases and decisions, and whether the reports have stopped."""
     found = send_query(GetRecurringProblem(problem_id=problem_id))
-    names = names_of({each.by for each in found.decisions})
+    names = fetch_display_names({each.by for each in found.decisions})
     decisions = tuple(replace(each, by_name=names.get(each.by)) for each in found.decisions)
     return answer(replace(found, decisions=decisions))
 

@@ -12,7 +12,7 @@ from gateway.app_services import send_query
 from gateway.auth.access import DISTRICT, only
 from gateway.http.responses import answer
 from gateway.routes.common import CASE
-from gateway.routes.intake.notes import names_of
+from gateway.routes.intake.notes import fetch_display_names
 from gateway.routing.routes import Routes
 
 routes = Routes("review", "The review of a period, and who acted on a case.")
@@ -32,6 +32,6 @@ routes.query(
 def step_actors(case_id: UUID) -> Response:
     """Return the names of the staff who took the steps of a case, for an audit."""
     found = send_query(ListStepActors(case_id=case_id)).items
-    names = names_of({each.account_id for each in found})
+    names = fetch_display_names({each.account_id for each in found})
     named = (replace(each, name=names[each.account_id]) for each in found if each.account_id in names)
     return answer(StepActors(items=tuple(named)))

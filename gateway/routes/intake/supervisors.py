@@ -5,13 +5,13 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from contracts.dispatch.views import OrderEntry, OrderPage
-from gateway.routes.intake.notes import names_of
+from gateway.routes.intake.notes import fetch_display_names
 
 
-def with_supervisors(page: OrderPage) -> OrderPage:
+def add_supervisor_names(page: OrderPage) -> OrderPage:
     """Return the orders with a `name` beside each `account` of their histories."""
     details = (each.detail for order in page.items for each in order.history)
-    names = names_of({UUID(each["account"]) for each in details if "account" in each})
+    names = fetch_display_names({UUID(each["account"]) for each in details if "account" in each})
 
     def named(entry: OrderEntry) -> OrderEntry:
         name = names.get(UUID(entry.detail["account"])) if "account" in entry.detail else None

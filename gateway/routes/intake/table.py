@@ -35,7 +35,7 @@ def table_page(body: dict[str, Any]) -> Response:
     `figure` and `work` are for those who see the whole district.
     """
     page = send_query(GetTablePage(**body))
-    return answer(replace(page, items=decided.excerpts(page.items)))
+    return answer(replace(page, items=decided.add_decisions_to_excerpts(page.items)))
 
 
 @routes.view(
@@ -66,7 +66,7 @@ def exported_cases(body: dict[str, Any]) -> Response:
     cases = send_query(ListExportedCases(**body)).items
     order_ids = tuple(each.order_id for each in cases if each.order_id)
     results = send_query(ListResultTexts(order_ids=order_ids)).texts if order_ids else {}
-    work = decided.texts({each.case_id: each.text for each in cases})
+    work = decided.add_decisions_to_texts({each.case_id: each.text for each in cases})
     items = tuple(
         replace(each, text=work[each.case_id], result=results.get(each.order_id) if each.order_id else None)
         for each in cases

@@ -15,7 +15,7 @@ from contracts.vocabulary import Role
 from gateway.app_services import app_services, principal, send_command, send_query, system_time
 from gateway.auth.access import DISTRICT, OPERATOR, only
 from gateway.http.headers import command_id, derived_id
-from gateway.http.parsing import only_file
+from gateway.http.parsing import get_only_file
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
@@ -91,17 +91,17 @@ def city_ticket_results(form: dict[str, Any]) -> Response:
     """Return the spreadsheet of tickets in the part `file` as .xlsx, with each result in its row."""
     found = _read_sheet(form, SheetKind.TICKETS)
     found.match.require_settled()
-    return _workbook(exporting.export_sheet(found), "12345-results")
+    return _answer_with_workbook(exporting.export_sheet(found), "12345-results")
 
 
 @routes.view("GET", "/city-tickets/results", _HOTLINE, query=DayOfImport, binary=(_XLSX,))
 def city_ticket_results_of_day(query: dict[str, Any]) -> Response:
     """Return the results of the tickets that were imported on one day as .xlsx, by the city's number."""
     day = query["on"] or local_day(system_time())
-    return _workbook(exporting.export_day(day), f"12345-results-{day}")
+    return _answer_with_workbook(exporting.export_day(day), f"12345-results-{day}")
 
 
-def _workbook(content: bytes, name: str) -> Response:
+def _answer_with_workbook(content: bytes, name: str) -> Response:
     response = Response(content, content_type=_XLSX)
     response.headers["Cache-Control"] = "private, no-store"
     response.headers["Content-Disposition"] = f'attachment; filename="{name}.xlsx"'
@@ -160,5 +160,5 @@ def find_history(body: dict[str, Any]) -> Response:
 
 
 def _read_sheet(form: dict[str, Any], kind: SheetKind) -> sheet.Sheet:
-    content, choice = only_file(request).stream.read(), pop_choice(form)
+    content, choice = get_only_file(request).stream.read(), pop_choice(form)
     return sheet.read(content, kind, choice, remembered=send_query(GetColumns(kind=kind)).columns)

@@ -15,7 +15,7 @@ _OF_THE_CONFERENCE = frozenset({"resolution.adopted", "resolution.declined"})
 _TIMEOUT_S = 2.0
 
 
-def with_resolutions(timeline: Timeline) -> Timeline:
+def add_resolutions(timeline: Timeline) -> Timeline:
     """Return a timeline with what the joint conference has resolved, for those who may read the report."""
     details = (each.detail for each in timeline.entries if each.step in _OF_THE_CONFERENCE)
     ids = tuple(UUID(each["resolution_id"]) for each in details if "resolution_id" in each)

@@ -56,4 +56,4 @@ routes.command(
     problems=("key_reused",),
     example={"enabled": True, "precision_percent": 97},
 )
-routes.query("/automatic-dispatch/cases", ListAutomaticCases, DISPATCHER, finish=lists.automatic)
+routes.query("/automatic-dispatch/cases", ListAutomaticCases, DISPATCHER, finish=lists.enrich_automatic)

@@ -10,7 +10,7 @@ from contracts.intake.commands.applications import (
 from contracts.vocabulary import Role
 from gateway.auth.access import CLERK, OPERATOR, PUBLIC, only
 from gateway.routes.common import STEP, WORDS
-from gateway.routes.locating import place_of_report
+from gateway.routes.locating import locate_report
 from gateway.routes.proceedings.persons import check_persons
 from gateway.routing.routes import Routes
 
@@ -42,7 +42,7 @@ routes.command(
     status=201,
     location="/cases/{case_id}",
     check=lambda body: check_persons([body["applicant"]]),
-    work_out=place_of_report,
+    work_out=locate_report,
     problems=(
         "not_found",
         "foreign_grid",

@@ -19,7 +19,7 @@ from gateway.http.headers import command_id, expected_version
 from gateway.http.responses import answer
 from gateway.routes import evidence
 from gateway.routes.common import CASE, STEP, WORDS
-from gateway.routes.intake.notes import names_of
+from gateway.routes.intake.notes import fetch_display_names
 from gateway.routing.pairs import send_pair
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
@@ -31,7 +31,8 @@ routes = Routes(
 _VERIFIERS = (Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
 
 
-def _with_mediator(view: ProceedingView) -> ProceedingView:
+def _add_mediator_name(view: ProceedingView) -> ProceedingView:
+    """Add the mediator's name to a mediation, if the caller is staff."""
     mediation = view.proceeding.mediation
     if (
         mediation is None
@@ -39,10 +40,14 @@ def _with_mediator(view: ProceedingView) -> ProceedingView:
         or not principal().has(*_VERIFIERS, Role.COMMITTEE, Role.GRID_WORKER)
     ):
         return view
-    return replace(view, mediator_name=names_of({mediation.mediator_id}).get(mediation.mediator_id, ""))
+    return replace(
+        view, mediator_name=fetch_display_names({mediation.mediator_id}).get(mediation.mediator_id, "")
+    )
 
 
-routes.query(f"{CASE}/proceeding", GetProceeding, only(*Role), finish=_with_mediator, problems=("not_found",))
+routes.query(
+    f"{CASE}/proceeding", GetProceeding, only(*Role), finish=_add_mediator_name, problems=("not_found",)
+)
 routes.command(
     f"{CASE}/follow-up",
     FollowUpCase,

@@ -14,12 +14,12 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import HANDLERS, only
-from gateway.emergencies import dangers_among
+from gateway.emergencies import find_dangers
 from gateway.http.headers import command_id, expected_version
 from gateway.http.responses import answer
 from gateway.routes.common import CASE, STEP, WORDS
 from gateway.routes.intake.notes import list_colleagues
-from gateway.routes.locating import place_of_report
+from gateway.routes.locating import locate_report
 from gateway.routes.proceedings.persons import check_persons
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
@@ -29,15 +29,18 @@ routes = Routes("mediation", "The steps of a mediation 人民调解.")
 _PARTIES = ("5f0c1c1e-3d0a-5b52-9a55-0c7a4f1b2d01", "5f0c1c1e-3d0a-5b52-9a55-0c7a4f1b2d02")
 
 
-def _place_and_parties(dispute: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the looked-up fields of a dispute. An emergency goes on without parties who cannot be found."""
+def _look_up_place_and_parties(dispute: Mapping[str, Any]) -> dict[str, Any]:
+    """Check a dispute's parties, and return the looked-up fields of its command.
+
+    If the parties cannot be checked, a dispute with violence or a danger is recorded without them.
+    """
     try:
         check_persons(dispute["parties"])
     except (RemoteRefusal, ServiceUnavailable, NoAnswer):
-        if not (dispute["violence"] or dangers_among((dispute["text"], dispute["terms"]))):
+        if not (dispute["violence"] or find_dangers((dispute["text"], dispute["terms"]))):
             raise
-        return place_of_report(dispute) | {"parties": ()}
-    return place_of_report(dispute)
+        return locate_report(dispute) | {"parties": ()}
+    return locate_report(dispute)
 
 
 routes.command(
@@ -47,7 +50,7 @@ routes.command(
     makes="case",
     status=201,
     location="/cases/{case_id}",
-    work_out=_place_and_parties,
+    work_out=_look_up_place_and_parties,
     problems=(
         *WORDS,
         "foreign_grid",
@@ -95,7 +98,7 @@ def open_mediation(body: dict[str, Any], case_id: UUID) -> Response:
         command_id=command_id(principal().subject),
         case_id=case_id,
         expected_version=expected_version(),
-        mediator_roles=_mediator_roles(case_id, body.get("mediator_id")),
+        mediator_roles=_fetch_mediator_roles(case_id, body.get("mediator_id")),
         **body,
     )
     known = {each.person_id for each in send_query(GetProceeding(case_id=case_id)).proceeding.persons}
@@ -104,7 +107,7 @@ def open_mediation(body: dict[str, Any], case_id: UUID) -> Response:
     return answer(send_command(command))
 
 
-def _mediator_roles(case_id: UUID, mediator_id: UUID | None) -> tuple[Role, ...]:
+def _fetch_mediator_roles(case_id: UUID, mediator_id: UUID | None) -> tuple[Role, ...]:
     """Return the roles of the colleague who is to mediate. Raises: Invalid."""
     if mediator_id in {None, principal().account}:
         return ()

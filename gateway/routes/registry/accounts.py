@@ -48,7 +48,7 @@ from gateway.auth.access import OPERATOR, PUBLIC, SIGNED_IN, only
 from gateway.auth.sign_ins import SignInMethod
 from gateway.http.headers import command_id, derived_id
 from gateway.http.responses import answer
-from gateway.routes.registry.sign_ins import recorded
+from gateway.routes.registry.sign_ins import record_sign_in
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import (
     EmailAddress,
@@ -120,7 +120,7 @@ def invite_account(body: dict[str, Any]) -> Response:
 )
 def issue_invitation(body: dict[str, Any], account_id: UUID) -> Response:
     """Invite a user to set a new password. The old password and all sessions are revoked at once."""
-    with _ending_sessions(account_id):
+    with _end_sessions_afterwards(account_id):
         invitation = send_query(IssueInvitation(account_id=account_id, site=public_url(), **body))
     return answer(invitation, status=201)
 
@@ -162,7 +162,7 @@ def change_account(body: dict[str, Any], account_id: UUID) -> Response:
     Open sessions have the new roles within two seconds.
     """
     command = ChangeAccount(command_id=command_id(principal().subject), account_id=account_id, **body)
-    with _ending_sessions(account_id, only_if_unknown=True):
+    with _end_sessions_afterwards(account_id, only_if_unknown=True):
         changed = send_command(command)
     update_sessions(changed)
     return answer(changed)
@@ -192,7 +192,7 @@ def close_account(body: dict[str, Any], account_id: UUID) -> Response:
     successor, this is refused if nobody else has the same role at the same place, unless `unattended` is set.
     """
     command = CloseAccount(command_id=command_id(principal().subject), account_id=account_id, **body)
-    with _ending_sessions(account_id, only_if_unknown=True):
+    with _end_sessions_afterwards(account_id, only_if_unknown=True):
         closed = send_command(command)
     app_services().sessions.close_account(str(account_id))
     if command.successor is not None:
@@ -266,7 +266,7 @@ def change_password(body: dict[str, Any]) -> Response:
 @limits.guarded
 def offer_second_factor(body: dict[str, Any]) -> Response:
     """Return the secret for an authenticator app. It takes effect once one of its codes is accepted."""
-    with recorded(SignInMethod.SECOND_FACTOR_SETUP, login=body["login"]):
+    with record_sign_in(SignInMethod.SECOND_FACTOR_SETUP, login=body["login"]):
         return answer(send_query(OfferSecondFactor(**body), timeout_s=PASSWORD_TIMEOUT_S))
 
 
@@ -283,7 +283,7 @@ def offer_second_factor(body: dict[str, Any]) -> Response:
 @limits.guarded
 def accept_second_factor(body: dict[str, Any]) -> Response:
     """Activate the new authenticator app, and return recovery codes in case it is lost."""
-    with recorded(SignInMethod.SECOND_FACTOR_SETUP, login=body["login"]):
+    with record_sign_in(SignInMethod.SECOND_FACTOR_SETUP, login=body["login"]):
         return answer(send_query(AcceptSecondFactor(**body), timeout_s=PASSWORD_TIMEOUT_S))
 
 
@@ -295,7 +295,7 @@ def update_sessions(account: StaffAccount) -> None:
 
 
 @contextmanager
-def _ending_sessions(account_id: UUID, *, only_if_unknown: bool = False) -> Iterator[None]:
+def _end_sessions_afterwards(account_id: UUID, *, only_if_unknown: bool = False) -> Iterator[None]:
     """End an account's sessions after a change, even if the outcome of the change is unknown."""
     try:
         yield

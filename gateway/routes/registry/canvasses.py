@@ -25,7 +25,7 @@ from gateway.auth.access import only
 from gateway.http.headers import command_id
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
-from gateway.routes.locating import place_of_report
+from gateway.routes.locating import locate_report
 from gateway.routing.pairs import send_pair
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
@@ -101,10 +101,11 @@ def answer_canvass(body: dict[str, Any], canvass_id: UUID) -> Response:
 
 
 def _build_report(draft: CanvassCaseDraft, uploads: list[UUID]) -> ReportCase:
+    """Build the command that reports a failed answer as a case."""
     files = app_services().uploads.evidence(uploads, owner=principal().subject, on_record=False)
     fields = asdict(draft) | {"evidence": files}
     return ReportCase(
-        command_id=uuid7(), channel=Channel.APP, separate=True, **fields, **place_of_report(fields)
+        command_id=uuid7(), channel=Channel.APP, separate=True, **fields, **locate_report(fields)
     )
 
 

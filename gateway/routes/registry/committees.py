@@ -27,22 +27,25 @@ _STAFF = (Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
 _ENDED = (AssemblyState.CLOSED, AssemblyState.PUBLISHED, AssemblyState.CERTIFIED)
 
 
-def _find_choice(given: Mapping[str, Any]) -> dict[str, Any]:
+def _find_choice(params: Mapping[str, Any]) -> dict[str, Any]:
     """Look up the assembly that chose a supervisory committee, and the persons."""
-    assembly = send_query(GetAssembly(assembly_id=given["assembly_id"]))
+    assembly = send_query(GetAssembly(assembly_id=params["assembly_id"]))
     found = ChoosingAssembly(
         community=assembly.community,
         held_at=assembly.opened_at or assembly.held_at,
         has_passed=assembly.state in _ENDED and any(each.passed for each in assembly.agenda),
         is_certified=assembly.state is AssemblyState.CERTIFIED,
-        on_committee=_registered_committee() if principal().has(Role.COMMITTEE) else (),
+        on_committee=_fetch_registered_committee() if principal().has(Role.COMMITTEE) else (),
     )
-    persons = DescribeElectors(community=assembly.community, person_ids=tuple(given["members"]))
+    persons = DescribeElectors(community=assembly.community, person_ids=tuple(params["members"]))
     return {"found_assembly": found, "found_persons": send_query(persons)}
 
 
-def _registered_committee() -> tuple[UUID, ...]:
-    """Return the members of the caller's committee, who may have been elected outside this system."""
+def _fetch_registered_committee() -> tuple[UUID, ...]:
+    """Return the members of the caller's committee from registry.
+
+    Governance may not know them, since they may have been elected outside this system.
+    """
     members = send_query(GetRepresentatives()).members
     return tuple(each.person_id for each in members if each.seat is Seat.COMMITTEE or each.on_committee)
 

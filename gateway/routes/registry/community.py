@@ -24,7 +24,7 @@ from gateway.app_services import principal, send_query
 from gateway.auth.access import CLERK, PUBLIC, RESIDENT, SIGNED_IN, only
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
-from gateway.routing.forwarding import query_view
+from gateway.routing.forwarding import make_query_view
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of, query_of
 
@@ -45,7 +45,7 @@ def watches(query: dict[str, Any]) -> Response:
     Staff can ask for one household's watches, or for the watch behind a case; a department while it has the
     order. There is no list of all watches.
     """
-    return query_view(ListWatches)(query | {"has_order": _has_order(query.get("case_id"))})
+    return make_query_view(ListWatches)(query | {"has_order": _has_order(query.get("case_id"))})
 
 
 @routes.view(
@@ -69,7 +69,10 @@ def watch_contacts(body: dict[str, Any], commitment_id: UUID) -> Response:
 
 
 def _has_order(case_id: UUID | None) -> bool:
-    """Return whether the caller's department has work left in a case. A rescuer need not sign first."""
+    """Return whether the caller's department has an open part in a case's order.
+
+    An order that is only offered counts too, so that a rescuer need not sign first.
+    """
     if case_id is None or not principal().has(Role.DEPARTMENT):
         return False
     return any(

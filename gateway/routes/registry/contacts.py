@@ -48,7 +48,7 @@ def send_test_message(body: dict[str, Any]) -> Response:
 @routes.view("POST", f"{_LINK}/link", SIGNED_IN, answer=LinkBegun, keyed=False, problems=_PROBLEMS)
 def begin_link(channel: str) -> Response:
     """Begin to link your WeChat (`wechat`) or WeCom (`wecom`) account: open `url` in its own browser."""
-    return answer(send_query(BeginLink(channel=_linkable_channel(channel), site=public_url())))
+    return answer(send_query(BeginLink(channel=_parse_linkable_channel(channel), site=public_url())))
 
 
 @routes.view(
@@ -64,17 +64,17 @@ def begin_link(channel: str) -> Response:
 def accept_link(body: dict[str, Any], channel: str) -> Response:
     """Finish linking within ten minutes, with the parameters that the redirect from `url` returned."""
     return answer(
-        send_query(AcceptLink(channel=_linkable_channel(channel), **body), timeout_s=VENDOR_TIMEOUT_S)
+        send_query(AcceptLink(channel=_parse_linkable_channel(channel), **body), timeout_s=VENDOR_TIMEOUT_S)
     )
 
 
 @routes.view("DELETE", _LINK, SIGNED_IN, answer=OwnContacts, problems=("not_found",))
 def remove_link(channel: str) -> Response:
     """Unlink a channel. Messages are then sent through your other channels."""
-    return answer(send_query(RemoveLink(channel=_linkable_channel(channel))))
+    return answer(send_query(RemoveLink(channel=_parse_linkable_channel(channel))))
 
 
-def _linkable_channel(name: str) -> DeliveryChannel:
+def _parse_linkable_channel(name: str) -> DeliveryChannel:
     """Return a channel that users can link themselves. Raises: NotFound."""
     if name not in (DeliveryChannel.WECHAT, DeliveryChannel.WECOM):
         raise NotFound

@@ -16,7 +16,7 @@ from contracts.registry.views.reference import DepartmentUses, DepartmentView
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import OPERATOR
 from gateway.http.headers import command_id
-from gateway.http.parsing import code_in_path
+from gateway.http.parsing import check_path_code
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 
@@ -63,6 +63,6 @@ def remove_department(code: str) -> Response:
 
     Its past work, its people's accounts and the access of its software stay.
     """
-    command, code = command_id(principal().subject), code_in_path(code)
+    command, code = command_id(principal().subject), check_path_code(code)
     orders = send_query(CountDepartmentOrders()).departments.get(code, 0)
     return answer(send_command(RemoveDepartment(command_id=command, code=code, open_orders=orders)))

@@ -9,8 +9,8 @@ from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import PUBLIC, only
 from gateway.http.headers import command_id
-from gateway.http.parsing import only_file
-from gateway.http.responses import answer, cacheable_response
+from gateway.http.parsing import get_only_file
+from gateway.http.responses import answer, build_cacheable_response
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import EmblemForm
 
@@ -36,7 +36,7 @@ routes.command("/district/emblem/removal", RemoveEmblem, _OPERATOR, problems=("k
 @routes.view("GET", "/district", PUBLIC, answer=DistrictView, headers=("ETag",))
 def district() -> Response:
     """Return the district's code, name, emblem and phone numbers; `code` is null until it is named."""
-    return cacheable_response(send_query(GetDistrict()))
+    return build_cacheable_response(send_query(GetDistrict()))
 
 
 @routes.view("GET", "/district/emblem", PUBLIC, binary=(_PNG,), problems=("not_found",))
@@ -59,5 +59,5 @@ def emblem() -> Response:
 )
 def set_emblem(form: dict[str, object]) -> Response:  # noqa: ARG001 - it has nothing but the file
     """Give the district an emblem, sent as the part `file`: a PNG of at most 512 by 512 pixels and 512 KB."""
-    command, content = command_id(principal().subject), only_file(request).stream.read(EMBLEM_BYTES + 1)
+    command, content = command_id(principal().subject), get_only_file(request).stream.read(EMBLEM_BYTES + 1)
     return answer(send_command(SetEmblem(command_id=command, content=content)))

@@ -29,9 +29,9 @@ _RULING_PROBLEMS = ("not_found", "conflict", "key_reused", *WORDS)
 _ROLL_OPEN = frozenset({"draft", "studied", "rule_bound", "roll_requested", "roll_published", "voided"})
 
 
-def _require_open_roll(given: Mapping[str, Any]) -> dict[str, Any]:
-    """Refuse a ruling once the roll is frozen, which only governance knows. Raises: Conflict."""
-    rounds = send_query(GetElection(election_id=given["election_id"])).rounds
+def _require_open_roll(params: Mapping[str, Any]) -> dict[str, Any]:
+    """Ask governance whether the roll can still change. Raises: Conflict if it is frozen."""
+    rounds = send_query(GetElection(election_id=params["election_id"])).rounds
     if any(each.state not in _ROLL_OPEN for each in rounds):
         raise Conflict("the roll is frozen; to change it, the vote must be voided and called again")
     return {}

@@ -20,8 +20,8 @@ from gateway.http.responses import PREFIX, answer
 from gateway.identity.provider import IdentityProvider
 from gateway.identity.ticket import LIFETIME, Identity, Ticket
 from gateway.routes.registry.sessions import start_session
-from gateway.routes.registry.sign_ins import recorded
-from gateway.routing.authentication import locked_session
+from gateway.routes.registry.sign_ins import record_sign_in
+from gateway.routing.authentication import find_locked_session
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import ProviderAnswer
 
@@ -55,8 +55,8 @@ def identity_provider() -> Response:
 @limits.guarded
 def begin_at_provider() -> Response:
     """Start a sign-in: open `url` in the browser that received this response's cookie."""
-    url, ticket = _provider().begin(
-        f"{public_url().rstrip('/')}{_RETURN}", reauthenticate=locked_session(request) is not None
+    url, ticket = _require_provider().begin(
+        f"{public_url().rstrip('/')}{_RETURN}", reauthenticate=find_locked_session(request) is not None
     )
     return _set_ticket_cookie(answer(SignInBegun(url=url)), ticket)
 
@@ -93,8 +93,8 @@ def accept_from_provider(body: dict[str, Any]) -> Response:
 
     An operator must have invited the user. At the first sign-in, the provider's login selects the account.
     """
-    provider, ticket = _provider(), _read_ticket(body["state"])
-    with recorded(SignInMethod.PROVIDER, device=body["device"]) as attempt:
+    provider, ticket = _require_provider(), _read_ticket(body["state"])
+    with record_sign_in(SignInMethod.PROVIDER, device=body["device"]) as attempt:
         identity = _identify(provider, ticket, body["authorization_code"])
         attempt.login = identity.login
         found = send_query(SignInByProvider(**msgspec.structs.asdict(identity), code=body["code"]))
@@ -103,7 +103,10 @@ def accept_from_provider(body: dict[str, Any]) -> Response:
 
 
 def _identify(provider: IdentityProvider, ticket: Ticket, authorization_code: str) -> Identity:
-    """Return whom the provider has verified. Raises: ProviderUnavailable, IdentityNotVerified."""
+    """Return the identity that the provider has verified.
+
+    Raises: ProviderUnavailable, IdentityNotVerified.
+    """
     identity = ticket.identity or provider.identify(ticket, authorization_code)
     ticket = msgspec.structs.replace(ticket, identity=identity)
 
@@ -119,7 +122,7 @@ def _identify(provider: IdentityProvider, ticket: Ticket, authorization_code: st
     return identity
 
 
-def _provider() -> IdentityProvider:
+def _require_provider() -> IdentityProvider:
     """Return the provider. Raises: NotFound if there is none."""
     provider = app_services().provider
     if provider is None:

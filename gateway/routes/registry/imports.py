@@ -17,7 +17,7 @@ from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
 from gateway.http.headers import command_id, derived_id
-from gateway.http.parsing import only_file
+from gateway.http.parsing import get_only_file
 from gateway.http.refusals import PayloadTooLarge
 from gateway.http.responses import answer
 from gateway.routes.registry.people import explain_faults
@@ -36,8 +36,8 @@ _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 # Registry reads the file before it answers.
 _TIMEOUT_S = 60.0
 # In a request it grows by a third, and the broker takes 8 MB.
-_LARGEST_PACKED_BYTES = 5 * MIB
-_LARGEST_RESULT_BYTES = 64 * MIB
+_MAX_PACKED_BYTES = 5 * MIB
+_MAX_RESULT_BYTES = 64 * MIB
 
 
 @routes.view("GET", "/people/import-samples/<kind>", _EDITORS, binary=(_XLSX,), problems=("not_found",))
@@ -71,9 +71,9 @@ def start_import(form: dict[str, Any]) -> Response:
     """
     command = command_id(principal().subject)
     key = send_query(GetImportKey())
-    content = seal_for(key.public, only_file(request).stream.read())
-    if len(content) > _LARGEST_PACKED_BYTES:
-        raise PayloadTooLarge(limit_bytes=_LARGEST_PACKED_BYTES)
+    content = seal_for(key.public, get_only_file(request).stream.read())
+    if len(content) > _MAX_PACKED_BYTES:
+        raise PayloadTooLarge(limit_bytes=_MAX_PACKED_BYTES)
     if (choice := pop_choice(form)) != NO_CHOICE:
         form["choice"] = choice
     if estates := form.pop("estates", None):
@@ -110,7 +110,7 @@ def import_file(import_id: UUID) -> Response:
     """
     reader = Recipient()
     found = send_query(GetImportFile(import_id=import_id, reader=reader.public), timeout_s=_TIMEOUT_S)
-    content = reader.open(found.content, max_bytes=_LARGEST_RESULT_BYTES)
+    content = reader.open(found.content, max_bytes=_MAX_RESULT_BYTES)
     response = Response(content, content_type=f"{_CSV}; charset=utf-8; header=present")
     response.headers["Cache-Control"] = "private, no-store"
     response.headers["Content-Disposition"] = f'attachment; filename="import-{import_id}.csv"'

@@ -13,7 +13,7 @@ from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
 from gateway.http.headers import command_id
-from gateway.http.parsing import only_file
+from gateway.http.parsing import get_only_file
 from gateway.http.refusals import invalid
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
@@ -69,7 +69,7 @@ def preview_outlines(form: dict[str, Any]) -> Response:
 
     It is a zipped shapefile, KML, KMZ or GeoJSON. Nothing is changed.
     """
-    return answer(send_query(CheckOutlines(**_fields_of(form)), timeout_s=_TIMEOUT_S))
+    return answer(send_query(CheckOutlines(**_read_fields(form)), timeout_s=_TIMEOUT_S))
 
 
 @routes.view(
@@ -82,15 +82,16 @@ def preview_outlines(form: dict[str, Any]) -> Response:
 )
 def load_outlines(form: dict[str, Any]) -> Response:
     """Store the outlines in a file, sent as the part `file`, and return those that change."""
-    message = LoadOutlines(command_id=command_id(principal().subject), **_fields_of(form))
+    message = LoadOutlines(command_id=command_id(principal().subject), **_read_fields(form))
     return answer(send_command(message, timeout_s=_TIMEOUT_S))
 
 
-def _fields_of(form: dict[str, Any]) -> dict[str, Any]:
+def _read_fields(form: dict[str, Any]) -> dict[str, Any]:
+    """Return the fields of a command from the form and its file of outlines."""
     meridian_deg = form["meridian_deg"] and int(form["meridian_deg"])
     try:
         assigned = msgspec.json.decode(form["assigned"], type=dict[str, str])
     except msgspec.DecodeError as error:
         raise invalid("", {"assigned": "not_an_object"}) from error
-    content = only_file(request).stream.read()
+    content = get_only_file(request).stream.read()
     return form | {"meridian_deg": meridian_deg, "assigned": assigned, "content": content}

@@ -15,7 +15,7 @@ from gateway.auth.access import RESIDENT, only
 from gateway.http.headers import command_id
 from gateway.http.responses import answer
 from gateway.own_data.file import HTML, TEMPLATES, as_file
-from gateway.own_data.gathering import OwnData, data_for_handout, open_cases_of, own_data
+from gateway.own_data.gathering import OwnData, collect_data_for_handout, collect_own_data, count_open_cases
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import HandOut
 from gateway.schemas.derived import body_of
@@ -50,7 +50,7 @@ routes.query("/data-requests", ListDataRequests, _KEEPERS)
 @routes.view("GET", "/me/data", RESIDENT, answer=OwnData, problems=("proof_needed",))
 def get_own_data() -> Response:
     """Return all data that the system holds on you, and who has seen it unmasked, when and why."""
-    response = answer(own_data())
+    response = answer(collect_own_data())
     response.headers["Cache-Control"] = "private, no-store"
     return response
 
@@ -61,7 +61,7 @@ def get_own_data_file() -> Response:
 
     Programs find the answer of `/me/data` in it, as JSON in the element with the id `data`.
     """
-    return as_file(own_data())
+    return as_file(collect_own_data())
 
 
 @routes.view(
@@ -80,7 +80,7 @@ def hand_out_data(body: dict[str, Any], person_id: UUID) -> Response:
     The request and its reason are recorded. The file includes notes of visits and care only if you may also
     read those notes in the diary, and only while the person is alive.
     """
-    return as_file(data_for_handout(person_id, body["reason"]))
+    return as_file(collect_data_for_handout(person_id, body["reason"]))
 
 
 @routes.view(
@@ -105,7 +105,7 @@ def answer_data_request(body: dict[str, Any], person_id: UUID, request_id: UUID)
             command_id=command_id(principal().subject),
             person_id=person_id,
             request_id=request_id,
-            open_cases=open_cases_of(person_id) if body["agreed"] else 0,
+            open_cases=count_open_cases(person_id) if body["agreed"] else 0,
             **body,
         )
     )

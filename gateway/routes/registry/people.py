@@ -48,7 +48,7 @@ from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
 from gateway.http.errors import wants_chinese
 from gateway.http.headers import command_id
-from gateway.http.parsing import only_file
+from gateway.http.parsing import get_only_file
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import (
@@ -316,7 +316,7 @@ def import_rows(form: dict[str, Any]) -> Response:
     docs/operator/imports.md describes the columns.
     """
     command = command_id(principal().subject)
-    content = only_file(request).stream.read()
+    content = get_only_file(request).stream.read()
     if form.pop("dry_run"):
         return _import_response(send_query(CheckRows(content=content, **form), timeout_s=_IMPORT_TIMEOUT_S))
     rows = ImportRows(command_id=command, content=content, **form)

@@ -18,10 +18,10 @@ from contracts.terms import TERMS, Terms
 from gateway.answers import Categories, Departments, Places
 from gateway.app_services import app_services, send_query
 from gateway.auth.access import PUBLIC, SIGNED_IN
-from gateway.http.parsing import code_in_path
-from gateway.http.responses import answer, cacheable_response
-from gateway.map_tiles import MapView, map_of
-from gateway.routes.locating import places_named
+from gateway.http.parsing import check_path_code
+from gateway.http.responses import answer, build_cacheable_response
+from gateway.map_tiles import MapView, read_map_settings
+from gateway.routes.locating import find_named_places
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import PlaceSearch
 from gateway.schemas.derived import query_of
@@ -42,43 +42,43 @@ _TAGGED = ("ETag",)
 )
 def community(code: str) -> Response:
     """Return a community's bodies and resident groups."""
-    return cacheable_response(send_query(GetCommunity(code=code_in_path(code))))
+    return build_cacheable_response(send_query(GetCommunity(code=check_path_code(code))))
 
 
 @routes.view("GET", "/reference/places", PUBLIC, query=query_of(ListPlaces), answer=Places, headers=_TAGGED)
 def places(query: dict[str, Any]) -> Response:
     """Return the units that exist on a day, today by default: communities, grids, buildings."""
-    return cacheable_response(Places(items=send_query(ListPlaces(**query))))
+    return build_cacheable_response(Places(items=send_query(ListPlaces(**query))))
 
 
 @routes.view("GET", "/reference/outlines", PUBLIC, answer=Outlines, headers=_TAGGED)
 def outlines() -> Response:
     """Return the outlines of communities and grids as GeoJSON; none where the district has no map."""
-    return cacheable_response(send_query(ListOutlines()))
+    return build_cacheable_response(send_query(ListOutlines()))
 
 
 @routes.view("GET", "/reference/map", PUBLIC, answer=MapView, headers=_TAGGED)
 def map_tiles() -> Response:
     """Return the tiles that maps show under the outlines, if the district has a map service."""
-    return cacheable_response(map_of(app_services().settings))
+    return build_cacheable_response(read_map_settings(app_services().settings))
 
 
 @routes.view("GET", "/reference/categories", PUBLIC, answer=Categories, headers=_TAGGED)
 def categories() -> Response:
     """Return the categories of both levels."""
-    return cacheable_response(Categories(items=send_query(ListCategories())))
+    return build_cacheable_response(Categories(items=send_query(ListCategories())))
 
 
 @routes.view("GET", "/reference/departments", PUBLIC, answer=Departments, headers=_TAGGED)
 def departments() -> Response:
     """Return the departments."""
-    return cacheable_response(Departments(items=send_query(ListDepartments())))
+    return build_cacheable_response(Departments(items=send_query(ListDepartments())))
 
 
 @routes.view("GET", "/reference/terms", PUBLIC, answer=Terms, headers=_TAGGED)
 def terms() -> Response:
     """Return the names of roles, and of the states and steps of every life cycle, in both languages."""
-    return cacheable_response(TERMS)
+    return build_cacheable_response(TERMS)
 
 
 @routes.view(
@@ -92,4 +92,4 @@ def terms() -> Response:
 )
 def search_places(body: dict[str, Any]) -> Response:
     """Return the buildings and grids that a report's words may mean; for an estate, all its buildings."""
-    return answer(Places(items=tuple(places_named(body, body.get("near")))))
+    return answer(Places(items=tuple(find_named_places(body, body.get("near")))))

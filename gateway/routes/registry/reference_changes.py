@@ -23,7 +23,7 @@ from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
 from gateway.http.errors import document, wants_chinese
 from gateway.http.headers import command_id, derived_id
-from gateway.http.parsing import only_file
+from gateway.http.parsing import get_only_file
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import ReferenceForm, ReferenceJobForm, YearForm
@@ -109,7 +109,7 @@ def load_reference(form: dict[str, Any]) -> Response:
     `dry_run` nothing is changed, and the answer lists what would change. docs/operator/imports.md
     describes the columns.
     """
-    command, content = command_id(principal().subject), only_file(request).stream.read()
+    command, content = command_id(principal().subject), get_only_file(request).stream.read()
     how = {"on": form["on"], "coordinates": form["coordinates"]}
     if form["dry_run"]:
         return answer(send_query(CheckReference(content=content, **how), timeout_s=_TIMEOUT_S))
@@ -129,7 +129,7 @@ def load_reference(form: dict[str, Any]) -> Response:
 )
 def start_reference_job(form: dict[str, Any]) -> Response:
     """Check or load a file of reference data in the background, sent as for `POST /reference/changes`."""
-    command, content = command_id(principal().subject), only_file(request).stream.read()
+    command, content = command_id(principal().subject), get_only_file(request).stream.read()
     job_id = derived_id(command, "reference job")
     message = reference.StartReferenceJob(command_id=command, job_id=job_id, content=content, **form)
     receipt = send_command(message, timeout_s=_TIMEOUT_S)
@@ -180,7 +180,7 @@ def load_year(form: dict[str, Any]) -> Response:
     It is the State Council's notice as text, web page or Word file, or a table with the columns `date` and
     `works`. A file with only some holidays changes only those. With `dry_run` nothing is published.
     """
-    command, content = command_id(principal().subject), only_file(request).stream.read()
+    command, content = command_id(principal().subject), get_only_file(request).stream.read()
     if form["dry_run"]:
         return answer(send_query(CheckYear(content=content)))
     return answer(send_command(reference.LoadYear(command_id=command, content=content)))

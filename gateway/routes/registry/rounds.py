@@ -26,14 +26,14 @@ from contracts.vocabulary import Role
 from gateway.app_services import send_query
 from gateway.auth.access import PUBLIC, only
 from gateway.routes.common import WORDS
-from gateway.routes.open_data import csv_query
+from gateway.routes.open_data import build_csv_query
 from gateway.routing.routes import Routes
 
 routes = Routes("round", "The grid worker's round: visits, promises and the diary.")
 
 _CARERS = only(Role.GRID_WORKER, Role.CLERK)
 _ENTRY = ("unknown_household", "nothing_written", *WORDS)
-_MOST_PAGES, _PAGE = 100, 100
+_MAX_PAGES, _PAGE = 100, 100
 _HEADING = ("时间", "记录人", "户编码", "住址", "走访结果", "情况", "答应的事", "期限", "案件")
 _MET = {
     Met.SPOKE: "见到了",
@@ -152,7 +152,7 @@ routes.command(
     "GET",
     "/diary/file",
     _CARERS,
-    query=csv_query(ListEntries, without=("case_id", "withdrawn")),
+    query=build_csv_query(ListEntries, without=("case_id", "withdrawn")),
     binary=("text/csv",),
 )
 def diary_file(query: dict[str, Any]) -> Response:
@@ -164,7 +164,7 @@ def diary_file(query: dict[str, Any]) -> Response:
     file, cursor = io.StringIO(), None
     table = csv.writer(file)
     table.writerow(_HEADING)
-    for _ in range(_MOST_PAGES):
+    for _ in range(_MAX_PAGES):
         page = send_query(ListEntries(**query, cursor=cursor, limit=_PAGE))
         for each in (entry for entry in page.items if not entry.confidential and not entry.withdrawn_at):
             place = (each.household, each.address and each.address.zh)

@@ -28,8 +28,8 @@ from gateway.auth.devices import DeviceSessions
 from gateway.auth.sessions import STAFF, Session
 from gateway.auth.sign_ins import SignInMethod
 from gateway.http.responses import answer
-from gateway.routes.registry.sign_ins import recorded
-from gateway.routing.authentication import COOKIE, locked_session
+from gateway.routes.registry.sign_ins import record_sign_in
+from gateway.routing.authentication import COOKIE, find_locked_session
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import (
     CodeRequest,
@@ -73,7 +73,7 @@ def open_session(credentials: dict[str, Any]) -> Response:
     Only this answer has the token. Programs send it as `Authorization: Bearer`; browsers use the cookie.
     """
     device, lock_when_idle = credentials.pop("device"), credentials.pop("lock_when_idle", False)
-    with recorded(SignInMethod.PASSWORD, login=credentials["login"], device=device) as attempt:
+    with record_sign_in(SignInMethod.PASSWORD, login=credentials["login"], device=device) as attempt:
         found = send_query(CheckPassword(**credentials), timeout_s=PASSWORD_TIMEOUT_S)
         attempt.admit(found)
     return start_session(found, device, lock_when_idle=lock_when_idle)
@@ -261,9 +261,9 @@ def start_session(
         appointments=found.appointments,
         revision=found.revision,
         last_sign_out=found.last_sign_out,
-        idle_limit=app_services().desk_rules.idle_limit(found.roles) if lock_when_idle else None,
+        idle_limit=app_services().desk_rules.get_idle_limit(found.roles) if lock_when_idle else None,
     )
-    if (locked := locked_session(request)) is not None:
+    if (locked := find_locked_session(request)) is not None:
         app_services().sessions.revoke(locked)
     opened = SessionOpened(
         token=token, expires_at=session.expires_at, account=account, locks_at=session.locks_at or UNSET

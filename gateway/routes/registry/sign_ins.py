@@ -14,7 +14,7 @@ from contracts.registry.views.accounts import AccountView
 from contracts.vocabulary import Role
 from gateway.app_services import app_services, send_query
 from gateway.auth.access import only
-from gateway.auth.desk_rules import plain_address
+from gateway.auth.desk_rules import normalise_address
 from gateway.auth.sign_ins import SUCCEEDED, SignInFilter, SignInMethod, SignInPage, SignInRecord
 from gateway.http.responses import answer
 from gateway.routing import desks
@@ -52,7 +52,7 @@ class SignInAttempt:
         self._account: AccountView | None = None
 
     def admit(self, account: AccountView) -> None:
-        """Name the account that was authenticated, and check its address. Raises: AddressNotAllowed."""
+        """Note which account was authenticated, and check its address. Raises: AddressNotAllowed."""
         self._account = account
         desks.check_address(account.roles, request)
 
@@ -66,7 +66,7 @@ class SignInAttempt:
                 at=datetime.now(UTC),
                 login="" if account is None else account.login,
                 display_name="" if account is None else account.display_name,
-                address=plain_address(request.remote_addr or ""),
+                address=normalise_address(request.remote_addr or ""),
                 device=self._device,
                 method=self._method,
                 outcome=outcome,
@@ -81,7 +81,7 @@ class SignInAttempt:
 
 
 @contextmanager
-def recorded(
+def record_sign_in(
     method: SignInMethod, *, login: str | None = None, device: str | None = None
 ) -> Iterator[SignInAttempt]:
     """Record the outcome of a block that checks credentials."""

@@ -14,7 +14,7 @@ from contracts.registry.queries.staffing import (
 from contracts.registry.views.staffing import InvitationSlips, ListedStaff, StaffOutcome
 from gateway.app_services import public_url, send_query
 from gateway.auth.access import OPERATOR
-from gateway.http.parsing import only_file
+from gateway.http.parsing import get_only_file
 from gateway.http.refusals import PayloadTooLarge
 from gateway.http.responses import answer
 from gateway.routes.registry.accounts import update_sessions
@@ -54,7 +54,7 @@ def load_staff(form: dict[str, Any]) -> Response:
     Posts that the file does not name are returned as `unlisted`, and stay unless their keys are in `ending`.
     docs/operator/imports.md describes the columns.
     """
-    content = only_file(request).stream.read(MAX_STAFF_FILE_BYTES + 1)
+    content = get_only_file(request).stream.read(MAX_STAFF_FILE_BYTES + 1)
     if len(content) > MAX_STAFF_FILE_BYTES:
         raise PayloadTooLarge(limit_bytes=MAX_STAFF_FILE_BYTES)
     ending = tuple(form.pop("ending").split(",")) if "ending" in form else ()

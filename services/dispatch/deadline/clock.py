@@ -5,6 +5,6 @@ from chassis.data.working_years import WorkingYears
 from services.dispatch.deadline.deadline import Clock
 
 
-def clock_of(uow: UnitOfWork) -> Clock:
+def get_clock(uow: UnitOfWork) -> Clock:
     """Return the current cell time and working calendar of a unit of work."""
     return Clock(uow.now, uow.store(WorkingYears).calendar)

@@ -55,7 +55,7 @@ class Deadline(msgspec.Struct, frozen=True, kw_only=True):
     granted_at: datetime
 
 
-def new_due_time(limit: Limit, clock: Clock, *, due_on: date | None = None) -> Due:
+def compute_due_time(limit: Limit, clock: Clock, *, due_on: date | None = None) -> Due:
     """Return the due time of a full `limit` starting now, or closing time on the day `due_on`.
 
     An explicit day applies even if it is not a working day, but is ignored if it has passed.
@@ -66,7 +66,7 @@ def new_due_time(limit: Limit, clock: Clock, *, due_on: date | None = None) -> D
     return Due(end, provisional=False, calendar_version=clock.calendar.version)
 
 
-def extended_due_time(term: Term, limit: Limit, clock: Clock, *, days: int) -> Due:
+def extend_due_time(term: Term, limit: Limit, clock: Clock, *, days: int) -> Due:
     """Return the due time extended by `days`, which are working or calendar days as in `limit`."""
     return working_time.extend_due(term.due_at, days, limit, clock.calendar)
 
@@ -77,19 +77,19 @@ def pause(term: Term, limit: Limit, clock: Clock) -> Term:
     return msgspec.structs.replace(term, left_s=left.total_seconds())
 
 
-def resumed_due_time(term: Term, limit: Limit, clock: Clock) -> Due:
+def resume_due_time(term: Term, limit: Limit, clock: Clock) -> Due:
     """恢复: return the new due time of a paused deadline: now plus the time that remained."""
     left = timedelta(seconds=term.left_s or 0)
     return working_time.resume_due(clock.now, left, limit, clock.calendar)
 
 
-def new_term(due: Due, limit: Limit, clock: Clock) -> Term:
+def start_term(due: Due, limit: Limit, clock: Clock) -> Term:
     """Return a running term for a new deadline; it turns yellow when a quarter of the time remains."""
     yellow_at = working_time.compute_yellow_at(clock.now, due.at, limit, clock.calendar)
     return Term(due_at=due.at, provisional=due.provisional, yellow_at=yellow_at)
 
 
-def next_card(term: Term) -> tuple[Card, datetime] | None:
+def find_next_card(term: Term) -> tuple[Card, datetime] | None:
     """Return the next card and its time, or None; each card is issued once per deadline."""
     match term.card:
         case None:
@@ -106,7 +106,7 @@ def sign_by(urgency: Urgency, clock: Clock) -> datetime:
     return working_time.compute_due(clock.now, limit, clock.calendar).at
 
 
-def review_at(day: date, calendar: Calendar) -> datetime:
+def compute_review_time(day: date, calendar: Calendar) -> datetime:
     """Return when a suspension is reviewed: at opening time on that day, working day or not.
 
     This keeps deadlines from running through the preceding night.

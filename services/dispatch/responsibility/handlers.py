@@ -12,17 +12,22 @@ from contracts.registry.events import (
     DepartmentDefined,
     WorkingHoursDefined,
 )
-from services.dispatch.responsibility.matrix import assign, assignment
-from services.dispatch.responsibility.repository import Department, Departments, Responsibilities, drop_unsent
+from services.dispatch.responsibility.matrix import assign, build_assignment
+from services.dispatch.responsibility.repository import (
+    Department,
+    Departments,
+    Responsibilities,
+    delete_unsent,
+)
 
 
-def category_defined(event: CategoryDefined, uow: UnitOfWork) -> None:
+def save_assignment(event: CategoryDefined, uow: UnitOfWork) -> None:
     """Assign a category to a department from a given day, keeping earlier assignments."""
     matrices = uow.store(Responsibilities)
-    matrices.put(event.code, assign(matrices.get(event.code), assignment(event)))
+    matrices.put(event.code, assign(matrices.get(event.code), build_assignment(event)))
 
 
-def department_defined(event: DepartmentDefined, uow: UnitOfWork) -> None:
+def save_department(event: DepartmentDefined, uow: UnitOfWork) -> None:
     """Save a department."""
     removed, browser_only = event.removed is True, event.browser_only is True
     supervisor = None if event.remit is msgspec.UNSET else event.remit.supervisor
@@ -31,22 +36,22 @@ def department_defined(event: DepartmentDefined, uow: UnitOfWork) -> None:
     )
     if browser_only:
         # Its first order may have overtaken this event.
-        drop_unsent(uow.connection, event.code)
+        delete_unsent(uow.connection, event.code)
 
 
-def calendar_published(event: CalendarPublished, uow: UnitOfWork) -> None:
+def save_calendar(event: CalendarPublished, uow: UnitOfWork) -> None:
     """Save a year's working calendar; existing deadlines do not change."""
     uow.store(WorkingYears).put(event.year, msgspec.convert(event, Year, from_attributes=True))
 
 
-def working_hours_defined(event: WorkingHoursDefined, uow: UnitOfWork) -> None:
+def save_working_hours(event: WorkingHoursDefined, uow: UnitOfWork) -> None:
     """Save the district's working hours; existing deadlines do not change."""
     uow.store(WorkingHours).put(DISTRICT, DistrictHours(DISTRICT, event.hours))
 
 
 EVENTS: tuple[EventRoute, ...] = (
-    on(CategoryDefined, category_defined, loads=((Responsibilities, lambda event: event.code),)),
-    on(DepartmentDefined, department_defined),
-    on(CalendarPublished, calendar_published),
-    on(WorkingHoursDefined, working_hours_defined),
+    on(CategoryDefined, save_assignment, loads=((Responsibilities, lambda event: event.code),)),
+    on(DepartmentDefined, save_department),
+    on(CalendarPublished, save_calendar),
+    on(WorkingHoursDefined, save_working_hours),
 )

@@ -15,7 +15,7 @@ SANDBOX = "SBX"
 _RESCUE_H = 2
 RESCUE_LIMIT = f"{_RESCUE_H}h"
 # Where the matrix has no limit yet: the longest that the urgency has in the district's categories.
-_LONGEST_LIMITS = {
+_MAX_LIMITS = {
     Urgency.URGENT: "24h",
     Urgency.NORMAL: "5wd",
     Urgency.COMPLEX: "15wd",
@@ -41,7 +41,7 @@ class Matrix(msgspec.Struct, frozen=True, kw_only=True):
     assignments: tuple[Assignment, ...] = ()
 
 
-def assignment(event: CategoryDefined) -> Assignment:
+def build_assignment(event: CategoryDefined) -> Assignment:
     """Build an assignment from registry's definition of a category."""
     return Assignment(
         category=event.code,
@@ -59,25 +59,25 @@ def assign(matrix: Matrix | None, new: Assignment) -> Matrix:
     return Matrix(assignments=tuple(sorted([*others, new], key=lambda each: each.valid_from)))
 
 
-def assigned_on(matrix: Matrix | None, day: date) -> Assignment | None:
+def find_assignment(matrix: Matrix | None, day: date) -> Assignment | None:
     """Return the assignment in force on `day`, or None."""
     begun = [each for each in matrix.assignments if each.valid_from <= day] if matrix else []
     return begun[-1] if begun else None
 
 
-def responsible_on(matrix: Matrix | None, day: date) -> str:
+def find_responsible(matrix: Matrix | None, day: date) -> str:
     """Return the department that was responsible on `day`, else the guidance centre."""
-    held = assigned_on(matrix, day)
+    held = find_assignment(matrix, day)
     return GUIDANCE_CENTRE if held is None else held.department
 
 
-def limit_on(matrix: Matrix | None, day: date, urgency: Urgency, *, rescue: bool = False) -> str:
+def find_limit(matrix: Matrix | None, day: date, urgency: Urgency, *, rescue: bool = False) -> str:
     """Return the time limit in force on `day`; if there is none, the longest limit for the urgency.
 
     A `rescue` never has more than the rescue limit.
     """
-    held = assigned_on(matrix, day)
-    limit = _LONGEST_LIMITS[urgency] if held is None else held.limit
+    held = find_assignment(matrix, day)
+    limit = _MAX_LIMITS[urgency] if held is None else held.limit
     return RESCUE_LIMIT if rescue and not fits_a_rescue(limit) else limit
 
 

@@ -38,14 +38,14 @@ _ON_A_DAY = sa.text(
 _HISTORY = sa.text(f"{_DATED} WHERE category = :category ORDER BY valid_from")
 
 
-def reference_counts(database: Database, _query: CountReferences) -> ReferenceCounts:
+def count_reference_data(database: Database, _query: CountReferences) -> ReferenceCounts:
     """Return how many categories, departments and years of the calendar are mirrored."""
     with database.reading() as connection:
         categories, departments, years = connection.execute(_COUNTS).one()
     return ReferenceCounts(categories=categories, departments=departments, years=years)
 
 
-def responsibility(database: Database, query: GetResponsibilities) -> Responsibilities:
+def get_responsibility(database: Database, query: GetResponsibilities) -> Responsibilities:
     """Return the matrix on a day, by default today, for one category or all. Raises: NotFound.
 
     A category without a department falls to the guidance centre.
@@ -58,7 +58,7 @@ def responsibility(database: Database, query: GetResponsibilities) -> Responsibi
     return Responsibilities(items=tuple(msgspec.convert(row, ResponsibilityView) for row in rows))
 
 
-def responsibility_history(database: Database, query: GetResponsibilityHistory) -> Responsibilities:
+def get_responsibility_history(database: Database, query: GetResponsibilityHistory) -> Responsibilities:
     """Return all assignments of a category, oldest first. Raises: NotFound."""
     with database.reading() as connection:
         items = _load_assignments(connection, query.category)
@@ -75,14 +75,14 @@ def _load_assignments(connection: Connection, category: str) -> tuple[Responsibi
     return tuple(msgspec.convert(row, ResponsibilityView) for row in rows)
 
 
-def reply_queues(database: Database) -> list[str]:
+def list_reply_queues(database: Database) -> list[str]:
     """Return the names of all reply queues: the shared one, and one for each department with a queue."""
     with database.reading() as connection:
         return [SHARED_REPLIES_QUEUE, *map(name_reply_queue, connection.scalars(_CODES))]
 
 
 QUERIES = (
-    answer_anyone(GetResponsibilities, responsibility),
-    answer_anyone(GetResponsibilityHistory, responsibility_history),
-    answer_anyone(CountReferences, reference_counts),
+    answer_anyone(GetResponsibilities, get_responsibility),
+    answer_anyone(GetResponsibilityHistory, get_responsibility_history),
+    answer_anyone(CountReferences, count_reference_data),
 )

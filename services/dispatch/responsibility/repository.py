@@ -41,7 +41,7 @@ SELECT category, valid_from, department, kind, urgency, "limit" FROM responsibil
 WHERE category = ANY(%(keys)s) ORDER BY category, valid_from
 """
 _WITHOUT_QUEUE = "SELECT code FROM department WHERE browser_only"
-_DROP_UNSENT = sa.text("DELETE FROM outbox WHERE sent_at IS NULL AND destination = :destination")
+_DELETE_UNSENT = sa.text("DELETE FROM outbox WHERE sent_at IS NULL AND destination = :destination")
 _ASSIGN = (
     "ON CONFLICT (category, valid_from) DO UPDATE SET department = EXCLUDED.department, "
     'kind = EXCLUDED.kind, urgency = EXCLUDED.urgency, "limit" = EXCLUDED."limit"'
@@ -88,7 +88,7 @@ class Departments(TableStore[str, Department], table=department, upsert=True):
 
     _without_queue: frozenset[str] | None = None
 
-    def supervisor_of(self, code: str) -> str | None:
+    def find_supervisor(self, code: str) -> str | None:
         """Return the bureau that supervises a property company or a street office; None for any other."""
         found = self.get(code)
         return None if found is None else found.supervisor
@@ -104,9 +104,9 @@ class Departments(TableStore[str, Department], table=department, upsert=True):
         return code not in self._without_queue
 
 
-def drop_unsent(connection: Connection, code: str) -> None:
+def delete_unsent(connection: Connection, code: str) -> None:
     """Delete the messages that wait for a department's queue, which it does not have."""
-    connection.execute(_DROP_UNSENT, {"destination": name_department_queue(code)})
+    connection.execute(_DELETE_UNSENT, {"destination": name_department_queue(code)})
 
 
 def department_exists(connection: Connection, code: str) -> bool:

@@ -17,20 +17,20 @@ from contracts.vocabulary import Role
 from services.dispatch.steering import steps
 from services.dispatch.steering.repository import DutyNumber, DutyNumbers, Note, Notes
 from services.dispatch.steering.steps import Step
-from services.dispatch.steering.supervision_handlers import is_current, supervision_of
+from services.dispatch.steering.supervision_handlers import find_supervision, is_current
 from services.dispatch.work_order.callers import INTAKE, SYSTEM, Caller
 from services.dispatch.work_order.decision import is_open_to
 from services.dispatch.work_order.lifecycle import By
 from services.dispatch.work_order.persistence import StepInfo, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders, StaffUnit, StaffUnits
-from services.dispatch.work_order.work_order import require_party, unit_of
+from services.dispatch.work_order.work_order import get_working_unit, require_party
 from services.wording import fit_text
 
 _PHONE = re.compile(r"(\+?[0-9(][0-9() 转-]+[0-9])?")
 _UNIT = re.compile("[!-~]+")
 
 
-def case_urged(event: CaseUrged, uow: UnitOfWork) -> None:
+def pass_on_urging(event: CaseUrged, uow: UnitOfWork) -> None:
     """催办: pass the staff's urging, or the day's first of residents, on to the departments."""
     is_passed_on = event.lead is not None and (
         event.first_today or event.role in (Role.DISPATCHER, Role.INSPECTOR)
@@ -42,17 +42,17 @@ def case_urged(event: CaseUrged, uow: UnitOfWork) -> None:
         save_outcome(outcome, uow, StepInfo(Step.URGE, INTAKE, Trigger.FACT))
 
 
-def result_time_ruled(event: CaseResultTimeRuled, uow: UnitOfWork) -> None:
-    """认定办结时间: let the order show the time from which its result counts."""
+def apply_result_time(event: CaseResultTimeRuled, uow: UnitOfWork) -> None:
+    """认定办结时间: set an order's completion time to the one that a dispatcher has ruled."""
     if (order := uow.store(Orders).get(event.order_id)) is not None:
-        outcome = steps.count_result_from(order, event.answered_at)
+        outcome = steps.set_result_time(order, event.answered_at)
         save_outcome(outcome, uow, StepInfo(Step.RULE_ON_RESULT_TIME, INTAKE, Trigger.FACT))
 
 
 def report_progress(command: commands.ReportProgress, uow: UnitOfWork) -> OrderReceipt:
     """反馈进展: record a department's answer."""
     order, department = require_party(uow.store(Orders).get(command.order_id), uow.principal)
-    supervision = supervision_of(order.case_id, uow) if is_current(order, uow) else None
+    supervision = find_supervision(order.case_id, uow) if is_current(order, uow) else None
     outcome = steps.report_progress(order, supervision, command.text, department=department, now=uow.now)
     return save_outcome(outcome, uow, StepInfo(Step.REPORT_PROGRESS, Caller(By.DEPARTMENT, department)))
 
@@ -64,8 +64,8 @@ def assign(command: commands.AssignOrder, uow: UnitOfWork) -> OrderReceipt:
     return save_outcome(outcome, uow, StepInfo(Step.ASSIGN, Caller(By.DEPARTMENT, department)))
 
 
-def account_changed(event: AccountOpened, uow: UnitOfWork) -> None:
-    """Note where somebody works, and put their orders back on the list of the unit that they have left."""
+def track_staff_unit(event: AccountOpened, uow: UnitOfWork) -> None:
+    """Save where an account works, and unassign its orders in the unit that it has left."""
     if event.roles == (Role.RESIDENT,):
         return
     community = event.community if {Role.CLERK, Role.COMMITTEE}.intersection(event.roles) else None
@@ -74,8 +74,8 @@ def account_changed(event: AccountOpened, uow: UnitOfWork) -> None:
     for found in uow.store(Orders).lock_assigned_to(event.account_id):
         order = found
         for department in (each.department for each in found.parties if each.assignee == event.account_id):
-            if is_open_to(order, department) and unit_of(order, department) != unit:
-                outcome = steps.release(order, department, now=uow.now)
+            if is_open_to(order, department) and get_working_unit(order, department) != unit:
+                outcome = steps.unassign(order, department, now=uow.now)
                 save_outcome(outcome, uow, StepInfo(Step.ASSIGN, SYSTEM, Trigger.FACT))
                 order = outcome.order
 
@@ -83,7 +83,10 @@ def account_changed(event: AccountOpened, uow: UnitOfWork) -> None:
 def add_note(command: commands.AddOrderNote, uow: UnitOfWork) -> OrderReceipt:
     """内部备注: add a department's note; the order does not change."""
     order, department = require_party(uow.store(Orders).get(command.order_id), uow.principal)
-    text, unit = fit_text(command.text, "text", 1, commands.MAX_TEXT_LENGTH), unit_of(order, department)
+    text, unit = (
+        fit_text(command.text, "text", 1, commands.MAX_TEXT_LENGTH),
+        get_working_unit(order, department),
+    )
     uow.store(Notes).append(
         Note(command.command_id, order.case_id, unit, uow.now, uow.principal.account, text)
     )
@@ -113,7 +116,7 @@ COMMANDS = (
     command(commands.SetDutyPhone, set_duty_phone),
 )
 EVENTS = (
-    on(AccountOpened, account_changed, loads=((StaffUnits, lambda event: event.account_id),)),
-    on(CaseResultTimeRuled, result_time_ruled),
-    on(CaseUrged, case_urged, loads=((Cases, lambda event: event.case_id),)),
+    on(AccountOpened, track_staff_unit, loads=((StaffUnits, lambda event: event.account_id),)),
+    on(CaseResultTimeRuled, apply_result_time),
+    on(CaseUrged, pass_on_urging, loads=((Cases, lambda event: event.case_id),)),
 )

@@ -25,7 +25,7 @@ from services.dispatch.work_order import reads
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.models import supervision, work_order, work_order_case
 from services.dispatch.work_order.visibility import SEES_DISTRICT
-from services.dispatch.work_order.work_order import require_party, unit_of
+from services.dispatch.work_order.work_order import get_working_unit, require_party
 
 _NOTES = sa.text("""
 SELECT note_id, at, author, text FROM work_order_note WHERE case_id = :case_id AND unit = :unit
@@ -58,12 +58,12 @@ _SUPERVISIONS = (
 _PHONES = sa.text("SELECT unit, phone FROM duty_phone WHERE phone <> ''")
 
 
-def order_notes(database: Database, principal: Principal, query: ListOrderNotes) -> OrderNotes:
+def list_order_notes(database: Database, principal: Principal, query: ListOrderNotes) -> OrderNotes:
     """Return the notes of the caller's department on an order's case. Raises: Forbidden, UnknownOrder."""
     with database.reading() as connection:
-        found = reads.order(connection, query.order_id)
+        found = reads.find_order(connection, query.order_id)
         order, department = require_party(found.order if found else None, principal)
-        unit = {"case_id": order.case_id, "unit": unit_of(order, department)}
+        unit = {"case_id": order.case_id, "unit": get_working_unit(order, department)}
         notes = connection.execute(_NOTES, unit).all()
         own = {"department": department, "community": principal.working_community}
         crews = tuple(connection.scalars(_CREWS, own))
@@ -73,7 +73,7 @@ def order_notes(database: Database, principal: Principal, query: ListOrderNotes)
     )
 
 
-def duty_phones(database: Database, principal: Principal, _query: ListDutyPhones) -> DutyPhones:
+def list_duty_phones(database: Database, principal: Principal, _query: ListDutyPhones) -> DutyPhones:
     """Return the duty numbers that the caller may see. Raises: Forbidden."""
     sees_all, own = principal.has(*SEES_DISTRICT), principal.working_community or principal.department
     if not sees_all and own is None:
@@ -83,7 +83,7 @@ def duty_phones(database: Database, principal: Principal, _query: ListDutyPhones
     return DutyPhones(phones={unit: phone for unit, phone in found if sees_all or unit == own})
 
 
-def supervisions(
+def list_supervisions(
     database: Database, principal: Principal, query: ListCentreSupervisions | GetCaseSupervision
 ) -> CentreSupervisions:
     """Return the supervisions that wait for the centre, or that of one case. Raises: Forbidden."""
@@ -101,8 +101,8 @@ def supervisions(
 
 
 QUERIES = (
-    answer(ListCentreSupervisions, supervisions),
-    answer(GetCaseSupervision, supervisions),
-    answer(ListOrderNotes, order_notes),
-    answer(ListDutyPhones, duty_phones),
+    answer(ListCentreSupervisions, list_supervisions),
+    answer(GetCaseSupervision, list_supervisions),
+    answer(ListOrderNotes, list_order_notes),
+    answer(ListDutyPhones, list_duty_phones),
 )

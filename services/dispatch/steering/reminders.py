@@ -15,10 +15,10 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from chassis.local_time import first_moment
 from contracts.dispatch.events import SupervisionChange
-from services.dispatch.deadline.clock import clock_of
+from services.dispatch.deadline.clock import get_clock
 from services.dispatch.steering import steps
 from services.dispatch.steering.repository import Supervisions
-from services.dispatch.steering.supervision_handlers import save_change, tell_departments
+from services.dispatch.steering.supervision_handlers import notify_departments, save_change
 from services.dispatch.work_order.callers import SYSTEM, Caller
 from services.dispatch.work_order.lifecycle import By
 from services.dispatch.work_order.persistence import StepInfo, save_outcome
@@ -56,7 +56,7 @@ LIMIT 100 FOR UPDATE OF o, s SKIP LOCKED
 def send_due(database: Database) -> None:
     """Send one batch of reminders. Orders that another process has locked are left for the next run."""
     with database.writing(Context.for_system()) as uow:
-        days = _days(uow)
+        days = _build_day_params(uow)
         for case_id in uow.connection.scalars(_DUE_WITHOUT_ORDER, days).all():
             _remind_centre(case_id, uow, today=days["today"])
         for order_id in uow.connection.scalars(_NEW_ORDERS).all():
@@ -87,11 +87,11 @@ def _pass_on(order_id: UUID, uow: UnitOfWork) -> None:
     move = StepInfo(steps.Step.FORWARD, SYSTEM, Trigger.TIMER)
     if supervision.order_id is None and roles:
         move = StepInfo(steps.Step.SUPERVISE, Caller(By(roles[-1])))
-    tell_departments(order, supervision, uow, move=move)
+    notify_departments(order, supervision, uow, move=move)
 
 
-def _days(uow: UnitOfWork) -> dict[str, date]:
-    clock = clock_of(uow)
+def _build_day_params(uow: UnitOfWork) -> dict[str, date]:
+    clock = get_clock(uow)
     today, calendar = clock.today, clock.calendar
     following = date.fromordinal(calendar.find_day(calendar.count_days_before(today.toordinal() + 1)))
     return {"today": today, "next_working_day": following, "midnight": first_moment(today)}

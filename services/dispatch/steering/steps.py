@@ -21,7 +21,13 @@ from contracts.dispatch.steering import (
     SupervisionEntry,
 )
 from contracts.procedures import UNRESTRICTED, Restriction
-from services.dispatch.work_order.decision import StepOutcome, ToDepartment, due_of, event, is_open_to
+from services.dispatch.work_order.decision import (
+    StepOutcome,
+    ToDepartment,
+    build_events,
+    get_due_time,
+    is_open_to,
+)
 from services.dispatch.work_order.errors import PartNotOpen
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.work_order import WorkOrder
@@ -78,19 +84,21 @@ class Supervision(msgspec.Struct, frozen=True, kw_only=True):
 
 def urge(order: WorkOrder, *, role: str, now: datetime) -> StepOutcome | None:
     """催办: ask every department that still has work to do for an answer; None if there is none."""
-    departments = _at_work(order)
+    departments = _list_working_departments(order)
     if not departments:
         return None
-    urged = _changed(order, departments, urged_at=now)
+    urged = _change_parts(order, departments, urged_at=now)
     about: dict[str, Any] = {"order_id": order.id, "case_id": order.case_id, "number": order.number}
     messages = tuple(
-        ToDepartment(each, OrderUrged(**about, role=role, state=order.state, due_at=due_of(order, each)))
+        ToDepartment(
+            each, OrderUrged(**about, role=role, state=order.state, due_at=get_due_time(order, each))
+        )
         for each in departments
     )
-    return StepOutcome(urged, event(events.WorkOrderUrged, urged, at=now), messages=messages)
+    return StepOutcome(urged, build_events(events.WorkOrderUrged, urged, at=now), messages=messages)
 
 
-def count_result_from(order: WorkOrder, at: datetime) -> StepOutcome:
+def set_result_time(order: WorkOrder, at: datetime) -> StepOutcome:
     """认定办结时间: give a completed order the time that a dispatcher has decided on."""
     return StepOutcome(msgspec.structs.replace(order, completed_at=at, version=order.version + 1), ())
 
@@ -103,8 +111,8 @@ def report_progress(
     if party is None or (supervision is None and not is_open_to(order, department)):
         raise PartNotOpen(department=department)
     detail = {"party": department, "text": fit_text(text, "text", 1, MAX_TEXT_LENGTH)}
-    answered = _changed(order, (department,), urged_at=None, progress=detail["text"], progress_at=now)
-    told = event(
+    answered = _change_parts(order, (department,), urged_at=None, progress=detail["text"], progress_at=now)
+    told = build_events(
         events.WorkOrderProgressReported,
         answered,
         at=now,
@@ -115,7 +123,7 @@ def report_progress(
     return StepOutcome(answered, told, detail=detail)
 
 
-def instruction(
+def check_instruction(
     command: SuperviseOrder | SuperviseCase, *, by: UUID, role: str, now: datetime
 ) -> SupervisionEntry:
     """督办: check an instruction and its date. Raises: Invalid, TextTooShort, TextTooLong."""
@@ -132,11 +140,17 @@ def is_at_centre(order: WorkOrder) -> bool:
 
 def supervise(order: WorkOrder, supervision: Supervision, *, now: datetime) -> StepOutcome:
     """督办: tell an order's departments of the instruction."""
-    changed, due_on = _changed(order), supervision.due_on
+    changed, due_on = _change_parts(order), supervision.due_on
     return StepOutcome(
         changed,
-        event(events.WorkOrderSupervised, changed, at=now, due_on=due_on, co_handlers=_co_handlers(order)),
-        messages=_supervision_messages(order, due_on),
+        build_events(
+            events.WorkOrderSupervised,
+            changed,
+            at=now,
+            due_on=due_on,
+            co_handlers=_list_working_co_handlers(order),
+        ),
+        messages=_build_supervision_messages(order, due_on),
         detail={
             "text": supervision.text,
             "due_on": due_on.isoformat(),
@@ -147,8 +161,8 @@ def supervise(order: WorkOrder, supervision: Supervision, *, now: datetime) -> S
 
 def remind(order: WorkOrder, supervision: Supervision, *, now: datetime) -> tuple[StepOutcome, Supervision]:
     """督办提醒: say that the date of a supervision is near, or that it has passed."""
-    changed, passed = _changed(order), supervision.due_on < local_day(now)
-    told = event(
+    changed, passed = _change_parts(order), supervision.due_on < local_day(now)
+    told = build_events(
         events.WorkOrderSupervisionDue,
         changed,
         at=now,
@@ -156,7 +170,7 @@ def remind(order: WorkOrder, supervision: Supervision, *, now: datetime) -> tupl
         passed=passed,
         at_centre=order.ended_at is not None,
         supervisor=supervision.supervisor,
-        co_handlers=_co_handlers(order),
+        co_handlers=_list_working_co_handlers(order),
     )
     reminder = Reminder.PASSED if passed else Reminder.NEAR
     return StepOutcome(changed, told, detail={"reminder": reminder.value}), replace(
@@ -166,9 +180,9 @@ def remind(order: WorkOrder, supervision: Supervision, *, now: datetime) -> tupl
 
 def end_supervision(order: WorkOrder, *, now: datetime) -> StepOutcome:
     """解除督办: tell the departments that the supervision is over."""
-    changed = _changed(order)
-    told = event(events.WorkOrderSupervisionEnded, changed, at=now)
-    return StepOutcome(changed, told, messages=_supervision_messages(order, None))
+    changed = _change_parts(order)
+    told = build_events(events.WorkOrderSupervisionEnded, changed, at=now)
+    return StepOutcome(changed, told, messages=_build_supervision_messages(order, None))
 
 
 def assign(
@@ -179,23 +193,23 @@ def assign(
     if party is None or not is_open_to(order, department):
         raise PartNotOpen(department=department)
     assignee, crew = command.assignee, fit_text(command.crew, "crew", 0, MAX_CREW_LENGTH)
-    assigned = _changed(order, (department,), assignee=assignee, crew=crew or None)
+    assigned = _change_parts(order, (department,), assignee=assignee, crew=crew or None)
     to = None if assignee in (by, party.assignee) else assignee
     return StepOutcome(
         assigned,
-        event(events.WorkOrderAssigned, assigned, at=now, party=department, to=to),
+        build_events(events.WorkOrderAssigned, assigned, at=now, party=department, to=to),
         detail={"party": department, "assignee": str(assignee or ""), "crew": crew},
     )
 
 
-def release(order: WorkOrder, department: str, *, now: datetime) -> StepOutcome:
-    """Put a part back on its department's list; its crew and its due time stay."""
-    released = _changed(order, (department,), assignee=None)
-    told = event(events.WorkOrderAssigned, released, at=now, party=department)
+def unassign(order: WorkOrder, department: str, *, now: datetime) -> StepOutcome:
+    """Remove the assignee from a department's part. Its crew and its due time stay."""
+    released = _change_parts(order, (department,), assignee=None)
+    told = build_events(events.WorkOrderAssigned, released, at=now, party=department)
     return StepOutcome(released, told, detail={"party": department, "assignee": ""})
 
 
-def _changed(order: WorkOrder, departments: tuple[str, ...] = (), **changes: Any) -> WorkOrder:
+def _change_parts(order: WorkOrder, departments: tuple[str, ...] = (), **changes: Any) -> WorkOrder:
     """Return the order after one more event, with changes to the parts of these departments."""
     parties = tuple(
         replace(each, **changes) if each.department in departments else each for each in order.parties
@@ -204,15 +218,15 @@ def _changed(order: WorkOrder, departments: tuple[str, ...] = (), **changes: Any
     return replace(order, parties=parties, emitted=emitted, version=order.version + 1)
 
 
-def _at_work(order: WorkOrder) -> tuple[str, ...]:
+def _list_working_departments(order: WorkOrder) -> tuple[str, ...]:
     return tuple(each for each in order.departments if is_open_to(order, each))
 
 
-def _co_handlers(order: WorkOrder) -> tuple[str, ...]:
-    return tuple(each for each in _at_work(order) if each != order.lead)
+def _list_working_co_handlers(order: WorkOrder) -> tuple[str, ...]:
+    return tuple(each for each in _list_working_departments(order) if each != order.lead)
 
 
-def _supervision_messages(order: WorkOrder, due_on: date | None) -> tuple[ToDepartment, ...]:
+def _build_supervision_messages(order: WorkOrder, due_on: date | None) -> tuple[ToDepartment, ...]:
     return tuple(
         ToDepartment(
             each,
@@ -221,9 +235,9 @@ def _supervision_messages(order: WorkOrder, due_on: date | None) -> tuple[ToDepa
                 case_id=order.case_id,
                 number=order.number,
                 state=order.state,
-                due_at=due_of(order, each),
+                due_at=get_due_time(order, each),
                 due_on=due_on,
             ),
         )
-        for each in (order.lead, *_co_handlers(order))
+        for each in (order.lead, *_list_working_co_handlers(order))
     )

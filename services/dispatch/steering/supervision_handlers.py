@@ -38,27 +38,27 @@ from services.wording import fit_text
 
 def supervise_order(command: commands.SuperviseOrder, uow: UnitOfWork) -> OrderReceipt:
     """督办: put the case of an order under supervision."""
-    by, order = _supervisor(uow), _load_current(command.order_id, uow)
-    _supervise(order.case_id, command, uow, label=_label_of(order), by=by)
+    by, order = _get_supervisor(uow), _load_current(command.order_id, uow)
+    _supervise(order.case_id, command, uow, label=_build_label(order), by=by)
     return _load_current(order.id, uow).receipt()
 
 
 def supervise_case(command: commands.SuperviseCase, uow: UnitOfWork) -> SupervisionReceipt:
     """督办: put a case under supervision."""
-    _supervise(command.case_id, command, uow, label=_label_of(command), by=_supervisor(uow))
+    _supervise(command.case_id, command, uow, label=_build_label(command), by=_get_supervisor(uow))
     return SupervisionReceipt(case_id=command.case_id)
 
 
 def end_for_order(command: commands.EndSupervision, uow: UnitOfWork) -> OrderReceipt:
     """解除督办: end the supervision of an order's case."""
-    by, order = _supervisor(uow), _load_current(command.order_id, uow)
+    by, order = _get_supervisor(uow), _load_current(command.order_id, uow)
     _end(order.case_id, uow, change=SupervisionChange.ENDED, move=StepInfo(Step.END_SUPERVISION, by))
     return _load_current(order.id, uow).receipt()
 
 
 def end_for_case(command: commands.EndCaseSupervision, uow: UnitOfWork) -> SupervisionReceipt:
     """解除督办: end the supervision of a case."""
-    move = StepInfo(Step.END_SUPERVISION, _supervisor(uow))
+    move = StepInfo(Step.END_SUPERVISION, _get_supervisor(uow))
     _end(command.case_id, uow, change=SupervisionChange.ENDED, move=move)
     return SupervisionReceipt(case_id=command.case_id)
 
@@ -79,20 +79,22 @@ def report_progress(command: commands.ReportCentreProgress, uow: UnitOfWork) -> 
     return SupervisionReceipt(case_id=command.case_id)
 
 
-def case_ended(event: CaseMerged | CaseCancelled | CaseRefused | CaseClosed, uow: UnitOfWork) -> None:
+def handle_ended_case(event: CaseMerged | CaseCancelled | CaseRefused | CaseClosed, uow: UnitOfWork) -> None:
     """Recall the order of a merged or withdrawn case, and end the supervision of any case that is over."""
     change = SupervisionChange.CASE_DROPPED
     if isinstance(event, CaseMerged):
-        order_handlers.case_merged(event, uow)
+        order_handlers.recall_merged_case(event, uow)
         change = SupervisionChange.CASE_MERGED
     elif isinstance(event, CaseCancelled):
-        corrections.case_withdrawn(event, uow)
+        corrections.recall_withdrawn_case(event, uow)
     elif isinstance(event, CaseClosed):
         change = SupervisionChange.CASE_CLOSED
     _end(event.case_id, uow, change=change, move=StepInfo(Step.LAPSE, INTAKE, Trigger.FACT))
 
 
-def tell_departments(order: WorkOrder, supervision: Supervision, uow: UnitOfWork, *, move: StepInfo) -> None:
+def notify_departments(
+    order: WorkOrder, supervision: Supervision, uow: UnitOfWork, *, move: StepInfo
+) -> None:
     """Save a supervision, and send it to the departments of an order."""
     uow.store(Supervisions).put(order.case_id, replace(supervision, order_id=order.id, reminded=None))
     save_outcome(steps.supervise(order, supervision, now=uow.now), uow, move)
@@ -102,7 +104,7 @@ def save_change(supervision: Supervision, change: SupervisionChange, uow: UnitOf
     """Save a supervision, and publish what has happened to it."""
     case_id = supervision.case_id
     uow.store(Supervisions).put(case_id, supervision)
-    order = _order_of(case_id, uow)
+    order = _find_current_order(case_id, uow)
     label = supervision.label or order
     assert label is not None, "a supervision without a label was given on an order"
     event = SupervisionChanged(
@@ -125,7 +127,7 @@ def is_current(order: WorkOrder, uow: UnitOfWork) -> bool:
     return record is not None and record.order_id == order.id
 
 
-def supervision_of(case_id: UUID, uow: UnitOfWork) -> Supervision | None:
+def find_supervision(case_id: UUID, uow: UnitOfWork) -> Supervision | None:
     """Return the supervision of a case, unless it has ended."""
     found = uow.store(Supervisions).get(case_id)
     return found if found is not None and found.ended_at is None else None
@@ -139,8 +141,9 @@ def _supervise(
     label: CaseLabel,
     by: Caller,
 ) -> None:
-    entry = steps.instruction(command, by=own_account(uow.principal), role=by.role.value, now=uow.now)
-    order, earlier = _order_of(case_id, uow), uow.store(Supervisions).get(case_id)
+    """Start or renew a case's supervision, and notify the departments if they have its order."""
+    entry = steps.check_instruction(command, by=own_account(uow.principal), role=by.role.value, now=uow.now)
+    order, earlier = _find_current_order(case_id, uow), uow.store(Supervisions).get(case_id)
     if (order.access if order else label.restriction).confidential:
         entry = replace(entry, text=masked(entry.text))
     entries = () if earlier is None else earlier.entries
@@ -156,20 +159,20 @@ def _supervise(
     if order is None or steps.is_at_centre(order):
         save_change(replace(supervision, entries=(*entries, entry)), SupervisionChange.GIVEN, uow)
     else:
-        tell_departments(order, supervision, uow, move=StepInfo(Step.SUPERVISE, by))
+        notify_departments(order, supervision, uow, move=StepInfo(Step.SUPERVISE, by))
 
 
 def _end(case_id: UUID, uow: UnitOfWork, *, change: SupervisionChange, move: StepInfo) -> None:
     """End a supervision; nothing happens if there is none, or a colleague has just ended it."""
-    supervision = supervision_of(case_id, uow)
+    supervision = find_supervision(case_id, uow)
     if supervision is None:
         return
     save_change(replace(supervision, ended_at=uow.now), change, uow)
-    if (order := _order_of(case_id, uow)) is not None:
+    if (order := _find_current_order(case_id, uow)) is not None:
         save_outcome(steps.end_supervision(order, now=uow.now), uow, move)
 
 
-def _supervisor(uow: UnitOfWork) -> Caller:
+def _get_supervisor(uow: UnitOfWork) -> Caller:
     if not uow.principal.has(Role.INSPECTOR, Role.DISPATCHER):
         raise Forbidden
     return Caller(By.INSPECTOR if uow.principal.has(Role.INSPECTOR) else By.DISPATCHER)
@@ -187,12 +190,12 @@ def _load_current(order_id: UUID, uow: UnitOfWork) -> WorkOrder:
     return order
 
 
-def _order_of(case_id: UUID, uow: UnitOfWork) -> WorkOrder | None:
+def _find_current_order(case_id: UUID, uow: UnitOfWork) -> WorkOrder | None:
     record = uow.store(Cases).get(case_id)
     return None if record is None else uow.store(Orders).get(record.order_id)
 
 
-def _label_of(case: WorkOrder | commands.SuperviseCase) -> CaseLabel:
+def _build_label(case: WorkOrder | commands.SuperviseCase) -> CaseLabel:
     return CaseLabel(case.number, case.community, case.grid, case.restriction or UNRESTRICTED)
 
 
@@ -206,10 +209,10 @@ COMMANDS = (
     command(commands.EndCaseSupervision, end_for_case, loads=(_CASE,)),
     command(commands.ReportCentreProgress, report_progress),
 )
-# An event has one route, so `case_ended` also calls the work orders' handlers of the first two.
+# An event has one route, so `handle_ended_case` also calls the work orders' handlers of the first two.
 EVENTS = (
-    on(CaseMerged, case_ended, loads=(_CASE, _SUPERVISION)),
-    on(CaseCancelled, case_ended, loads=(_CASE, _SUPERVISION)),
-    on(CaseRefused, case_ended, loads=(_SUPERVISION,)),
-    on(CaseClosed, case_ended, loads=(_SUPERVISION,)),
+    on(CaseMerged, handle_ended_case, loads=(_CASE, _SUPERVISION)),
+    on(CaseCancelled, handle_ended_case, loads=(_CASE, _SUPERVISION)),
+    on(CaseRefused, handle_ended_case, loads=(_SUPERVISION,)),
+    on(CaseClosed, handle_ended_case, loads=(_SUPERVISION,)),
 )

@@ -8,14 +8,14 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.dispatch.views import OrderAction
 from contracts.states import PartState
-from services.dispatch.work_order.callers import Caller, caller_of
-from services.dispatch.work_order.decision import guard_input
+from services.dispatch.work_order.callers import Caller, authorize_step
+from services.dispatch.work_order.decision import build_guard_input
 from services.dispatch.work_order.errors import UnknownResult, UnknownStatement
 from services.dispatch.work_order.guards import GuardInput
-from services.dispatch.work_order.handling import part_of
+from services.dispatch.work_order.handling import get_part_state
 from services.dispatch.work_order.lifecycle import ORDER, By, Step
 from services.dispatch.work_order.reads import OrderDetails
-from services.dispatch.work_order.work_order import WorkOrder, acting_on_order, department_in
+from services.dispatch.work_order.work_order import WorkOrder, find_own_party, limit_roles_for_order
 from services.refusals import EvidenceMissing, TextTooShort
 
 # What has to be handed in where a condition refuses a step without it.
@@ -35,24 +35,26 @@ _ALSO_NEEDED: dict[Step, tuple[str, ...]] = {
 
 def actions_of(found: OrderDetails, principal: Principal, *, now: datetime) -> tuple[OrderAction, ...]:
     """Return the steps available to the caller, in table order."""
-    steps = (_action_if_allowed(found, step, principal, now) for step in ORDER.commands_in(found.order.state))
+    steps = (
+        _build_action_if_allowed(found, step, principal, now) for step in ORDER.commands_in(found.order.state)
+    )
     return tuple(each for each in steps if each is not None)
 
 
-def _action_if_allowed(
+def _build_action_if_allowed(
     found: OrderDetails, step: Step, principal: Principal, now: datetime
 ) -> OrderAction | None:
     """Return a step with the inputs that it needs, or None if the caller cannot take it now."""
     try:
-        by = caller_of(acting_on_order(found.order, principal), step, found.order.state)
+        by = authorize_step(limit_roles_for_order(found.order, principal), step, found.order.state)
     except Forbidden:
         return None
     if not _may_act_on(found.order, by, principal):
         return None
-    refusals = ORDER.refusals(found.order.state, step, _guard_input(found, by, now))
+    refusals = ORDER.refusals(found.order.state, step, _build_empty_guard_input(found, by, now))
     if refusals is None:
         return None
-    needs = [_missing_inputs(each) for each in refusals]
+    needs = [_list_missing_inputs(each) for each in refusals]
     if not all(needs):
         return None
     every = (*(name for each in needs for name in each), *_ALSO_NEEDED.get(step, ()))
@@ -62,7 +64,7 @@ def _action_if_allowed(
 
 def _with_most_days(action: OrderAction, order: WorkOrder) -> OrderAction | None:
     """Return an extension with its maximum, or None if the limit is less than a day."""
-    days = order.longest_extension_days
+    days = order.max_extension_days
     return replace(action, most_days=days, working_days=order.whole.is_working_time) if days else None
 
 
@@ -72,10 +74,10 @@ def _may_act_on(order: WorkOrder, by: Caller, principal: Principal) -> bool:
     A department must be a party to the order. The guidance centre may act on any order except a sandbox
     order.
     """
-    return department_in(principal, order) is not None if by.role is By.DEPARTMENT else not order.sandbox
+    return find_own_party(principal, order) is not None if by.role is By.DEPARTMENT else not order.sandbox
 
 
-def _missing_inputs(refusal: Refusal) -> tuple[str, ...]:
+def _list_missing_inputs(refusal: Refusal) -> tuple[str, ...]:
     """Return the names of the inputs that would avoid a refusal; empty if none would."""
     if isinstance(refusal, EvidenceMissing):
         return (str(refusal.fields["missing"]),)
@@ -84,12 +86,12 @@ def _missing_inputs(refusal: Refusal) -> tuple[str, ...]:
     return _NEEDS.get(type(refusal), ())
 
 
-def _guard_input(found: OrderDetails, by: Caller, now: datetime) -> GuardInput:
+def _build_empty_guard_input(found: OrderDetails, by: Caller, now: datetime) -> GuardInput:
     """Return the guards' input for a command whose own fields are still empty."""
     order = found.order
     has_open_parts = any(party.is_open for party in order.parties[1:])
     of_centre = PartState.OPEN if has_open_parts else None
-    return guard_input(
+    return build_guard_input(
         order,
         by=by,
         now=now,
@@ -99,5 +101,5 @@ def _guard_input(found: OrderDetails, by: Caller, now: datetime) -> GuardInput:
         is_merged=found.is_merged,
         is_current=found.is_current,
         other_parts_open=has_open_parts,
-        part=part_of(order, by.department) if by.role is By.DEPARTMENT else of_centre,
+        part=get_part_state(order, by.department) if by.role is By.DEPARTMENT else of_centre,
     )

@@ -22,7 +22,7 @@ class Caller(NamedTuple):
 INTAKE, CENTRE, SYSTEM = Caller(By.INTAKE), Caller(By.DISPATCHER), Caller(By.SYSTEM)
 
 
-def caller_of(principal: Principal, step: Step, state: State | None) -> Caller:
+def authorize_step(principal: Principal, step: Step, state: State | None) -> Caller:
     """Authorize the principal for a step and return it as a caller. Raises: Forbidden."""
     department = principal.department or ""
     for role in sorted(roles_of(step, state)):
@@ -31,7 +31,7 @@ def caller_of(principal: Principal, step: Step, state: State | None) -> Caller:
     raise Forbidden(f"you may not take the step {step}")
 
 
-def department_of(principal: Principal) -> str:
+def require_department(principal: Principal) -> str:
     """Return the code of the caller's department; a community's staff have none. Raises: Forbidden."""
     code = principal.scope.get("department")
     if code is None or not principal.has(By.DEPARTMENT):

@@ -17,10 +17,10 @@ _LEDGER = sa.text(
 )
 
 
-def deadlines_of_case(database: Database, principal: Principal, query: GetLedger) -> Ledger:
+def list_deadlines_of_case(database: Database, principal: Principal, query: GetLedger) -> Ledger:
     """Return a case's deadlines, oldest first, for the orders and parties that the caller may see."""
     with database.reading() as connection:
-        found = {each.order.id: each for each in reads.of_case(connection, query.case_id)}
+        found = {each.order.id: each for each in reads.list_of_case(connection, query.case_id)}
         rows = connection.execute(_LEDGER, {"case_id": query.case_id}).mappings().all()
     seen = {order_id: each.order for order_id, each in found.items() if may_see(principal, each)}
     items = tuple(
@@ -31,4 +31,4 @@ def deadlines_of_case(database: Database, principal: Principal, query: GetLedger
     return Ledger(case_id=query.case_id, items=items)
 
 
-QUERIES = (answer(GetLedger, deadlines_of_case),)
+QUERIES = (answer(GetLedger, list_deadlines_of_case),)

@@ -13,7 +13,7 @@ from contracts.dispatch.events import WorkOrderEvent
 from contracts.procedures import UNRESTRICTED
 from contracts.states import OPEN_ORDER_STATES
 from contracts.vocabulary import DeadlineReason
-from services.dispatch.deadline.deadline import Clock, Deadline, new_term
+from services.dispatch.deadline.deadline import Clock, Deadline, start_term
 from services.dispatch.work_order.callers import Caller
 from services.dispatch.work_order.guards import GuardInput
 from services.dispatch.work_order.lifecycle import Row, Step, transition
@@ -45,10 +45,10 @@ def check_step(order: WorkOrder, step: Step, *, by: Caller, now: datetime, **mor
 
     Raises: IllegalTransition, Forbidden, or a guard's refusal.
     """
-    return transition(order.state, step, guard_input(order, by=by, now=now, **more))
+    return transition(order.state, step, build_guard_input(order, by=by, now=now, **more))
 
 
-def guard_input(order: WorkOrder, *, by: Caller, now: datetime, **more: Any) -> GuardInput:
+def build_guard_input(order: WorkOrder, *, by: Caller, now: datetime, **more: Any) -> GuardInput:
     """Build the guards' input from an order; `more` adds the step's own fields."""
     return GuardInput(
         by=by.role,
@@ -73,7 +73,7 @@ def apply_row(order: WorkOrder, row: Row, **changes: Any) -> WorkOrder:
     )
 
 
-def event(kind: type[E], order: WorkOrder, *, at: datetime, **more: Any) -> tuple[E, ...]:
+def build_events(kind: type[E], order: WorkOrder, *, at: datetime, **more: Any) -> tuple[E, ...]:
     """Return a tuple with one event about the order; empty for a sandbox order."""
     if order.sandbox:
         return ()
@@ -126,7 +126,7 @@ def renew_deadlines(
     for party in order.parties:
         if whose(party):
             due = due_of(party)
-            term = new_term(due, order.whole, clock)
+            term = start_term(due, order.whole, clock)
             parties.append(msgspec.structs.replace(party, term=term))
             rows.append(grant(order, party, due=due, reason=reason, clock=clock))
         else:
@@ -149,7 +149,7 @@ def offer_message(order: WorkOrder, department: str) -> ToDepartment:
         community=order.community,
         grid=order.grid,
         offered_at=order.offered_at,
-        due_at=due_of(order, department),
+        due_at=get_due_time(order, department),
         provisional=party is not None and party.term.provisional,
         designated=order.designated,
         again=order.again,
@@ -158,7 +158,7 @@ def offer_message(order: WorkOrder, department: str) -> ToDepartment:
     return ToDepartment(department, message)
 
 
-def change_messages(order: WorkOrder, change: Change, *departments: str) -> tuple[ToDepartment, ...]:
+def build_change_messages(order: WorkOrder, change: Change, *departments: str) -> tuple[ToDepartment, ...]:
     """Return a change notice for each of `departments`, with that department's due time."""
     return tuple(
         ToDepartment(
@@ -169,7 +169,7 @@ def change_messages(order: WorkOrder, change: Change, *departments: str) -> tupl
                 number=order.number,
                 change=change,
                 state=order.state.value,
-                due_at=due_of(order, department),
+                due_at=get_due_time(order, department),
                 review_on=order.review_on,
             ),
         )
@@ -177,7 +177,7 @@ def change_messages(order: WorkOrder, change: Change, *departments: str) -> tupl
     )
 
 
-def due_of(order: WorkOrder, department: str) -> datetime | None:
+def get_due_time(order: WorkOrder, department: str) -> datetime | None:
     """Return a department's due time; None if the order is suspended or its part is not open."""
     party = order.party(department)
     return party.term.due_at if party and party.is_open and order.is_running else None

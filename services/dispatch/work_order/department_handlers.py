@@ -20,7 +20,7 @@ from contracts.dispatch.views import OrderReceipt, ResultReceipt, StatementRecei
 from contracts.procedures import STAFF
 from contracts.vocabulary import Role
 from services.dispatch import metrics
-from services.dispatch.deadline.clock import clock_of
+from services.dispatch.deadline.clock import get_clock
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import handling, requests, result
@@ -58,7 +58,7 @@ def return_order(command: ReturnOrder, uow: UnitOfWork) -> OrderReceipt:
         now=uow.now,
     )
     cases.put(record.case_id, remembered)
-    if uow.store(Departments).supervisor_of(order.lead):
+    if uow.store(Departments).find_supervisor(order.lead):
         outcome = replace(outcome, events=tuple(replace(each, passed_on=True) for each in outcome.events))
     save_outcome(outcome, uow, move)
     return pass_to_supervisor(outcome.order, RETURNED, uow).receipt()
@@ -81,9 +81,9 @@ def ask_suspension(command: AskSuspension, uow: UnitOfWork) -> OrderReceipt:
         reason=command.reason,
         review_on=command.review_on,
         planned=command.planned is True,
-        planned_until=uow.store(Orders).planned_until(order.case_id) if command.planned else None,
+        planned_until=uow.store(Orders).find_plan_end(order.case_id) if command.planned else None,
         by=move.by,
-        clock=clock_of(uow),
+        clock=get_clock(uow),
     )
     return save_outcome(outcome, uow, move)
 
@@ -114,7 +114,7 @@ def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
         done_at=command.done_at,
         concluded=command.concluded is True,
     )
-    return save_outcome(_with_workers(outcome, uow), uow, move)
+    return save_outcome(_add_workers(outcome, uow), uow, move)
 
 
 def hand_in_result(command: HandInResult, uow: UnitOfWork) -> ResultReceipt:
@@ -155,8 +155,8 @@ def is_department(code: str | None, uow: UnitOfWork) -> bool:
     return found is not None and not found.removed
 
 
-def _with_workers(completed: StepOutcome, uow: UnitOfWork) -> StepOutcome:
-    """Name in a completion everybody who had a hand in the work, so that none of them approves it."""
+def _add_workers(completed: StepOutcome, uow: UnitOfWork) -> StepOutcome:
+    """Add everybody who worked on an order to its completion event, so that none of them checks it."""
     order, own = completed.order, uow.principal.account
     workers, roles = {own}, {each for each in STAFF if uow.principal.has(each)}
     for party in order.parties:

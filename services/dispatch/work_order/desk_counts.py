@@ -45,7 +45,7 @@ WHERE p.open AND NOT o.sandbox GROUP BY p.department
 _DECIDED_BY_THE_CENTRE = [Waiting.APPROVAL, Waiting.REDIRECT, Waiting.SIGNATURE]
 
 
-def desk_counts(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
+def count_desks(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
     """Return the number of orders waiting at each of the caller's desks."""
     statements: dict[Desk, tuple[sa.TextClause, dict[str, Any]]] = {}
     if principal.has(Role.DISPATCHER):
@@ -63,7 +63,7 @@ def desk_counts(database: Database, principal: Principal, _query: CountDesks) ->
     )
 
 
-def open_orders(database: Database, principal: Principal, _query: CountOpenOrders) -> OpenOrders:
+def count_open_orders(database: Database, principal: Principal, _query: CountOpenOrders) -> OpenOrders:
     """Return how many orders are open in each grid. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
@@ -71,7 +71,7 @@ def open_orders(database: Database, principal: Principal, _query: CountOpenOrder
         return OpenOrders(grids=dict(connection.execute(_OF_GRIDS).all()))
 
 
-def department_orders(
+def count_department_orders(
     database: Database, principal: Principal, _query: CountDepartmentOrders
 ) -> DepartmentOrders:
     """Return on how many orders each department has work to do. Raises: Forbidden."""
@@ -82,7 +82,7 @@ def department_orders(
 
 
 QUERIES = (
-    answer(CountDesks, desk_counts),
-    answer(CountOpenOrders, open_orders),
-    answer(CountDepartmentOrders, department_orders),
+    answer(CountDesks, count_desks),
+    answer(CountOpenOrders, count_open_orders),
+    answer(CountDepartmentOrders, count_department_orders),
 )

@@ -13,7 +13,7 @@ from contracts.dispatch.commands import (
     ResumeOrder,
 )
 from contracts.dispatch.views import OrderReceipt
-from services.dispatch.deadline.clock import clock_of
+from services.dispatch.deadline.clock import get_clock
 from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import handling, offering, requests
 from services.dispatch.work_order.department_handlers import is_department
@@ -43,10 +43,10 @@ def redirect_order(command: RedirectOrder, uow: UnitOfWork) -> OrderReceipt:
         reason=(command.reason or "").strip(),
         is_known=is_department(command.department, uow),
         by=move.by,
-        clock=clock_of(uow),
+        clock=get_clock(uow),
     )
     # An order does not know its building, so only intake can tell whose place it is.
-    if uow.store(Departments).supervisor_of(command.department):
+    if uow.store(Departments).find_supervisor(command.department):
         raise Invalid(
             "this body works in some places only; name it by correcting the category, or choose a bureau",
             field="department",
@@ -67,7 +67,7 @@ def recall_order(command: RecallOrder, uow: UnitOfWork) -> OrderReceipt:
 def grant_extension(command: GrantExtension, uow: UnitOfWork) -> OrderReceipt:
     """准予延期: grant the requested extension."""
     order, move = load_for_step(command, Step.GRANT_EXTENSION, uow)
-    return save_outcome(requests.grant_extension(order, by=move.by, clock=clock_of(uow)), uow, move)
+    return save_outcome(requests.grant_extension(order, by=move.by, clock=get_clock(uow)), uow, move)
 
 
 def deny_extension(command: DenyExtension, uow: UnitOfWork) -> OrderReceipt:
@@ -84,9 +84,9 @@ def grant_suspension(command: GrantSuspension, uow: UnitOfWork) -> OrderReceipt:
         order,
         review_on=command.review_on,
         public_reason=(command.public_reason or "").strip(),
-        planned_until=uow.store(Orders).planned_until(order.case_id) if command.public_reason else None,
+        planned_until=uow.store(Orders).find_plan_end(order.case_id) if command.public_reason else None,
         by=move.by,
-        clock=clock_of(uow),
+        clock=get_clock(uow),
     )
     return save_outcome(outcome, uow, move)
 
@@ -101,7 +101,7 @@ def deny_suspension(command: DenySuspension, uow: UnitOfWork) -> OrderReceipt:
 def resume_order(command: ResumeOrder, uow: UnitOfWork) -> OrderReceipt:
     """恢复: resume a suspended order."""
     order, move = load_for_step(command, Step.RESUME, uow)
-    return save_outcome(requests.resume(order, by=move.by, clock=clock_of(uow)), uow, move)
+    return save_outcome(requests.resume(order, by=move.by, clock=get_clock(uow)), uow, move)
 
 
 def excuse_part(command: ExcusePart, uow: UnitOfWork) -> OrderReceipt:

@@ -117,7 +117,7 @@ class StatementConflict(Conflict):
     """Another statement has this id."""
 
 
-class LegalBasisUnfit(Invalid):
+class LegalBasisInvalid(Invalid):
     """The legal basis is missing or too long; `field` names it."""
 
 

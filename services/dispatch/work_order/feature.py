@@ -46,7 +46,7 @@ WORK_ORDERS = Feature(
         ReplyQueues(
             name="departments",
             run=REPLIES.process,
-            find=responsibility_queries.reply_queues,
+            find=responsibility_queries.list_reply_queues,
             window=16,
             linger_s=0.1,
         ),

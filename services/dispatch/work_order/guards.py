@@ -13,8 +13,8 @@ from services.dispatch.work_order.party import RequestKind
 from services.dispatch.work_order.result import Result, Statement, check_length, check_storable
 from services.refusals import EvidenceMissing, UnknownDepartment
 
-LONGEST_SUSPENSION = timedelta(days=30)
-LONGEST_PLAN = timedelta(days=366)
+MAX_SUSPENSION = timedelta(days=30)
+MAX_PLAN = timedelta(days=366)
 NEEDED_EVIDENCE = {
     Kind.EVENT: MediaKind.PHOTO,
     Kind.COMPONENT: MediaKind.PHOTO,
@@ -178,9 +178,9 @@ def review_date_valid(facts: GuardInput) -> None:
     """
     if facts.review_on is None or facts.today is None or facts.review_on <= facts.today:
         raise errors.ReviewInvalid("choose tomorrow or a later day", field="review_on")
-    if facts.planned and facts.review_on > facts.today + LONGEST_PLAN:
+    if facts.planned and facts.review_on > facts.today + MAX_PLAN:
         raise errors.ReviewInvalid("a plan lasts a year at most; choose an earlier day", field="review_on")
-    last = facts.today + LONGEST_SUSPENSION
+    last = facts.today + MAX_SUSPENSION
     if not facts.planned and facts.review_on > last:
         raise errors.ReviewTooFar(at_most=last.isoformat())
 
@@ -231,6 +231,6 @@ def result_handed_in(facts: GuardInput) -> None:
 def evidence_suffices(facts: GuardInput) -> None:
     """Without a conclusion, kinds E and C need a photo, S and D a document. Raises: EvidenceMissing."""
     needed = NEEDED_EVIDENCE[facts.kind]
-    given = () if facts.result is None else facts.result.evidence
-    if not facts.concluded and all(piece.kind not in (needed, MediaKind.PHOTO) for piece in given):
+    files = () if facts.result is None else facts.result.evidence
+    if not facts.concluded and all(piece.kind not in (needed, MediaKind.PHOTO) for piece in files):
         raise EvidenceMissing(missing=needed.value)

@@ -25,51 +25,51 @@ from contracts.intake.events import (
     CaseTextAdded,
 )
 from contracts.vocabulary import DeadlineReason
-from services.dispatch.deadline.clock import clock_of
-from services.dispatch.responsibility.matrix import limit_on, responsible_on
+from services.dispatch.deadline.clock import get_clock
+from services.dispatch.responsibility.matrix import find_limit, find_responsible
 from services.dispatch.responsibility.repository import Responsibilities
 from services.dispatch.work_order import offering, proceedings
 from services.dispatch.work_order.callers import INTAKE
 from services.dispatch.work_order.corrections import handlers as corrections
-from services.dispatch.work_order.corrections.taking_back import pass_on_if_delicate
+from services.dispatch.work_order.corrections.taking_back import pass_on_if_sensitive
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.offering import Handlers, Terms
 from services.dispatch.work_order.persistence import StepInfo, record_late_fact, save_order, save_outcome
 from services.dispatch.work_order.repository import Cases, EventCounts, Orders, StaffUnits
-from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, order_id_of, unit_of
+from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, get_working_unit, order_id_of
 
 
-def case_classified(event: CaseClassified, uow: UnitOfWork) -> None:
+def offer_first_order(event: CaseClassified, uow: UnitOfWork) -> None:
     """派遣: offer a case's first order to the lead named in the event."""
     record = uow.store(Cases).get(event.case_id)
     if record is not None and record.merged:
-        corrections.classified_again(event, record, uow)
+        corrections.offer_restored_case(event, record, uow)
         return
     handlers = Handlers(event.lead, event.co_handlers, event.designated)
-    terms = Terms(_original_limit(event, uow), DeadlineReason.INITIAL, event.due_on)
+    terms = Terms(_find_original_limit(event, uow), DeadlineReason.INITIAL, event.due_on)
     _start_cycle(event, uow, step=Step.CASE_CLASSIFIED, handlers=handlers, terms=terms)
 
 
-def case_reworked(event: CaseReworked, uow: UnitOfWork) -> None:
+def offer_rework(event: CaseReworked, uow: UnitOfWork) -> None:
     """返工: offer a new order to the same departments, with half the time limit."""
     last = uow.store(Cases).get(event.case_id)
     stays = last is not None and last.lead == event.lead
-    handlers = _previous_handlers(last) if last is not None and stays else Handlers(event.lead)
-    terms = Terms(_original_limit(event, uow), DeadlineReason.REWORK)
+    handlers = _get_previous_handlers(last) if last is not None and stays else Handlers(event.lead)
+    terms = Terms(_find_original_limit(event, uow), DeadlineReason.REWORK)
     _start_cycle(event, uow, step=Step.CASE_REWORKED, handlers=handlers, terms=terms)
 
 
-def case_reopened(event: CaseReopened, uow: UnitOfWork) -> None:
+def offer_reopened_case(event: CaseReopened, uow: UnitOfWork) -> None:
     """重新办理: offer the order for a new cycle; the co-handlers are kept if the lead is unchanged."""
-    terms = Terms(_original_limit(event, uow), DeadlineReason.REOPENING, event.due_on)
+    terms = Terms(_find_original_limit(event, uow), DeadlineReason.REOPENING, event.due_on)
     detail = {"cause": event.cause.value}
     if event.due_on is not None:
         detail["due_on"] = event.due_on.isoformat()
-    handlers = _next_handlers(event, uow)
+    handlers = _choose_next_handlers(event, uow)
     _start_cycle(event, uow, step=Step.CASE_REOPENED, handlers=handlers, terms=terms, detail=detail)
 
 
-def case_merged(event: CaseMerged, uow: UnitOfWork) -> None:
+def recall_merged_case(event: CaseMerged, uow: UnitOfWork) -> None:
     """并案: recall the order of a merged case, and block further orders for it."""
     record = uow.store(Cases).get(event.case_id)
     if record is None:
@@ -80,7 +80,7 @@ def case_merged(event: CaseMerged, uow: UnitOfWork) -> None:
     if order is None:
         return
     move = StepInfo(Step.CASE_MERGED, INTAKE, Trigger.FACT)
-    outcome = offering.case_merged(order, now=uow.now)
+    outcome = offering.recall_for_merge(order, now=uow.now)
     if outcome is None:
         save_order(offering.mark_followed(order), uow)
         record_late_fact(order, uow, move)
@@ -88,7 +88,7 @@ def case_merged(event: CaseMerged, uow: UnitOfWork) -> None:
         save_outcome(outcome, uow, move)
 
 
-def case_moved(event: CasePlaceCorrected | CaseMoved, uow: UnitOfWork) -> None:
+def move_order(event: CasePlaceCorrected | CaseMoved, uow: UnitOfWork) -> None:
     """Move the order to its case's new grid, after a correction 更正地点 or a reorganisation."""
     record = uow.store(Cases).get(event.case_id)
     if record is None or event.from_grid is None:
@@ -112,7 +112,7 @@ def _start_cycle(
     """Offer and save the order for a case's new cycle; record a late fact if the order exists."""
     move = StepInfo(step, INTAKE, Trigger.FACT)
     existing = uow.store(Orders).get(order_id_of(event.case_id, event.cycle))
-    outcome = offering.offer(event, step, existing, handlers=handlers, terms=terms, clock=clock_of(uow))
+    outcome = offering.offer(event, step, existing, handlers=handlers, terms=terms, clock=get_clock(uow))
     if outcome is None:
         record_late_fact(existing, uow, move)
         return
@@ -121,26 +121,27 @@ def _start_cycle(
     # Without a lock, which could deadlock after that of the event counts.
     previous = None if last is None else uow.store(Orders).peek(last.order_id)
     if previous is not None:
-        outcome = offering.keep_assignments(outcome, _without_leavers(previous, uow))
+        outcome = offering.keep_assignments(outcome, _unassign_former_staff(previous, uow))
     save_outcome(outcome, uow, move, detail=detail)
-    record = offering.case_record(outcome.order, terms, last, event)
+    record = offering.build_case_record(outcome.order, terms, last, event)
     cases.put(record.case_id, record)
     if previous is not None:
-        pass_on_if_delicate(outcome.order, uow)
+        pass_on_if_sensitive(outcome.order, uow)
 
 
-def _without_leavers(order: WorkOrder, uow: UnitOfWork) -> WorkOrder:
+def _unassign_former_staff(order: WorkOrder, uow: UnitOfWork) -> WorkOrder:
+    """Return an order without the assignees who no longer work for their department."""
     staff = uow.store(StaffUnits)
     parties = tuple(
         msgspec.structs.replace(each, assignee=None)
-        if staff.has_left(each.assignee, unit_of(order, each.department))
+        if staff.has_left(each.assignee, get_working_unit(order, each.department))
         else each
         for each in order.parties
     )
     return msgspec.structs.replace(order, parties=parties)
 
 
-def _next_handlers(event: CaseReopened, uow: UnitOfWork) -> Handlers:
+def _choose_next_handlers(event: CaseReopened, uow: UnitOfWork) -> Handlers:
     """Choose the departments for a new cycle.
 
     The lead named in the event comes first, then the departments of the previous cycle, then the department
@@ -148,33 +149,33 @@ def _next_handlers(event: CaseReopened, uow: UnitOfWork) -> Handlers:
     """
     last = uow.store(Cases).get(event.case_id)
     if last is not None and event.lead in (None, last.lead):
-        return _previous_handlers(last)._replace(designated=last.designated or event.lead is not None)
+        return _get_previous_handlers(last)._replace(designated=last.designated or event.lead is not None)
     if event.lead is not None:
         return Handlers(event.lead, designated=True)
     matrix = uow.store(Responsibilities).get(event.category)
-    return Handlers(responsible_on(matrix, local_day(event.at)))
+    return Handlers(find_responsible(matrix, local_day(event.at)))
 
 
-def _previous_handlers(last: CaseRecord) -> Handlers:
+def _get_previous_handlers(last: CaseRecord) -> Handlers:
     return Handlers(last.lead, last.co_handlers, last.designated)
 
 
-def _original_limit(event: AcceptedCaseEvent, uow: UnitOfWork) -> str:
+def _find_original_limit(event: AcceptedCaseEvent, uow: UnitOfWork) -> str:
     """Return the time limit that the case's category had when the case was classified."""
     last = uow.store(Cases).get(event.case_id)
     if last is not None:
         return last.limit
     matrix = uow.store(Responsibilities).get(event.category)
-    return limit_on(matrix, local_day(event.at), event.urgency, rescue=event.rescue is True)
+    return find_limit(matrix, local_day(event.at), event.urgency, rescue=event.rescue is True)
 
 
-def _first_order_id(event: AcceptedCaseEvent) -> UUID:
+def _derive_first_order_id(event: AcceptedCaseEvent) -> UUID:
     """Return the id of the first order in the event's cycle."""
     return order_id_of(event.case_id, event.cycle)
 
 
 _LOADS = (
-    (Orders, _first_order_id),
+    (Orders, _derive_first_order_id),
     # Also those of new orders, which `Orders` cannot load. Always after the orders, to avoid deadlocks.
     (EventCounts, lambda event: event.case_id),
     (Cases, lambda event: event.case_id),
@@ -182,16 +183,20 @@ _LOADS = (
 )
 # An event has one route, so those of merged and cancelled cases are in `steering.supervision_handlers`.
 EVENTS: tuple[EventRoute, ...] = (
-    on(CaseClassified, case_classified, loads=_LOADS),
-    on(CaseReworked, case_reworked, loads=_LOADS),
-    on(CaseReopened, case_reopened, loads=_LOADS),
-    on(CaseCategoryCorrected, corrections.category_corrected, loads=_LOADS),
-    on(CaseDangerConfirmed, corrections.danger_confirmed, loads=((Cases, lambda event: event.case_id),)),
-    on(CaseDangerDismissed, corrections.danger_dismissed, loads=((Cases, lambda event: event.case_id),)),
-    on(CaseDangerStated, corrections.reporter_spoke, loads=((Cases, lambda event: event.case_id),)),
-    on(CaseTextAdded, corrections.reporter_spoke, loads=((Cases, lambda event: event.case_id),)),
-    on(CaseConfidentialityChanged, corrections.restrict, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseClassified, offer_first_order, loads=_LOADS),
+    on(CaseReworked, offer_rework, loads=_LOADS),
+    on(CaseReopened, offer_reopened_case, loads=_LOADS),
+    on(CaseCategoryCorrected, corrections.correct_category, loads=_LOADS),
+    on(CaseDangerConfirmed, corrections.confirm_danger, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseDangerDismissed, corrections.dismiss_danger, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseDangerStated, corrections.mark_danger_certain, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseTextAdded, corrections.mark_danger_certain, loads=((Cases, lambda event: event.case_id),)),
+    on(
+        CaseConfidentialityChanged,
+        corrections.copy_restriction,
+        loads=((Cases, lambda event: event.case_id),),
+    ),
     on(CaseProceeded, proceedings.sign_for_mediation),
-    on(CaseMoved, case_moved, loads=((Cases, lambda event: event.case_id),)),
-    on(CasePlaceCorrected, case_moved, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseMoved, move_order, loads=((Cases, lambda event: event.case_id),)),
+    on(CasePlaceCorrected, move_order, loads=((Cases, lambda event: event.case_id),)),
 )

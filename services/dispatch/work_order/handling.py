@@ -17,7 +17,13 @@ from contracts.dispatch.events import (
 )
 from contracts.states import OPEN_ORDER_STATES, PartState
 from services.dispatch.work_order.callers import Caller
-from services.dispatch.work_order.decision import StepOutcome, apply_row, change_messages, check_step, event
+from services.dispatch.work_order.decision import (
+    StepOutcome,
+    apply_row,
+    build_change_messages,
+    build_events,
+    check_step,
+)
 from services.dispatch.work_order.errors import NotTheLead, PartNotOpen
 from services.dispatch.work_order.lifecycle import State, Step
 from services.dispatch.work_order.party import Ending, Party
@@ -34,10 +40,12 @@ OFFLINE_ALLOWANCE = timedelta(hours=12)
 def sign(order: WorkOrder, *, by: Caller, now: datetime, done_at: DoneAt = None) -> StepOutcome:
     """签收: sign for an order. Raises: IllegalTransition, NotTheLead."""
     row = check_step(order, Step.SIGN, by=by, now=now)
-    done = _offline_time(order, done_at, now)
+    done = _accept_offline_time(order, done_at, now)
     signed = apply_row(order, row, signed_at=done or now)
     return StepOutcome(
-        signed, event(WorkOrderSigned, signed, at=now, done_at=done), detail=_done_at_detail(done)
+        signed,
+        build_events(WorkOrderSigned, signed, at=now, done_at=done),
+        detail=_build_done_at_detail(done),
     )
 
 
@@ -74,8 +82,8 @@ def return_order(
     at_work = [each.department for each in order.parties[1:] if each.is_open and order.state is State.SIGNED]
     outcome = StepOutcome(
         returned,
-        event(WorkOrderReturned, returned, at=now, suggested=suggested),
-        messages=change_messages(returned, Change.RECALLED, *at_work),
+        build_events(WorkOrderReturned, returned, at=now, suggested=suggested),
+        messages=build_change_messages(returned, Change.RECALLED, *at_work),
     )
     return outcome, msgspec.structs.replace(record, returned_by=(*record.returned_by, by.department))
 
@@ -98,13 +106,13 @@ def complete_part(
         Step.COMPLETE_PART,
         by=by,
         now=now,
-        part=part_of(order, by.department),
+        part=get_part_state(order, by.department),
         result=result,
         result_sha256=result_sha256,
     )
     parties = _update_party(order, by.department, state=PartState.DONE, result_id=result and result.id)
     done = apply_row(order, row, parties=parties)
-    events = event(
+    events = build_events(
         WorkOrderPartCompleted,
         done,
         at=now,
@@ -113,8 +121,8 @@ def complete_part(
         result_sha256=result_sha256,
         evidence=result.evidence if result else (),
     )
-    counted, _ = _result_times(order, by.department, done_at, now)
-    detail = {"party": by.department} | _done_at_detail(counted)
+    counted, _ = _judge_result_time(order, by.department, done_at, now)
+    detail = {"party": by.department} | _build_done_at_detail(counted)
     return StepOutcome(done, events, detail=detail)
 
 
@@ -123,13 +131,13 @@ def excuse_part(order: WorkOrder, *, department: str, reason: str, by: Caller, n
 
     Raises: IllegalTransition, PartNotOpen, TextTooShort, TextTooLong, Invalid.
     """
-    part = part_of(order, department)
+    part = get_part_state(order, department)
     row = check_step(order, Step.EXCUSE_PART, by=by, now=now, named=department, part=part, reason=reason)
     excused = apply_row(order, row, parties=_update_party(order, department, state=PartState.EXCUSED))
     return StepOutcome(
         excused,
-        event(WorkOrderPartExcused, excused, at=now, party=department),
-        messages=change_messages(excused, Change.PART_EXCUSED, department, excused.lead),
+        build_events(WorkOrderPartExcused, excused, at=now, party=department),
+        messages=build_change_messages(excused, Change.PART_EXCUSED, department, excused.lead),
         detail={"party": department, "text": reason},
     )
 
@@ -158,7 +166,7 @@ def complete(
         concluded=concluded,
         result_sha256=result_sha256,
     )
-    done, claimed = _result_times(order, by.department, done_at, now)
+    done, claimed = _judge_result_time(order, by.department, done_at, now)
     completed = apply_row(
         order,
         row,
@@ -168,7 +176,7 @@ def complete(
         result_id=result and result.id,
         request=None,
     )
-    events = event(
+    events = build_events(
         WorkOrderCompleted,
         completed,
         at=now,
@@ -176,11 +184,11 @@ def complete(
         result_sha256=result_sha256,
         evidence=result.evidence if result else (),
         handler_id=result and result.handed_in_by,
-        contacted_at=_contacted_at(order, result),
+        contacted_at=_get_contact_time(order, result),
         claimed_at=claimed,
         done_at=done,
     )
-    return StepOutcome(completed, events, detail=_done_at_detail(done))
+    return StepOutcome(completed, events, detail=_build_done_at_detail(done))
 
 
 def check_takes_result(order: WorkOrder, *, by: str) -> None:
@@ -203,35 +211,38 @@ def check_takes_statement(order: WorkOrder, *, by: str) -> None:
         raise IllegalTransition(order.state, "hand_in_statement")
 
 
-def _offline_time(order: WorkOrder, done_at: DoneAt, now: datetime) -> datetime | None:
+def _accept_offline_time(order: WorkOrder, done_at: DoneAt, now: datetime) -> datetime | None:
     """Return the time to record for an offline step, or None if its time of arrival applies."""
     return counted_at(done_at, after=order.signed_at or order.offered_at, now=now)
 
 
-def _result_times(
+def _judge_result_time(
     order: WorkOrder, department: str, done_at: DoneAt, now: datetime
 ) -> tuple[datetime | None, datetime | None]:
-    """Return a result's offline time if it counts, and if it is only claimed; at most one is set."""
-    done, party = _offline_time(order, done_at, now), order.party(department)
+    """Return a result's offline time as (accepted, None), or as (None, claimed) if it needs a ruling.
+
+    It needs one if it would make a late result punctual, and is older than `OFFLINE_ALLOWANCE`.
+    """
+    done, party = _accept_offline_time(order, done_at, now), order.party(department)
     if done is None or party is None:
         return done, None
     is_doubtful = done <= party.term.due_at < now and now - done > OFFLINE_ALLOWANCE
     return (None, done) if is_doubtful else (done, None)
 
 
-def _contacted_at(order: WorkOrder, result: Result | None) -> datetime | None:
+def _get_contact_time(order: WorkOrder, result: Result | None) -> datetime | None:
     """Return when the reporter was contacted, None if nobody answered or it was before the offer."""
     if result is None or result.contact.channel == NO_ANSWER:
         return None
     return None if result.contact.at < order.offered_at - CLOCK_TOLERANCE else result.contact.at
 
 
-def _done_at_detail(done: datetime | None) -> dict[str, str]:
+def _build_done_at_detail(done: datetime | None) -> dict[str, str]:
     """Return the timeline detail that records when an offline step was taken."""
     return {} if done is None else {"done_at": done.isoformat()}
 
 
-def part_of(order: WorkOrder, department: str) -> PartState | None:
+def get_part_state(order: WorkOrder, department: str) -> PartState | None:
     """Return the state of a co-handler's part; None for the lead and other departments."""
     party = order.party(department)
     return party.state if party is not None and party.part is Part.CO_HANDLER else None

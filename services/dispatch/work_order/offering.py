@@ -12,16 +12,16 @@ from contracts.department import Change, Part
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderOfferedAgain, WorkOrderRecalled
 from contracts.intake.events import AcceptedCaseEvent
 from contracts.vocabulary import DeadlineReason
-from services.dispatch.deadline.deadline import Clock, Term, new_due_time, new_term, sign_by
+from services.dispatch.deadline.deadline import Clock, Term, compute_due_time, sign_by, start_term
 from services.dispatch.work_order.callers import INTAKE, SYSTEM, Caller
 from services.dispatch.work_order.decision import (
     StepOutcome,
     apply_row,
-    change_messages,
+    build_change_messages,
+    build_events,
+    build_guard_input,
     check_step,
-    event,
     grant,
-    guard_input,
     offer_message,
 )
 from services.dispatch.work_order.guards import GuardInput
@@ -43,8 +43,8 @@ class Terms(NamedTuple):
     def due(self, clock: Clock) -> Due:
         """Return the due time counted from now; a rework gets half the limit."""
         whole = Limit.parse(self.limit)
-        given = whole.halve() if self.reason is DeadlineReason.REWORK else whole
-        return new_due_time(given, clock, due_on=self.due_on)
+        allowed = whole.halve() if self.reason is DeadlineReason.REWORK else whole
+        return compute_due_time(allowed, clock, due_on=self.due_on)
 
 
 class Handlers(NamedTuple):
@@ -83,8 +83,8 @@ def offer(
     if row is None:
         return None
     due = terms.due(clock)
-    parties = parties_of(handlers, terms, due=due, clock=clock)
-    order = new_order(
+    parties = build_parties(handlers, terms, due=due, clock=clock)
+    order = build_order(
         case,
         row,
         handlers=handlers,
@@ -105,7 +105,7 @@ def keep_assignments(offered: StepOutcome, previous: WorkOrder) -> StepOutcome:
     return msgspec.structs.replace(offered, order=msgspec.structs.replace(offered.order, parties=parties))
 
 
-def case_record(
+def build_case_record(
     order: WorkOrder, terms: Terms, last: CaseRecord | None, case: AcceptedCaseEvent
 ) -> CaseRecord:
     """Return dispatch's record of a case whose new cycle starts with `order`."""
@@ -132,14 +132,14 @@ def case_record(
 
 def offer_again(order: WorkOrder, clock: Clock) -> StepOutcome | None:
     """催签: offer an order again that was not signed in time; None where it is not due."""
-    due = guard_input(order, by=SYSTEM, now=clock.now, falls_due_at=order.again_at)
+    due = build_guard_input(order, by=SYSTEM, now=clock.now, falls_due_at=order.again_at)
     row = transition(order.state, Step.OFFER_AGAIN, due, kind=Trigger.TIMER)
     if row is None:
         return None
     again = apply_row(order, row, again=order.again + 1, again_at=sign_by(order.urgency, clock))
     return StepOutcome(
         again,
-        event(WorkOrderOfferedAgain, again, at=clock.now, again=again.again, danger=again.danger),
+        build_events(WorkOrderOfferedAgain, again, at=clock.now, again=again.again, danger=again.danger),
         messages=(offer_message(again, again.lead),),
     )
 
@@ -183,13 +183,13 @@ def redirect(
         reason=reason,
     )
     helpers = order.co_handlers if co_handlers is None else co_handlers
-    handlers = Handlers(to, helpers, designates(record.returned_by))
+    handlers = Handlers(to, helpers, is_designated_after(record.returned_by))
     terms = Terms(record.limit, record.reason, record.due_on)
     due = terms.due(clock)
-    former_leads = _former_leads(order, record, only_missed=starts_afresh)
+    former_leads = _list_former_leads(order, record, only_missed=starts_afresh)
     former = former_leads.get(to)
-    parties = _carry_over_parts(order, parties_of(handlers, terms, due=due, clock=clock), former)
-    new = new_order(
+    parties = _carry_over_parts(order, build_parties(handlers, terms, due=due, clock=clock), former)
+    new = build_order(
         order,
         row,
         handlers=handlers,
@@ -211,7 +211,7 @@ def redirect(
     )
 
 
-def designates(returned_by: tuple[str, ...]) -> bool:
+def is_designated_after(returned_by: tuple[str, ...]) -> bool:
     """Return whether a redirect designates the new lead, after these departments have returned the case."""
     return len(returned_by) >= RETURNS_BEFORE_DESIGNATION
 
@@ -230,9 +230,11 @@ def recall(order: WorkOrder, *, reason: str, by: Caller, now: datetime) -> StepO
     return _apply_recall(order, row, text=reason, followed=False, now=now)
 
 
-def case_merged(order: WorkOrder, *, now: datetime) -> StepOutcome | None:
+def recall_for_merge(order: WorkOrder, *, now: datetime) -> StepOutcome | None:
     """并案: recall the order of a merged case; None if it has already ended."""
-    row = transition(order.state, Step.CASE_MERGED, guard_input(order, by=INTAKE, now=now), kind=Trigger.FACT)
+    row = transition(
+        order.state, Step.CASE_MERGED, build_guard_input(order, by=INTAKE, now=now), kind=Trigger.FACT
+    )
     return None if row is None else _apply_recall(order, row, text=MERGED, followed=True, now=now)
 
 
@@ -251,20 +253,20 @@ def _apply_recall(
     )
     return StepOutcome(
         ended,
-        event(WorkOrderRecalled, ended, at=now),
-        messages=change_messages(ended, Change.RECALLED, *ended.departments),
+        build_events(WorkOrderRecalled, ended, at=now),
+        messages=build_change_messages(ended, Change.RECALLED, *ended.departments),
     )
 
 
-def parties_of(handlers: Handlers, terms: Terms, *, due: Due, clock: Clock) -> tuple[Party, ...]:
+def build_parties(handlers: Handlers, terms: Terms, *, due: Due, clock: Clock) -> tuple[Party, ...]:
     """Return the parties of a new order: the lead, then the co-handlers, without duplicates."""
-    term = new_term(due, Limit.parse(terms.limit), clock)
+    term = start_term(due, Limit.parse(terms.limit), clock)
     lead = Party(department=handlers.lead, part=Part.LEAD, term=term)
     others = sorted(set(handlers.co_handlers) - {handlers.lead})
     return (lead, *(Party(department=code, part=Part.CO_HANDLER, term=term) for code in others))
 
 
-def new_order(
+def build_order(
     of: AcceptedCaseEvent | WorkOrder,
     row: Row,
     *,
@@ -303,7 +305,7 @@ def new_order(
     )
 
 
-def _former_leads(ended: WorkOrder, record: CaseRecord, *, only_missed: bool) -> dict[str, FormerLead]:
+def _list_former_leads(ended: WorkOrder, record: CaseRecord, *, only_missed: bool) -> dict[str, FormerLead]:
     """Return the leads of this cycle by their codes, including that of the order that has just ended."""
     last = FormerLead(
         department=ended.lead, term=ended.parties[0].term, extension_asked=ended.extension_asked
@@ -348,7 +350,7 @@ def _offer_outcome(
         return Due(party.term.due_at, party.term.provisional, due.calendar_version)
 
     lead = order.parties[0].term
-    events = event(
+    events = build_events(
         WorkOrderOffered,
         order,
         at=clock.now,

@@ -12,7 +12,7 @@ from services.dispatch import metrics
 from services.dispatch.deadline.repository import Ledger, Schedule, Timetable
 from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import timers as order_timers
-from services.dispatch.work_order.callers import Caller, caller_of
+from services.dispatch.work_order.callers import Caller, authorize_step
 from services.dispatch.work_order.decision import StepOutcome, ToDepartment
 from services.dispatch.work_order.errors import NotTheSandbox, UnknownOrder
 from services.dispatch.work_order.lifecycle import By, Step
@@ -20,8 +20,13 @@ from services.dispatch.work_order.offering import RedirectOutcome
 from services.dispatch.work_order.queue_locks import QueueLocks
 from services.dispatch.work_order.records import Entry, Timeline
 from services.dispatch.work_order.repository import Cases, EventCounts, Orders
-from services.dispatch.work_order.timers import timers_of
-from services.dispatch.work_order.work_order import WorkOrder, acting_on_order, check_version, require_party
+from services.dispatch.work_order.timers import list_timers
+from services.dispatch.work_order.work_order import (
+    WorkOrder,
+    check_version,
+    limit_roles_for_order,
+    require_party,
+)
 
 
 class StepInfo(NamedTuple):
@@ -50,8 +55,8 @@ def load_for_step(command: StepCommand, step: Step, uow: UnitOfWork) -> tuple[Wo
     Raises: Forbidden, UnknownOrder, NotTheSandbox, StaleVersion.
     """
     order = uow.store(Orders).get(command.order_id)
-    by = caller_of(
-        uow.principal if order is None else acting_on_order(order, uow.principal),
+    by = authorize_step(
+        uow.principal if order is None else limit_roles_for_order(order, uow.principal),
         step,
         None if order is None else order.state,
     )
@@ -94,8 +99,8 @@ def save_order(order: WorkOrder, uow: UnitOfWork) -> None:
     orders = uow.store(Orders)
     before = orders.get(order.id)
     orders.put(order.id, order)
-    timers = timers_of(order)
-    if before is None or timers != timers_of(before):
+    timers = list_timers(order)
+    if before is None or timers != list_timers(before):
         uow.store(Timetable).append(Schedule(order.id, timers))
 
 
@@ -135,7 +140,7 @@ def _publish_outcome(outcome: StepOutcome, uow: UnitOfWork) -> None:
     # All orders of a case share one sequence: the end of the old one arrives before the offer of the new one.
     case, sequences = str(order.case_id), uow.store(EventCounts)
     for event in outcome.events:
-        uow.outbox.event(event, subject=case, sequence=sequences.next_of(order.case_id), ordering_key=case)
+        uow.outbox.event(event, subject=case, sequence=sequences.take_next(order.case_id), ordering_key=case)
     for message in outcome.messages:
         to_department(message, order, uow)
 
@@ -161,9 +166,9 @@ def _record_metrics(outcome: StepOutcome, step: str, now: datetime) -> None:
     metrics.STEPS.labels(step, order.lead).inc()
     match step:
         case Step.SIGN:
-            metrics.signed_after(now - order.offered_at)
+            metrics.record_time_to_sign(now - order.offered_at)
         case Step.COMPLETE:
-            metrics.completed_after(now - (order.signed_at or order.offered_at))
+            metrics.record_time_to_complete(now - (order.signed_at or order.offered_at))
             _count_answer(order, order.lead, now)
         case Step.COMPLETE_PART:
             _count_answer(order, detail["party"], now)
@@ -174,4 +179,4 @@ def _record_metrics(outcome: StepOutcome, step: str, now: datetime) -> None:
 def _count_answer(order: WorkOrder, department: str, now: datetime) -> None:
     """Count a department's result in the metrics, as on time or late."""
     party = order.party(department)
-    metrics.answered(department, in_time=party is not None and now <= party.term.due_at)
+    metrics.count_answer(department, in_time=party is not None and now <= party.term.due_at)

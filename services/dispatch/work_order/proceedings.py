@@ -17,7 +17,7 @@ from services.dispatch.work_order.errors import PartsOpen
 from services.dispatch.work_order.lifecycle import By, State, Step
 from services.dispatch.work_order.persistence import StepInfo, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders
-from services.dispatch.work_order.work_order import department_in, require_party
+from services.dispatch.work_order.work_order import find_own_party, require_party
 
 
 def find_order_to_conclude(
@@ -27,7 +27,7 @@ def find_order_to_conclude(
     with database.reading() as connection:
         record = Cases.find(connection, [query.case_id]).get(query.case_id)
         order = None if record is None else Orders.find(connection, [record.order_id]).get(record.order_id)
-    if order is None or not order.is_running or department_in(principal, order) != order.lead:
+    if order is None or not order.is_running or find_own_party(principal, order) != order.lead:
         return None
     if order.has_open_co_handlers:
         raise PartsOpen

@@ -33,16 +33,22 @@ from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import department_exists
 from services.dispatch.work_order import proceedings, reads
 from services.dispatch.work_order.actions import actions_of
-from services.dispatch.work_order.decision import due_of
+from services.dispatch.work_order.decision import get_due_time
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State, Step
-from services.dispatch.work_order.offering import designates
+from services.dispatch.work_order.offering import is_designated_after
 from services.dispatch.work_order.party import Waiting
-from services.dispatch.work_order.visibility import SEES_DISTRICT, history_for, may_read, may_see, view_for
+from services.dispatch.work_order.visibility import (
+    SEES_DISTRICT,
+    build_view,
+    filter_history,
+    may_read,
+    may_see,
+)
 from services.dispatch.work_order.work_order import WorkOrder
 from services.refusals import UnknownDepartment
 
-LARGEST_PAGE = 100
+MAX_PAGE_SIZE = 100
 E = TypeVar("E", bound=StrEnum)
 
 
@@ -66,10 +72,10 @@ _CURSORS = Cursors(_Cursor)
 def get_order(database: Database, principal: Principal, query: GetOrder) -> OrderView:
     """Return an order as the caller may see it. Raises: UnknownOrder."""
     with database.reading() as connection:
-        found, now = reads.order(connection, query.order_id), cell_now(connection)
+        found, now = reads.find_order(connection, query.order_id), cell_now(connection)
         if found is None or not may_see(principal, found):
             raise UnknownOrder
-        return _with_histories(connection, principal, [found], now)[0]
+        return _build_views_with_history(connection, principal, [found], now)[0]
 
 
 def list_orders(database: Database, principal: Principal, query: ListOrders) -> OrderPage:
@@ -78,55 +84,59 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
     A department sees the orders that it leads or co-handles, a community's staff the community's own, and
     district staff all. Raises: Forbidden, Invalid, MalformedCursor, UnknownDepartment.
     """
-    department = _department_to_list(principal, query.department)
+    department = _choose_department_to_list(principal, query.department)
     behind = _CURSORS.decode(query.cursor)
-    order = _page_order(_parse_enum(PageOrder, query.order, field="order"), behind)
+    order = _choose_page_order(_parse_enum(PageOrder, query.order, field="order"), behind)
     filters = reads.OrderFilters(
         department=department,
         state=_parse_enum(State, query.state, field="state"),
         waiting=_parse_enum(Waiting, query.waiting, field="waiting"),
         overdue=query.overdue,
-        due_before=_checked_time(query.due_before),
-        case=_case_filters(query) | _own_community(principal, query),
+        due_before=_check_time(query.due_before),
+        case=_build_case_filters(query) | _build_community_filter(principal, query),
         case_ids=query.case_ids,
         or_number=query.or_number,
         communities=query.communities,
-        assignee=_assignee_to_list(principal, query, department),
+        assignee=_choose_assignee_to_list(principal, query, department),
         supervised=query.supervised,
         reader=principal,
         drills=department == SANDBOX and principal.has(Role.DISPATCHER, Role.DEPARTMENT),
         order=order,
-        after=behind and _position_of(behind),
-        limit=_checked_page_size(query.limit),
+        after=behind and _decode_position(behind),
+        limit=_check_page_size(query.limit),
     )
     with database.reading() as connection:
         # A district need not leave any work to its communities.
         is_named = department is not None and department != COMMUNITY_WORK
         if is_named and not department_exists(connection, str(department)):
             raise UnknownDepartment(department=department)
-        found, now = reads.page(connection, filters), cell_now(connection)
-    page, next_cursor = _CURSORS.page(found, filters.limit, lambda last: _cursor_after(last.order, filters))
-    return OrderPage(items=tuple(_order_view(principal, each, now) for each in page), next_cursor=next_cursor)
+        found, now = reads.list_page(connection, filters), cell_now(connection)
+    page, next_cursor = _CURSORS.page(
+        found, filters.limit, lambda last: _build_cursor_after(last.order, filters)
+    )
+    return OrderPage(
+        items=tuple(_build_order_view(principal, each, now) for each in page), next_cursor=next_cursor
+    )
 
 
-def orders_of_case(database: Database, principal: Principal, query: ListOrdersOfCase) -> OrderPage:
+def list_orders_of_case(database: Database, principal: Principal, query: ListOrdersOfCase) -> OrderPage:
     """Return every order of a case that the caller may see, newest first.
 
     The hotline reads them as a reporter does. Only intake knows its cases, so the gateway asks there first.
     """
     is_hotline = principal.has(Role.HOTLINE)
     with database.reading() as connection:
-        found, now = reads.of_case(connection, query.case_id), cell_now(connection)
-        views = _with_histories(
+        found, now = reads.list_of_case(connection, query.case_id), cell_now(connection)
+        views = _build_views_with_history(
             connection, principal, [each for each in found if is_hotline or may_see(principal, each)], now
         )
     return OrderPage(items=views, next_cursor=None)
 
 
-def result_texts(database: Database, principal: Principal, query: ListResultTexts) -> ResultTexts:
+def list_result_texts(database: Database, principal: Principal, query: ListResultTexts) -> ResultTexts:
     """Return the results of the given orders that the caller may see."""
     with database.reading() as connection:
-        found = reads.with_results(connection, query.order_ids)
+        found = reads.list_completed(connection, query.order_ids)
     seen = (each for each in found if may_see(principal, each) and may_read(principal, each))
     return ResultTexts(texts={each.order.id: each.papers.result_text or "" for each in seen})
 
@@ -162,23 +172,25 @@ def count_waiting(database: Database) -> dict[str, int]:
     return {waiting.value: counts.get(waiting.value, 0) for waiting in Waiting}
 
 
-def _order_view(principal: Principal, found: reads.OrderDetails, now: datetime) -> OrderView:
+def _build_order_view(principal: Principal, found: reads.OrderDetails, now: datetime) -> OrderView:
     """Return an order as the caller sees it, with the steps that the caller may take."""
     actions = actions_of(found, principal, now=now)
     may_redirect = any(each.step == Step.REDIRECT for each in actions)
     return msgspec.structs.replace(
-        view_for(principal, found), actions=actions, designates=may_redirect and designates(found.returned_by)
+        build_view(principal, found),
+        actions=actions,
+        designates=may_redirect and is_designated_after(found.returned_by),
     )
 
 
-def _with_histories(
+def _build_views_with_history(
     connection: Connection, principal: Principal, found: list[reads.OrderDetails], now: datetime
 ) -> tuple[OrderView, ...]:
-    steps = history.steps_of(connection, [each.order.id for each in found])
+    steps = history.load_steps(connection, [each.order.id for each in found])
     return tuple(
         msgspec.structs.replace(
-            _order_view(principal, each, now),
-            history=history_for(principal, each.order, steps[each.order.id])
+            _build_order_view(principal, each, now),
+            history=filter_history(principal, each.order, steps[each.order.id])
             if may_read(principal, each)
             else (),
         )
@@ -186,7 +198,7 @@ def _with_histories(
     )
 
 
-def _department_to_list(principal: Principal, requested: str | None) -> str | None:
+def _choose_department_to_list(principal: Principal, requested: str | None) -> str | None:
     """Return the department whose orders to list, or None for all. Raises: Forbidden."""
     if principal.has(*SEES_DISTRICT):
         return requested
@@ -196,7 +208,7 @@ def _department_to_list(principal: Principal, requested: str | None) -> str | No
     return own
 
 
-def _assignee_to_list(principal: Principal, query: ListOrders, department: str | None) -> UUID | None:
+def _choose_assignee_to_list(principal: Principal, query: ListOrders, department: str | None) -> UUID | None:
     """Return whose orders to list. Who does an order stays inside its department. Raises: Forbidden."""
     if query.mine:
         return own_account(principal)
@@ -205,7 +217,7 @@ def _assignee_to_list(principal: Principal, query: ListOrders, department: str |
     return query.assignee
 
 
-def _own_community(principal: Principal, query: ListOrders) -> dict[str, object]:
+def _build_community_filter(principal: Principal, query: ListOrders) -> dict[str, object]:
     """Return the filter that keeps a community's staff to their community. Raises: Forbidden."""
     own = None if principal.has(*SEES_DISTRICT) else principal.working_community
     if own is not None and query.community not in (None, own):
@@ -220,41 +232,41 @@ def _parse_enum(words: type[E], text: str | None, *, field: str) -> E | None:
         raise Invalid(f"there is no such {field}", field=field) from error
 
 
-def _case_filters(query: ListOrders) -> dict[str, object]:
+def _build_case_filters(query: ListOrders) -> dict[str, object]:
     """Return the filters on an order's case fields. Raises: Invalid."""
-    given = {name: getattr(query, name) for name in ("case_id", "number", "category", "community")}
-    for name, value in given.items():
+    params = {name: getattr(query, name) for name in ("case_id", "number", "category", "community")}
+    for name, value in params.items():
         if isinstance(value, str) and "\0" in value:
             raise Invalid("contains a null character", field=name)
-    return {name: value for name, value in given.items() if value is not None}
+    return {name: value for name, value in params.items() if value is not None}
 
 
-def _checked_time(at: datetime | None) -> datetime | None:
+def _check_time(at: datetime | None) -> datetime | None:
     if at is not None and at.tzinfo is None:
         raise Invalid("a time needs a time zone", field="due_before")
     return at
 
 
-def _checked_page_size(limit: int) -> int:
-    if not 1 <= limit <= LARGEST_PAGE:
-        raise Invalid(f"from 1 to {LARGEST_PAGE}", field="limit")
+def _check_page_size(limit: int) -> int:
+    if not 1 <= limit <= MAX_PAGE_SIZE:
+        raise Invalid(f"from 1 to {MAX_PAGE_SIZE}", field="limit")
     return limit
 
 
-def _cursor_after(last: WorkOrder, filters: reads.OrderFilters) -> _Cursor:
+def _build_cursor_after(last: WorkOrder, filters: reads.OrderFilters) -> _Cursor:
     if filters.order is not PageOrder.DUE:
         return _Cursor(last.offered_at, last.id, filters.order)
-    due_at = due_of(last, filters.department or last.lead)
+    due_at = get_due_time(last, filters.department or last.lead)
     rank = rank_of(danger=last.danger, certain=not last.possible)
     return _Cursor(last.offered_at, last.id, filters.order, last.danger, due_at, rank)
 
 
-def _position_of(cursor: _Cursor) -> reads.PagePosition:
+def _decode_position(cursor: _Cursor) -> reads.PagePosition:
     rank = rank_at_cursor(cursor.rank, danger=cursor.danger)
     return reads.PagePosition(cursor.offered_at, cursor.order_id, rank, cursor.due_at)
 
 
-def _page_order(requested: PageOrder | None, behind: _Cursor | None) -> PageOrder:
+def _choose_page_order(requested: PageOrder | None, behind: _Cursor | None) -> PageOrder:
     """Return the sort order of a page, which must match the cursor's sort order. Raises: Invalid."""
     if behind is None:
         return requested or PageOrder.NEWEST
@@ -266,8 +278,8 @@ def _page_order(requested: PageOrder | None, behind: _Cursor | None) -> PageOrde
 QUERIES = (
     answer(GetOrder, get_order),
     answer(ListOrders, list_orders),
-    answer(ListOrdersOfCase, orders_of_case),
+    answer(ListOrdersOfCase, list_orders_of_case),
     answer(FindOrderToConclude, proceedings.find_order_to_conclude),
     answer(ListLatestResults, list_latest_results),
-    answer(ListResultTexts, result_texts),
+    answer(ListResultTexts, list_result_texts),
 )

@@ -206,17 +206,17 @@ class OrderDetails(NamedTuple):
     is_current: bool = True
 
 
-def order(connection: Connection, order_id: UUID) -> OrderDetails | None:
+def find_order(connection: Connection, order_id: UUID) -> OrderDetails | None:
     """Return an order, or None."""
     return next(iter(_fetch_details(connection, _ORDER, order_id=order_id)), None)
 
 
-def of_case(connection: Connection, case_id: UUID) -> list[OrderDetails]:
+def list_of_case(connection: Connection, case_id: UUID) -> list[OrderDetails]:
     """Return a case's orders, newest first."""
     return _fetch_details(connection, _OF_CASE, case_id=case_id)
 
 
-def with_results(connection: Connection, order_ids: tuple[UUID, ...]) -> list[OrderDetails]:
+def list_completed(connection: Connection, order_ids: tuple[UUID, ...]) -> list[OrderDetails]:
     """Return those of the given orders that have a result."""
     return _fetch_details(connection, _COMPLETED_BY_ID, order_ids=list(order_ids))
 
@@ -226,7 +226,7 @@ def list_completed_of_cases(connection: Connection, case_ids: tuple[UUID, ...]) 
     return _fetch_details(connection, _COMPLETED_OF_CASES, case_ids=list(case_ids))
 
 
-def page(connection: Connection, filters: OrderFilters) -> list[OrderDetails]:
+def list_page(connection: Connection, filters: OrderFilters) -> list[OrderDetails]:
     """Return the matching orders, sorted, plus one more if another page follows."""
     query, keys = _choose_sorting(filters)
     is_descending = filters.order is PageOrder.NEWEST

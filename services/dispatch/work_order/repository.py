@@ -8,7 +8,7 @@ import msgspec
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Store
 from chassis.data.table_store import TableStore
-from services.dispatch.work_order.decision import due_of, is_open_to
+from services.dispatch.work_order.decision import get_due_time, is_open_to
 from services.dispatch.work_order.models import (
     staff_unit,
     work_order,
@@ -64,7 +64,7 @@ class Orders(TableStore[UUID, WorkOrder], table=work_order, lock="UPDATE"):
         held = (self._loaded | self._kept | self._staged).values()
         return [each for each in held if each and any(party.assignee == account for party in each.parties)]
 
-    def planned_until(self, case_id: UUID) -> date | None:
+    def find_plan_end(self, case_id: UUID) -> date | None:
         """Return the day of a case's plan, whichever of its orders got it."""
         orders = self.read(self.connection, _PLANNED, {"case_id": case_id})
         return max((each.plan.until for each in orders if each.plan), default=None)
@@ -83,20 +83,20 @@ class Orders(TableStore[UUID, WorkOrder], table=work_order, lock="UPDATE"):
     def save_many(self, changes: list[Change[UUID, WorkOrder]]) -> None:
         """Write the orders, then the rows of their departments."""
         super().save_many(changes)
-        made = [row for change in changes if change.old is None for row in _party_rows(change.new)]
+        made = [row for change in changes if change.old is None for row in _build_party_rows(change.new)]
         bulk.insert(self.connection, work_order_part, made)
         # Most steps change none of them.
         moved = [
             row
             for change in changes
             if change.old is not None
-            for row, before in zip(_party_rows(change.new), _party_rows(change.old), strict=True)
+            for row, before in zip(_build_party_rows(change.new), _build_party_rows(change.old), strict=True)
             if row != before
         ]
         bulk.update(self.connection, work_order_part, moved, key=("order_id", "department"))
 
 
-def _party_rows(order: WorkOrder) -> list[dict[str, object]]:
+def _build_party_rows(order: WorkOrder) -> list[dict[str, object]]:
     return [
         {
             "order_id": order.id,
@@ -104,7 +104,7 @@ def _party_rows(order: WorkOrder) -> list[dict[str, object]]:
             "part": party.part.value,
             "offered_at": order.offered_at,
             "open": is_open_to(order, party.department),
-            "runs_to": due_of(order, party.department),
+            "runs_to": get_due_time(order, party.department),
         }
         for party in order.parties
     ]
@@ -122,7 +122,7 @@ class EventCounts(Store[UUID, int]):
         rows = [{"case_id": change.key, "emitted": change.new} for change in changes]
         bulk.insert(self.connection, work_order_told, rows, on_conflict=_COUNT)
 
-    def next_of(self, case_id: UUID) -> int:
+    def take_next(self, case_id: UUID) -> int:
         """Return the sequence number of a case's next event, starting at 1."""
         sequence = (self.get(case_id) or 0) + 1
         self.put(case_id, sequence)

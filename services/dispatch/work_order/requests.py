@@ -27,10 +27,10 @@ from services.dispatch.work_order.callers import SYSTEM, Caller
 from services.dispatch.work_order.decision import (
     StepOutcome,
     apply_row,
-    change_messages,
+    build_change_messages,
+    build_events,
+    build_guard_input,
     check_step,
-    event,
-    guard_input,
     renew_deadlines,
 )
 from services.dispatch.work_order.lifecycle import Row, Step, transition
@@ -67,8 +67,8 @@ def ask_extension(
     )
     request = Request(kind=RequestKind.EXTENSION, asked_at=now, days=days, statement_id=named.id)
     updated = apply_row(order, row, request=request, extension_asked=True, denied_text=None)
-    events = event(WorkOrderExtensionAsked, updated, at=now, days=days)
-    return StepOutcome(updated, events, detail={"days": str(days)} | _statement_detail(named))
+    events = build_events(WorkOrderExtensionAsked, updated, at=now, days=days)
+    return StepOutcome(updated, events, detail={"days": str(days)} | _build_statement_detail(named))
 
 
 def grant_extension(order: WorkOrder, *, by: Caller, clock: Clock) -> StepOutcome:
@@ -78,20 +78,20 @@ def grant_extension(order: WorkOrder, *, by: Caller, clock: Clock) -> StepOutcom
     NotAsked.
     """
     row = check_step(order, Step.GRANT_EXTENSION, by=by, now=clock.now)
-    days = min((order.request and order.request.days) or 0, order.longest_extension_days)
+    days = min((order.request and order.request.days) or 0, order.max_extension_days)
     parties, rows = renew_deadlines(
         order,
         clock,
         reason=DeadlineReason.EXTENSION,
         whose=lambda party: party.part is Part.LEAD,
-        due_of=lambda party: deadline.extended_due_time(party.term, order.whole, clock, days=days),
+        due_of=lambda party: deadline.extend_due_time(party.term, order.whole, clock, days=days),
     )
     extended = apply_row(order, row, parties=parties, request=None)
     return StepOutcome(
         extended,
-        event(WorkOrderExtended, extended, at=clock.now, **_due_fields(extended)),
+        build_events(WorkOrderExtended, extended, at=clock.now, **_build_due_fields(extended)),
         rows,
-        change_messages(extended, Change.EXTENDED, extended.lead),
+        build_change_messages(extended, Change.EXTENDED, extended.lead),
         detail={"days": str(days)},
     )
 
@@ -102,8 +102,8 @@ def deny_extension(order: WorkOrder, *, reason: str, by: Caller, now: datetime) 
     Raises: IllegalTransition, NotAsked, TextTooShort, TextTooLong, Invalid.
     """
     denied = _apply_denial(order, Step.DENY_EXTENSION, reason=reason, by=by, now=now)
-    events = event(WorkOrderExtensionDenied, denied, at=now)
-    messages = change_messages(denied, Change.EXTENSION_DENIED, denied.lead)
+    events = build_events(WorkOrderExtensionDenied, denied, at=now)
+    messages = build_change_messages(denied, Change.EXTENSION_DENIED, denied.lead)
     return StepOutcome(denied, events, messages=messages, detail={"text": reason})
 
 
@@ -148,9 +148,9 @@ def ask_suspension(
         statement_id=named.id,
     )
     updated = apply_row(order, row, request=request, denied_text=None)
-    events = event(WorkOrderSuspensionAsked, updated, at=clock.now, reason=reason)
+    events = build_events(WorkOrderSuspensionAsked, updated, at=clock.now, reason=reason)
     detail = {"reason": reason.value, "review_on": review_on.isoformat()}
-    return StepOutcome(updated, events, detail=detail | _statement_detail(named))
+    return StepOutcome(updated, events, detail=detail | _build_statement_detail(named))
 
 
 def grant_suspension(
@@ -192,13 +192,13 @@ def grant_suspension(
         parties=parties,
         request=None,
         review_on=review_on,
-        review_at=deadline.review_at(review_on, clock.calendar),
+        review_at=deadline.compute_review_time(review_on, clock.calendar),
         plan=WorkPlan(until=review_on, text=public_reason) if public_reason else order.plan,
     )
     return StepOutcome(
         suspended,
-        event(WorkOrderSuspended, suspended, at=clock.now, review_on=review_on),
-        messages=change_messages(suspended, Change.SUSPENDED, *_open_departments(suspended)),
+        build_events(WorkOrderSuspended, suspended, at=clock.now, review_on=review_on),
+        messages=build_change_messages(suspended, Change.SUSPENDED, *_open_departments(suspended)),
         detail={"review_on": review_on.isoformat()} | ({"text": public_reason} if public_reason else {}),
     )
 
@@ -209,8 +209,8 @@ def deny_suspension(order: WorkOrder, *, reason: str, by: Caller, now: datetime)
     Raises: IllegalTransition, NotAsked, TextTooShort, TextTooLong, Invalid.
     """
     denied = _apply_denial(order, Step.DENY_SUSPENSION, reason=reason, by=by, now=now)
-    events = event(WorkOrderSuspensionDenied, denied, at=now)
-    messages = change_messages(denied, Change.SUSPENSION_DENIED, denied.lead)
+    events = build_events(WorkOrderSuspensionDenied, denied, at=now)
+    messages = build_change_messages(denied, Change.SUSPENSION_DENIED, denied.lead)
     return StepOutcome(denied, events, messages=messages, detail={"text": reason})
 
 
@@ -219,9 +219,9 @@ def resume(order: WorkOrder, *, by: Caller, clock: Clock) -> StepOutcome:
     return _apply_resume(order, check_step(order, Step.RESUME, by=by, now=clock.now), clock)
 
 
-def review(order: WorkOrder, *, clock: Clock) -> StepOutcome | None:
+def resume_on_review_date(order: WorkOrder, *, clock: Clock) -> StepOutcome | None:
     """恢复: resume an order on its review date; None before that."""
-    due = guard_input(order, by=SYSTEM, now=clock.now, falls_due_at=order.review_at)
+    due = build_guard_input(order, by=SYSTEM, now=clock.now, falls_due_at=order.review_at)
     row = transition(order.state, Step.RESUME, due, kind=Trigger.TIMER)
     return None if row is None else _apply_resume(order, row, clock)
 
@@ -229,7 +229,10 @@ def review(order: WorkOrder, *, clock: Clock) -> StepOutcome | None:
 def _check_plan(
     order: WorkOrder, reason: SuspensionReason | None, *, until: date, planned_until: date | None
 ) -> None:
-    """Check that work may wait for a plan. A plan can be given again, but never put off. Raises: Invalid."""
+    """Check that an order may be suspended for a plan. Raises: Invalid.
+
+    A case's plan can be granted again, but not with a later date.
+    """
     if order.danger or order.urgency is Urgency.URGENT or order.procedure is not Procedure.REPAIR:
         raise Invalid("only ordinary work can be planned; suspend this for up to 30 days", field="review_on")
     if reason not in {SuspensionReason.SEASON, SuspensionReason.BUDGET}:
@@ -248,14 +251,14 @@ def _apply_resume(order: WorkOrder, row: Row, clock: Clock) -> StepOutcome:
         clock,
         reason=DeadlineReason.RESUME,
         whose=lambda party: party.is_open,
-        due_of=lambda party: deadline.resumed_due_time(party.term, order.whole, clock),
+        due_of=lambda party: deadline.resume_due_time(party.term, order.whole, clock),
     )
     resumed = apply_row(order, row, parties=parties, review_on=None, review_at=None)
     return StepOutcome(
         resumed,
-        event(WorkOrderResumed, resumed, at=clock.now, **_due_fields(resumed)),
+        build_events(WorkOrderResumed, resumed, at=clock.now, **_build_due_fields(resumed)),
         rows,
-        change_messages(resumed, Change.RESUMED, *_open_departments(resumed)),
+        build_change_messages(resumed, Change.RESUMED, *_open_departments(resumed)),
     )
 
 
@@ -264,7 +267,7 @@ def _apply_denial(order: WorkOrder, step: Step, *, reason: str, by: Caller, now:
     return apply_row(order, row, request=None, denied_text=reason)
 
 
-def _statement_detail(named: NamedStatement) -> dict[str, str]:
+def _build_statement_detail(named: NamedStatement) -> dict[str, str]:
     return {} if named.id is None else {"statement_id": str(named.id)}
 
 
@@ -272,7 +275,7 @@ def _open_departments(order: WorkOrder) -> tuple[str, ...]:
     return tuple(party.department for party in order.parties if party.is_open)
 
 
-def _due_fields(order: WorkOrder) -> dict[str, Any]:
+def _build_due_fields(order: WorkOrder) -> dict[str, Any]:
     """Return the lead's due time as the fields of an event."""
     term = order.parties[0].term
     return {"due_at": term.due_at, "provisional": term.provisional}

@@ -13,15 +13,15 @@ from chassis.refusal import Invalid
 from contracts.dispatch.commands import ContactRecord, HandInResult, HandInStatement, StatementKind
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Evidence
-from services.dispatch.work_order.errors import ContactInvalid, EvidenceInvalid, LegalBasisUnfit
+from services.dispatch.work_order.errors import ContactInvalid, EvidenceInvalid, LegalBasisInvalid
 from services.refusals import TextTooLong, TextTooShort
 
-LONGEST_CHANNEL, LONGEST_NOTE = 40, 1_000
-MOST_EVIDENCE = 20
+MAX_CHANNEL_LENGTH, MAX_NOTE_LENGTH = 40, 1_000
+MAX_EVIDENCE_FILES = 20
 SHA256_HEX_DIGITS = 64
 # A department's clock may run ahead of ours by this much.
 CLOCK_TOLERANCE = timedelta(minutes=5)
-LONGEST_BASIS = 500
+MAX_BASIS_LENGTH = 500
 
 
 def check_storable(texts: Mapping[str, str]) -> None:
@@ -72,7 +72,7 @@ def hand_in(command: HandInResult, *, department: str, by: UUID | None, now: dat
         text=text,
         contact=contact,
         evidence=command.evidence,
-        sha256=digest(
+        sha256=hash_result(
             command.result_id, command.order_id, text=text, contact=contact, evidence=command.evidence
         ),
         handed_in_at=now,
@@ -80,7 +80,7 @@ def hand_in(command: HandInResult, *, department: str, by: UUID | None, now: dat
     )
 
 
-def digest(
+def hash_result(
     result_id: UUID, order_id: UUID, *, text: str, contact: ContactRecord, evidence: tuple[Evidence, ...]
 ) -> str:
     """Return the SHA-256 (hex) over the RFC 8785 JSON of a result's five parts; `contact.at` in UTC."""
@@ -99,15 +99,15 @@ def _check_contact(contact: ContactRecord, *, now: datetime) -> None:
         raise ContactInvalid(
             "the contact time needs a time zone and cannot be in the future", field="contact.at"
         )
-    if not 0 < len(contact.channel.strip()) <= LONGEST_CHANNEL:
+    if not 0 < len(contact.channel.strip()) <= MAX_CHANNEL_LENGTH:
         raise ContactInvalid("say how the reporter was contacted", field="contact.channel")
-    if len(contact.note) > LONGEST_NOTE:
+    if len(contact.note) > MAX_NOTE_LENGTH:
         raise ContactInvalid("the note is too long", field="contact.note")
 
 
 def _check_evidence(evidence: tuple[Evidence, ...]) -> None:
-    if len(evidence) > MOST_EVIDENCE:
-        raise EvidenceInvalid(f"at most {MOST_EVIDENCE} files", field="evidence")
+    if len(evidence) > MAX_EVIDENCE_FILES:
+        raise EvidenceInvalid(f"at most {MAX_EVIDENCE_FILES} files", field="evidence")
     if len({piece.media_id for piece in evidence}) != len(evidence):
         raise EvidenceInvalid("each file only once", field="evidence")
     if any(not _is_sha256(piece.sha256) for piece in evidence):
@@ -150,9 +150,9 @@ def hand_in_statement(
     check_storable({"text": command.text, "legal_basis": command.legal_basis})
     text, basis = command.text.strip(), command.legal_basis.strip()
     check_length(text)
-    if len(basis) > LONGEST_BASIS or (command.kind is StatementKind.RETURN and not basis):
-        raise LegalBasisUnfit(
-            f"a return needs one, of at most {LONGEST_BASIS} characters", field="legal_basis"
+    if len(basis) > MAX_BASIS_LENGTH or (command.kind is StatementKind.RETURN and not basis):
+        raise LegalBasisInvalid(
+            f"a return needs one, of at most {MAX_BASIS_LENGTH} characters", field="legal_basis"
         )
     return Statement(
         id=command.statement_id,
@@ -161,13 +161,13 @@ def hand_in_statement(
         kind=command.kind,
         text=text,
         legal_basis=basis,
-        sha256=_digest(command, text=text, basis=basis),
+        sha256=_hash_statement(command, text=text, basis=basis),
         handed_in_at=now,
         handed_in_by=by,
     )
 
 
-def _digest(command: HandInStatement, *, text: str, basis: str) -> str:
+def _hash_statement(command: HandInStatement, *, text: str, basis: str) -> str:
     """Return the SHA-256 (hex) over the RFC 8785 JSON of a statement's five parts."""
     parts = {
         "statement_id": command.statement_id,

@@ -23,7 +23,7 @@ DEPARTMENT_STEPS: dict[type[commands.OrderCommand], tuple[Handler, tuple[Load, .
     commands.SignOrder: (department_handlers.sign_order, (_ORDER,)),
     commands.ReturnOrder: (
         department_handlers.return_order,
-        (_ORDER, _STATEMENT, (Departments, lambda each: _safe_codes(each.suggested))),
+        (_ORDER, _STATEMENT, (Departments, lambda each: _keep_safe_codes(each.suggested))),
     ),
     commands.AskExtension: (department_handlers.ask_extension, (_ORDER, _STATEMENT)),
     commands.AskSuspension: (department_handlers.ask_suspension, (_ORDER, _STATEMENT)),
@@ -32,7 +32,7 @@ DEPARTMENT_STEPS: dict[type[commands.OrderCommand], tuple[Handler, tuple[Load, .
 }
 
 
-def _safe_codes(*codes: str | None) -> list[str]:
+def _keep_safe_codes(*codes: str | None) -> list[str]:
     """Return the codes that are safe to look up: neither None nor containing NUL."""
     return [code for code in codes if code is not None and "\0" not in code]
 
@@ -48,7 +48,7 @@ def _with_sandbox_approval(handler: Handler) -> Handler:
     return handle
 
 
-def _officer_routes() -> Iterable[CommandRoute]:
+def _build_officer_routes() -> Iterable[CommandRoute]:
     for message, (handler, loads) in DEPARTMENT_STEPS.items():
         yield command(message, _with_sandbox_approval(handler), loads=loads)
 
@@ -56,12 +56,12 @@ def _officer_routes() -> Iterable[CommandRoute]:
 COMMANDS: tuple[CommandRoute, ...] = (
     command(commands.HandInResult, department_handlers.hand_in_result, loads=(_ORDER, _RESULT)),
     command(commands.HandInStatement, department_handlers.hand_in_statement, loads=(_ORDER, _STATEMENT)),
-    *_officer_routes(),
+    *_build_officer_routes(),
     command(commands.ConcludeOrder, proceedings.conclude_order, loads=(_ORDER,)),
     command(
         commands.RedirectOrder,
         dispatcher_handlers.redirect_order,
-        loads=(_ORDER, (Departments, lambda each: _safe_codes(each.department))),
+        loads=(_ORDER, (Departments, lambda each: _keep_safe_codes(each.department))),
     ),
     command(commands.RecallOrder, dispatcher_handlers.recall_order, loads=(_ORDER,)),
     command(commands.GrantExtension, dispatcher_handlers.grant_extension, loads=(_ORDER,)),
@@ -73,6 +73,6 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(
         commands.MakeSandboxOrder,
         sandbox.make_sandbox_order,
-        loads=(_ORDER, (Responsibilities, lambda each: _safe_codes(each.category))),
+        loads=(_ORDER, (Responsibilities, lambda each: _keep_safe_codes(each.category))),
     ),
 )

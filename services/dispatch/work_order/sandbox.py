@@ -9,11 +9,11 @@ from contracts.dispatch.commands import MakeSandboxOrder
 from contracts.dispatch.views import OrderReceipt
 from contracts.intake.events import CaseClassified, Classifier
 from contracts.vocabulary import DeadlineReason, Kind, Urgency
-from services.dispatch.deadline.clock import clock_of
-from services.dispatch.responsibility.matrix import SANDBOX, Assignment, assigned_on
+from services.dispatch.deadline.clock import get_clock
+from services.dispatch.responsibility.matrix import SANDBOX, Assignment, find_assignment
 from services.dispatch.responsibility.repository import Responsibilities
 from services.dispatch.work_order import offering, requests
-from services.dispatch.work_order.callers import CENTRE, SYSTEM, department_of
+from services.dispatch.work_order.callers import CENTRE, SYSTEM, require_department
 from services.dispatch.work_order.errors import NotTheSandbox, OrderConflict
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.offering import Handlers, Terms
@@ -31,12 +31,12 @@ def make_sandbox_order(command: MakeSandboxOrder, uow: UnitOfWork) -> OrderRecei
 
     Raises: Forbidden, NotTheSandbox, OrderConflict, UnknownCategory.
     """
-    if department_of(uow.principal) != SANDBOX:
+    if require_department(uow.principal) != SANDBOX:
         raise NotTheSandbox
     if uow.store(Orders).get(command.order_id) is not None:
         raise OrderConflict
-    assignment = _current_assignment(command, uow)
-    case = _simulated_classification(command, assignment, uow)
+    assignment = _find_current_assignment(command, uow)
+    case = _simulate_classification(command, assignment, uow)
     terms = Terms(assignment.limit, DeadlineReason.INITIAL)
     outcome = offering.offer(
         case,
@@ -44,11 +44,11 @@ def make_sandbox_order(command: MakeSandboxOrder, uow: UnitOfWork) -> OrderRecei
         None,
         handlers=Handlers(SANDBOX),
         terms=terms,
-        clock=clock_of(uow),
+        clock=get_clock(uow),
         sandbox_id=command.order_id,
     )
     assert outcome is not None, "the order does not exist yet"
-    record = offering.case_record(outcome.order, terms, None, case)
+    record = offering.build_case_record(outcome.order, terms, None, case)
     uow.store(Cases).put(record.case_id, record)
     return save_outcome(outcome, uow, StepInfo(Step.CASE_CLASSIFIED, SYSTEM, Trigger.FACT))
 
@@ -58,7 +58,7 @@ def grant_requests(receipt: OrderReceipt, uow: UnitOfWork) -> None:
     order = uow.store(Orders).get(receipt.order_id)
     if order is None or not order.sandbox or order.request is None:
         return
-    clock = clock_of(uow)
+    clock = get_clock(uow)
     if order.request.kind is RequestKind.EXTENSION:
         outcome, step = requests.grant_extension(order, by=CENTRE, clock=clock), Step.GRANT_EXTENSION
     else:
@@ -76,17 +76,17 @@ def grant_requests(receipt: OrderReceipt, uow: UnitOfWork) -> None:
     save_outcome(outcome, uow, StepInfo(step, SYSTEM))
 
 
-def _current_assignment(command: MakeSandboxOrder, uow: UnitOfWork) -> Assignment:
+def _find_current_assignment(command: MakeSandboxOrder, uow: UnitOfWork) -> Assignment:
     """Return today's assignment of the command's category. Raises: UnknownCategory."""
     known = "\0" not in command.category
     matrix = uow.store(Responsibilities).get(command.category) if known else None
-    assignment = assigned_on(matrix, local_day(uow.now))
+    assignment = find_assignment(matrix, local_day(uow.now))
     if assignment is None:
         raise UnknownCategory
     return assignment
 
 
-def _simulated_classification(
+def _simulate_classification(
     command: MakeSandboxOrder, assignment: Assignment, uow: UnitOfWork
 ) -> CaseClassified:
     """Return the event that intake would have sent if the sandbox order had a real case."""

@@ -8,7 +8,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from chassis.processing.faults import is_infrastructure_error
 from contracts.vocabulary import Card
-from services.dispatch.deadline.clock import clock_of
+from services.dispatch.deadline.clock import get_clock
 from services.dispatch.deadline.deadline import Clock
 from services.dispatch.deadline.repository import Schedule, Timetable
 from services.dispatch.deadline.timers import Timer, TimerKind
@@ -19,7 +19,7 @@ from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.persistence import StepInfo, save_outcome
 from services.dispatch.work_order.repository import Orders
-from services.dispatch.work_order.timers import CARD_SHOWN, show_card, timers_of
+from services.dispatch.work_order.timers import CARD_SHOWN, list_timers, show_card
 from services.dispatch.work_order.work_order import WorkOrder
 
 log = structlog.get_logger()
@@ -45,7 +45,7 @@ def run_due_batch(database: Database) -> int:
     """
     with database.transaction(Context.for_system(correlation_id="")) as uow:
         orders = uow.store(Orders).lock_due(before=uow.now, limit=_BATCH)
-        clock = clock_of(uow)
+        clock = get_clock(uow)
         for order in orders:
             _run_isolated(order, uow, clock)
         uow.flush()
@@ -67,7 +67,8 @@ def _run_isolated(order: WorkOrder, uow: UnitOfWork, clock: Clock) -> None:
 
 
 def _run_timers(order: WorkOrder, uow: UnitOfWork, clock: Clock) -> None:
-    while (timer := _next_due_timer(order, clock)) is not None:
+    """Run an order's due timers, earliest first, and save the outcome of each."""
+    while (timer := _find_next_due_timer(order, clock)) is not None:
         outcome = _apply_timer(order, timer, clock)
         if outcome is None:
             break
@@ -76,11 +77,11 @@ def _run_timers(order: WorkOrder, uow: UnitOfWork, clock: Clock) -> None:
         if order.is_running and order.parties[0].term.card is Card.RED:
             order = pass_to_supervisor(order, LATE, uow)
     # Entries that an older version has left in the table would otherwise be found again and again.
-    uow.store(Timetable).append(Schedule(order.id, timers_of(order)))
+    uow.store(Timetable).append(Schedule(order.id, list_timers(order)))
 
 
-def _next_due_timer(order: WorkOrder, clock: Clock) -> Timer | None:
-    following = next(iter(timers_of(order)), None)
+def _find_next_due_timer(order: WorkOrder, clock: Clock) -> Timer | None:
+    following = next(iter(list_timers(order)), None)
     return following if following is not None and following.at < clock.now else None
 
 
@@ -90,6 +91,6 @@ def _apply_timer(order: WorkOrder, timer: Timer, clock: Clock) -> StepOutcome | 
         case TimerKind.OFFER_AGAIN:
             return offering.offer_again(order, clock)
         case TimerKind.RESUME:
-            return requests.review(order, clock=clock)
+            return requests.resume_on_review_date(order, clock=clock)
         case TimerKind.YELLOW | TimerKind.RED:
             return show_card(order, timer.party, now=clock.now)

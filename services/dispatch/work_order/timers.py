@@ -6,9 +6,9 @@ import msgspec
 
 from contracts.dispatch.events import WorkOrderCardShown
 from contracts.vocabulary import Card
-from services.dispatch.deadline.deadline import next_card
+from services.dispatch.deadline.deadline import find_next_card
 from services.dispatch.deadline.timers import Timer, TimerKind
-from services.dispatch.work_order.decision import StepOutcome, event
+from services.dispatch.work_order.decision import StepOutcome, build_events
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.work_order import WorkOrder
 
@@ -25,7 +25,7 @@ def show_card(order: WorkOrder, department: str, *, now: datetime) -> StepOutcom
     party = order.party(department)
     if party is None or not party.is_open or not order.is_running:
         return None
-    following = next_card(party.term)
+    following = find_next_card(party.term)
     if following is None or now <= following[1]:
         return None
     card = Card.RED if now > party.term.due_at else following[0]
@@ -36,11 +36,11 @@ def show_card(order: WorkOrder, department: str, *, now: datetime) -> StepOutcom
     shown = msgspec.structs.replace(
         order, parties=parties, emitted=order.emitted + (not order.sandbox), version=order.version + 1
     )
-    events = event(WorkOrderCardShown, shown, at=now, party=department, card=card, due_at=term.due_at)
+    events = build_events(WorkOrderCardShown, shown, at=now, party=department, card=card, due_at=term.due_at)
     return StepOutcome(shown, events, detail={"party": department, "card": card.value})
 
 
-def timers_of(order: WorkOrder) -> tuple[Timer, ...]:
+def list_timers(order: WorkOrder) -> tuple[Timer, ...]:
     """Return the timers of an order, earliest first.
 
     They offer an unsigned order again, issue the next card of each open part, or end a suspension.
@@ -51,7 +51,7 @@ def timers_of(order: WorkOrder) -> tuple[Timer, ...]:
     if order.state is State.SUSPENDED and order.review_at is not None:
         timers.append(Timer(order.review_at, TimerKind.RESUME, order.lead))
     for party in order.parties if order.is_running else ():
-        card = next_card(party.term) if party.is_open else None
+        card = find_next_card(party.term) if party.is_open else None
         if card is not None:
             timers.append(Timer(card[1], _OF_CARD[card[0]], party.department))
     return tuple(sorted(timers))

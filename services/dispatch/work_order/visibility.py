@@ -9,11 +9,11 @@ from contracts.dispatch.views import EndingView, OrderEntry, OrderView, PartView
 from contracts.procedures import CENTRE
 from contracts.vocabulary import Role
 from services.dispatch.responsibility.matrix import SANDBOX
-from services.dispatch.work_order.decision import due_of, is_open_to
+from services.dispatch.work_order.decision import get_due_time, is_open_to
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.party import Party
 from services.dispatch.work_order.reads import OrderDetails
-from services.dispatch.work_order.work_order import WorkOrder, acting_on_order, department_in
+from services.dispatch.work_order.work_order import WorkOrder, find_own_party, limit_roles_for_order
 
 SEES_DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 _SEES_COMMUNITY = (Role.CLERK, Role.COMMITTEE)
@@ -25,38 +25,38 @@ def may_see(principal: Principal, found: OrderDetails) -> bool:
     """Return whether the caller may see an order, as its department, staff or the reporter."""
     order = found.order
     if order.sandbox:
-        return principal.has(Role.DISPATCHER) or department_in(principal, order) == SANDBOX
-    principal = acting_on_order(order, principal)
+        return principal.has(Role.DISPATCHER) or find_own_party(principal, order) == SANDBOX
+    principal = limit_roles_for_order(order, principal)
     return (
         principal.has(*SEES_DISTRICT)
         or (principal.has(*_SEES_COMMUNITY) and order.community in principal.communities)
         or (principal.has(Role.GRID_WORKER) and order.grid in principal.grids)
-        or department_in(principal, order) is not None
+        or find_own_party(principal, order) is not None
         or (found.reporter_id is not None and principal.account == found.reporter_id)
     )
 
 
 def may_read(principal: Principal, found: OrderDetails) -> bool:
-    """Return whether somebody who sees an order also reads what was written about it."""
+    """Return whether a caller who sees an order may also read its results and other texts."""
     order, access = found.order, found.order.access
     readers = CENTRE | {Role.HOTLINE} if access.keeps_result_at_centre(order.urgency) else access.rules.reads
     is_reporter = found.reporter_id is not None and principal.account == found.reporter_id
-    return principal.has(*readers) or is_reporter or department_in(principal, order) is not None
+    return principal.has(*readers) or is_reporter or find_own_party(principal, order) is not None
 
 
 def sees_party(principal: Principal, order: WorkOrder, party: str) -> bool:
     """Return whether the caller may see a party's part; a co-handler sees only its own."""
-    own = department_in(principal, order)
+    own = find_own_party(principal, order)
     return own in (None, order.lead, party) or principal.has(*SEES_DISTRICT, *_SEES_COMMUNITY)
 
 
-def view_for(principal: Principal, found: OrderDetails) -> OrderView:
+def build_view(principal: Principal, found: OrderDetails) -> OrderView:
     """Return an order as the caller may see it.
 
     The lead's statements and the centre's answers are visible only to the lead and district staff.
     """
     order = found.order
-    own = department_in(principal, order)
+    own = find_own_party(principal, order)
     reads = may_read(principal, found)
     if not reads:
         found = found._replace(
@@ -67,22 +67,22 @@ def view_for(principal: Principal, found: OrderDetails) -> OrderView:
     party = order.party(own or order.lead) or order.parties[0]
     parts = [each for each in order.parties if sees_party(principal, order, each.department)]
     return msgspec.structs.replace(
-        _common_view(found),
-        due_at=due_of(order, party.department),
+        _build_common_view(found),
+        due_at=get_due_time(order, party.department),
         provisional=party.term.provisional,
         card=party.term.card,
-        parts=tuple(_part_view(order, each, found, steers=steers) for each in parts),
+        parts=tuple(_build_part_view(order, each, found, steers=steers) for each in parts),
         supervision=found.papers.supervision if steers else None,
         assignee=party.assignee if own else None,
         crew=party.crew if own else None,
-        asked=_request_view(found) if inside else None,
+        asked=_build_request_view(found) if inside else None,
         plan=order.plan if reads else None,
         denied_text=order.denied_text if inside else None,
-        ending=_ending_view(found) if inside else None,
+        ending=_build_ending_view(found) if inside else None,
     )
 
 
-def history_for(
+def filter_history(
     principal: Principal, order: WorkOrder, entries: Iterable[OrderEntry]
 ) -> tuple[OrderEntry, ...]:
     """Return the entries of an order's history that the caller may read.
@@ -91,15 +91,15 @@ def history_for(
     staff, and without the department's note for the reporter. Requests and decisions are for the department
     concerned, the lead and district staff.
     """
-    own = department_in(principal, order)
+    own = find_own_party(principal, order)
     if not principal.has(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR):
-        entries = [_without(each, ("account",)) for each in entries]
+        entries = [_hide_details(each, ("account",)) for each in entries]
     if own == order.lead or principal.has(*SEES_DISTRICT):
         return tuple(entries)
     is_staff = principal.has(*_SEES_COMMUNITY, Role.GRID_WORKER) and not order.access.confidential
     hidden = _CONTACT_NOTE if own is None else _CONTACT
     return tuple(
-        each if is_staff or each.department == own else _without(each, hidden)
+        each if is_staff or each.department == own else _hide_details(each, hidden)
         for each in entries
         if each.department == own
         or each.step == Step.COMPLETE
@@ -107,12 +107,12 @@ def history_for(
     )
 
 
-def _without(entry: OrderEntry, hidden: tuple[str, ...]) -> OrderEntry:
+def _hide_details(entry: OrderEntry, hidden: tuple[str, ...]) -> OrderEntry:
     detail = {name: value for name, value in entry.detail.items() if name not in hidden}
     return msgspec.structs.replace(entry, detail=detail)
 
 
-def _common_view(found: OrderDetails) -> OrderView:
+def _build_common_view(found: OrderDetails) -> OrderView:
     """Return the fields that everyone with access to an order may see."""
     order, papers = found.order, found.papers
     return OrderView(
@@ -144,13 +144,13 @@ def _common_view(found: OrderDetails) -> OrderView:
     )
 
 
-def _part_view(order: WorkOrder, party: Party, found: OrderDetails, *, steers: bool) -> PartView:
+def _build_part_view(order: WorkOrder, party: Party, found: OrderDetails, *, steers: bool) -> PartView:
     result = found.papers.parts.get(party.result_id) if party.result_id else None
     return PartView(
         department=party.department,
         part=party.part.value,
         state=party.state.value,
-        due_at=due_of(order, party.department),
+        due_at=get_due_time(order, party.department),
         provisional=party.term.provisional,
         card=party.term.card,
         result_id=party.result_id,
@@ -162,7 +162,7 @@ def _part_view(order: WorkOrder, party: Party, found: OrderDetails, *, steers: b
     )
 
 
-def _request_view(found: OrderDetails) -> RequestView | None:
+def _build_request_view(found: OrderDetails) -> RequestView | None:
     request = found.order.request
     if request is None:
         return None
@@ -177,7 +177,7 @@ def _request_view(found: OrderDetails) -> RequestView | None:
     )
 
 
-def _ending_view(found: OrderDetails) -> EndingView | None:
+def _build_ending_view(found: OrderDetails) -> EndingView | None:
     ending = found.order.ending
     if ending is None:
         return None

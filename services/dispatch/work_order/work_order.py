@@ -95,7 +95,7 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
         return Limit.parse(self.limit)
 
     @property
-    def longest_extension_days(self) -> int:
+    def max_extension_days(self) -> int:
         """The most that an extension can add: the original limit, or what the law allows for a petition."""
         is_petition = self.procedure is Procedure.PETITION
         return min(self.whole.days, PETITION_EXTENSION_DAYS) if is_petition else self.whole.days
@@ -171,12 +171,12 @@ def order_id_of(case_id: UUID, cycle: int, redirect: int = 0) -> UUID:
     return uuid5(case_id, f"{name}, redirect {redirect}" if redirect else name)
 
 
-def unit_of(order: WorkOrder, department: str) -> str:
+def get_working_unit(order: WorkOrder, department: str) -> str:
     """Return the code of those who work on an order: the communities share one department."""
     return order.community if department == COMMUNITY_WORK else department
 
 
-def department_in(principal: Principal, order: WorkOrder) -> str | None:
+def find_own_party(principal: Principal, order: WorkOrder) -> str | None:
     """Return the caller's department if it is a party to the order, or None."""
     code, access = principal.department_at(order.community), order.access
     # Whoever had a case before it turned out to be a complaint may be the accused.
@@ -189,16 +189,19 @@ def department_in(principal: Principal, order: WorkOrder) -> str | None:
     return code if code in order.departments else None
 
 
-def acting_on_order(order: WorkOrder, principal: Principal) -> Principal:
-    """Return the caller with the roles that count for an order; its own departments keep theirs."""
-    return principal if department_in(principal, order) else acting_on(order.access, principal)
+def limit_roles_for_order(order: WorkOrder, principal: Principal) -> Principal:
+    """Return the caller with only the roles that the order's restriction allows.
+
+    A department that is a party to the order keeps all its roles.
+    """
+    return principal if find_own_party(principal, order) else acting_on(order.access, principal)
 
 
 def require_party(order: WorkOrder | None, principal: Principal) -> tuple[WorkOrder, str]:
     """Return the order and the party for which the caller acts. Raises: Forbidden, UnknownOrder."""
     if principal.department is None:
         raise Forbidden("only a department may do this")
-    if order is None or (department := department_in(principal, order)) is None:
+    if order is None or (department := find_own_party(principal, order)) is None:
         raise UnknownOrder
     return order, department
 

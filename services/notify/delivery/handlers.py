@@ -17,22 +17,22 @@ from contracts.vocabulary import DeliveryChannel
 from services.notify.delivery import repository
 from services.notify.delivery.repository import DueDelivery, Reaches
 from services.notify.message.kinds import KINDS, Kind
-from services.notify.message.repository import subjects_of
-from services.notify.message.secrecy import SecretsSince, secrets_since
-from services.notify.message.timing import channels_for, sent_at
-from services.notify.reference.repository import Category, names
+from services.notify.message.repository import load_subjects
+from services.notify.message.secrecy import SecretsSince, load_confidential_since
+from services.notify.message.timing import choose_channels, compute_send_time
+from services.notify.reference.repository import Category, load_categories
 from services.notify.texts.community import PATHS, CommunityTemplate
-from services.notify.texts.keys import AnyTemplate, template_of
-from services.notify.texts.matters import MatterTemplate, path_of
-from services.notify.texts.rendering import name_of_case, text_of
+from services.notify.texts.keys import AnyTemplate, get_template
+from services.notify.texts.matters import MatterTemplate, build_path
+from services.notify.texts.rendering import name_case, render_text
 from services.notify.texts.subject import CaseSubject
 
-AT_ONCE = 500
+BATCH_SIZE = 500
 _IDS = UUID("5c1f6f0a-3a52-4b8e-9d63-0f0c8a8f2f10")
 DAILY = "daily"
 
 
-def reach_changed(event: ReachChanged, uow: UnitOfWork) -> None:
+def save_reach(event: ReachChanged, uow: UnitOfWork) -> None:
     """Save the delivery channels that are available for each person in the event."""
     for each in event.persons:
         uow.store(Reaches).append(each)
@@ -44,8 +44,8 @@ def hand_over(database: Database) -> int:
     while True:
         context = Context.for_system()
         with database.writing(context) as uow:
-            due = repository.lock_due(uow.connection, now=uow.now, limit=AT_ONCE)
-            is_full = len(due) == AT_ONCE
+            due = repository.lock_due(uow.connection, now=uow.now, limit=BATCH_SIZE)
+            is_full = len(due) == BATCH_SIZE
             if is_full:
                 # The last person may have more, and the news of a day are one message.
                 due = [each for each in due if each.person != due[-1].person] or due
@@ -63,31 +63,31 @@ def _process_due(due: list[DueDelivery], uow: UnitOfWork) -> list[Notice]:
     """Postpone the deliveries that must wait, and return the notices for the rest."""
     later, done = [], []
     for each in due:
-        at = sent_at(_message_kind(each), each.preference, each.due_at, now=uow.now)
-        if at > uow.now and _channels_to_try(each):
+        at = compute_send_time(_get_message_kind(each), each.preference, each.due_at, now=uow.now)
+        if at > uow.now and _list_channels_to_try(each):
             later.append((each, at))
         else:
             done.append(each)
     repository.postpone(uow.connection, later)
     repository.finish(uow.connection, done)
-    categories = names(uow.connection, sorted({each.category for each in done if each.category}))
-    sent = [each for each in done if _channels_to_try(each)]
-    subjects = subjects_of(uow.connection, {each.case_id for each in sent if each.number})
-    secrets = secrets_since(
+    categories = load_categories(uow.connection, sorted({each.category for each in done if each.category}))
+    sent = [each for each in done if _list_channels_to_try(each)]
+    subjects = load_subjects(uow.connection, {each.case_id for each in sent if each.number})
+    secrets = load_confidential_since(
         uow.connection, {(each.person, each.case_id, each.number) for each in sent if each.number}
     )
     return list(_build_notices(sent, subjects, categories, secrets))
 
 
-def _message_kind(due: DueDelivery) -> Kind:
-    return Kind.OPTIONAL if due.template is None else KINDS.get(template_of(due.template), Kind.OPTIONAL)
+def _get_message_kind(due: DueDelivery) -> Kind:
+    return Kind.OPTIONAL if due.template is None else KINDS.get(get_template(due.template), Kind.OPTIONAL)
 
 
-def _channels_to_try(due: DueDelivery) -> tuple[DeliveryChannel, ...]:
+def _list_channels_to_try(due: DueDelivery) -> tuple[DeliveryChannel, ...]:
     """Return the channels to try; none if the message has been read or deleted meanwhile."""
     if due.template is None or due.is_read:
         return ()
-    return channels_for(_message_kind(due), due.preference, due.reached_by)
+    return choose_channels(_get_message_kind(due), due.preference, due.reached_by)
 
 
 def _build_notices(
@@ -99,7 +99,7 @@ def _build_notices(
     """Yield a notice for each delivery, combining those that belong in a daily digest."""
     daily: dict[UUID, list[Notice]] = defaultdict(list)
     for each in due:
-        kind = _message_kind(each)
+        kind = _get_message_kind(each)
         notice = _build_notice(each, kind, subjects.get(each.case_id), categories.get(each.category or ""))
         notice = replace(notice, secret_since=secrets.get((each.person, each.case_id)))
         if kind is Kind.OPTIONAL and each.preference.daily:
@@ -107,20 +107,21 @@ def _build_notices(
         else:
             yield notice
     for notices in daily.values():
-        yield notices[0] if len(notices) == 1 else _daily_digest(notices)
+        yield notices[0] if len(notices) == 1 else _build_daily_digest(notices)
 
 
 def _build_notice(
     due: DueDelivery, kind: Kind, subject: CaseSubject | None, category: Category | None
 ) -> Notice:
-    template = template_of(due.template or "")
-    name = name_of_case(template, subject, category, number=due.number)
-    text = text_of(template, number=due.number, name=name, figures=due.figures)
+    """Build the notice for a due delivery, with its rendered text."""
+    template = get_template(due.template or "")
+    name = name_case(template, subject, category, number=due.number)
+    text = render_text(template, number=due.number, name=name, figures=due.figures)
     return Notice(
         notice_id=uuid5(_IDS, f"{due.event_id} {due.person}"),
         person_id=due.person,
         template=template.value,
-        channels=_channels_to_try(due),
+        channels=_list_channels_to_try(due),
         number=due.number,
         subject_zh="" if name is None else name.zh,
         text_zh=text.zh,
@@ -137,13 +138,13 @@ def _link_path(due: DueDelivery, template: AnyTemplate) -> str:
     if isinstance(template, CommunityTemplate):
         return PATHS[template.partition(".")[0]]
     if isinstance(template, MatterTemplate):
-        return path_of(template, due.case_id)
+        return build_path(template, due.case_id)
     if due.vote_id is not None:
         return f"/votes/{due.vote_id}"
     return "/orders" if template.startswith("order.") else f"/cases/{due.case_id}"
 
 
-def _daily_digest(notices: list[Notice]) -> Notice:
+def _build_daily_digest(notices: list[Notice]) -> Notice:
     """Combine several notices into a digest, whose `number` field holds the count of notices."""
     return replace(
         notices[0],
@@ -157,4 +158,4 @@ def _daily_digest(notices: list[Notice]) -> Notice:
     )
 
 
-EVENTS = (on(ReachChanged, reach_changed),)
+EVENTS = (on(ReachChanged, save_reach),)

@@ -13,13 +13,13 @@ from contracts.notify.views import NotificationSettings
 from contracts.vocabulary import DeliveryChannel
 from services.notify.delivery import repository
 from services.notify.delivery.repository import PreferenceStore
-from services.notify.message.message import reader_of
+from services.notify.message.message import require_reader
 from services.notify.message.timing import Preference
 
 
-def change(command: ChangeNotifications, uow: UnitOfWork) -> NotificationSettings:
+def save_preferences(command: ChangeNotifications, uow: UnitOfWork) -> NotificationSettings:
     """Save the caller's preferences. Raises: NotAPerson, Invalid."""
-    person = reader_of(uow.principal)
+    person = require_reader(uow.principal)
     if len(set(command.channels)) != len(command.channels):
         raise Invalid("each channel once", field="channels")
     preference = Preference(
@@ -28,18 +28,22 @@ def change(command: ChangeNotifications, uow: UnitOfWork) -> NotificationSetting
     uow.store(PreferenceStore).put(person, preference)
     event = NoticesChosen(person_id=person, channels=preference.channels if preference.optional else ())
     uow.outbox.event(event, subject=f"choice:{command.command_id}", sequence=1, ordering_key=str(person))
-    return _settings_view(preference, repository.reached_by(uow.connection, person))
+    return _build_settings_view(preference, repository.load_channels(uow.connection, person))
 
 
-def settings(database: Database, principal: Principal, _query: GetNotifications) -> NotificationSettings:
+def get_preferences(
+    database: Database, principal: Principal, _query: GetNotifications
+) -> NotificationSettings:
     """Return the caller's preferences, or the defaults. Raises: NotAPerson."""
-    person = reader_of(principal)
+    person = require_reader(principal)
     with database.reading() as connection:
         preference = PreferenceStore.find(connection, [person]).get(person) or Preference(person=person)
-        return _settings_view(preference, repository.reached_by(connection, person))
+        return _build_settings_view(preference, repository.load_channels(connection, person))
 
 
-def _settings_view(preference: Preference, reached_by: tuple[DeliveryChannel, ...]) -> NotificationSettings:
+def _build_settings_view(
+    preference: Preference, reached_by: tuple[DeliveryChannel, ...]
+) -> NotificationSettings:
     return NotificationSettings(
         channels=preference.channels,
         reached_by=reached_by,
@@ -48,5 +52,5 @@ def _settings_view(preference: Preference, reached_by: tuple[DeliveryChannel, ..
     )
 
 
-COMMANDS: tuple[CommandRoute, ...] = (command(ChangeNotifications, change),)
-QUERIES = (answer(GetNotifications, settings),)
+COMMANDS: tuple[CommandRoute, ...] = (command(ChangeNotifications, save_preferences),)
+QUERIES = (answer(GetNotifications, get_preferences),)

@@ -53,7 +53,7 @@ ON CONFLICT (person) DO UPDATE SET version = EXCLUDED.version, channels = EXCLUD
 WHERE reach.version < EXCLUDED.version
 """
 # Everything for a person comes together, since the news of a day are one message.
-_TAKE = """
+_LOCK_DUE = """
 SELECT planned.event_id, planned.person, planned.due_at, message.template, message.case_id, message.number,
     message.category, message.at, message.vote_id, message.figures, message.read_at IS NOT NULL,
     reach.channels, preference.channels, preference.optional, preference.daily
@@ -111,7 +111,7 @@ class DueDelivery(NamedTuple):
 
 def lock_due(connection: Connection, *, now: datetime, limit: int) -> list[DueDelivery]:
     """Lock and return the deliveries that are due."""
-    return [_to_delivery(row) for row in direct.rows(connection, _TAKE, {"now": now, "limit": limit})]
+    return [_to_delivery(row) for row in direct.rows(connection, _LOCK_DUE, {"now": now, "limit": limit})]
 
 
 def finish(connection: Connection, done: Iterable[DueDelivery]) -> None:
@@ -129,7 +129,7 @@ def postpone(connection: Connection, later: Sequence[tuple[DueDelivery, datetime
         direct.execute(connection, _LATER, {"rows": rows})
 
 
-def reached_by(connection: Connection, person: UUID) -> tuple[DeliveryChannel, ...]:
+def load_channels(connection: Connection, person: UUID) -> tuple[DeliveryChannel, ...]:
     """Return the channels by which a person can be reached."""
     return msgspec.convert(connection.scalar(_REACH, {"person": person}) or (), tuple[DeliveryChannel, ...])
 

@@ -22,7 +22,7 @@ from contracts.vocabulary import Role
 from services.notify.message.message import Note
 from services.notify.message.recording import save_messages
 from services.notify.reference.relations import Relation
-from services.notify.reference.repository import Addressees, inspectors
+from services.notify.reference.repository import Addressees, list_inspectors
 from services.notify.texts.community import CommunityTemplate
 from services.notify.texts.matters import MatterTemplate
 
@@ -49,7 +49,7 @@ _FOR_DISTRICT = frozenset(
 )
 
 
-def announced(event: AnnouncementTold, uow: UnitOfWork) -> None:
+def notify_of_announcement(event: AnnouncementTold, uow: UnitOfWork) -> None:
     """Notify the residents whom an announcement concerns."""
     template = _ANNOUNCEMENTS[event.danger, event.over]
     save_messages(
@@ -57,27 +57,27 @@ def announced(event: AnnouncementTold, uow: UnitOfWork) -> None:
     )
 
 
-def week_summed(event: WeekSummed, uow: UnitOfWork) -> None:
+def send_weekly_summary(event: WeekSummed, uow: UnitOfWork) -> None:
     """Send the weekly summary to the district's inspectors."""
     week = uuid5(NAMESPACE_URL, f"urn:qiaotou:week:{event.monday}")
     figures = {"reported": event.reported, "closed": event.closed, "open": event.open, "late": event.late}
-    leaders = inspectors(uow.connection)
+    leaders = list_inspectors(uow.connection)
     save_messages(
         [Note(each, CommunityTemplate.WEEK, week, "", None, event.at, figures=figures) for each in leaders],
         uow,
     )
 
 
-def update_changed(event: RegisterUpdateChanged, uow: UnitOfWork) -> None:
-    """Tell the clerks of an update to the register that waits, and the grid's workers of an objection."""
+def notify_of_register_update(event: RegisterUpdateChanged, uow: UnitOfWork) -> None:
+    """Notify the clerks of a waiting update to the register, and grid workers of an objection."""
     waits = event.news in {UpdateNews.SUBMITTED, UpdateNews.OVERDUE}
     relation = Relation(Role.CLERK, event.community) if waits else Relation(Role.GRID_WORKER, event.grid)
     template, staff = CommunityTemplate(f"update.{event.news}"), uow.store(Addressees).get(relation) or ()
     save_messages([Note(each, template, event.update_id, "", None, event.at) for each in staff], uow)
 
 
-def committee_told(event: CommitteeTold, uow: UnitOfWork) -> None:
-    """Tell people the news of a committee, and the district what it oversees."""
+def notify_of_committee_news(event: CommitteeTold, uow: UnitOfWork) -> None:
+    """Notify the people concerned of a committee's news, and the district of what it oversees."""
     district = uow.store(Addressees).get(Relation(Role.DISPATCHER)) if event.news in _FOR_DISTRICT else None
     template = MatterTemplate(f"committee.{event.news}")
     people = dict.fromkeys((*event.persons, *(district or ())))
@@ -96,7 +96,7 @@ def watch_missed(event: WatchMissed, uow: UnitOfWork) -> None:
 
 def call_worker(event: WatchEvent, uow: UnitOfWork) -> None:
     """Ask the grid worker to visit the person whom a neighbour watch looks after."""
-    _notify(_responsible_staff(event, uow), CommunityTemplate.WATCH_WORKER, event, uow)
+    _notify(_find_responsible_staff(event, uow), CommunityTemplate.WATCH_WORKER, event, uow)
 
 
 def watch_changed(event: WatchChanged, uow: UnitOfWork) -> None:
@@ -104,12 +104,12 @@ def watch_changed(event: WatchChanged, uow: UnitOfWork) -> None:
 
     The person who made the change is not notified as a grid worker.
     """
-    others = [each for each in _responsible_staff(event, uow) if each != event.by]
+    others = [each for each in _find_responsible_staff(event, uow) if each != event.by]
     _notify(others, _WATCH_CHANGES[event.change], event, uow)
     _notify(event.helpers, CommunityTemplate.WATCH_OVER, event, uow)
 
 
-def _responsible_staff(event: WatchEvent, uow: UnitOfWork) -> Iterable[UUID]:
+def _find_responsible_staff(event: WatchEvent, uow: UnitOfWork) -> Iterable[UUID]:
     """Return the grid's current workers, or the service centre's clerks if it has none."""
     staff = uow.store(Addressees)
     workers = staff.get(Relation(Role.GRID_WORKER, event.grid))
@@ -121,10 +121,10 @@ def _notify(people: Iterable[UUID], template: CommunityTemplate, event: WatchEve
 
 
 EVENTS: tuple[EventRoute, ...] = (
-    on(AnnouncementTold, announced),
-    on(WeekSummed, week_summed),
-    on(RegisterUpdateChanged, update_changed),
-    on(CommitteeTold, committee_told),
+    on(AnnouncementTold, notify_of_announcement),
+    on(WeekSummed, send_weekly_summary),
+    on(RegisterUpdateChanged, notify_of_register_update),
+    on(CommitteeTold, notify_of_committee_news),
     on(WatchMissed, watch_missed),
     on(WatchWorkerCalled, call_worker),
     on(WatchChanged, watch_changed),

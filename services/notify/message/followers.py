@@ -18,7 +18,7 @@ class CaseFollowers(msgspec.Struct, frozen=True):
     supporters: tuple[UUID, ...] = ()
     asked: tuple[UUID, ...] = ()
 
-    def joined_by(self, other: "CaseFollowers") -> "CaseFollowers":
+    def add_followers(self, other: "CaseFollowers") -> "CaseFollowers":
         """Return these followers with the reporter and supporters of `other` added as supporters."""
         came = ((other.reporter,) if other.reporter is not None else ()) + other.supporters
         new = tuple(dict.fromkeys(each for each in came if each not in (self.reporter, *self.supporters)))
@@ -26,10 +26,10 @@ class CaseFollowers(msgspec.Struct, frozen=True):
             self.reporter, self.supporters + new, tuple(dict.fromkeys(self.asked + other.asked))
         )
 
-    def merged_with(self, other: "CaseFollowers") -> "CaseFollowers":
-        """Return these followers joined by those of a merged case, whose reporter will be asked."""
+    def merge(self, other: "CaseFollowers") -> "CaseFollowers":
+        """Add the followers of a merged case. Its reporter will be asked whether the problem is fixed."""
         asked = other.asked if other.reporter is None else (*other.asked, other.reporter)
-        return self.joined_by(msgspec.structs.replace(other, asked=asked))
+        return self.add_followers(msgspec.structs.replace(other, asked=asked))
 
     def without(self, account: UUID) -> "CaseFollowers":
         """Return these followers without one supporter."""
@@ -44,6 +44,6 @@ NOBODY = CaseFollowers()
 BEGINNINGS = (intake.CaseReported, intake.CaseSettled)
 
 
-def initial_followers(event: CaseEvent) -> CaseFollowers | None:
+def build_initial_followers(event: CaseEvent) -> CaseFollowers | None:
     """Return the followers of a new case, or None if the event does not create one."""
     return CaseFollowers(event.reporter_id) if isinstance(event, BEGINNINGS) else None

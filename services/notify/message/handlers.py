@@ -11,9 +11,9 @@ from contracts.notify.commands import MarkRead
 from contracts.notify.views import ReadReceipt
 from contracts.registry.events import PersonDeleted
 from services.notify import metrics
-from services.notify.message.followers import BEGINNINGS, NOBODY, CaseFollowers, initial_followers
-from services.notify.message.message import UnfitNumber, notes, read, reader_of
-from services.notify.message.repeats import without_repeats
+from services.notify.message.followers import BEGINNINGS, NOBODY, CaseFollowers, build_initial_followers
+from services.notify.message.message import InvalidCount, build_notes, read, require_reader
+from services.notify.message.repeats import skip_repeats
 from services.notify.message.repository import (
     DeletedPeople,
     FollowerStore,
@@ -22,12 +22,12 @@ from services.notify.message.repository import (
     ReceivedStore,
     Subjects,
 )
-from services.notify.message.rules import RULES, NotifiedEvent, needs_followers, required_relations
+from services.notify.message.rules import RULES, NotifiedEvent, list_required_relations, needs_followers
 from services.notify.reference.relations import Relation
 from services.notify.reference.repository import Addressees
-from services.notify.texts.subject import subject_after
+from services.notify.texts.subject import read_subject_change
 
-MOST_AT_ONCE = 100
+MAX_MESSAGES_TO_MARK = 100
 
 
 def notify_recipients(event: NotifiedEvent, uow: UnitOfWork) -> None:
@@ -39,11 +39,11 @@ def notify_recipients(event: NotifiedEvent, uow: UnitOfWork) -> None:
     def people(relation: Relation) -> tuple[UUID, ...]:
         return addressees.get(relation) or ()
 
-    if isinstance(event, CaseEvent) and (subject := subject_after(event)) is not None:
+    if isinstance(event, CaseEvent) and (subject := read_subject_change(event)) is not None:
         uow.store(Subjects).append(subject)
     outgoing = uow.store(Outgoing)
-    caused = notes(event, people, _update_followers(event, uow))
-    messages = [NewMessage(event_id, note) for note in without_repeats(caused, uow)]
+    caused = build_notes(event, people, _update_followers(event, uow))
+    messages = [NewMessage(event_id, note) for note in skip_repeats(caused, uow)]
     for message in messages:
         outgoing.append(message)
     uow.after_commit(partial(metrics.count, [message.note.template for message in messages]))
@@ -52,30 +52,31 @@ def notify_recipients(event: NotifiedEvent, uow: UnitOfWork) -> None:
 def _update_followers(event: NotifiedEvent, uow: UnitOfWork) -> CaseFollowers:
     """Return the followers of the event's case, and save any change that the event makes to them."""
     followers = uow.store(FollowerStore)
-    initial = initial_followers(event) if isinstance(event, CaseEvent) else None
+    initial = build_initial_followers(event) if isinstance(event, CaseEvent) else None
     if initial is not None:
         # Another case may have been merged into this one before its own report arrived.
-        followers.put(event.case_id, initial.joined_by(followers.get(event.case_id) or NOBODY))
+        followers.put(event.case_id, initial.add_followers(followers.get(event.case_id) or NOBODY))
         return initial
     if not needs_followers(event):
         return NOBODY
     own = followers.get(event.case_id) or NOBODY
     if isinstance(event, CaseSupported):
-        followers.put(event.case_id, own.joined_by(CaseFollowers(event.supporter_id)))
+        followers.put(event.case_id, own.add_followers(CaseFollowers(event.supporter_id)))
     if isinstance(event, CaseFollowingChanged):
         account = event.account_id
         followers.put(
-            event.case_id, own.joined_by(CaseFollowers(account)) if event.follows else own.without(account)
+            event.case_id,
+            own.add_followers(CaseFollowers(account)) if event.follows else own.without(account),
         )
     if isinstance(event, CaseMerged) and not event.incident_id:
         master = followers.get(event.master_id) or NOBODY
-        followers.put(event.master_id, master.merged_with(own))
+        followers.put(event.master_id, master.merge(own))
     for ended in event.ended if isinstance(event, CaseRestored) else ():
         followers.put(ended.case_id, (followers.get(ended.case_id) or NOBODY).without(ended.account_id))
     return own
 
 
-def _follower_keys(event: NotifiedEvent) -> list[UUID]:
+def _list_follower_keys(event: NotifiedEvent) -> list[UUID]:
     """Return the ids of the cases whose followers must be loaded to handle an event."""
     if isinstance(event, CaseMerged) and not event.incident_id:
         return [event.case_id, event.master_id]
@@ -91,9 +92,9 @@ def delete_messages(event: PersonDeleted, uow: UnitOfWork) -> None:
 
 def mark_read(command: MarkRead, uow: UnitOfWork) -> ReadReceipt:
     """Mark messages of the caller as read."""
-    if not 1 <= len(command.message_ids) <= MOST_AT_ONCE:
-        raise UnfitNumber(f"from 1 to {MOST_AT_ONCE}", field="message_ids")
-    reader = reader_of(uow.principal)
+    if not 1 <= len(command.message_ids) <= MAX_MESSAGES_TO_MARK:
+        raise InvalidCount(f"from 1 to {MAX_MESSAGES_TO_MARK}", field="message_ids")
+    reader = require_reader(uow.principal)
     received = uow.store(ReceivedStore)
     for message_id in command.message_ids:
         received.put(message_id, read(received.get(message_id), reader, now=uow.now))
@@ -104,7 +105,7 @@ COMMANDS = (
     command(
         MarkRead,
         mark_read,
-        loads=((ReceivedStore, lambda command: list(command.message_ids[:MOST_AT_ONCE])),),
+        loads=((ReceivedStore, lambda command: list(command.message_ids[:MAX_MESSAGES_TO_MARK])),),
     ),
 )
 EVENTS = (
@@ -112,7 +113,7 @@ EVENTS = (
         on(
             event,
             notify_recipients,
-            loads=((Addressees, required_relations), (FollowerStore, _follower_keys)),
+            loads=((Addressees, list_required_relations), (FollowerStore, _list_follower_keys)),
         )
         for event in RULES
     ),

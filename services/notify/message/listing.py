@@ -13,7 +13,7 @@ from chassis.cursors import Cursors
 from chassis.data.sql import Condition, inline
 from services.notify.message.repository import messages
 from services.notify.message.secrecy import build_confidential_since
-from services.notify.texts.keys import AnyTemplate, template_of
+from services.notify.texts.keys import AnyTemplate, get_template
 
 
 class About(Enum):
@@ -78,7 +78,7 @@ def list_page(
         query = query.where(_IS_UNREAD)
     if below is not None:
         query = query.where(sa.tuple_(messages.c.at, messages.c.position) < tuple(below))
-    return [MessageRow(row[0], template_of(row[1]), *row[2:]) for row in connection.execute(query)]
+    return [MessageRow(row[0], get_template(row[1]), *row[2:]) for row in connection.execute(query)]
 
 
 def count_unread(connection: Connection, inbox: Inbox) -> int:

@@ -24,12 +24,12 @@ from contracts.vocabulary import Role
 from services.notify.message.message import Note
 from services.notify.message.recording import save_messages
 from services.notify.reference.relations import Relation
-from services.notify.reference.repository import Addressees, committee_of
+from services.notify.reference.repository import Addressees, list_committee_members
 from services.notify.texts.matters import MatterTemplate
 
 
-def incident_changed(event: IncidentChanged, uow: UnitOfWork) -> None:
-    """Ask the centre or the lead to act on an incident, or tell all staff of its area how it stands."""
+def notify_of_incident(event: IncidentChanged, uow: UnitOfWork) -> None:
+    """Notify the centre or the lead that an incident needs them, or its area's staff of its state."""
     clerks = [Relation(Role.CLERK, each) for each in event.communities]
     relations = [Relation(Role.DISPATCHER)]
     if event.news not in {IncidentNews.PROPOSED, IncidentNews.ANSWERED}:
@@ -44,31 +44,34 @@ def incident_changed(event: IncidentChanged, uow: UnitOfWork) -> None:
     _notify(sorted(people), f"incident.{event.news}", event.incident_id, event.at, uow)
 
 
-def roll_call_started(event: RollCallStarted, uow: UnitOfWork) -> None:
-    """Wake the grid workers, and the service centre where a grid has none."""
+def notify_of_roll_call(event: RollCallStarted, uow: UnitOfWork) -> None:
+    """Notify the grid workers of a roll call, or the service centre if a grid has none."""
     people = set(event.workers)
     for community in event.communities:
         people.update(uow.store(Addressees).get(Relation(Role.CLERK, community)) or ())
     _notify(sorted(people), MatterTemplate.ROLL_CALL_STARTED, event.canvass_id, event.at, uow)
 
 
-def topic_advanced(event: TopicAdvanced, uow: UnitOfWork) -> None:
+def notify_of_topic(event: TopicAdvanced, uow: UnitOfWork) -> None:
     """Notify those who raised or supported a topic."""
     _notify(event.persons, f"topic.{event.news}", event.topic_id, event.at, uow)
 
 
-def courtyard_told(event: CourtyardTold, uow: UnitOfWork) -> None:
+def notify_of_courtyard(event: CourtyardTold, uow: UnitOfWork) -> None:
     """Notify the residents whom a consultation or a small hearing concerns."""
     _notify(event.persons, f"courtyard.{event.news}", event.matter_id, event.at, uow)
 
 
-def election_committee_changed(event: ElectionCommitteeChanged, uow: UnitOfWork) -> None:
-    """Tell the new members of an election committee that they sit on it."""
+def notify_election_committee(event: ElectionCommitteeChanged, uow: UnitOfWork) -> None:
+    """Notify the new members of an election committee of their appointment."""
     _notify(event.joined, MatterTemplate.ELECTION_JOINED, event.election_id, event.at, uow)
 
 
-def election_contested(event: ElectionContested, uow: UnitOfWork) -> None:
-    """Notify those who answer an objection: the election committee of its roll, else the district centre."""
+def notify_of_objection(event: ElectionContested, uow: UnitOfWork) -> None:
+    """Notify those who must answer an objection to an election.
+
+    That is the election committee for its roll, and the district's centre for anything else.
+    """
     people: Iterable[UUID] = event.presiding
     if event.upheld:
         _notify(people, "election.upheld", event.election_id, event.at, uow)
@@ -78,11 +81,11 @@ def election_contested(event: ElectionContested, uow: UnitOfWork) -> None:
     _notify(people, f"election.{event.about}_contested", event.election_id, event.at, uow)
 
 
-def task_changed(event: TaskChanged, uow: UnitOfWork) -> None:
-    """Notify the sides of a task that a step concerns, and of a dispute those who rule on it."""
+def notify_of_task(event: TaskChanged, uow: UnitOfWork) -> None:
+    """Notify the community or the department of a task's step, and of a dispute also the centre."""
     people, relations = set[UUID](), []
     if event.news not in (TaskNews.DONE, TaskNews.RELEASED):
-        people.update(committee_of(uow.connection, event.community))
+        people.update(list_committee_members(uow.connection, event.community))
         if event.for_clerks:
             relations.append(Relation(Role.CLERK, event.community))
     if event.news is not TaskNews.GIVEN:
@@ -94,12 +97,12 @@ def task_changed(event: TaskChanged, uow: UnitOfWork) -> None:
     _notify(sorted(people - {event.by}), f"task.{event.news}", event.task_id, event.at, uow)
 
 
-def meeting_changed(event: MeetingChanged, uow: UnitOfWork) -> None:
+def notify_of_meeting(event: MeetingChanged, uow: UnitOfWork) -> None:
     """Notify the committees that a joint conference concerns, or the district centre of a reply."""
     if event.news is MeetingNews.REPLIED:
         people = list(uow.store(Addressees).get(Relation(Role.DISPATCHER)) or ())
     else:
-        people = [each for code in event.communities for each in committee_of(uow.connection, code)]
+        people = [each for code in event.communities for each in list_committee_members(uow.connection, code)]
     _notify(people, f"meeting.{event.news}", event.meeting_id, event.at, uow)
 
 
@@ -108,12 +111,12 @@ def _notify(people: Iterable[UUID], key: str, matter_id: UUID, at: datetime, uow
 
 
 EVENTS: tuple[EventRoute, ...] = (
-    on(IncidentChanged, incident_changed),
-    on(RollCallStarted, roll_call_started),
-    on(TopicAdvanced, topic_advanced),
-    on(CourtyardTold, courtyard_told),
-    on(ElectionCommitteeChanged, election_committee_changed),
-    on(ElectionContested, election_contested),
-    on(TaskChanged, task_changed),
-    on(MeetingChanged, meeting_changed),
+    on(IncidentChanged, notify_of_incident),
+    on(RollCallStarted, notify_of_roll_call),
+    on(TopicAdvanced, notify_of_topic),
+    on(CourtyardTold, notify_of_courtyard),
+    on(ElectionCommitteeChanged, notify_election_committee),
+    on(ElectionContested, notify_of_objection),
+    on(TaskChanged, notify_of_task),
+    on(MeetingChanged, notify_of_meeting),
 )

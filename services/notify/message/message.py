@@ -23,14 +23,14 @@ from services.notify.message.rules import (
     NotifiedEvent,
     Rule,
     To,
-    accused_relations,
-    relations,
+    list_accused_relations,
+    list_relations,
+    list_rules,
     resolve_recipient,
-    rules_of,
 )
 from services.notify.reference.relations import Relation
 from services.notify.texts.keys import AnyTemplate
-from services.notify.texts.variants import figures_of
+from services.notify.texts.variants import extract_figures
 
 People = Callable[[Relation], Sequence[UUID]]
 
@@ -43,7 +43,7 @@ class NotAPerson(Forbidden):
     """Only users have messages, not parts of the system."""
 
 
-class UnfitNumber(Invalid):
+class InvalidCount(Invalid):
     """The request has too few or too many items."""
 
 
@@ -70,14 +70,14 @@ class Received(msgspec.Struct, frozen=True):
     read_at: datetime | None
 
 
-def notes(event: NotifiedEvent, people: People, followers: CaseFollowers = NOBODY) -> Iterator[Note]:
+def build_notes(event: NotifiedEvent, people: People, followers: CaseFollowers = NOBODY) -> Iterator[Note]:
     """Yield the messages that an event causes: one per user, from the first rule that applies to them."""
-    category = event.category if isinstance(event, WorkOrderEvent) else _category_of(event)
-    figures = figures_of(event)
+    category = event.category if isinstance(event, WorkOrderEvent) else _get_category(event)
+    figures = extract_figures(event)
     notified: set[UUID] = set()
-    accused = {person for relation in accused_relations(event) for person in people(relation)}
-    for rule in rules_of(event):
-        concerned = _recipients(rule, event, people, followers) - notified
+    accused = {person for relation in list_accused_relations(event) for person in people(relation)}
+    for rule in list_rules(event):
+        concerned = _list_recipients(rule, event, people, followers) - notified
         if rule.to is not To.REPORTER:
             concerned -= accused
         notified |= concerned
@@ -94,7 +94,7 @@ def read(message: Received | None, reader: UUID, *, now: datetime) -> Received:
     return message if message.read_at is not None else msgspec.structs.replace(message, read_at=now)
 
 
-def reader_of(principal: Principal) -> UUID:
+def require_reader(principal: Principal) -> UUID:
     """Return the caller's user id. Raises: NotAPerson."""
     try:
         return UUID(principal.subject)
@@ -102,12 +102,13 @@ def reader_of(principal: Principal) -> UUID:
         raise NotAPerson from error
 
 
-def _category_of(event: CaseEvent | SupervisionChanged) -> str | None:
+def _get_category(event: CaseEvent | SupervisionChanged) -> str | None:
     found: str | None = getattr(event, "category", None)
     return found
 
 
-def _recipients(rule: Rule, event: NotifiedEvent, people: People, followers: CaseFollowers) -> set[UUID]:
+def _list_recipients(rule: Rule, event: NotifiedEvent, people: People, followers: CaseFollowers) -> set[UUID]:
+    """Return the accounts to which a rule sends its message about an event."""
     to = resolve_recipient(rule.to, event)
     if to is To.REPORTER:
         reporter = event.reporter_id if isinstance(event, CaseEvent) else followers.reporter
@@ -123,7 +124,7 @@ def _recipients(rule: Rule, event: NotifiedEvent, people: People, followers: Cas
         return set() if supervisor is None else {supervisor}
     if to is To.SUPPORTERS:
         return set(followers.supporters).difference(followers.asked if isinstance(event, CaseClosed) else ())
-    found = {person for relation in relations(to, event) for person in people(relation)}
+    found = {person for relation in list_relations(to, event) for person in people(relation)}
     if isinstance(event, CaseDangerEscalated):
         # Those on the list may have left their posts since.
         return found.intersection(event.to) or set(people(Relation(Role.INSPECTOR)))

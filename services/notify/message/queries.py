@@ -15,14 +15,14 @@ from contracts.vocabulary import Role
 from services.notify.message import listing, repository
 from services.notify.message.kinds import DANGERS, KINDS, Kind
 from services.notify.message.listing import CURSORS, About, Cursor, Inbox, MessageRow
-from services.notify.message.message import UnfitNumber, reader_of
-from services.notify.reference.repository import Category, names
+from services.notify.message.message import InvalidCount, require_reader
+from services.notify.reference.repository import Category, load_categories
 from services.notify.texts.keys import TEMPLATES
-from services.notify.texts.matters import MatterTemplate, path_of
-from services.notify.texts.rendering import name_of_case, text_of
+from services.notify.texts.matters import MatterTemplate, build_path
+from services.notify.texts.rendering import name_case, render_text
 from services.notify.texts.subject import CaseSubject
 
-LARGEST_PAGE = 100
+MAX_PAGE_SIZE = 100
 _NO_CASE = (UUID(int=0), "000000-00000000-000000", "")
 
 
@@ -31,30 +31,31 @@ def list_messages(database: Database, principal: Principal, query: ListMessages)
 
     Raises: NotAPerson, UnfitNumber, MalformedCursor.
     """
-    person = reader_of(principal)
+    person = require_reader(principal)
     limit = query.limit
-    if not 1 <= limit <= LARGEST_PAGE:
-        raise UnfitNumber(f"from 1 to {LARGEST_PAGE}", field="limit")
+    if not 1 <= limit <= MAX_PAGE_SIZE:
+        raise InvalidCount(f"from 1 to {MAX_PAGE_SIZE}", field="limit")
     below = CURSORS.decode(query.cursor)
-    inbox = Inbox(person, _requested_kinds(query), principal.unconfirmed_since)
+    inbox = Inbox(person, _get_requested_kinds(query), principal.unconfirmed_since)
     with database.reading() as connection:
         found = listing.list_page(
             connection, inbox, unread_only=query.unread_only, below=below, limit=limit + 1
         )
         lines, further = CURSORS.page(found, limit, lambda last: Cursor(last.at, last.position))
-        categories = names(connection, sorted({line.category for line in lines if line.category}))
-        subjects = repository.subjects_of(connection, {line.case_id for line in lines if line.number})
+        categories = load_categories(connection, sorted({line.category for line in lines if line.category}))
+        subjects = repository.load_subjects(connection, {line.case_id for line in lines if line.number})
         unread = listing.count_unread(connection, inbox)
     return MessagePage(
         items=tuple(
-            view(line, subjects.get(line.case_id), categories.get(line.category or "")) for line in lines
+            build_view(line, subjects.get(line.case_id), categories.get(line.category or ""))
+            for line in lines
         ),
         next_cursor=further,
         unread=unread,
     )
 
 
-def _requested_kinds(query: ListMessages) -> About:
+def _get_requested_kinds(query: ListMessages) -> About:
     """Return the kinds of message that a query asks for."""
     if query.everything:
         return About.EVERYTHING
@@ -66,25 +67,25 @@ def preview_texts(database: Database, principal: Principal, _query: PreviewTexts
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
-        case_id, number, code = repository.latest_case(connection) or _NO_CASE
-        category = names(connection, [code]).get(code)
-        subject = repository.subjects_of(connection, [case_id]).get(case_id)
+        case_id, number, code = repository.find_latest_case(connection) or _NO_CASE
+        category = load_categories(connection, [code]).get(code)
+        subject = repository.load_subjects(connection, [case_id]).get(case_id)
     if subject is not None and subject.confidential:
         number, category, subject = _NO_CASE[1], None, None
     # An operator may not know the exact place of a case.
     subject = subject and replace(subject, building=None)
     items = []
     for each in sorted(TEMPLATES, key=lambda each: [*Kind, None].index(KINDS.get(each))):
-        name = name_of_case(each, subject, category, number=number)
-        text = text_of(each, number=number, name=name, figures=defaultdict(int))
+        name = name_case(each, subject, category, number=number)
+        text = render_text(each, number=number, name=name, figures=defaultdict(int))
         items.append(TextPreview(template=each.value, kind=KINDS.get(each), text_zh=text.zh, text_en=text.en))
     return TextPreviews(items=tuple(items))
 
 
-def view(line: MessageRow, subject: CaseSubject | None, category: Category | None) -> MessageView:
+def build_view(line: MessageRow, subject: CaseSubject | None, category: Category | None) -> MessageView:
     """Return the view of a message, with its rendered text."""
-    name = name_of_case(line.template, subject, category, number=line.number)
-    text = text_of(line.template, number=line.number, name=name, figures=line.figures)
+    name = name_case(line.template, subject, category, number=line.number)
+    text = render_text(line.template, number=line.number, name=name, figures=line.figures)
     return MessageView(
         message_id=line.message_id,
         template=line.template.value,
@@ -96,7 +97,7 @@ def view(line: MessageRow, subject: CaseSubject | None, category: Category | Non
         read=line.read_at is not None,
         vote_id=line.vote_id,
         danger=line.template in DANGERS,
-        path=path_of(line.template, line.case_id) if isinstance(line.template, MatterTemplate) else None,
+        path=build_path(line.template, line.case_id) if isinstance(line.template, MatterTemplate) else None,
     )
 
 

@@ -10,7 +10,7 @@ from services.notify import metrics
 from services.notify.message.message import Note
 from services.notify.message.repository import NewMessage, Outgoing
 
-_AT_ONCE = 1000
+_BATCH_SIZE = 1000
 
 
 def save_messages(notes: Sequence[Note], uow: UnitOfWork) -> None:
@@ -19,8 +19,8 @@ def save_messages(notes: Sequence[Note], uow: UnitOfWork) -> None:
     outgoing = uow.store(Outgoing)
     for note in notes:
         outgoing.append(NewMessage(uow.cause, note))
-    for first in range(0, len(notes), _AT_ONCE):
+    for first in range(0, len(notes), _BATCH_SIZE):
         batch = str(uuid7())
-        stored = MessagesStored(recipients=tuple(each.person for each in notes[first : first + _AT_ONCE]))
+        stored = MessagesStored(recipients=tuple(each.person for each in notes[first : first + _BATCH_SIZE]))
         uow.outbox.event(stored, subject=batch, sequence=1, ordering_key=batch)
     uow.after_commit(partial(metrics.count, [each.template for each in notes]))

@@ -36,7 +36,7 @@ class LatestUnread(Store[_Key, datetime]):
         """Write nothing, since the times are saved with their messages."""
 
 
-def without_repeats(notes: Iterable[Note], uow: UnitOfWork) -> Iterator[Note]:
+def skip_repeats(notes: Iterable[Note], uow: UnitOfWork) -> Iterator[Note]:
     """Yield the messages, except calls to triage whose recipient has an unread one of the last hour."""
     for note in notes:
         if note.template in _CALLS_TO_TRIAGE:

@@ -65,7 +65,7 @@ subjects = sa.Table(
     sa.Column("reported_at", _TIME),
 )
 
-_NAME = """
+_SAVE_SUBJECTS = """
 INSERT INTO case_subject (case_id, building, grid, confidential, reported_at, danger_kind)
 SELECT case_id, building, grid, confidential, reported_at, danger_kind
 FROM json_to_recordset(%(rows)s::json) AS given (
@@ -83,7 +83,7 @@ FROM case_subject LEFT JOIN grid ON grid.code = case_subject.grid WHERE case_id 
 """
 # The inbox applies each event once; `ON CONFLICT` also covers events replayed by hand. Only people whom a
 # channel reaches have planned deliveries: for the others a batch costs no statement more.
-_TELL = """
+_ADD_MESSAGES = """
 WITH told AS (
     INSERT INTO message (
         message_id, event_id, person, template, case_id, number, category, at, vote_id, figures
@@ -125,8 +125,8 @@ class Outgoing(Journal[NewMessage]):
     def write_many(self, rows: list[NewMessage]) -> None:
         """Insert the messages without duplicates, and plan their external delivery where it applies."""
         new = [{"message_id": uuid7(), "event_id": row.event_id, **row.note._asdict()} for row in rows]
-        given = {"rows": msgspec.json.encode(new).decode(), "due_at": self._uow.now + PAUSE, "sent": _SENT}
-        direct.execute(self.connection, _TELL, given | {"urgent": _URGENT, "first": _FIRST})
+        params = {"rows": msgspec.json.encode(new).decode(), "due_at": self._uow.now + PAUSE, "sent": _SENT}
+        direct.execute(self.connection, _ADD_MESSAGES, params | {"urgent": _URGENT, "first": _FIRST})
 
 
 class ReceivedStore(TableStore[UUID, Received], table=messages, lock="UPDATE"):
@@ -159,17 +159,17 @@ class Subjects(Journal[SubjectChange]):
         latest: dict[UUID, SubjectChange] = {}
         for row in rows:
             latest[row.case_id] = row.after(latest.get(row.case_id, row))
-        given = msgspec.json.encode([latest[key] for key in sorted(latest)]).decode()
-        direct.execute(self.connection, _NAME, {"rows": given})
+        encoded = msgspec.json.encode([latest[key] for key in sorted(latest)]).decode()
+        direct.execute(self.connection, _SAVE_SUBJECTS, {"rows": encoded})
 
 
-def subjects_of(connection: Connection, case_ids: Collection[UUID]) -> dict[UUID, CaseSubject]:
+def load_subjects(connection: Connection, case_ids: Collection[UUID]) -> dict[UUID, CaseSubject]:
     """Return the subjects of those cases that have one."""
     found = direct.values(connection, CaseSubject, _SUBJECTS, {"ids": list(case_ids)}) if case_ids else []
     return {each.case_id: each for each in found}
 
 
-def latest_case(connection: Connection) -> tuple[UUID, str, str] | None:
+def find_latest_case(connection: Connection) -> tuple[UUID, str, str] | None:
     """Return the id, number and category of the last classified case that caused a message."""
     row = connection.execute(_LATEST).one_or_none()
     return None if row is None else (row.case_id, row.number, row.category)

@@ -130,7 +130,7 @@ def _is_relayed(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseDepartmentAsked) and event.relayed
 
 
-def _danger_in_force(event: NotifiedEvent) -> bool:
+def _is_danger_in_force(event: NotifiedEvent) -> bool:
     """Return whether a report's danger applies at once, without a dispatcher's confirmation."""
     return isinstance(event, intake.CaseReported) and event.danger and not (event.suspected or event.rescue)
 
@@ -168,7 +168,7 @@ def _adds_a_danger(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseTextAdded) and event.suspected
 
 
-def _added_during(*states: str) -> Callable[[NotifiedEvent], bool]:
+def _make_added_text_condition(*states: str) -> Callable[[NotifiedEvent], bool]:
     """Return the condition that words were added to an ordinary case in one of these states."""
     return lambda event: (
         isinstance(event, intake.CaseTextAdded) and event.state in states and not event.confidential
@@ -253,12 +253,12 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.REPORTER, Template.REPORTED_DANGER, _is_danger),
         Rule(To.REPORTER, Template.REPORTED),
         Rule(To.DISPATCHER, Template.DANGER, _is_new_danger),
-        Rule(To.GRID_WORKER, Template.DANGER, _danger_in_force),
+        Rule(To.GRID_WORKER, Template.DANGER, _is_danger_in_force),
         Rule(To.DISPATCHER, Template.TO_HEAR_NOW, _is_only_spoken),
         Rule(To.DISPATCHER, Template.TO_HEAR, _is_spoken),
         Rule(To.DISPATCHER, Template.TO_CLASSIFY, _awaits_category),
         Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),
-        Rule(To.INSPECTOR, Template.COMPLAINT, lambda event: restriction_of(event).is_complaint),
+        Rule(To.INSPECTOR, Template.COMPLAINT, lambda event: get_restriction(event).is_complaint),
     ),
     intake.CaseReporterAsked: (Rule(To.REPORTER, Template.ASKED),),
     intake.CaseReporterAnswered: (
@@ -277,12 +277,16 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseTextAdded: (
         Rule(To.DISPATCHER, Template.DANGER, _adds_a_danger),
         Rule(To.DISPATCHER, Template.TEXT_ADDED, _is_added_in_confidence),
-        Rule(To.LEAD, Template.ORDER_TEXT_ADDED, _added_during("classified", "in_progress", "suspended")),
-        Rule(To.NEXT, Template.TEXT_ADDED, _added_during("answered")),
+        Rule(
+            To.LEAD,
+            Template.ORDER_TEXT_ADDED,
+            _make_added_text_condition("classified", "in_progress", "suspended"),
+        ),
+        Rule(To.NEXT, Template.TEXT_ADDED, _make_added_text_condition("answered")),
         Rule(
             To.DISPATCHER,
             Template.TEXT_ADDED,
-            _added_during(
+            _make_added_text_condition(
                 "awaiting_reporter", "checked", "awaiting_conference", "closed", "merged", "refused"
             ),
         ),
@@ -453,7 +457,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
 }
 
 
-def rules_of(event: NotifiedEvent) -> Iterator[Rule]:
+def list_rules(event: NotifiedEvent) -> Iterator[Rule]:
     """Return the rules that apply to an event."""
     return (rule for rule in RULES[type(event)] if rule.only_if is None or rule.only_if(event))
 
@@ -465,18 +469,20 @@ def resolve_recipient(to: To, event: NotifiedEvent) -> To:
     return to
 
 
-def relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
+def list_relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
     """Return the relations by which to look up recipients; none for reporters and supporters."""
     match resolve_recipient(to, event):
         case To.GRID_WORKER | To.CLERK | To.DISPATCHER | To.ARCHIVIST | To.INSPECTOR as role:
-            return _staff(event, Role(role))
+            return _list_staff_relations(event, Role(role))
         case To.NEXT:
-            return _staff(event, *_next_roles(event))
+            return _list_staff_relations(event, *_get_next_roles(event))
         case To.ON_DUTY:
             return (Relation(Role.DISPATCHER), Relation(Role.INSPECTOR))
         case To.LEAD | To.CO_HANDLERS | To.PARTY | To.RETURNED_BY:
             codes = [
-                each for each in _recipient_departments(to, event) if not restriction_of(event).bars(each)
+                each
+                for each in _list_recipient_departments(to, event)
+                if not get_restriction(event).bars(each)
             ]
             staff = (Role.CLERK, Role.COMMITTEE) if COMMUNITY_WORK in codes else ()
             officers = (Relation(Role.DEPARTMENT, code) for code in codes)
@@ -485,31 +491,35 @@ def relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
             return ()
 
 
-def restriction_of(event: NotifiedEvent) -> Restriction:
+def get_restriction(event: NotifiedEvent) -> Restriction:
     """Return what limits access to an event's case."""
     return event.restriction or UNRESTRICTED
 
 
-def accused_relations(event: NotifiedEvent) -> list[Relation]:
-    """Return the relations of those who hear nothing of a case, whatever other roles they have."""
-    role, department = restriction_of(event).accused_role, restriction_of(event).accused_department
+def list_accused_relations(event: NotifiedEvent) -> list[Relation]:
+    """Return the relations of the accused, who get no message about a case in any of their roles."""
+    role, department = get_restriction(event).accused_role, get_restriction(event).accused_department
     return [
         *([Relation(role)] if role else []),
         *([Relation(Role.DEPARTMENT, department)] if department else []),
     ]
 
 
-def _next_roles(event: NotifiedEvent) -> tuple[Role, ...]:
+def _get_next_roles(event: NotifiedEvent) -> tuple[Role, ...]:
+    """Return the roles that must check a case or make its return visit next."""
     if isinstance(event, intake.CaseAnswered | intake.CaseChecked) and event.next_roles:
         return event.next_roles
     if isinstance(event, intake.CaseChecked):
         return (Role.DISPATCHER if event.confidential else Role.CLERK,)
-    return (restriction_of(event).rules.verifier,)
+    return (get_restriction(event).rules.verifier,)
 
 
-def _staff(event: NotifiedEvent, *roles: Role) -> tuple[Relation, ...]:
-    """Return the relations of roles or their stand-ins; local staff hear only of what they may read."""
-    restriction, places = restriction_of(event), {Role.GRID_WORKER: event.grid, Role.CLERK: event.community}
+def _list_staff_relations(event: NotifiedEvent, *roles: Role) -> tuple[Relation, ...]:
+    """Return the relations of these roles, or of their stand-ins.
+
+    Local staff are left out if they may not read the case.
+    """
+    restriction, places = get_restriction(event), {Role.GRID_WORKER: event.grid, Role.CLERK: event.community}
     is_alarm = _is_danger(event) or isinstance(event, DANGER_ANSWERS)
     told = restriction.rules.sees if is_alarm else restriction.rules.reads
     acting = map(restriction.acting, roles)
@@ -518,7 +528,7 @@ def _staff(event: NotifiedEvent, *roles: Role) -> tuple[Relation, ...]:
     )
 
 
-def _recipient_departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
+def _list_recipient_departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
     """Return the codes of the departments that the recipient `to` stands for in an event."""
     if isinstance(event, intake.CaseClassified | intake.CaseCategoryCorrected):
         return (event.lead,)
@@ -528,10 +538,10 @@ def _recipient_departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
         return () if event.lead is None else (event.lead,)
     if not isinstance(event, WorkOrderEvent):
         return ()
-    return _departments_of_order(to, event)
+    return _list_departments_of_order(to, event)
 
 
-def _departments_of_order(to: To, event: WorkOrderEvent) -> tuple[str, ...]:
+def _list_departments_of_order(to: To, event: WorkOrderEvent) -> tuple[str, ...]:
     if to is To.LEAD:
         return (event.department,)
     if to is To.RETURNED_BY and isinstance(event, dispatch.WorkOrderOffered):
@@ -539,11 +549,11 @@ def _departments_of_order(to: To, event: WorkOrderEvent) -> tuple[str, ...]:
     return (event.party,) if isinstance(event, PARTIES) else ()
 
 
-def required_relations(event: NotifiedEvent) -> list[Relation]:
+def list_required_relations(event: NotifiedEvent) -> list[Relation]:
     """Return all relations needed to find the recipients of an event."""
     return [
-        *(each for rule in rules_of(event) for each in relations(rule.to, event)),
-        *accused_relations(event),
+        *(each for rule in list_rules(event) for each in list_relations(rule.to, event)),
+        *list_accused_relations(event),
     ]
 
 
@@ -551,5 +561,5 @@ def needs_followers(event: NotifiedEvent) -> bool:
     """Return whether handling an event requires the followers of its case."""
     of_order = isinstance(event, WorkOrderEvent)
     return isinstance(event, intake.CaseSupported | intake.CaseFollowingChanged) or any(
-        rule.to is To.SUPPORTERS or (of_order and rule.to is To.REPORTER) for rule in rules_of(event)
+        rule.to is To.SUPPORTERS or (of_order and rule.to is To.REPORTER) for rule in list_rules(event)
     )

@@ -54,8 +54,13 @@ _ASKED = (
 _OF_EACH = sa.select(_ASKED.c.person, _ASKED.c.case_id, build_confidential_since(_ASKED))
 
 
-def secrets_since(connection: Connection, asked: Collection[tuple[UUID, UUID, str]]) -> SecretsSince:
-    """Return `build_confidential_since` by person and case, for messages given as person, case and number."""
+def load_confidential_since(
+    connection: Connection, asked: Collection[tuple[UUID, UUID, str]]
+) -> SecretsSince:
+    """Return, by person and case, when the confidential report behind each message was made.
+
+    `asked` has the person, the case id and the case number of each message.
+    """
     if not asked:
         return {}
     persons, cases, numbers = map(list, zip(*asked, strict=True))

@@ -25,7 +25,7 @@ class Preference(msgspec.Struct, frozen=True, kw_only=True):
     daily: bool = False
 
 
-def channels_for(
+def choose_channels(
     kind: Kind, preference: Preference, reached_by: tuple[DeliveryChannel, ...]
 ) -> tuple[DeliveryChannel, ...]:
     """Return the channels to try, in order; empty if the message is not to be sent.
@@ -38,7 +38,7 @@ def channels_for(
     return tuple(chosen) if preference.optional else ()
 
 
-def sent_at(kind: Kind, preference: Preference, due_at: datetime, *, now: datetime) -> datetime:
+def compute_send_time(kind: Kind, preference: Preference, due_at: datetime, *, now: datetime) -> datetime:
     """Return when to send a message: at once if urgent, else in daytime or with the evening digest."""
     if kind is Kind.URGENT:
         return now

@@ -20,7 +20,7 @@ from contracts.governance.events import (
 from contracts.governance.views.votes import About
 from services.notify.message.message import Note
 from services.notify.message.recording import save_messages
-from services.notify.reference.repository import committee_of, electors_of
+from services.notify.reference.repository import list_committee_members, list_electors
 from services.notify.texts.votes import VoteTemplate
 
 _ANSWERS = {
@@ -40,20 +40,24 @@ _TO_VOTERS: dict[type[VoterEvent], VoteTemplate] = {
 }
 
 
-def objection_answered(event: VoteObjectionAnswered, uow: UnitOfWork) -> None:
+def notify_objector(event: VoteObjectionAnswered, uow: UnitOfWork) -> None:
     """Notify the objector of the answer to their objection."""
     _notify([event.objector_id], _ANSWERS[event.about, event.upheld], event, uow)
 
 
-def not_counted(event: VoteNotCounted, uow: UnitOfWork) -> None:
+def remind_to_count(event: VoteNotCounted, uow: UnitOfWork) -> None:
     """Remind whoever leads a closed vote to count it: its election committee, or else the committee."""
-    leaders = committee_of(uow.connection, event.community) if event.presiding is UNSET else event.presiding
+    leaders = (
+        list_committee_members(uow.connection, event.community)
+        if event.presiding is UNSET
+        else event.presiding
+    )
     _notify(leaders, VoteTemplate.NOT_COUNTED, event, uow)
 
 
 def notify_voters(event: VoterEvent, uow: UnitOfWork) -> None:
     """Notify everybody on the roll of a vote."""
-    _notify(electors_of(uow.connection, event.roll_id), _TO_VOTERS[type(event)], event, uow)
+    _notify(list_electors(uow.connection, event.roll_id), _TO_VOTERS[type(event)], event, uow)
 
 
 def _notify(
@@ -68,7 +72,7 @@ def _notify(
 
 
 EVENTS: tuple[EventRoute, ...] = (
-    on(VoteObjectionAnswered, objection_answered),
-    on(VoteNotCounted, not_counted),
+    on(VoteObjectionAnswered, notify_objector),
+    on(VoteNotCounted, remind_to_count),
     *(on(kind, notify_voters) for kind in _TO_VOTERS),
 )

@@ -96,9 +96,9 @@ class Addressees(Store[Relation, tuple[UUID, ...]]):
 
     def load_many(self, keys: list[Relation]) -> dict[Relation, tuple[UUID, ...]]:
         """Read the accounts of all relations with one query."""
-        given = {"roles": [key.role.value for key in keys], "places": [key.place for key in keys]}
+        params = {"roles": [key.role.value for key in keys], "places": [key.place for key in keys]}
         found: dict[Relation, list[UUID]] = defaultdict(list)
-        for role, place, account_id in direct.rows(self.connection, _ADDRESSEES, given):
+        for role, place, account_id in direct.rows(self.connection, _ADDRESSEES, params):
             found[Relation(Role(role), place)].append(account_id)
         return {relation: tuple(people) for relation, people in found.items()}
 
@@ -115,7 +115,7 @@ class CategoryStore(TableStore[str, Category], table=categories, upsert=True):
     """The names of categories by code."""
 
 
-def names(connection: Connection, codes: list[str]) -> dict[str, Category]:
+def load_categories(connection: Connection, codes: list[str]) -> dict[str, Category]:
     """Return the names of categories, by code."""
     return CategoryStore.find(connection, codes)
 
@@ -144,26 +144,26 @@ class Electorates(Journal[Electorate]):
 
     def write_many(self, rows: list[Electorate]) -> None:
         """Insert chunks of rolls, ignoring any chunk that is already stored."""
-        given = [row._asdict() for row in rows]
-        bulk.insert(self.connection, electorates, given, on_conflict="ON CONFLICT DO NOTHING")
+        chunks = [row._asdict() for row in rows]
+        bulk.insert(self.connection, electorates, chunks, on_conflict="ON CONFLICT DO NOTHING")
 
 
-def electors_of(connection: Connection, roll_id: UUID) -> list[UUID]:
+def list_electors(connection: Connection, roll_id: UUID) -> list[UUID]:
     """Return everybody on a roll."""
     return list(connection.scalars(_ELECTORS, {"roll_id": roll_id}))
 
 
-def committee_of(connection: Connection, community: str) -> list[UUID]:
+def list_committee_members(connection: Connection, community: str) -> list[UUID]:
     """Return the accounts of a community's residents' committee."""
     return list(connection.scalars(_COMMITTEE, {"community": community}))
 
 
-def inspectors(connection: Connection) -> list[UUID]:
+def list_inspectors(connection: Connection) -> list[UUID]:
     """Return the accounts that oversee the whole district."""
     return list(connection.scalars(_INSPECTORS))
 
 
-def counts(connection: Connection) -> tuple[int, int]:
+def count_accounts_and_categories(connection: Connection) -> tuple[int, int]:
     """Return the number of accounts and categories."""
     row = connection.execute(_COUNTS).one()
     return int(row[0]), int(row[1])

@@ -10,6 +10,6 @@ TEMPLATES: tuple[AnyTemplate, ...] = (*Template, *VoteTemplate, *CommunityTempla
 _BY_KEY = {each.value: each for each in TEMPLATES}
 
 
-def template_of(key: str) -> AnyTemplate:
+def get_template(key: str) -> AnyTemplate:
     """Return the template for a stored key."""
     return _BY_KEY[key]

@@ -284,7 +284,7 @@ _PATHS = {
 }
 
 
-def path_of(template: MatterTemplate, matter_id: UUID) -> str:
+def build_path(template: MatterTemplate, matter_id: UUID) -> str:
     """Return the page of the matter that a message is about."""
     if template is MatterTemplate.INCIDENT_PROPOSED:
         return "/desk/incidents"

@@ -10,7 +10,7 @@ from services.notify.texts.keys import AnyTemplate
 from services.notify.texts.matters import MATTER_TEXTS, MatterTemplate
 from services.notify.texts.subject import CaseSubject
 from services.notify.texts.templates import Template
-from services.notify.texts.variants import moment, render
+from services.notify.texts.variants import format_moment, render
 from services.notify.texts.votes import VOTE_TEXTS, VoteTemplate
 
 _FOR_SUPPORTERS = frozenset(each for each in Template if each.startswith("case.supported_"))
@@ -53,7 +53,7 @@ _ALARMS = frozenset({Template.DANGER, Template.DANGER_ORDER, Template.DANGER_ESC
 _LAST_DIGITS = 4
 
 
-def name_of_case(
+def name_case(
     template: AnyTemplate, subject: CaseSubject | None, category: Category | None, *, number: str
 ) -> Text | None:
     """Return a case's place and category, as far as they are known and the reader may know them.
@@ -64,7 +64,9 @@ def name_of_case(
     if subject is None or subject.confidential is not False or (category and category.code == WRONGDOING):
         return None
     parts = [
-        each for each in (_where(template, subject), _what(template, subject, category)) if each is not None
+        each
+        for each in (_describe_place(template, subject), _describe_matter(template, subject, category))
+        if each is not None
     ]
     if not parts:
         return None
@@ -75,13 +77,14 @@ def name_of_case(
     return Text(f"{en}, no. …{end}", f"{zh} 尾号{end}")
 
 
-def _where(template: AnyTemplate, subject: CaseSubject) -> Text | None:
+def _describe_place(template: AnyTemplate, subject: CaseSubject) -> Text | None:
     building = None if template in _WITHOUT_BUILDING else subject.building
     name = subject.grid_name if building is None else building.name
     return None if name is None else Text(name.en, name.zh)
 
 
-def _what(template: AnyTemplate, subject: CaseSubject, category: Category | None) -> Text | None:
+def _describe_matter(template: AnyTemplate, subject: CaseSubject, category: Category | None) -> Text | None:
+    """Return what a case is about: its kind of danger, its category, or else when it was reported."""
     if template in _ALARMS and subject.danger_kind:
         # A district names its rules in one language.
         return Text(subject.danger_kind, subject.danger_kind)
@@ -89,11 +92,11 @@ def _what(template: AnyTemplate, subject: CaseSubject, category: Category | None
         return Text(category.name_en, category.name_zh)
     if subject.reported_at is None:
         return None
-    at = moment(subject.reported_at)
+    at = format_moment(subject.reported_at)
     return Text(f"reported {at.en}", f"{at.zh}上报")
 
 
-def text_of(
+def render_text(
     template: AnyTemplate, *, number: str, name: Text | None, figures: Mapping[str, int] | None = None
 ) -> Text:
     """Render a message in both languages; a case without a `name` goes by its number."""

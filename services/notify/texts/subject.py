@@ -39,7 +39,7 @@ class SubjectChange(msgspec.Struct, frozen=True):
         return SubjectChange(self.case_id, self.building, self.grid, confidential, reported_at, kind)
 
 
-def subject_after(event: CaseEvent) -> SubjectChange | None:
+def read_subject_change(event: CaseEvent) -> SubjectChange | None:
     """Return what an event says of its case's subject, or None if it changes nothing."""
     place = (event.case_id, event.building or None, event.grid)
     reported_at = event.at if isinstance(event, intake.CaseReported | intake.CaseSettled) else None

@@ -52,7 +52,7 @@ VARIANTS: dict[tuple[Template, str], Text] = {
 }
 
 
-def figures_of(event: object) -> dict[str, int] | None:
+def extract_figures(event: object) -> dict[str, int] | None:
     """Return the figures that choose and fill the variants of an event's messages."""
     if isinstance(event, dispatch.WorkOrderOffered) and (Template.ORDER_OFFERED, event.reason) in VARIANTS:
         return {event.reason.value: event.cycle}
@@ -63,7 +63,7 @@ def figures_of(event: object) -> dict[str, int] | None:
     return None
 
 
-def moment(at: datetime) -> Text:
+def format_moment(at: datetime) -> Text:
     """Return a day and a time by the district's clock."""
     local = at.astimezone(SHANGHAI)
     return Text(
@@ -75,7 +75,7 @@ def render(template: Template, subject: Text, figures: Mapping[str, int]) -> Tex
     """Return a message's text in both languages."""
     variants = (VARIANTS[template, name] for name in figures if (template, name) in VARIANTS)
     text = next(variants, CATALOGUE[template])
-    due = moment(datetime.fromtimestamp(figures.get(_DUE, 0), UTC))
+    due = format_moment(datetime.fromtimestamp(figures.get(_DUE, 0), UTC))
     return Text(
         text.en.format(subject=subject.en, due=due.en), text.zh.format(subject=subject.zh, due=due.zh)
     )

@@ -18,7 +18,7 @@ from contracts.registry.views.sessions import SessionEnd
 from contracts.rpc import Command, Query
 from gateway.auth.sessions import EndedSession, Session
 from gateway.auth.sign_ins import SignInFilter, SignInPage, SignInRecord
-from gateway.filters import MOST, SavedFilter
+from gateway.filters import MAX_FILTERS, SavedFilter
 from gateway.holds import Hold
 from gateway.media.capture import Capture
 from gateway.media.inspection import FileType
@@ -134,7 +134,7 @@ class MemorySessions:
             self.reasons[token_hash] = EndedSession(session.account_id, reason)
 
     def close_account(self, account_id: str) -> None:
-        for each in self.of_account(account_id):
+        for each in self.list_of_account(account_id):
             self.revoke(each.token_hash, SessionEnd.CLOSED)
 
     def ended(self, token_hash: bytes) -> EndedSession | None:
@@ -145,10 +145,10 @@ class MemorySessions:
 
     record_place = record_lock = record_use
 
-    def of_account(self, account_id: str) -> list[Session]:
+    def list_of_account(self, account_id: str) -> list[Session]:
         return [each for each in self.kept.values() if each.account_id == account_id]
 
-    def forget_ended(self, *, after: timedelta) -> int:  # noqa: ARG002 - an ended one is never kept
+    def delete_ended(self, *, after: timedelta) -> int:  # noqa: ARG002 - an ended one is never kept
         return 0
 
     def revoke_staff(self, account_id: str) -> None:
@@ -209,13 +209,13 @@ class MemoryUploads:
         for each in media_ids:
             self.kept[each] = msgspec.structs.replace(self.kept[each], on_record=True)
 
-    def drop(self, media_id: UUID) -> None:
+    def delete(self, media_id: UUID) -> None:
         del self.kept[media_id]
 
     def expired_at(self, _media_id: UUID) -> datetime | None:
         return None
 
-    def drop_unused(self, *, older_than: timedelta) -> list[str]:
+    def delete_unused(self, *, older_than: timedelta) -> list[str]:
         before = datetime.now(UTC) - older_than
         old = [each for each in self.kept.values() if not each.is_used and each.created_at < before]
         for each in old:
@@ -233,7 +233,7 @@ class MemoryTransfers:
         self.kept: dict[UUID, Transfer] = {}
 
     def add(self, transfer: Transfer) -> Transfer:
-        self.drop_expired()
+        self.delete_expired()
         return self.kept.setdefault(transfer.transfer_id, transfer)
 
     def find(self, transfer_id: UUID) -> Transfer | None:
@@ -253,14 +253,14 @@ class MemoryTransfers:
     def refuse(self, transfer_id: UUID, code: str) -> None:
         self.kept[transfer_id] = msgspec.structs.replace(self.kept[transfer_id], refused=code)
 
-    def drop(self, transfer_id: UUID) -> None:
+    def delete(self, transfer_id: UUID) -> None:
         self.kept.pop(transfer_id, None)
 
     def count_open(self, owner: str) -> int:
         mine = [each for each in self.kept.values() if each.owner == owner]
         return sum(not each.is_whole and each.refused is None for each in mine)
 
-    def drop_expired(self) -> list[str]:
+    def delete_expired(self) -> list[str]:
         past = [each for each in self.kept.values() if each.expires_at <= datetime.now(UTC)]
         for each in past:
             del self.kept[each.transfer_id]
@@ -302,11 +302,11 @@ class MemoryHolds:
         new = Hold(case_id=case_id, account_id=account_id, name=name, until=until)
         return self.held.setdefault(case_id, new)
 
-    def drop(self, case_id: UUID, account_id: str) -> None:
+    def release(self, case_id: UUID, account_id: str) -> None:
         if case_id in self.held and self.held[case_id].account_id == account_id:
             del self.held[case_id]
 
-    def of(self, case_ids: Sequence[UUID]) -> dict[UUID, Hold]:
+    def find(self, case_ids: Sequence[UUID]) -> dict[UUID, Hold]:
         return {each: self.held[each] for each in case_ids if each in self.held}
 
 
@@ -330,10 +330,10 @@ class MemoryFilters:
         return self.kept.get((account_id, name))
 
     def keep(self, account_id: str, kept: SavedFilter) -> bool:
-        if (account_id, kept.name) not in self.kept and len(self.all(account_id)) >= MOST:
+        if (account_id, kept.name) not in self.kept and len(self.all(account_id)) >= MAX_FILTERS:
             return False
         self.kept[account_id, kept.name] = kept
         return True
 
-    def drop(self, account_id: str, name: str) -> None:
+    def delete(self, account_id: str, name: str) -> None:
         self.kept.pop((account_id, name), None)

@@ -5,7 +5,7 @@ import pytest
 from prometheus_client import REGISTRY
 
 from gateway.http.request_log import RequestLog
-from gateway.server.worker import raw_problem
+from gateway.server.worker import encode_raw_problem
 from tests.component.gateway.cell import CASE_ID, Cell, a_receipt, a_report, code_of
 
 CASE = f"/cases/{CASE_ID}"
@@ -201,7 +201,7 @@ def test_a_request_is_counted_by_route_and_never_by_id(cell: Cell) -> None:
 
 
 def test_even_a_request_line_that_cannot_be_read_gets_a_problem_document() -> None:
-    head, _, body = raw_problem("malformed_request").partition(b"\r\n\r\n")
+    head, _, body = encode_raw_problem("malformed_request").partition(b"\r\n\r\n")
     assert head.startswith(b"HTTP/1.1 400 ")
     assert b"application/problem+json" in head
     assert f"Content-Length: {len(body)}".encode() in head

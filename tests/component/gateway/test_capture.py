@@ -15,7 +15,7 @@ from chassis.rpc_client import RemoteRefusal
 from contracts.dispatch.views import OrderPage
 from contracts.intake.views.cases import EvidenceListing, HeldEvidence
 from contracts.vocabulary import MediaKind
-from gateway.media.capture import Capture, of_photo, of_video
+from gateway.media.capture import Capture, read_from_photo, read_from_video
 from tests.component.gateway.cell import CASE_ID, Cell, code_of
 from tests.component.gateway.pictures import MP4, a_photo, a_photo_that_knows_where
 from tests.component.gateway.test_media_routes import an_order
@@ -36,7 +36,7 @@ def said_by(folder: Path, *, gps: dict[int, Any] | None = None, form: str = "JPE
     photo = folder / "photo"
     photo.write_bytes(a_photo(form, exif=exif))
     with Image.open(photo) as picture:
-        return of_photo(picture)
+        return read_from_photo(picture)
 
 
 def a_fix(latitude: Any, longitude: Any, *, north: str = "N", east: str = "E") -> dict[int, Any]:
@@ -110,7 +110,7 @@ def test_metadata_of_any_bytes_breaks_nothing(tmp_path: Path, rubbish: bytes, ke
     segment = b"\xff\xe1" + (len(exif) + 2).to_bytes(2, "big") + exif
     photo.write_bytes(b"\xff\xd8" + segment + a_photo()[2:])
     with Image.open(photo) as picture:
-        assert isinstance(of_photo(picture), Capture)
+        assert isinstance(read_from_photo(picture), Capture)
 
 
 @pytest.mark.parametrize(
@@ -128,7 +128,7 @@ def test_metadata_of_any_bytes_breaks_nothing(tmp_path: Path, rubbish: bytes, ke
 def test_a_video_says_where_it_was_made(
     tags: dict[str, str], place: tuple[float | None, float | None]
 ) -> None:
-    capture = of_video(tags)
+    capture = read_from_video(tags)
     assert (capture.longitude_deg, capture.latitude_deg) == place
 
 
@@ -142,7 +142,7 @@ def test_a_video_says_where_it_was_made(
     ],
 )
 def test_a_video_says_when_it_was_made(said: str, at: datetime | None) -> None:
-    assert of_video({"creation_time": said}).taken_at == at
+    assert read_from_video({"creation_time": said}).taken_at == at
 
 
 def held_by(cell: Cell, content: bytes, *, exactly: bool, sha256: str = "") -> UUID:

@@ -15,7 +15,7 @@ from contracts.registry.views.accounts import AccountView
 from gateway.app import create_app
 from gateway.app_services import app_services_of
 from gateway.auth.desk_rules import DeskRules
-from gateway.policy import POLICY, routes_of
+from gateway.policy import POLICY, list_routes
 from gateway.routing.desks import ALLOWED_WHILE_LOCKED
 from gateway.settings import GatewaySettings
 from tests.component.gateway.cell import Cell, code_of
@@ -87,7 +87,7 @@ def test_a_locked_desk_is_refused_everywhere_else(cell: Cell) -> None:
     lock_in(cell, 0)
     assert cell.ask("PUT", LOCK).get_json()["locks_in_s"] == 0
     assert cell.app.view_functions.keys() >= ALLOWED_WHILE_LOCKED
-    for method, route, endpoint in routes_of(cell.app):
+    for method, route, endpoint in list_routes(cell.app):
         access = POLICY.get((method, route))
         if access and access.signed_in and endpoint not in ALLOWED_WHILE_LOCKED:
             assert cell.ask(method, address_of(route)).get_json()["fields"] == {"locked": True}, route

@@ -6,15 +6,15 @@ import pytest
 
 from chassis.data.engine import Database
 from chassis.refusal import Unavailable
-from gateway.auth.allowances import Allowances, network_of
-from gateway.policy import routes_of
+from gateway.auth.allowances import Allowances, get_network
+from gateway.policy import list_routes
 from gateway.routing.guests import ALLOWED
 from tests.component.gateway.test_policy_and_sessions import PROTECTED, address_of
 
 
 def test_every_route_but_those_of_reports_and_messages_is_refused(cell):
     token = cell.post("/sessions/guests", {}, key=None).get_json()["token"]
-    routes = {(method, route): endpoint for method, route, endpoint in routes_of(cell.app)}
+    routes = {(method, route): endpoint for method, route, endpoint in list_routes(cell.app)}
     assert set(routes.values()) >= ALLOWED
     closed = [key for key in PROTECTED if routes[key] not in ALLOWED]
     assert {("GET", "/api/v1/me/votes"), ("GET", "/api/v1/me/data")} <= set(closed)
@@ -37,6 +37,8 @@ def test_a_flood_holds_few_threads_and_one_address_cannot_hold_them_all():
 
 def test_the_addresses_of_one_subscriber_count_as_one():
     assert (
-        network_of("2001:db8:1:2::5") == network_of("2001:db8:1:2:ffff::1") != network_of("2001:db8:1:3::5")
+        get_network("2001:db8:1:2::5")
+        == get_network("2001:db8:1:2:ffff::1")
+        != get_network("2001:db8:1:3::5")
     )
-    assert network_of("::ffff:192.0.2.1") == network_of("192.0.2.1") != network_of("192.0.2.2")
+    assert get_network("::ffff:192.0.2.1") == get_network("192.0.2.1") != get_network("192.0.2.2")

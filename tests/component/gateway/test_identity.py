@@ -3,7 +3,7 @@ from typing import Any
 import pytest
 
 from gateway.identity.factors import has_two_factors
-from gateway.identity.settings import InvalidProviderSettingsError, provider_settings
+from gateway.identity.settings import InvalidProviderSettingsError, read_provider_settings
 from gateway.identity.ticket import LIFETIME, Ticket, Tickets
 from gateway.settings import GatewaySettings
 
@@ -53,19 +53,19 @@ def test_a_provider_is_reached_over_tls_or_on_this_machine_in_a_demo(
 ) -> None:
     settings = GatewaySettings(mode=mode, oidc_issuer=issuer, **REGISTERED)
     if is_accepted:
-        provider = provider_settings(settings)
+        provider = read_provider_settings(settings)
         assert provider is not None
         assert provider.issuer == issuer
     else:
         with pytest.raises(InvalidProviderSettingsError, match="https://"):
-            provider_settings(settings)
+            read_provider_settings(settings)
 
 
 def test_a_provider_needs_issuer_client_and_secret() -> None:
-    assert provider_settings(GatewaySettings()) is None
-    assert provider_settings(GatewaySettings(oidc_name="a name alone")) is None
+    assert read_provider_settings(GatewaySettings()) is None
+    assert read_provider_settings(GatewaySettings(oidc_name="a name alone")) is None
     with pytest.raises(InvalidProviderSettingsError, match="QIAOTOU_OIDC_ISSUER missing"):
-        provider_settings(GatewaySettings(**REGISTERED))
+        read_provider_settings(GatewaySettings(**REGISTERED))
 
 
 def test_a_ticket_counts_with_its_signature_for_ten_minutes(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -14,14 +14,14 @@ from contracts.intake.views.cases import EvidenceListing, HeldEvidence
 from contracts.vocabulary import MediaKind
 from gateway import wsgi
 from gateway.http.refusals import LinkExpired
-from gateway.media.links import LIFETIME, Links, random_key
+from gateway.media.links import LIFETIME, Links, generate_key
 from gateway.media.serving import Variant
 from tests.component.gateway.cell import CASE_ID, Cell, code_of
 from tests.component.gateway.pictures import MP4, PDF, a_photo
 from tests.component.gateway.test_media_routes import ORDER_ID, an_order
 
 NOW = datetime(2026, 3, 2, 11, 30, tzinfo=UTC)
-LINKS = Links(random_key())
+LINKS = Links(generate_key())
 MEDIA_ID = uuid4()
 TOKEN = LINKS.token(MEDIA_ID, Variant.POSTER, expires_at=NOW + LIFETIME)
 PREFIX = "/api/v1"
@@ -67,7 +67,7 @@ def test_a_token_opens_what_it_was_made_for_until_its_time() -> None:
 
 def test_another_cells_key_opens_nothing() -> None:
     with pytest.raises(NotFound):
-        Links(random_key()).read(TOKEN, now=NOW)
+        Links(generate_key()).read(TOKEN, now=NOW)
 
 
 @given(at=st.integers(0, len(TOKEN) - 1), put=st.characters(max_codepoint=127))

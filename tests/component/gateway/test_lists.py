@@ -24,7 +24,7 @@ from contracts.intake.views.cases import (
     NearbyCases,
 )
 from gateway.caches.cached import REFRESH_S, RETRY_S, Cached
-from gateway.media.preview import MOST_BYTES, preview_of
+from gateway.media.preview import MAX_PREVIEW_BYTES, make_preview
 from tests.component.gateway.cell import CASE_ID, THEN, Cell, a_view, an_order, code_of
 from tests.component.gateway.pictures import PDF, a_photo, a_photo_that_knows_where
 
@@ -113,7 +113,7 @@ def test_a_photo_of_before_there_were_previews_gets_one_when_it_is_listed(cell: 
 def test_even_noise_is_a_small_preview() -> None:
     noise = Image.frombytes("RGB", (300, 300), random.Random(1).randbytes(270_000))
     for picture in (noise, noise.resize((64, 64)), noise.crop((0, 0, 64, 64))):
-        assert 0 < len(preview_of(picture)) <= MOST_BYTES
+        assert 0 < len(make_preview(picture)) <= MAX_PREVIEW_BYTES
 
 
 def test_cases_near_by_are_asked_for_by_place_and_shown_with_their_picture(cell: Cell) -> None:
@@ -196,7 +196,7 @@ def test_orders_are_listed_while_intake_is_away(cell: Cell) -> None:
 def test_a_screen_of_twenty_cases_has_thirty_kilobytes_at_most(cell: Cell) -> None:
     chance, text = random.Random(2), "路灯不亮夜间行走便请尽快维修小区南门外第三单元楼道口积水"
     photos = [uuid4() for _ in range(20)]
-    cell.upload_rows.seen.update({photo: chance.randbytes(MOST_BYTES) for photo in photos})
+    cell.upload_rows.seen.update({photo: chance.randbytes(MAX_PREVIEW_BYTES) for photo in photos})
     items = tuple(
         a_summary(photo, excerpt="".join(chance.choices(text, k=80)), address="桥头街 8 号")
         for photo in photos
@@ -204,7 +204,7 @@ def test_a_screen_of_twenty_cases_has_thirty_kilobytes_at_most(cell: Cell) -> No
     cell.rpc.tell("intake", "list_cases", CasePage(items=items, next_cursor="x" * 100))
     response = cell.get("/cases", token=cell.worker(), headers={"Accept-Encoding": "gzip"})
     assert all(each["preview"] for each in msgspec.json.decode(gzip.decompress(response.data))["items"])
-    assert 20 * MOST_BYTES < len(response.data) < 30_000
+    assert 20 * MAX_PREVIEW_BYTES < len(response.data) < 30_000
 
 
 def test_a_list_is_compressed_for_who_takes_it_and_a_single_case_never(cell: Cell) -> None:

@@ -17,8 +17,8 @@ from contracts.envelope import join
 from contracts.governance.events import DecisionMoved
 from contracts.registry.events import AccountOpened, AccountSignedOut
 from contracts.vocabulary import Role
-from gateway.live.changes import Change, concerns, message, read
-from gateway.live.passing import handoff_body
+from gateway.live.changes import Change, concerns, encode_change, read
+from gateway.live.passing import build_handoff_body
 from gateway.live.streams import LIFETIME_S, Streams
 
 CASE = UUID("11111111-1111-5111-8111-111111111111")
@@ -64,7 +64,7 @@ def test_a_community_is_told_of_what_it_decides(principal: Principal, *, told: b
     event = DecisionMoved(decision_id=CASE, community="c01", at=datetime(2026, 3, 2, tzinfo=UTC))
     (step,) = read(msgspec.json.encode({"data": event}))
     assert concerns(principal, step) is told
-    name, data = message(step).splitlines()[:2]
+    name, data = encode_change(step).splitlines()[:2]
     assert name == b"event: decision"
     assert json.loads(data.removeprefix(b"data: ")) == {
         "decision_id": str(CASE),
@@ -102,7 +102,7 @@ class Pages:
         browser, server = socket.socketpair()
         self.browsers.append(browser)
         with Connection(server.family, server.type, fileno=server.detach()) as connection:
-            passing = handoff_body(
+            passing = build_handoff_body(
                 {"gunicorn.socket": connection}, principal, address=str(self.address), overview=overview
             )
             with pytest.raises(OSError, match="passed on"):
@@ -130,7 +130,7 @@ def pages(tmp_path: Path) -> Iterator[Pages]:
 def test_a_page_is_told_by_id_and_the_gateways_handle_is_free(pages: Pages) -> None:
     worker = pages.connect(somebody("grid_worker", grid="c01-g01"))
     stranger = pages.connect(somebody("resident"))
-    pages.streams.tell([CHANGE])
+    pages.streams.broadcast([CHANGE])
     pages.streams.turn(0)
     head, _, told = worker.recv(4096).partition(b"\r\n\r\n")
     assert head.startswith(b"HTTP/1.1 200 OK")
@@ -165,14 +165,14 @@ def test_a_stream_ends_with_the_account_that_it_was_opened_for(
     pages: Pages, event: object, *, ends: bool
 ) -> None:
     browser = pages.connect(somebody("resident", subject=str(REPORTER), community="c01"))
-    pages.streams.tell([*read(msgspec.json.encode({"data": event})), CHANGE])
+    pages.streams.broadcast([*read(msgspec.json.encode({"data": event})), CHANGE])
     pages.streams.turn(0)
     assert (len(pages.streams) == 0, b"data:" not in browser.recv(4096)) == (ends, ends)
 
 
 def test_without_the_process_that_serves_them_live_changes_are_unavailable(tmp_path: Path) -> None:
     with pytest.raises(Unavailable):
-        handoff_body({}, somebody("resident"), address=str(tmp_path / "nobody.sock"))
+        build_handoff_body({}, somebody("resident"), address=str(tmp_path / "nobody.sock"))
 
 
 def test_an_overview_reaches_cockpits_alone_and_one_that_opens_wants_it(pages: Pages) -> None:
@@ -194,7 +194,7 @@ def test_a_gateway_of_the_release_before_can_still_pass_pages_on(pages: Pages) -
         sender.connect(str(pages.address))
         socket.send_fds(sender, [msgspec.json.encode(somebody("dispatcher"))], [server.fileno()])
         pages.streams.turn(0)
-        pages.streams.tell([CHANGE])
+        pages.streams.broadcast([CHANGE])
         pages.streams.turn(0)
         browser.settimeout(5)
         assert str(CASE).encode() in browser.recv(4096)

@@ -6,7 +6,7 @@ from urllib.parse import unquote, urljoin
 import pytest
 
 from gateway.manual.pages import FOLDER
-from gateway.manual.screens import screens
+from gateway.manual.screens import load_screens
 from tests.component.gateway.cell import Cell
 
 MANUAL = "/public/manual/"
@@ -30,10 +30,10 @@ def exists(cell: Cell, address: str) -> bool:
 def test_every_screen_has_a_section_for_every_role_in_both_languages(cell: Cell) -> None:
     routed = re.findall(r"^  '(/.*?)':", (SOURCE / "app/routes.ts").read_text("utf-8"), re.MULTILINE)
     desks = re.findall(r"to: '(/.*?)'", (SOURCE / "desk/desks.ts").read_text("utf-8"))
-    assert set(screens()) == {*routed, *desks} - {"/desk/:id", "/cockpit/:id"}
+    assert set(load_screens()) == {*routed, *desks} - {"/desk/:id", "/cockpit/:id"}
     sections = {
         section(cell, screen.replace(":id", "17"), role, language)
-        for screen, entry in screens().items()
+        for screen, entry in load_screens().items()
         for role in ("archivist", *(entry if isinstance(entry, dict) else ()))
         for language in ("zh", "en")
     }

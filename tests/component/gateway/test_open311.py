@@ -21,7 +21,7 @@ from gateway.auth.sessions import PROGRAM, Sessions
 from gateway.caches.cached import Cached
 from gateway.clock import SystemClock
 from gateway.open311.rendering import encode
-from gateway.tokens import account_of_program
+from gateway.tokens import build_program_account
 from tests.component.gateway.cell import THEN, Cell, a_receipt, code_of
 from tests.component.gateway.open311_examples import EXAMPLES, NUMBER, REPORT, V2, Example
 
@@ -127,7 +127,7 @@ def district(cell: Cell) -> Cell:
 
 def a_key(cell: Cell, program: str = "city-app") -> str:
     sessions = Sessions(cell.session_rows, lifetime=timedelta(hours=1))
-    return sessions.open(account=account_of_program(program), kind=PROGRAM)[0]
+    return sessions.open(account=build_program_account(program), kind=PROGRAM)[0]
 
 
 def send(cell: Cell, form: str = "json", **changes: Any) -> TestResponse:

@@ -15,7 +15,7 @@ from contracts.vocabulary import Role
 from gateway import open311
 from gateway.auth.sessions import STAFF, Sessions
 from gateway.http.security import SecurityHeaders
-from gateway.policy import POLICY, PolicyGapError, compile_policy, routes_of
+from gateway.policy import POLICY, PolicyGapError, compile_policy, list_routes
 from gateway.site.routes import ROUTES
 from tests.component.gateway.cell import Cell, an_account, code_of
 from tests.component.gateway.fakes import MemorySessions
@@ -62,7 +62,7 @@ def address_of(route: str) -> str:
 
 
 def test_the_policy_has_exactly_one_row_for_every_route(cell: Cell) -> None:
-    assert {(method, route) for method, route, _ in routes_of(cell.app)} == {
+    assert {(method, route) for method, route, _ in list_routes(cell.app)} == {
         *POLICY,
         *ROUTES,
         *open311.ROUTES,

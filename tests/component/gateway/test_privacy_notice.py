@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from contracts.registry.views.district import Imprint
 from contracts.retention import list_rules_in_force
 from gateway.settings import GatewaySettings
-from gateway.site.privacy import WORDING, key_of
+from gateway.site.privacy import WORDING, get_rule_key
 from tests.component.gateway.cell import Cell
 from tests.component.gateway.test_district_routes import NAMED
 
@@ -22,12 +22,14 @@ def period_above(page, words):
 
 
 def test_every_retention_rule_has_its_wording_in_the_notice():
-    assert {key_of(each) for each in list_rules_in_force()} <= set(WORDING), "see gateway/site/privacy.yml"
+    assert {get_rule_key(each) for each in list_rules_in_force()} <= set(WORDING), (
+        "see gateway/site/privacy.yml"
+    )
 
 
 def test_anybody_reads_each_kind_of_data_under_its_period(cell):
     page = notice(cell)
-    assert all(WORDING[key_of(each)].zh in page for each in list_rules_in_force())
+    assert all(WORDING[get_rule_key(each)].zh in page for each in list_rules_in_force())
     assert period_above(page, "未登记来电人") == "保存180天"
     assert period_above(notice(cell, "en"), "hours of volunteering") == "Kept for 5 years"
 

@@ -415,7 +415,7 @@ def test_pieces_are_kept_a_megabyte_at_a_time(client: Client, monkeypatch: pytes
 def test_an_account_has_so_many_unfinished_uploads_and_no_more(
     client: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("gateway.media.transfer.MOST_OPEN", 2)
+    monkeypatch.setattr("gateway.media.transfer.MAX_OPEN_TRANSFERS", 2)
     first = client.began(len(FILE), key="1")
     client.began(len(FILE), key="2")
     refused = client.begin(len(FILE), key="3")

@@ -5,7 +5,7 @@ from urllib.parse import quote
 
 import pytest
 
-from gateway.filters import MOST
+from gateway.filters import MAX_FILTERS
 from tests.component.gateway.cell import Cell, code_of
 
 WAITING = {"list": "cases", "parameters": {"state": "answered", "grid": "c01-g01", "mine": "true"}}
@@ -40,7 +40,7 @@ def test_a_filter_is_its_owners_alone(cell: Cell) -> None:
 
 def test_fifty_are_kept_and_an_old_one_may_still_be_replaced(cell: Cell) -> None:
     token = cell.worker()
-    for number in range(MOST):
+    for number in range(MAX_FILTERS):
         assert save(cell, token, f"f{number}").status_code == 200
     response = save(cell, token, "one-more")
     assert (response.status_code, code_of(response)) == (409, "too_many_filters")

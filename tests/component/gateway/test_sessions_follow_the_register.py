@@ -78,7 +78,7 @@ def test_registry_is_asked_once_after_a_change_and_never_about_staff(
     registry.change(account=RESIDENT)
     assert [cell.get("/me", token=each).status_code for each in (token, token, cell.worker())] == [200] * 3
     assert registry.asked == [(str(RESIDENT.account_id), 3)]
-    assert cell.session_rows.of_account(str(RESIDENT.account_id))[0].revision == 8
+    assert cell.session_rows.list_of_account(str(RESIDENT.account_id))[0].revision == 8
 
 
 @pytest.mark.parametrize("end", SessionEnd)
@@ -129,10 +129,10 @@ def test_no_use_prolongs_a_residents_session_beyond_180_days(
     )
     found = sessions.find(token)
     assert (found and round((found.session.expires_at - now) / timedelta(1))) == days_left
-    assert len(sessions.of_account(opened.account_id)) == (days_left is not None)
+    assert len(sessions.list_of_account(opened.account_id)) == (days_left is not None)
 
 
 def test_sessions_from_before_a_sign_out_are_not_listed_as_open(cell: Cell, token: str) -> None:
-    earlier = cell.session_rows.of_account(str(RESIDENT.account_id))[0]
+    earlier = cell.session_rows.list_of_account(str(RESIDENT.account_id))[0]
     cell.session_rows.add(msgspec.structs.replace(earlier, token_hash=b"earlier", last_sign_out=0))
     assert [each["current"] for each in cell.get("/me/sessions", token=token).get_json()["items"]] == [True]

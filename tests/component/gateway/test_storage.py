@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from gateway.media.storage import INCOMING, Storage, files_below
+from gateway.media.storage import INCOMING, Storage, list_files_below
 
 Vanishing = Callable[[Path], None]
 
@@ -35,8 +35,8 @@ def test_a_folder_that_goes_away_takes_no_other_file_with_it(tmp_path: Path, van
     (tmp_path / "a" / "kept").touch()
     (tmp_path / "c" / "kept").touch()
     vanishing(tmp_path / "b")
-    assert list(files_below(tmp_path)) == [tmp_path / "a" / "kept", tmp_path / "c" / "kept"]
-    assert list(files_below(tmp_path / "b")) == []
+    assert list(list_files_below(tmp_path)) == [tmp_path / "a" / "kept", tmp_path / "c" / "kept"]
+    assert list(list_files_below(tmp_path / "b")) == []
 
 
 def test_a_folder_that_cannot_be_read_is_no_empty_one(
@@ -49,7 +49,7 @@ def test_a_folder_that_cannot_be_read_is_no_empty_one(
 
     monkeypatch.setattr(os, "scandir", scandir)
     with pytest.raises(PermissionError):
-        list(files_below(tmp_path))
+        list(list_files_below(tmp_path))
 
 
 def test_what_is_left_out_is_not_looked_into(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -65,7 +65,9 @@ def test_what_is_left_out_is_not_looked_into(tmp_path: Path, monkeypatch: pytest
         (tmp_path / name).mkdir(parents=True)
         (tmp_path / name / "file").touch()
     monkeypatch.setattr(os, "scandir", scandir)
-    assert list(files_below(tmp_path, without=[INCOMING])) == [tmp_path / "originals" / INCOMING / "file"]
+    assert list(list_files_below(tmp_path, without=[INCOMING])) == [
+        tmp_path / "originals" / INCOMING / "file"
+    ]
     assert tmp_path / INCOMING not in looked
 
 

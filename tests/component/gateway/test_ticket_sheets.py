@@ -50,7 +50,7 @@ def read(content: bytes, remembered: dict[str, str] | None = None, **chosen: str
 
 
 def parsed(content: bytes) -> tuple[list[TicketRow], list[SheetFault]]:
-    return rows.parse(read(content).lines, rows.ticket_of)
+    return rows.parse(read(content).lines, rows.read_ticket)
 
 
 def one(**cells: object) -> TicketRow | SheetCause:
@@ -244,8 +244,8 @@ def test_a_grid_is_taken_only_where_the_names_agree(texts: tuple[str, ...], grid
 
 
 def test_results_stand_in_the_rows_of_their_tickets_as_text_and_replace_earlier_ones() -> None:
-    first = results.workbook_of(read(make_workbook(TITLED)), {6: ("N1", "处置中", "城管局", "", "", "")})
-    again = results.workbook_of(read(first), {6: ("N1", "已结案", "城管局", "=1+1", "", "5")})
+    first = results.write_into_sheet(read(make_workbook(TITLED)), {6: ("N1", "处置中", "城管局", "", "", "")})
+    again = results.write_into_sheet(read(first), {6: ("N1", "已结案", "城管局", "=1+1", "", "5")})
     page = load_workbook(io.BytesIO(again)).worksheets[0]
     assert (page["A1"].value, page["B6"].value, page["A65"].value) == (TITLED[0][0], ROWS[2][1], "合计")
     assert [each.value for each in page[4]] == [*ROWS[0], *results.HEADINGS]

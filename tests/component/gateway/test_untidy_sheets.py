@@ -42,7 +42,7 @@ def services(monkeypatch):
     answers = {FindTickets: SimpleNamespace(items=[])}
     monkeypatch.setattr(importing, "send_query", lambda query: answers.get(type(query), ()))
     monkeypatch.setattr(emergencies, "send_query", lambda _query: ())
-    monkeypatch.setattr(dangers, "dangers_among", lambda found: {each for each in found if "着火" in each})
+    monkeypatch.setattr(dangers, "find_dangers", lambda found: {each for each in found if "着火" in each})
     monkeypatch.setattr(plan.Placing, "grid_of", lambda *_: "g1")
 
 
@@ -215,7 +215,7 @@ def test_numbers_of_accounts_and_equipment_stay_in_a_ticket(text, kept):
 
 def test_characters_that_xml_forbids_break_no_workbook_and_no_feed():
     text, feed = "甲\x0b\ufffe\uffff\ud800乙", ET.Element("feed")
-    for content, at in ((results.list_of({text: ()}), "A2"), (build_workbook("表", [[text]]), "A1")):
+    for content, at in ((results.write_list({text: ()}), "A2"), (build_workbook("表", [[text]]), "A1")):
         assert load_workbook(io.BytesIO(content)).worksheets[0][at].value == "甲乙"
     news._add_text_elements(feed, title=text)
     assert feed.findtext("title") == "甲乙"

@@ -5,7 +5,7 @@ from uuid import UUID
 import pytest
 
 from gateway.http.refusals import MediaTypeRefused, ResolutionTooHigh, VideoTooLong
-from gateway.media.inspection import Inspector, libmagic
+from gateway.media.inspection import Inspector, load_libmagic
 from gateway.media.video import Videos
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.pictures import EXE, MP4, PDF, WEBM, a_photo
@@ -20,13 +20,13 @@ def a_head(brand: bytes) -> bytes:
 
 @pytest.mark.parametrize("brand", [*BRANDS, *OLD_PHONES])
 def test_what_phones_write_is_a_video_to_us_and_to_libmagic(brand: bytes) -> None:
-    assert Inspector(libmagic()).identify(a_head(brand)).mime == "video/mp4"
-    assert Inspector(libmagic()).identify(WEBM).mime == "video/webm"
+    assert Inspector(load_libmagic()).identify(a_head(brand)).mime == "video/mp4"
+    assert Inspector(load_libmagic()).identify(WEBM).mime == "video/webm"
 
 
 @pytest.mark.parametrize("brand", [b"avif", b"crx ", b"\x00\x00\x00\x00", b"jp2 "])
 def test_what_only_looks_like_a_video_is_none(brand: bytes) -> None:
-    for detect in (libmagic(), None):
+    for detect in (load_libmagic(), None):
         with pytest.raises(MediaTypeRefused):
             Inspector(detect).identify(a_head(brand))
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from gateway.map_tiles import map_of, origin_of
+from gateway.map_tiles import list_tile_origins, read_map_settings
 from gateway.settings import GatewaySettings
 from gateway.web_client import WebClient
 
@@ -51,7 +51,7 @@ def test_every_address_of_the_client_is_its_first_page(client: WebClient) -> Non
 def test_pictures_come_from_the_configured_map_service_and_from_nowhere_else(tmp_path: Path) -> None:
     (tmp_path / "index.html").touch()
     tiles = "https://tiles.district.example:8443/wmts?x={x}&y={y}&z={z}"
-    origin = origin_of(map_of(GatewaySettings(map_tiles=tiles)))
+    origin = list_tile_origins(read_map_settings(GatewaySettings(map_tiles=tiles)))
     policy = get(WebClient(api, tmp_path, pictures_from=origin), "/", **HTML)[1]["Content-Security-Policy"]
     assert "img-src 'self' blob: data: https://tiles.district.example:8443;" in policy
     without = get(WebClient(api, tmp_path), "/", **HTML)[1]["Content-Security-Policy"]
@@ -71,7 +71,7 @@ def test_pictures_come_from_the_configured_map_service_and_from_nowhere_else(tmp
 )
 def test_an_address_of_tiles_that_would_open_the_policy_is_refused(tiles: str) -> None:
     with pytest.raises(ValueError, match="QIAOTOU_MAP_TILES"):
-        map_of(GatewaySettings(map_tiles=tiles))
+        read_map_settings(GatewaySettings(map_tiles=tiles))
 
 
 @pytest.mark.parametrize(
@@ -93,14 +93,16 @@ def test_an_address_of_tiles_that_would_open_the_policy_is_refused(tiles: str) -
     ],
 )
 def test_subdomains_and_geoservers_addresses_are_accepted(tiles: str, origins: str) -> None:
-    assert origin_of(map_of(GatewaySettings(map_tiles=tiles))) == origins
+    assert list_tile_origins(read_map_settings(GatewaySettings(map_tiles=tiles))) == origins
 
 
 @pytest.mark.parametrize("wrong", [{"map_key": ""}, {"map_coordinates": "gcj-02"}])
 def test_tianditu_needs_a_key_and_no_shift(wrong: dict[str, str]) -> None:
     given = {"map_tiles": "tianditu", "map_key": "abc"} | wrong
     with pytest.raises(ValueError, match=f"QIAOTOU_{next(iter(wrong)).upper()}"):
-        map_of(GatewaySettings.from_env({f"QIAOTOU_{name.upper()}": value for name, value in given.items()}))
+        read_map_settings(
+            GatewaySettings.from_env({f"QIAOTOU_{name.upper()}": value for name, value in given.items()})
+        )
 
 
 def test_the_districts_verification_file_is_served_and_no_other(tmp_path: Path) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from chassis.rpc_client import RemoteRefusal
 from contracts.registry.views.accounts import AccountView
-from gateway.policy import routes_of
+from gateway.policy import list_routes
 from gateway.routing.window import ALLOWED
 from tests.component.gateway.cell import CASE_ID, code_of
 from tests.component.gateway.test_policy_and_sessions import PROTECTED, address_of
@@ -32,7 +32,7 @@ def token(cell):
 
 
 def test_every_route_but_those_of_reports_is_refused(cell, token):
-    routes = {(method, route): endpoint for method, route, endpoint in routes_of(cell.app)}
+    routes = {(method, route): endpoint for method, route, endpoint in list_routes(cell.app)}
     assert set(routes.values()) >= ALLOWED
     assert {key for key, name in routes.items() if name in ALLOWED and not key[1].startswith(OF_REPORTS)} == {
         ("GET", "/api/v1/me"),
@@ -51,7 +51,7 @@ def test_a_refusal_says_why_and_what_to_do(cell, token):
 
 def test_no_route_of_a_case_answers_if_intake_hides_the_case(cell, token):
     cell.rpc.tell("intake", "get_case", RemoteRefusal("not_found", "", {}))
-    for method, route, endpoint in routes_of(cell.app):
+    for method, route, endpoint in list_routes(cell.app):
         if endpoint in ALLOWED and "case_id" in route and endpoint not in OF_PUBLIC_CASES:
             address = address_of(route.replace("<uuid:case_id>", str(CASE_ID)))
             assert code_of(cell.ask(method, address, token=token)) == "not_found", route

@@ -14,7 +14,12 @@ from contracts.registry.views.reference import DepartmentView
 from contracts.vocabulary import Name
 from gateway.answers import Departments
 from gateway.operations.answers import Affected, Operations, Problem, Urgency
-from gateway.operations.mailing import ALERTS_TO, AlertMailer, alert_mail_settings, department_names
+from gateway.operations.mailing import (
+    ALERTS_TO,
+    AlertMailer,
+    fetch_department_names,
+    read_alert_mail_settings,
+)
 from tests.support.answers import Answers
 from tests.support.mailbox import Mailbox, mailbox
 from tests.support.tls import certificate
@@ -38,7 +43,7 @@ class Duty:
 
     def restart(self) -> None:
         self.mailer = AlertMailer(
-            alert_mail_settings(self._environment),
+            read_alert_mail_settings(self._environment),
             record=self.record,
             names=lambda: NAMES,
             site="https://qiaotou.example",
@@ -51,7 +56,7 @@ class Duty:
         until = self.now + timedelta(seconds=seconds)
         while self.now < until:
             self.now += timedelta(seconds=15)
-            self.mailer.tell(self._state(), set(self.firing))
+            self.mailer.notify(self._state(), set(self.firing))
         return [str(letter["Subject"]) for letter in self.box.letters[before:]]
 
     def _seconds(self) -> float:
@@ -182,16 +187,16 @@ def test_each_email_has_an_id_of_its_own(duty: Duty) -> None:
 )
 def test_incomplete_settings_are_refused(given: dict[str, str]) -> None:
     with pytest.raises(InvalidMailSettingsError):
-        alert_mail_settings(given)
+        read_alert_mail_settings(given)
 
 
 def test_departments_are_called_by_their_names_if_the_gateway_answers() -> None:
     item = DepartmentView(code="CGJ", name_zh="城市管理局", name_en="City management", former="")
     body = msgspec.json.encode(Departments(items=(item,)))
     with closing(Answers(b"HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%b" % (len(body), body))) as server:
-        assert department_names(f"127.0.0.1:{server.port}") == NAMES
-    assert department_names(f"127.0.0.1:{server.port}") == {}
+        assert fetch_department_names(f"127.0.0.1:{server.port}") == NAMES
+    assert fetch_department_names(f"127.0.0.1:{server.port}") == {}
 
 
 def test_nobody_is_told_unless_there_is_an_address(duty: Duty) -> None:
-    assert alert_mail_settings(duty.box.variables()) is None
+    assert read_alert_mail_settings(duty.box.variables()) is None

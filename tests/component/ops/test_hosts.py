@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from gateway.operations.peers import peer_samples
+from gateway.operations.peers import probe_other_hosts
 from gateway.settings import GatewaySettings
 from ops import definitions, settings
 from ops.cell import Cell
@@ -95,7 +95,7 @@ def test_a_gateway_has_its_own_metrics_and_changes_and_watches_the_other(pair: P
     )
     with socket.socket() as stopped:
         stopped.bind(pair[0].gateway)
-        (sample,) = peer_samples(gateway)
+        (sample,) = probe_other_hosts(gateway)
     assert (sample.labels["process"], sample.value) == (second.hosts[0].gateway, 0)
 
 

@@ -11,7 +11,7 @@ from chassis.working_calendar import Calendar, Hours, Year
 from chassis.working_time import Limit, compute_due
 from contracts.dispatch.queries import CountReferences
 from contracts.registry.events import CalendarPublished, WorkingHoursDefined
-from services.dispatch.responsibility.queries import reference_counts
+from services.dispatch.responsibility.queries import count_reference_data
 from services.dispatch.service import EVENTS
 from tests.support.messages import an_event, rows
 
@@ -55,7 +55,7 @@ def test_the_mirror_keeps_what_registry_said_last(database: Database) -> None:
     publish(database, MONDAY_OFF, Year(year=2013))
     assert due_day(held(database)) == date(2012, 10, 2)
     assert not compute_due(FRIDAY, Limit.parse("1wd"), held(database)).provisional
-    assert reference_counts(database, CountReferences()).years == 2
+    assert count_reference_data(database, CountReferences()).years == 2
 
 
 def test_the_mirrored_calendar_has_the_version_that_the_same_years_have_anywhere(database: Database) -> None:

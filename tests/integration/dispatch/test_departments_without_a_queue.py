@@ -2,8 +2,8 @@
 
 from contracts.dispatch.queries import CountDepartmentOrders
 from contracts.registry.events import DepartmentDefined
-from services.dispatch.responsibility.queries import reply_queues
-from services.dispatch.work_order.desk_counts import department_orders
+from services.dispatch.responsibility.queries import list_reply_queues
+from services.dispatch.work_order.desk_counts import count_department_orders
 from tests.integration.dispatch.district import define, hear, told
 from tests.unit.dispatch.builders import LEAD, classified, somebody
 
@@ -13,10 +13,10 @@ IN_THE_BROWSER = DepartmentDefined(code=LEAD, name_zh="林业局", name_en="Fore
 def test_nothing_waits_for_a_queue_that_does_not_exist(database):
     define(database, IN_THE_BROWSER)
     hear(database, classified())
-    counted = department_orders(database, somebody("operator", "operator"), CountDepartmentOrders())
+    counted = count_department_orders(database, somebody("operator", "operator"), CountDepartmentOrders())
     assert counted.departments[LEAD] == 1
     assert told(database) == []
-    assert not any(LEAD in each for each in reply_queues(database))
+    assert not any(LEAD in each for each in list_reply_queues(database))
 
 
 def test_an_order_that_overtakes_its_new_department_leaves_no_message_behind(database):

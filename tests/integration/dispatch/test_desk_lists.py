@@ -26,10 +26,10 @@ from contracts.dispatch.queries import (
 from contracts.intake.events import CaseDangerConfirmed, CaseDangerDismissed, CaseDangerStated, CaseTextAdded
 from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import SuspensionReason, Urgency
-from services.dispatch.responsibility.queries import responsibility, responsibility_history
+from services.dispatch.responsibility.queries import get_responsibility, get_responsibility_history
 from services.dispatch.work_order import queries
-from services.dispatch.work_order.deadline_queries import deadlines_of_case
-from services.dispatch.work_order.desk_counts import desk_counts
+from services.dispatch.work_order.deadline_queries import list_deadlines_of_case
+from services.dispatch.work_order.desk_counts import count_desks
 from services.dispatch.work_order.timer_handlers import run_all_due
 from services.dispatch.work_order.work_order import order_id_of
 from tests.integration.dispatch.district import (
@@ -176,7 +176,7 @@ def test_the_desk_lists_what_waits_for_the_centre(database: Database) -> None:
     assert listed(database, waiting="approval") == [order_of("asked")]
     assert listed(database, waiting="redirect") == [order_of("recalled"), order_of("returned")]
     assert listed(database, waiting="signature") == [order_of("unsigned")]
-    assert desk_counts(database, DISPATCHER, CountDesks()).items[0].waiting == 4
+    assert count_desks(database, DISPATCHER, CountDesks()).items[0].waiting == 4
     assert listed(database, waiting="approval", communities=("c01", "c09")) == [order_of("asked")]
     assert listed(database, communities=("c09",)) == listed(database, communities=()) == []
     assert queries.count_waiting(database) == {"approval": 1, "redirect": 2, "signature": 1}
@@ -192,15 +192,15 @@ def test_each_desk_says_how_much_waits_since_when_and_what_is_late(database: Dat
     complete(database, order_of("done"))
     reply(database, said(ReturnOrder(order_id=order_of("returned"), **state(database, order_of("returned")))))
     let_pass(database, timedelta(days=2))
-    (orders,) = desk_counts(database, officer(), CountDesks()).items
+    (orders,) = count_desks(database, officer(), CountDesks()).items
     assert (orders.desk, orders.waiting, orders.late) == ("orders", 1, 1)
     assert (
         orders.oldest
         == queries.list_orders(database, DISPATCHER, ListOrders(state="offered")).items[0].offered_at
     )
-    (approvals,) = desk_counts(database, DISPATCHER, CountDesks()).items
+    (approvals,) = count_desks(database, DISPATCHER, CountDesks()).items
     assert (approvals.desk, approvals.waiting, approvals.late) == ("approvals", 1, 0)
-    (nothing,) = desk_counts(database, officer(STRANGER), CountDesks()).items
+    (nothing,) = count_desks(database, officer(STRANGER), CountDesks()).items
     assert (nothing.waiting, nothing.oldest, nothing.late) == (0, None, 0)
 
 
@@ -289,7 +289,7 @@ def test_the_ledger_is_shown_as_far_as_the_orders_are(database: Database) -> Non
     case_id = an_id("case")
 
     def parties(principal: Principal) -> list[str]:
-        ledger = deadlines_of_case(database, principal, GetLedger(case_id=case_id))
+        ledger = list_deadlines_of_case(database, principal, GetLedger(case_id=case_id))
         assert ledger.case_id == case_id
         return [row.party for row in ledger.items]
 
@@ -307,14 +307,14 @@ def test_a_department_that_has_returned_a_case_sees_its_own_order_alone(database
     reply(database, said(ReturnOrder(order_id=ORDER, **state(database))))
     command = {"command_id": an_id("redirect"), "order_id": ORDER}
     ask(database, asked.RedirectOrder(**command, department=STRANGER))
-    orders = queries.orders_of_case(database, DISPATCHER, ListOrdersOfCase(case_id=an_id("case"))).items
+    orders = queries.list_orders_of_case(database, DISPATCHER, ListOrdersOfCase(case_id=an_id("case"))).items
     assert [(view.department, view.state) for view in orders] == [(STRANGER, "offered"), (LEAD, "returned")]
     for department in (LEAD, STRANGER):
-        found = queries.orders_of_case(
+        found = queries.list_orders_of_case(
             database, officer(department), ListOrdersOfCase(case_id=an_id("case"))
         ).items
         assert [view.department for view in found] == [department]
-        ledger = deadlines_of_case(database, officer(department), GetLedger(case_id=an_id("case")))
+        ledger = list_deadlines_of_case(database, officer(department), GetLedger(case_id=an_id("case")))
         assert [row.party for row in ledger.items] == [department]
     (returned,) = [view for view in orders if view.department == LEAD]
     assert returned.ending is not None
@@ -327,7 +327,7 @@ def a_matrix(database: Database) -> None:
 
 def test_whose_task_a_category_has_been_is_told_oldest_first(database: Database) -> None:
     a_matrix(database)
-    items = responsibility_history(database, GetResponsibilityHistory(category="0202")).items
+    items = get_responsibility_history(database, GetResponsibilityHistory(category="0202")).items
     assert [(each.department, each.valid_from, each.valid_to) for each in items] == [
         ("ZJJ", date(2012, 1, 1), date(2019, 3, 1)),
         ("CGJ", date(2019, 3, 1), None),
@@ -341,7 +341,7 @@ def test_whose_task_a_category_has_been_is_told_oldest_first(database: Database)
 def test_who_was_responsible_on_a_day(database: Database, on: date | None, department: str) -> None:
     a_matrix(database)
     for category in ("0202", None):
-        items = responsibility(database, GetResponsibilities(category=category, on=on)).items
+        items = get_responsibility(database, GetResponsibilities(category=category, on=on)).items
         assert [(each.category, each.department, each.limit) for each in items] == [
             ("0202", department, "3wd")
         ]
@@ -349,15 +349,17 @@ def test_who_was_responsible_on_a_day(database: Database, on: date | None, depar
 
 def test_before_anybody_was_named_nobody_was_responsible(database: Database) -> None:
     a_matrix(database)
-    assert responsibility(database, GetResponsibilities(category="0202", on=date(2011, 12, 31))).items == ()
+    assert (
+        get_responsibility(database, GetResponsibilities(category="0202", on=date(2011, 12, 31))).items == ()
+    )
 
 
 @pytest.mark.parametrize("category", ["9999", "\0"])
 def test_a_category_that_does_not_exist_is_not_found(database: Database, category: str) -> None:
     with pytest.raises(NotFound):
-        responsibility_history(database, GetResponsibilityHistory(category=category))
+        get_responsibility_history(database, GetResponsibilityHistory(category=category))
     with pytest.raises(NotFound):
-        responsibility(database, GetResponsibilities(category=category, on=None))
+        get_responsibility(database, GetResponsibilities(category=category, on=None))
 
 
 def test_the_limit_of_an_order_is_the_one_that_its_category_had(database: Database) -> None:

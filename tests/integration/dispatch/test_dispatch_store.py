@@ -22,7 +22,7 @@ from services.dispatch.deadline import repository as deadline_tables
 from services.dispatch.metrics import REPLIES as REPLIES_METRIC
 from services.dispatch.metrics import STEPS
 from services.dispatch.responsibility import repository as responsibility_tables
-from services.dispatch.responsibility.queries import reference_counts
+from services.dispatch.responsibility.queries import count_reference_data
 from services.dispatch.service import COMMANDS, EVENTS
 from services.dispatch.work_order import models as order_tables
 from services.dispatch.work_order.replies.handlers import ReplyProcessor
@@ -206,7 +206,7 @@ def test_the_mirror_counts_what_has_arrived(database: Database) -> None:
         a_category("CGJ", date(2019, 3, 1)),
         DepartmentDefined(code=LEAD, name_zh="城市管理局", name_en="Urban management"),
     )
-    counts = reference_counts(database, CountReferences())
+    counts = count_reference_data(database, CountReferences())
     assert (counts.categories, counts.departments) == (1, 1)
 
 

@@ -55,7 +55,7 @@ def _eventful_order(database: Database) -> None:
 
 def read_by(database: Database, reader: Principal) -> list[tuple[str, str, str | None, str | None]]:
     history = queries.get_order(database, reader, GetOrder(order_id=ORDER)).history
-    [listed] = queries.orders_of_case(database, reader, ListOrdersOfCase(case_id=an_id("case"))).items
+    [listed] = queries.list_orders_of_case(database, reader, ListOrdersOfCase(case_id=an_id("case"))).items
     assert listed.history == history
     return [
         (each.step, each.department, each.detail.get("text"), each.detail.get("contact_note"))
@@ -95,7 +95,7 @@ def test_the_reporter_reads_when_and_how_she_was_called_and_another_department_d
     database: Database,
 ) -> None:
     def contact_for(reader: Principal) -> set[str]:
-        [order] = queries.orders_of_case(database, reader, ListOrdersOfCase(case_id=an_id("case"))).items
+        [order] = queries.list_orders_of_case(database, reader, ListOrdersOfCase(case_id=an_id("case"))).items
         return {name for name in order.history[-1].detail if name.startswith("contact_")}
 
     assert contact_for(somebody("resident", "resident")) == {"contact_channel", "contact_at"}

@@ -16,7 +16,7 @@ from contracts.dispatch.queries import (
     ListResultTexts,
 )
 from contracts.registry.events import DepartmentDefined
-from services.dispatch.erasure import files_in_orders
+from services.dispatch.erasure import find_files_in_orders
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.work_order import order_id_of
@@ -66,24 +66,24 @@ def test_a_completed_order_shows_its_result_to_those_who_may_see_it(database: Da
             CO_HANDLER,
             TEXT,
         ) or principal == officer()
-        assert queries.orders_of_case(database, principal, ListOrdersOfCase(case_id=an_id("case"))).items == (
-            view,
-        )
+        assert queries.list_orders_of_case(
+            database, principal, ListOrdersOfCase(case_id=an_id("case"))
+        ).items == (view,)
 
 
 def test_the_file_of_a_result_leads_to_its_case(database: Database) -> None:
     complete_one(database)
     (file,) = queries.get_order(database, DISPATCHER, GetOrder(order_id=ORDER)).evidence
     query = FindFilesInOrders(media_ids=(file.media_id, an_id("another file")))
-    found = files_in_orders(database, Context.for_system(), query)
+    found = find_files_in_orders(database, Context.for_system(), query)
     assert [(each.media_id, each.case_id) for each in found.results] == [(file.media_id, an_id("case"))]
 
 
 def test_results_are_exported_only_to_those_who_may_see_their_orders(database: Database) -> None:
     complete_one(database)
     query = ListResultTexts(order_ids=(ORDER,))
-    assert queries.result_texts(database, DISPATCHER, query).texts == {ORDER: TEXT}
-    assert queries.result_texts(database, officer(STRANGER), query).texts == {}
+    assert queries.list_result_texts(database, DISPATCHER, query).texts == {ORDER: TEXT}
+    assert queries.list_result_texts(database, officer(STRANGER), query).texts == {}
 
 
 def test_the_latest_results_of_cases_are_read_by_the_hotline_and_not_by_strangers(database: Database) -> None:
@@ -108,7 +108,8 @@ def test_to_others_an_order_does_not_exist(database: Database) -> None:
         with pytest.raises(UnknownOrder):
             queries.get_order(database, principal, GetOrder(order_id=ORDER))
         assert (
-            queries.orders_of_case(database, principal, ListOrdersOfCase(case_id=an_id("case"))).items == ()
+            queries.list_orders_of_case(database, principal, ListOrdersOfCase(case_id=an_id("case"))).items
+            == ()
         )
 
 

@@ -57,7 +57,7 @@ def test_a_plan_needs_a_reason_for_the_reporter_and_is_never_put_off(database: D
     assert grant(database, 120, " ") == "review_too_far"
     assert grant(database, 120) is None
     reporter = somebody("resident", "resident")
-    [order] = queries.orders_of_case(database, reporter, ListOrdersOfCase(case_id=an_id("case"))).items
+    [order] = queries.list_orders_of_case(database, reporter, ListOrdersOfCase(case_id=an_id("case"))).items
     assert order.plan
     assert (order.plan.text, order.plan.until) == (FROST, order.review_on)
     for expected in ("suspended", "signed"):

@@ -24,7 +24,7 @@ from contracts.intake.events import CaseUrged
 from contracts.registry.events import DepartmentDefined
 from services.dispatch.erasure import erase_in_orders
 from services.dispatch.steering import reminders
-from services.dispatch.steering.queries import _CREWS, duty_phones, order_notes
+from services.dispatch.steering.queries import _CREWS, list_duty_phones, list_order_notes
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.errors import UnknownOrder
 from tests.integration.dispatch.district import (
@@ -168,11 +168,11 @@ def test_an_assignment_and_notes_stay_inside_the_department(database: Database) 
         of_colleague(DISPATCHER, department=LEAD)
     crews = [seen(database, who).crew for who in (officer(), officer(CO_HANDLER), DISPATCHER)]
     assert crews == ["抢修一班", None, None]
-    own = order_notes(database, colleague, notes)
+    own = list_order_notes(database, colleague, notes)
     assert ([each.text for each in own.items], own.crews) == (["带扳手"], ("抢修一班",))
-    assert order_notes(database, officer(CO_HANDLER), notes) == steering.OrderNotes(items=(), crews=())
+    assert list_order_notes(database, officer(CO_HANDLER), notes) == steering.OrderNotes(items=(), crews=())
     with pytest.raises(UnknownOrder):
-        order_notes(database, officer(STRANGER), notes)
+        list_order_notes(database, officer(STRANGER), notes)
     do(database, steering.AssignOrder, officer())
     assert listed(database, colleague, mine=True) == []
 
@@ -204,9 +204,9 @@ def test_a_duty_number_is_set_by_its_department_or_a_dispatcher(database: Databa
 
     assert [put(officer(), LEAD, "０３５３-2296000"), put(DISPATCHER, CO_HANDLER, "95598")] == ["ok", "ok"]
     assert [put(officer(), CO_HANDLER, "110"), put(officer(), LEAD, "找老王")] == ["forbidden", "invalid"]
-    assert duty_phones(database, officer(), steering.ListDutyPhones()).phones == {LEAD: "0353-2296000"}
+    assert list_duty_phones(database, officer(), steering.ListDutyPhones()).phones == {LEAD: "0353-2296000"}
     put(officer(), LEAD, "")
-    assert duty_phones(database, DISPATCHER, steering.ListDutyPhones()).phones == {CO_HANDLER: "95598"}
+    assert list_duty_phones(database, DISPATCHER, steering.ListDutyPhones()).phones == {CO_HANDLER: "95598"}
 
 
 def reminded_after(database: Database, days: int) -> list[bool]:

@@ -16,7 +16,7 @@ from contracts.dispatch.queries import GetOrder, ListOrders
 from contracts.intake import events as intake
 from contracts.registry.events import DepartmentDefined
 from services.dispatch.steering import reminders
-from services.dispatch.steering.queries import supervisions
+from services.dispatch.steering.queries import list_supervisions
 from services.dispatch.work_order.queries import get_order, list_orders
 from tests.integration.dispatch.district import DISPATCHER, ORDER, ask, define, hear, let_pass
 from tests.support.messages import sent, sent_of
@@ -43,7 +43,8 @@ def supervise(database: Database, who: Principal = INSPECTOR) -> str:
 
 def waiting(database: Database) -> list[str]:
     return [
-        each.number for each in supervisions(database, DISPATCHER, steering.ListCentreSupervisions()).items
+        each.number
+        for each in list_supervisions(database, DISPATCHER, steering.ListCentreSupervisions()).items
     ]
 
 
@@ -66,7 +67,7 @@ def test_the_centre_answers_for_a_supervision_until_a_department_gets_the_order(
     assert order.supervision is not None
     assert (order.supervision.text, order.history[-1].detail["role"]) == ("今天派遣", "inspector")
     archivist = somebody("archivist", "archivist")
-    (kept,) = supervisions(database, archivist, steering.GetCaseSupervision(case_id=CASE.case_id)).items
+    (kept,) = list_supervisions(database, archivist, steering.GetCaseSupervision(case_id=CASE.case_id)).items
     assert [each.text for each in kept.entries] == ["今天派遣", "正在核实"]
 
 
@@ -113,7 +114,9 @@ def test_a_supervision_ends_with_its_case(
 
 def test_a_supervision_without_an_order_says_when_it_ended(database: Database) -> None:
     def ended_at() -> object:
-        (found,) = supervisions(database, DISPATCHER, steering.GetCaseSupervision(case_id=CASE.case_id)).items
+        (found,) = list_supervisions(
+            database, DISPATCHER, steering.GetCaseSupervision(case_id=CASE.case_id)
+        ).items
         return found.ended_at
 
     assert (supervise(database), ended_at()) == ("ok", None)

@@ -18,7 +18,7 @@ from gateway import tokens
 from gateway.answers import Account
 from gateway.auth.repository import SqlFilters, SqlSessions
 from gateway.auth.sessions import DEPARTMENT, STAFF, EndedSession, Sessions
-from gateway.filters import MOST, SavedFilter
+from gateway.filters import MAX_FILTERS, SavedFilter
 from gateway.holds import SqlHolds
 from gateway.media.capture import Capture
 from gateway.media.repository import SqlTransfers, SqlUploads
@@ -61,11 +61,11 @@ def test_a_hold_is_of_whoever_came_first_until_it_ends(database: Database) -> No
         held = holds.take(case_id, f"account {name}", name)
         assert held is not None
         assert held.name == "周敏"
-    assert [each.name for each in holds.of([case_id, uuid4()]).values()] == ["周敏"]
-    holds.drop(case_id, "account 陈刚")
-    assert case_id in holds.of([case_id])
-    holds.drop(case_id, "account 周敏")
-    assert holds.of([case_id]) == {}
+    assert [each.name for each in holds.find([case_id, uuid4()]).values()] == ["周敏"]
+    holds.release(case_id, "account 陈刚")
+    assert case_id in holds.find([case_id])
+    holds.release(case_id, "account 周敏")
+    assert holds.find([case_id]) == {}
 
 
 def test_a_hold_that_is_not_renewed_ends(database: Database) -> None:
@@ -144,7 +144,7 @@ def test_a_use_is_stored_and_people_find_their_sessions_but_no_departments_token
     used = phone.used(phone.created_at + timedelta(days=20))
     for each in (used, ended.used(ended.created_at)):
         SqlSessions(database).record_use(each)
-    assert sessions.of_account(CLERK.account_id) == [used]
+    assert sessions.list_of_account(CLERK.account_id) == [used]
 
 
 def test_a_change_of_an_account_reaches_its_sessions_and_its_end_ends_them(database: Database) -> None:
@@ -196,7 +196,7 @@ def test_old_uploads_go_unless_they_are_used(database: Database) -> None:
         uploads.add(each, WHERE, b"a preview")
     used, unused = made["used"].media_id, made["unused"].media_id
     assert uploads.use([used, uuid4()]) == {used}
-    assert "unused" in uploads.drop_unused(older_than=UNUSED_KEPT)
+    assert "unused" in uploads.delete_unused(older_than=UNUSED_KEPT)
     kept = uploads.find([each.media_id for each in made.values()])
     assert {each.shown_path: each.is_used for each in kept.values()} == {"used": True, "young": False}
     assert uploads.use([unused]) == frozenset()
@@ -208,7 +208,7 @@ def test_an_upload_that_does_not_say_so_counts_as_used(database: Database) -> No
     row = {name: value for name, value in msgspec.structs.asdict(earlier).items() if name != "is_used"}
     with database.engine.begin() as connection:
         connection.execute(sa.insert(metadata.tables["uploads"]).values(row))
-    uploads.drop_unused(older_than=UNUSED_KEPT)
+    uploads.delete_unused(older_than=UNUSED_KEPT)
     assert uploads.find([earlier.media_id])[earlier.media_id].is_used
 
 
@@ -307,19 +307,19 @@ def test_a_filter_is_kept_replaced_and_forgotten_for_its_owner_alone(database: D
     assert filters.keep("z", a_filter("待核查", grid="c01-g01"))
     assert filters.find("a", "待核查") == a_filter("待核查", state="checked")
     assert {each.name for each in filters.all("a")} == {"b", "待核查"}
-    filters.drop("a", "待核查")
+    filters.delete("a", "待核查")
     assert filters.find("a", "待核查") is None
     assert filters.all("z") == (a_filter("待核查", grid="c01-g01"),)
 
 
 def test_two_requests_do_not_both_find_room_for_the_last_filter(database: Database) -> None:
     filters = SqlFilters(database)
-    for number in range(MOST - 1):
+    for number in range(MAX_FILTERS - 1):
         filters.keep("a", a_filter(f"f{number}"))
     with ThreadPoolExecutor(4) as pool:
         kept = list(pool.map(lambda number: filters.keep("a", a_filter(f"last{number}")), range(4)))
     assert sorted(kept) == [False, False, False, True]
-    assert len(filters.all("a")) == MOST
+    assert len(filters.all("a")) == MAX_FILTERS
     assert filters.keep("a", a_filter("f0", state="closed"))
     assert filters.find("a", "f0") == a_filter("f0", state="closed")
 
@@ -394,7 +394,7 @@ def test_a_transfer_past_its_end_is_not_there_and_makes_room(database: Database)
     anew = msgspec.structs.replace(past, path="incoming/cc/anew", expires_at=young.expires_at)
     assert transfers.add(anew) == anew
     other = transfers_past(transfers)
-    assert transfers.drop_expired() == [other.path]
+    assert transfers.delete_expired() == [other.path]
     assert transfers.find(young.transfer_id) == young
 
 
@@ -412,7 +412,7 @@ def test_what_is_refused_or_given_up_does_not_go_on_and_does_not_count(database:
     transfers.add(a_transfer(owner=str(uuid4())))
     assert transfers.count_open(CLERK.account_id) == 4
     transfers.refuse(refused.transfer_id, "media_type_refused")
-    transfers.drop(dropped.transfer_id)
+    transfers.delete(dropped.transfer_id)
     transfers.extend(whole.transfer_id, at=0, length=100, write=nothing)
     assert transfers.count_open(CLERK.account_id) == 1
     found = transfers.find(refused.transfer_id)

@@ -32,7 +32,7 @@ def begin(cell, size_bytes, key=""):
 
 def fits(database, size_mib, guest, address):
     allowances = Allowances(database, "key", at_once=1)
-    with suppress(GuestFileLimit), allowances.reserving_file(str(guest), str(address), size_mib * MIB):
+    with suppress(GuestFileLimit), allowances.reserve_file(str(guest), str(address), size_mib * MIB):
         return True
     return False
 

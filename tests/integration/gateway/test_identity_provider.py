@@ -17,7 +17,7 @@ from contracts.registry.views.accounts import AccountView
 from gateway.auth.limits import limiter
 from gateway.http.refusals import IdentityNotVerified
 from gateway.identity.provider import IdentityProvider
-from gateway.identity.settings import provider_settings
+from gateway.identity.settings import read_provider_settings
 from gateway.settings import GatewaySettings
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.test_desk_security import lock_in, sign_in
@@ -192,7 +192,7 @@ def test_keys_are_read_once_and_again_after_a_change(forged: Cell, issuer: Issue
 
 
 def test_a_key_that_was_withdrawn_counts_for_an_hour_at_most(issuer: Issuer) -> None:
-    settings = provider_settings(GatewaySettings(mode="test", **issuer.settings))
+    settings = read_provider_settings(GatewaySettings(mode="test", **issuer.settings))
     assert settings is not None
     now = [0.0]
     client = IdentityProvider(settings, monotonic=lambda: now[0])

@@ -7,7 +7,7 @@ import pytest
 
 from contracts.vocabulary import MediaKind
 from gateway.http.refusals import MediaTypeRefused
-from gateway.media.inspection import Inspector, libmagic
+from gateway.media.inspection import Inspector, load_libmagic
 from gateway.media.rendering import MediaRenderer, Rendition
 from gateway.media.video import Videos
 from tests.support.videos import LOCATION, a_video
@@ -30,7 +30,7 @@ FORMS: dict[str, dict[str, Any]] = {
 def served(original: Path) -> Rendition:
     renderer, folder = MediaRenderer(Videos()), original.parent
     file_type = renderer.settle_type(
-        original, Inspector(libmagic()).inspect(original, size_bytes=1), folder=folder
+        original, Inspector(load_libmagic()).inspect(original, size_bytes=1), folder=folder
     )
     assert file_type.kind is MediaKind.SOUND
     return renderer.render(original, file_type, folder=folder)

@@ -19,7 +19,7 @@ from gateway.http.refusals import MediaTypeRefused, ResolutionTooHigh, VideoTooL
 from gateway.media import ffmpeg
 from gateway.media import video as videos
 from gateway.media.confined import ProgramFailedError, run
-from gateway.media.inspection import FileType, Inspector, libmagic
+from gateway.media.inspection import FileType, Inspector, load_libmagic
 from gateway.media.video import RenderedVideo, Videos
 from tests.support.videos import a_video, a_video_with_location, an_iphone_video
 
@@ -43,7 +43,7 @@ FORMS: list[tuple[str, dict[str, Any], str]] = [
 def made(original: Path, folder: Path) -> RenderedVideo:
     shop = folder / "workshop"
     shop.mkdir()
-    return Videos().make(original, Inspector(libmagic()).inspect(original, size_bytes=1), folder=shop)
+    return Videos().make(original, Inspector(load_libmagic()).inspect(original, size_bytes=1), folder=shop)
 
 
 def told(file: Path) -> dict[str, Any]:
@@ -63,7 +63,7 @@ def test_what_a_phone_makes_is_shown_with_a_poster(
         assert (poster.format, poster.size) == ("JPEG", (video.width, video.height))
         # The test picture is colourful: a poster of one colour would be a frame of nothing.
         assert len(poster.getcolors(1 << 20) or ()) > 100
-    assert libmagic()(video.video.read_bytes()[:4096]) == mime  # type: ignore[misc]
+    assert load_libmagic()(video.video.read_bytes()[:4096]) == mime  # type: ignore[misc]
 
 
 PLACES: dict[str, tuple[Callable[[Path], Path], bytes]] = {

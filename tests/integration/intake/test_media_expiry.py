@@ -15,7 +15,7 @@ from contracts.vocabulary import Evidence
 from gateway.app_services import app_services_of
 from gateway.background.expiry import MediaExpiry
 from gateway.media.repository import SqlUploads
-from gateway.media.storage import files_below
+from gateway.media.storage import list_files_below
 from services.intake.erasure.expiry import expired_files
 from tests.component.gateway.cell import Cell
 from tests.component.gateway.pictures import PDF, a_photo
@@ -108,7 +108,7 @@ def test_an_expired_photo_leaves_the_disk_and_its_case_says_so(intake, database,
         assert [expiry.delete_expired(), expiry.delete_expired()] == [1, 0]
 
         kept = {app.storage.locate(path) for each in rows.find(ids).values() for path in each.paths()}
-        assert set(files_below(cell.media_dir)) == kept
+        assert set(list_files_below(cell.media_dir)) == kept
         tell(cell, *files)
         shown = [(bool(each["url"]), bool(each["deleted_at"])) for each in listed(cell)]
         assert shown == [(False, True), *[(True, False)] * 3]

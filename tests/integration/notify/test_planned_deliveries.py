@@ -142,7 +142,7 @@ def test_the_news_of_a_day_are_one_message_in_the_evening(database: Database, at
 def test_the_news_of_a_day_stay_together_however_many_people_have_some(
     database: Database, at: Clock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(handlers, "AT_ONCE", 3)
+    monkeypatch.setattr(handlers, "BATCH_SIZE", 3)
     neighbour = UUID(int=200)
     for each in (REPORTER, neighbour):
         reach(database, each, SMS)
@@ -164,7 +164,7 @@ def test_what_somebody_chooses_is_shown_and_applies_to_what_waits(database: Data
     hear(database, ANSWERED)
     command = ChangeNotifications(command_id=uuid4(), channels=(WECHAT, SMS), optional=False, daily=False)
     (body,) = COMMANDS.process(database, [a_command(command, person(REPORTER))])
-    found = preferences.settings(database, person(REPORTER), GetNotifications())
+    found = preferences.get_preferences(database, person(REPORTER), GetNotifications())
     assert msgspec.convert(answer_of(body), NotificationSettings) == found
     assert found == NotificationSettings(
         channels=(WECHAT, SMS), reached_by=(SMS,), optional=False, daily=False
@@ -174,7 +174,7 @@ def test_what_somebody_chooses_is_shown_and_applies_to_what_waits(database: Data
 
 
 def test_whoever_has_chosen_nothing_is_told_by_any_channel(database: Database) -> None:
-    found = preferences.settings(database, person(REPORTER), GetNotifications())
+    found = preferences.get_preferences(database, person(REPORTER), GetNotifications())
     assert (found.channels, found.reached_by, found.optional) == (tuple(DeliveryChannel), (), True)
 
 

@@ -20,7 +20,7 @@ from contracts.registry.events import AccountOpened, CategoryDefined, PlaceDefin
 from contracts.vocabulary import Building, Kind, Name, Role, Urgency
 from services.notify.message import queries
 from services.notify.message.repository import metadata as message_tables
-from services.notify.reference.queries import reference_counts
+from services.notify.reference.queries import count_reference_data
 from services.notify.reference.repository import metadata as reference_tables
 from services.notify.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, answer_of, rows
@@ -382,7 +382,7 @@ def test_an_account_that_moves_takes_its_messages_to_the_new_grid(district: Data
 
 
 def test_the_mirror_counts_what_has_arrived(district: Database) -> None:
-    counts = reference_counts(district, CountReferences())
+    counts = count_reference_data(district, CountReferences())
     assert (counts.accounts, counts.categories) == (7, 1)
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from gateway.media.links import LEAST_KEY_CHARACTERS
+from gateway.media.links import MIN_KEY_CHARACTERS
 from ops import container
 from ops.cell import PROCESSES, REPOSITORY, Cell
 from ops.definitions import read_department_codes
@@ -106,7 +106,7 @@ def test_a_container_listens_where_the_others_reach_it(
     assert {each["QIAOTOU_METRICS_PORT"] for each in became} == {"9100"}
     (key,) = (each["QIAOTOU_FILE_KEY"] for each in became if "QIAOTOU_FILE_KEY" in each)
     assert key == cell.secret("file links")
-    assert len(key) >= LEAST_KEY_CHARACTERS
+    assert len(key) >= MIN_KEY_CHARACTERS
     assert len({each["QIAOTOU_AMQP_URI"] for each in became}) == len(became)
 
 

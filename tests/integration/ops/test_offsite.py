@@ -12,7 +12,7 @@ import pytest
 from click.testing import CliRunner
 
 from gateway import backup_records
-from gateway.media.storage import files_below
+from gateway.media.storage import list_files_below
 from ops import settings
 from ops.cell import DATABASES, Cell
 from ops.cli import main
@@ -93,7 +93,9 @@ def test_an_earlier_day_is_restored_and_an_expired_one_leaves_no_photo(cell: Cel
     leave_stale_lock(tmp_path)
     (cell.run / "offsite-thinned").unlink()
     run(cell, "backup")
-    assert sum(each.stat().st_size for each in files_below(tmp_path / "repository" / "data")) < 40 * 10**6
+    assert (
+        sum(each.stat().st_size for each in list_files_below(tmp_path / "repository" / "data")) < 40 * 10**6
+    )
     assert "deleted: 0" in run(cell, "thin")
     with own_cell("restored") as other:
         (other.media / "later").touch()

@@ -27,7 +27,7 @@ from services.dispatch.work_order.callers import CENTRE, Caller
 from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.handling import complete, return_order, sign
 from services.dispatch.work_order.lifecycle import By, Step
-from services.dispatch.work_order.offering import Handlers, Terms, case_record, offer, recall
+from services.dispatch.work_order.offering import Handlers, Terms, build_case_record, offer, recall
 from services.dispatch.work_order.requests import ask_extension, ask_suspension, grant_suspension
 from services.dispatch.work_order.result import NamedStatement, Result, Statement, hand_in, hand_in_statement
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
@@ -168,7 +168,7 @@ def an_order(**changes: Any) -> WorkOrder:
 def a_memory(order: WorkOrder, **changes: Any) -> CaseRecord:
     """What is remembered once `order` was offered."""
     terms = Terms(order.limit, DeadlineReason.INITIAL)
-    memory = case_record(order, terms, None, classified())
+    memory = build_case_record(order, terms, None, classified())
     return msgspec.structs.replace(memory, **changes)
 
 

@@ -7,13 +7,20 @@ from chassis.working_time import Limit
 from contracts.department import OrderOffered
 from contracts.dispatch.events import WorkOrderCardShown, WorkOrderOffered, WorkOrderOfferedAgain
 from contracts.vocabulary import Card, DeadlineReason, Urgency
-from services.dispatch.deadline.deadline import Clock, new_due_time, new_term, next_card, review_at, sign_by
+from services.dispatch.deadline.deadline import (
+    Clock,
+    compute_due_time,
+    compute_review_time,
+    find_next_card,
+    sign_by,
+    start_term,
+)
 from services.dispatch.deadline.timers import TimerKind
 from services.dispatch.work_order.handling import sign
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.offering import Terms, offer_again
 from services.dispatch.work_order.party import Waiting
-from services.dispatch.work_order.timers import show_card, timers_of
+from services.dispatch.work_order.timers import list_timers, show_card
 from services.dispatch.work_order.work_order import WorkOrder
 from tests.unit.chassis.calendars import CHINA, MONDAY_TO_FRIDAY
 from tests.unit.dispatch.builders import (
@@ -40,7 +47,7 @@ def local(text: str) -> datetime:
 
 
 def kinds_of(order: WorkOrder) -> list[tuple[TimerKind, str]]:
-    return [(timer.kind, timer.party) for timer in timers_of(order)]
+    return [(timer.kind, timer.party) for timer in list_timers(order)]
 
 
 def test_an_offered_order_has_a_row_of_the_ledger_for_each_party() -> None:
@@ -90,7 +97,9 @@ def test_the_conferences_date_stands_worked_or_not_and_ends_with_the_working_hou
 
 def test_a_date_that_has_passed_is_no_limit() -> None:
     clock = a_clock(local("2026-03-23 09:00"))
-    today, passed = (new_due_time(Limit.parse("3wd"), clock, due_on=date(2026, 3, day)) for day in (23, 22))
+    today, passed = (
+        compute_due_time(Limit.parse("3wd"), clock, due_on=date(2026, 3, day)) for day in (23, 22)
+    )
     assert today.at == local("2026-03-23 18:00")
     assert passed.at == local("2026-03-26 18:00")
 
@@ -192,14 +201,17 @@ def test_no_card_is_shown_while_the_clock_stands_or_where_nothing_is_to_be_done(
 
 def test_a_new_row_of_the_ledger_has_its_own_cards() -> None:
     clock = a_clock()
-    term = new_term(new_due_time(Limit.parse("24h"), clock), Limit.parse("24h"), clock)
-    assert next_card(term) == (Card.YELLOW, NOW + timedelta(hours=18))
-    assert next_card(msgspec.structs.replace(term, card=Card.YELLOW)) == (Card.RED, NOW + timedelta(hours=24))
-    assert next_card(msgspec.structs.replace(term, card=Card.RED)) is None
+    term = start_term(compute_due_time(Limit.parse("24h"), clock), Limit.parse("24h"), clock)
+    assert find_next_card(term) == (Card.YELLOW, NOW + timedelta(hours=18))
+    assert find_next_card(msgspec.structs.replace(term, card=Card.YELLOW)) == (
+        Card.RED,
+        NOW + timedelta(hours=24),
+    )
+    assert find_next_card(msgspec.structs.replace(term, card=Card.RED)) is None
 
 
 def test_a_suspension_is_looked_at_again_at_the_opening_of_the_day() -> None:
-    assert review_at(date(2012, 10, 3), CHINA) == local("2012-10-03 08:30")
+    assert compute_review_time(date(2012, 10, 3), CHINA) == local("2012-10-03 08:30")
 
 
 @pytest.mark.parametrize("reason", [DeadlineReason.INITIAL, DeadlineReason.REWORK, DeadlineReason.REOPENING])

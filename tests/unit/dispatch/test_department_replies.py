@@ -12,10 +12,10 @@ from services.dispatch.work_order.replies.senders import (
     MalformedMessage,
     Sender,
     UnsignedSender,
-    command_id_of,
-    message_id_of,
+    derive_command_id,
+    get_message_id,
     read,
-    sender_of,
+    verify_sender,
 )
 from tests.contract.samples.departments import FROM_DEPARTMENT as SAMPLES
 from tests.unit.dispatch.builders import LEAD, STRANGER, an_envelope, an_id, an_order, said
@@ -52,7 +52,7 @@ def test_the_sender_is_whom_the_broker_vouches_for_with_that_departments_role_al
 @pytest.mark.parametrize("user", [None, "", "gateway", "operator", "department.", f"department.{STRANGER}"])
 def test_a_message_that_no_department_signs_with_its_own_key_is_unsigned(user: str | None) -> None:
     with pytest.raises(UnsignedSender):
-        sender_of(said(SIGN, user_id=user))
+        verify_sender(said(SIGN, user_id=user))
 
 
 def test_a_department_may_not_speak_under_anothers_key() -> None:
@@ -118,18 +118,18 @@ def test_a_mistake_is_named_by_field_and_reason_without_its_content(
 
 def test_a_message_is_answered_to_by_its_id_as_soon_as_that_can_be_read() -> None:
     body = msgspec.json.encode({"id": an_id("message"), "data": 1})
-    assert message_id_of(said(body)) == an_id("message")
+    assert get_message_id(said(body)) == an_id("message")
 
 
 def test_a_message_without_a_readable_id_has_one_made_of_its_body() -> None:
-    first, second = message_id_of(said(b"{")), message_id_of(said(DEEP))
+    first, second = get_message_id(said(b"{")), get_message_id(said(DEEP))
     assert isinstance(first, UUID)
-    assert first == message_id_of(said(b"{"))
+    assert first == get_message_id(said(b"{"))
     assert first != second
 
 
 def test_two_departments_never_share_a_command_even_when_they_share_a_message_id() -> None:
-    ids = {command_id_of(Sender(code, an_id("message"))) for code in (LEAD, STRANGER)}
+    ids = {derive_command_id(Sender(code, an_id("message"))) for code in (LEAD, STRANGER)}
     assert len(ids) == 2
 
 

@@ -321,8 +321,8 @@ def test_resuming_gives_what_was_left_and_a_row_of_the_ledger_to_each() -> None:
 def test_a_suspension_ends_by_itself_when_the_day_of_review_has_begun() -> None:
     order = a_suspended_order()
     assert order.review_at is not None
-    assert requests.review(order, clock=a_clock(order.review_at)) is None
-    decided = requests.review(order, clock=a_clock(order.review_at + timedelta(seconds=1)))
+    assert requests.resume_on_review_date(order, clock=a_clock(order.review_at)) is None
+    decided = requests.resume_on_review_date(order, clock=a_clock(order.review_at + timedelta(seconds=1)))
     assert decided is not None
     assert decided.order.state is State.SIGNED
 
@@ -343,7 +343,7 @@ def test_a_suspension_over_the_national_day_holiday_of_2012_loses_no_day() -> No
     assert suspended.parties[0].term.left_s == 3 * 86400.0
     # Reviewed on Wednesday the 10th: the 11th, the 12th and Monday the 15th.
     assert suspended.review_at == local("2012-10-10 08:30")
-    decided = requests.review(suspended, clock=a_clock(local("2012-10-10 08:31"), CHINA))
+    decided = requests.resume_on_review_date(suspended, clock=a_clock(local("2012-10-10 08:31"), CHINA))
     assert decided is not None
     assert decided.order.parties[0].term.due_at == local("2012-10-15 18:00")
     assert not decided.order.parties[0].term.provisional
@@ -360,7 +360,7 @@ def test_a_suspension_within_the_holiday_resumes_on_the_first_days_worked_after_
     )
     # Of Saturday the 29th, Monday the 8th and Tuesday the 9th the last two are left.
     assert suspended.parties[0].term.left_s == 2 * 86400.0
-    decided = requests.review(suspended, clock=a_clock(local("2012-10-03 08:31"), CHINA))
+    decided = requests.resume_on_review_date(suspended, clock=a_clock(local("2012-10-03 08:31"), CHINA))
     assert decided is not None
     assert decided.order.parties[0].term.due_at == local("2012-10-09 18:00")
 

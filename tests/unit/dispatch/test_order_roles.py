@@ -84,11 +84,11 @@ def recategorised() -> CaseCategoryCorrected:
 
 
 FACTS: dict[Step, Callable[[Any], None]] = {
-    Step.CASE_CLASSIFIED: lambda uow: handlers.case_classified(classified(), uow),
-    Step.CASE_REWORKED: lambda uow: handlers.case_reworked(reworked(), uow),
-    Step.CASE_REOPENED: lambda uow: handlers.case_reopened(reopened(), uow),
-    Step.CASE_CORRECTED: lambda uow: corrections.category_corrected(recategorised(), uow),
-    Step.CASE_MERGED: lambda uow: handlers.case_merged(merged(), uow),
+    Step.CASE_CLASSIFIED: lambda uow: handlers.offer_first_order(classified(), uow),
+    Step.CASE_REWORKED: lambda uow: handlers.offer_rework(reworked(), uow),
+    Step.CASE_REOPENED: lambda uow: handlers.offer_reopened_case(reopened(), uow),
+    Step.CASE_CORRECTED: lambda uow: corrections.correct_category(recategorised(), uow),
+    Step.CASE_MERGED: lambda uow: handlers.recall_merged_case(merged(), uow),
 }
 
 
@@ -120,7 +120,11 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
             assert order is not None
             later = a_clock(NOW + timedelta(days=60))
             resumed = row.step is Step.RESUME
-            assert requests.review(order, clock=later) if resumed else offering.offer_again(order, later)
+            assert (
+                requests.resume_on_review_date(order, clock=later)
+                if resumed
+                else offering.offer_again(order, later)
+            )
         else:
             assert order is not None
             kind, fields = COMMANDS[row.step]

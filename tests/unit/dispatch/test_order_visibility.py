@@ -17,7 +17,7 @@ from services.dispatch.work_order import queries
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.party import Ending, Party, Waiting
 from services.dispatch.work_order.reads import OrderDetails, OrderDocuments, PartResult
-from services.dispatch.work_order.visibility import may_see, view_for
+from services.dispatch.work_order.visibility import build_view, may_see
 from services.dispatch.work_order.work_order import WorkOrder
 from tests.unit.dispatch.builders import (
     CO_HANDLER,
@@ -99,7 +99,7 @@ def test_a_cursor_that_does_not_say_which_way_goes_on_to_the_newest() -> None:
 @pytest.mark.parametrize("limit", [0, -1, 101])
 def test_a_page_has_from_one_to_a_hundred_orders(limit: int) -> None:
     with pytest.raises(Invalid):
-        queries._checked_page_size(limit)
+        queries._check_page_size(limit)
 
 
 @pytest.mark.parametrize(("words", "field"), [(State, "state"), (Waiting, "waiting"), (PageOrder, "order")])
@@ -111,15 +111,15 @@ def test_a_word_that_does_not_exist_is_refused(words: type[StrEnum], field: str)
 
 def test_a_time_without_a_zone_is_refused() -> None:
     with pytest.raises(Invalid):
-        queries._checked_time(NOW.replace(tzinfo=None))
+        queries._check_time(NOW.replace(tzinfo=None))
 
 
 def test_nobody_but_the_district_lists_another_departments_orders() -> None:
-    assert queries._department_to_list(officer(LEAD), None) == LEAD
-    assert queries._department_to_list(somebody("dispatcher", "dispatcher"), STRANGER) == STRANGER
+    assert queries._choose_department_to_list(officer(LEAD), None) == LEAD
+    assert queries._choose_department_to_list(somebody("dispatcher", "dispatcher"), STRANGER) == STRANGER
     for principal, asked in [(officer(LEAD), STRANGER), (RESIDENT, None), (RESIDENT, LEAD)]:
         with pytest.raises(Refusal, match="own orders"):
-            queries._department_to_list(principal, asked)
+            queries._choose_department_to_list(principal, asked)
 
 
 DISPATCHER, CLERK = somebody("dispatcher", "dispatcher"), somebody("clerk", "clerk", community="c01")
@@ -147,7 +147,7 @@ TOGETHER = a_signed_order(co_handlers=(CO_HANDLER, STRANGER))
 
 @pytest.mark.parametrize("principal", [DISPATCHER, officer(LEAD), CLERK, RESIDENT])
 def test_who_sees_an_order_sees_every_part_of_it(principal: Principal) -> None:
-    view = view_for(principal, found(an_id("resident"), TOGETHER))
+    view = build_view(principal, found(an_id("resident"), TOGETHER))
     assert [part.department for part in view.parts] == [LEAD, CO_HANDLER, STRANGER]
     assert view.due_at == TOGETHER.parties[0].term.due_at
 
@@ -156,7 +156,7 @@ def test_a_co_handler_is_shown_its_own_part_and_due_time_alone() -> None:
     lead, own, other = TOGETHER.parties
     later = msgspec.structs.replace(own.term, due_at=own.term.due_at + timedelta(days=9), card=Card.YELLOW)
     order = msgspec.structs.replace(TOGETHER, parties=(lead, msgspec.structs.replace(own, term=later), other))
-    view = view_for(officer(CO_HANDLER), found(order=order))
+    view = build_view(officer(CO_HANDLER), found(order=order))
     assert [part.department for part in view.parts] == [CO_HANDLER]
     assert (view.due_at, view.card) == (later.due_at, "yellow")
 
@@ -166,7 +166,7 @@ def test_a_part_is_shown_with_its_own_result() -> None:
     done = msgspec.structs.replace(own, state=PartState.DONE, result_id=an_id("result"))
     order = msgspec.structs.replace(TOGETHER, parties=(lead, done, other))
     result = PartResult(TEXT, (a_piece(),))
-    view = view_for(DISPATCHER, found(order=order, parts={an_id("result"): result}))
+    view = build_view(DISPATCHER, found(order=order, parts={an_id("result"): result}))
     assert [(part.state, part.result_text, part.evidence) for part in view.parts] == [
         ("open", None, ()),
         ("done", TEXT, (a_piece(),)),
@@ -180,16 +180,16 @@ def test_what_a_lead_asks_and_is_answered_is_for_itself_and_the_district() -> No
     )
     papers = {"asked_text": REASON, "ending_text": TEXT, "legal_basis": "第三条"}
     for principal in (officer(LEAD), DISPATCHER):
-        view = view_for(principal, found(an_id("resident"), order, **papers))
+        view = build_view(principal, found(an_id("resident"), order, **papers))
         assert view.asked == RequestView(kind="extension", asked_at=NOW, days=2, text=REASON)
         assert view.ending == EndingView(at=NOW, text=TEXT, legal_basis="第三条", suggested="ZJJ")
         assert view.denied_text == "不准"
     for principal in (officer(CO_HANDLER), CLERK, RESIDENT):
-        view = view_for(principal, found(an_id("resident"), order, **papers))
+        view = build_view(principal, found(an_id("resident"), order, **papers))
         assert (view.asked, view.ending, view.denied_text) == (None, None, None)
 
 
 def test_while_the_clock_stands_no_due_time_is_shown() -> None:
-    view = view_for(officer(LEAD), found(order=a_suspended_order()))
+    view = build_view(officer(LEAD), found(order=a_suspended_order()))
     assert (view.state, view.due_at, view.review_on) == ("suspended", None, REVIEW_ON)
     assert [part.due_at for part in view.parts] == [None]

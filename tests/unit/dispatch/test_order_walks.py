@@ -21,7 +21,7 @@ from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.lifecycle import By, State
 from services.dispatch.work_order.party import RequestKind, Waiting
 from services.dispatch.work_order.result import NamedStatement
-from services.dispatch.work_order.timers import show_card, timers_of
+from services.dispatch.work_order.timers import list_timers, show_card
 from services.dispatch.work_order.work_order import WorkOrder
 from tests.support.examples import examples
 from tests.unit.chassis.calendars import CHINA
@@ -102,7 +102,7 @@ class OrderWalk(RuleBasedStateMachine):
     def time_passes(self, minutes: int) -> None:
         """Time goes by in steps; a process that is down for a while does all at once."""
         self.now += timedelta(minutes=minutes)
-        while (timer := next(iter(timers_of(self.order)), None)) and timer.at < self.now:
+        while (timer := next(iter(list_timers(self.order)), None)) and timer.at < self.now:
             decided = self.fire(timer.kind, timer.party)
             assert decided is not None, timer
             self.take(decided)
@@ -113,7 +113,7 @@ class OrderWalk(RuleBasedStateMachine):
                 return offering.offer_again(self.order, self.clock)
             case TimerKind.RESUME:
                 self.clock_runs()
-                return requests.review(self.order, clock=self.clock)
+                return requests.resume_on_review_date(self.order, clock=self.clock)
             case _:
                 return show_card(self.order, party, now=self.now)
 
@@ -241,7 +241,7 @@ class OrderWalk(RuleBasedStateMachine):
 
     @invariant()
     def nothing_falls_due_of_an_order_that_has_ended_and_nothing_is_overlooked(self) -> None:
-        timers = timers_of(self.order)
+        timers = list_timers(self.order)
         if self.order.state not in OPEN_ORDER_STATES:
             assert timers == ()
             return

@@ -15,7 +15,7 @@ from services.dispatch.work_order.callers import CENTRE
 from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.handling import return_order
 from services.dispatch.work_order.lifecycle import State
-from services.dispatch.work_order.offering import RedirectOutcome, case_merged, recall, redirect
+from services.dispatch.work_order.offering import RedirectOutcome, recall, recall_for_merge, redirect
 from services.dispatch.work_order.party import Ending, Waiting
 from services.dispatch.work_order.result import NamedStatement
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, order_id_of
@@ -290,7 +290,7 @@ def test_a_suspended_or_an_ended_order_is_not_taken_back(order: WorkOrder) -> No
     "order", [an_order(), a_signed_order(), a_suspended_order(), a_returned_order()], ids=lambda o: o.state
 )
 def test_a_merged_case_takes_its_order_back_and_asks_for_no_other(order: WorkOrder) -> None:
-    decided = case_merged(order, now=NOW)
+    decided = recall_for_merge(order, now=NOW)
     assert decided is not None
     assert (decided.order.state, decided.order.waits) == (State.RECALLED, None)
     assert [type(event) for event in decided.events] == [WorkOrderRecalled]
@@ -300,13 +300,13 @@ def test_a_merged_case_takes_its_order_back_and_asks_for_no_other(order: WorkOrd
 
 @pytest.mark.parametrize("order", [a_completed_order(), a_recalled_order()], ids=lambda o: o.state)
 def test_a_case_that_is_merged_too_late_leaves_its_order(order: WorkOrder) -> None:
-    assert case_merged(order, now=NOW) is None
+    assert recall_for_merge(order, now=NOW) is None
 
 
 @pytest.mark.parametrize("order", [extension_asked(a_signed_order()), suspension_asked(a_signed_order())])
 def test_taking_an_order_back_clears_what_was_asked(order: WorkOrder) -> None:
     assert order.request is not None
     assert recall(order, reason=REASON, by=CENTRE, now=NOW).order.request is None
-    merged = case_merged(order, now=NOW)
+    merged = recall_for_merge(order, now=NOW)
     assert merged is not None
     assert merged.order.request is None

@@ -6,7 +6,7 @@ import pytest
 
 from chassis.refusal import Invalid
 from contracts.dispatch.commands import StatementKind
-from services.dispatch.work_order.errors import LegalBasisUnfit
+from services.dispatch.work_order.errors import LegalBasisInvalid
 from services.dispatch.work_order.result import Statement
 from services.refusals import TextTooLong, TextTooShort
 from tests.unit.dispatch.builders import REASON, a_statement, an_id, an_order
@@ -59,11 +59,11 @@ def test_a_text_beyond_the_greatest_length_is_refused() -> None:
 
 
 def test_a_return_alone_needs_its_legal_basis() -> None:
-    with pytest.raises(LegalBasisUnfit):
+    with pytest.raises(LegalBasisInvalid):
         stated(legal_basis="  ")
     assert stated(legal_basis="", kind=StatementKind.EXTENSION).legal_basis == ""
     assert len(stated(legal_basis="条" * 500).legal_basis) == 500
-    with pytest.raises(LegalBasisUnfit):
+    with pytest.raises(LegalBasisInvalid):
         stated(legal_basis="条" * 501, kind=StatementKind.EXTENSION)
 
 

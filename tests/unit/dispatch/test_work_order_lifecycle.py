@@ -13,7 +13,7 @@ from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.dispatch.commands import StatementKind
 from contracts.states import OPEN_ORDER_STATES, PartState
 from services.dispatch.work_order.callers import SYSTEM, Caller
-from services.dispatch.work_order.decision import guard_input
+from services.dispatch.work_order.decision import build_guard_input
 from services.dispatch.work_order.guards import GuardInput
 from services.dispatch.work_order.lifecycle import TABLE, By, Row, State, Step, transition
 from services.dispatch.work_order.party import RequestKind
@@ -63,7 +63,7 @@ def fulfilled(row: Row, **changes: Any) -> GuardInput:
         "statement_sha256": statement.sha256,
     }
     by = Caller(min(row.roles), "GDS" if row.step is Step.COMPLETE_PART else LEAD)
-    given = guard_input(order, by=by, now=NOW, **{**more, **changes})
+    given = build_guard_input(order, by=by, now=NOW, **{**more, **changes})
     return msgspec.structs.replace(given, requested=requested.get(row.step))
 
 
@@ -119,13 +119,13 @@ def test_a_step_whose_needs_are_fulfilled_leads_where_the_table_says(row: Row) -
 def test_a_command_without_a_row_is_refused() -> None:
     for state, step in not_allowed(Trigger.COMMAND):
         with pytest.raises(IllegalTransition) as refused:
-            transition(state, step, guard_input(an_order(), by=THE_LEAD, now=NOW))
+            transition(state, step, build_guard_input(an_order(), by=THE_LEAD, now=NOW))
         assert refused.value.fields == {"state": state or "-", "step": step}
 
 
 @pytest.mark.parametrize("kind", [Trigger.FACT, Trigger.TIMER])
 def test_a_fact_or_a_timer_without_a_row_is_late_and_raises_nothing(kind: Trigger) -> None:
-    given = guard_input(an_order(), by=SYSTEM, now=NOW)
+    given = build_guard_input(an_order(), by=SYSTEM, now=NOW)
     missing = not_allowed(kind)
     assert len(missing) > 100
     assert {transition(state, step, given, kind=kind) for state, step in missing} == {None}

@@ -35,7 +35,7 @@ from services.dispatch.responsibility.matrix import Assignment, Matrix
 from services.dispatch.work_order import handlers as dispatch_handlers
 from services.dispatch.work_order import repository as orders
 from services.dispatch.work_order import routes
-from services.dispatch.work_order.corrections.handlers import case_withdrawn
+from services.dispatch.work_order.corrections.handlers import recall_withdrawn_case
 from services.dispatch.work_order.work_order import WorkOrder
 from services.governance.meeting import handlers as governance_handlers
 from services.governance.meeting import repository as conference
@@ -261,8 +261,8 @@ def _dispatch() -> MemoryService:
         "dispatch",
         events=(
             *dispatch_handlers.EVENTS,
-            on(CaseMerged, dispatch_handlers.case_merged),
-            on(CaseCancelled, case_withdrawn),
+            on(CaseMerged, dispatch_handlers.recall_merged_case),
+            on(CaseCancelled, recall_withdrawn_case),
         ),
         commands=routes.COMMANDS,
         methods={

@@ -10,7 +10,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, ru
 
 from chassis.lifecycle import Trigger
 from services.dispatch.work_order import lifecycle as orders
-from services.dispatch.work_order.decision import due_of, is_open_to
+from services.dispatch.work_order.decision import get_due_time, is_open_to
 from services.dispatch.work_order.party import Waiting
 from services.intake.case import lifecycle as cases
 from services.intake.case.states import STILL_OPEN, By, State
@@ -44,7 +44,7 @@ def owner_of(loop: Loop) -> str:
         assert order is not None
         assert is_open_to(order, order.lead), "the order is in no department's list"
         assert (order.lead, order.category) == (case.lead, case.category)
-        assert due_of(order, order.lead) == deadline.due_at
+        assert get_due_time(order, order.lead) == deadline.due_at
         return By.DEPARTMENT
     if order is not None:
         assert not order.is_running, "a department works on a case that waits for somebody else"

@@ -18,7 +18,7 @@ from contracts.intake.commands.corrections import AddText, CorrectCategory
 from contracts.intake.views.cases import Channel
 from contracts.procedures import CaseAudience
 from contracts.vocabulary import Evidence, Kind, MediaKind, Role, Urgency
-from services.dispatch.work_order.work_order import department_in
+from services.dispatch.work_order.work_order import find_own_party
 from services.intake.case.disclosure import HELD_BACK, department_disclosure, disclosure_for, visible_copy
 from services.intake.case.privacy.posts import names_post
 from services.intake.case.repository import Timeline
@@ -243,7 +243,7 @@ def test_the_rescue_of_a_complaint_is_as_hidden_but_no_exclusion_bars_its_rescue
     assert FLAT in read(officer(rescue), rescue)
     assert_rescued(loop)
     order = running(loop)[rescue.category]
-    assert (order.access.is_hidden, department_in(officer(rescue), order)) == (True, police)
+    assert (order.access.is_hidden, find_own_party(officer(rescue), order)) == (True, police)
 
 
 def with_split(loop):

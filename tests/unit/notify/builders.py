@@ -10,7 +10,7 @@ from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card, Kind, LawfulChannel, RefusalReason, Role, SuspensionReason, Urgency
 from services.notify.message.followers import CaseFollowers
-from services.notify.message.message import Note, notes
+from services.notify.message.message import Note, build_notes
 from services.notify.message.rules import RULES, NotifiedEvent
 from services.notify.reference.relations import Relation
 
@@ -123,7 +123,7 @@ def an_event(kind: type[NotifiedEvent], /, **changes: Any) -> Any:
 
 def told(event: NotifiedEvent) -> list[Note]:
     """Everything that an event tells the people of the district."""
-    return list(notes(event, lambda relation: DISTRICT.get(relation, ()), CIRCLE))
+    return list(build_notes(event, lambda relation: DISTRICT.get(relation, ()), CIRCLE))
 
 
 def whom(event: NotifiedEvent) -> set[tuple[UUID, str]]:

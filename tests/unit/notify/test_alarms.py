@@ -7,11 +7,11 @@ import pytest
 from contracts.intake import events as intake
 from contracts.procedures import CaseAudience, Restriction
 from contracts.vocabulary import Name, Role
-from services.notify.message.message import notes
+from services.notify.message.message import build_notes
 from services.notify.reference.relations import Relation
 from services.notify.reference.repository import Category
-from services.notify.texts.rendering import name_of_case
-from services.notify.texts.subject import CaseSubject, subject_after
+from services.notify.texts.rendering import name_case
+from services.notify.texts.subject import CaseSubject, read_subject_change
 from services.notify.texts.templates import Template
 from tests.unit.notify.builders import CASE, DISTRICT, NUMBER, OFFICER, REPORTER, WORKER, an_event
 
@@ -20,7 +20,7 @@ HEAD, DEPUTY = uuid4(), uuid4()
 
 def told(kind, **fields):
     people = DISTRICT | {Relation(Role.INSPECTOR): (HEAD, DEPUTY)}
-    return {each.person: each.template for each in notes(an_event(kind, **fields), people.__getitem__)}
+    return {each.person: each.template for each in build_notes(an_event(kind, **fields), people.__getitem__)}
 
 
 @pytest.mark.parametrize(
@@ -36,13 +36,13 @@ def test_the_second_case_of_a_rescue_wakes_nobody_twice_and_its_end_wakes_the_re
 
 
 def test_an_alarm_names_the_kind_of_danger_and_not_the_repair():
-    kind = subject_after(an_event(intake.CaseTextAdded, danger_kind="中毒")).danger_kind
+    kind = read_subject_change(an_event(intake.CaseTextAdded, danger_kind="中毒")).danger_kind
     subject = CaseSubject(
         CASE, None, confidential=False, grid_name=Name(zh="一网格", en="Grid 1"), danger_kind=kind
     )
     heating = Category("0303", "供暖不热", "heating")
-    assert name_of_case(Template.DANGER, subject, heating, number=NUMBER).zh == "一网格 中毒 尾号0123"
-    assert name_of_case(Template.CLOSED, subject, heating, number=NUMBER).zh == "一网格 供暖不热"
+    assert name_case(Template.DANGER, subject, heating, number=NUMBER).zh == "一网格 中毒 尾号0123"
+    assert name_case(Template.CLOSED, subject, heating, number=NUMBER).zh == "一网格 供暖不热"
 
 
 @pytest.mark.parametrize(
@@ -50,5 +50,5 @@ def test_an_alarm_names_the_kind_of_danger_and_not_the_repair():
 )
 def test_a_hidden_danger_wakes_no_grid_worker_and_is_named_only_by_its_number(audience, is_secret):
     fields = {"danger": True, "confidential": False, "restriction": Restriction(audience=audience)}
-    assert subject_after(an_event(intake.CaseReported, **fields)).confidential is is_secret
+    assert read_subject_change(an_event(intake.CaseReported, **fields)).confidential is is_secret
     assert (WORKER in told(intake.CaseReported, **fields)) is not is_secret

@@ -10,7 +10,7 @@ from services.notify.message.community_handlers import EVENTS as COMMUNITY_EVENT
 from services.notify.message.kinds import KINDS, STAYS, Kind
 from services.notify.message.matter_handlers import EVENTS as MATTER_EVENTS
 from services.notify.message.rules import RULES, To
-from services.notify.message.timing import Preference, channels_for, sent_at
+from services.notify.message.timing import Preference, choose_channels, compute_send_time
 from services.notify.message.vote_handlers import EVENTS as VOTE_EVENTS
 from services.notify.silent import SILENT
 from services.notify.texts.keys import TEMPLATES
@@ -53,7 +53,7 @@ def test_every_event_tells_somebody_or_is_silent_for_a_reason() -> None:
 )
 @pytest.mark.parametrize("kind", [Kind.MANDATORY, Kind.OPTIONAL])
 def test_nobody_is_woken(kind: Kind, due: str, sent: str) -> None:
-    assert sent_at(kind, SOMEBODY, local(due), now=local(due).astimezone(UTC)) == local(sent)
+    assert compute_send_time(kind, SOMEBODY, local(due), now=local(due).astimezone(UTC)) == local(sent)
 
 
 @pytest.mark.parametrize(
@@ -70,19 +70,19 @@ def test_who_wants_the_news_once_a_day_gets_it_at_six_and_what_is_mandatory_at_o
     kind: Kind, due: str, now: str, sent: str
 ) -> None:
     daily = Preference(person=UUID(int=1), daily=True)
-    assert sent_at(kind, daily, local(due), now=local(now)) == local(sent)
+    assert compute_send_time(kind, daily, local(due), now=local(now)) == local(sent)
 
 
 def test_channels_are_tried_in_the_persons_order_and_only_where_they_are_reached() -> None:
     chosen = Preference(person=UUID(int=1), channels=(EMAIL, SMS))
-    assert channels_for(Kind.OPTIONAL, chosen, (SMS, WECHAT, EMAIL)) == (EMAIL, SMS)
-    assert channels_for(Kind.OPTIONAL, chosen, (WECHAT,)) == ()
+    assert choose_channels(Kind.OPTIONAL, chosen, (SMS, WECHAT, EMAIL)) == (EMAIL, SMS)
+    assert choose_channels(Kind.OPTIONAL, chosen, (WECHAT,)) == ()
 
 
 def test_what_is_mandatory_cannot_be_declined() -> None:
     declined = Preference(person=UUID(int=1), channels=(), optional=False)
-    assert channels_for(Kind.OPTIONAL, declined, (SMS,)) == ()
-    assert channels_for(Kind.MANDATORY, declined, (SMS, WECHAT)) == (WECHAT, SMS)
+    assert choose_channels(Kind.OPTIONAL, declined, (SMS,)) == ()
+    assert choose_channels(Kind.MANDATORY, declined, (SMS, WECHAT)) == (WECHAT, SMS)
 
 
 def test_what_reaches_a_residents_phone_does_not_say_what_the_case_is_about():

@@ -11,12 +11,19 @@ from contracts.notify.commands import MarkRead
 from contracts.registry.events import AccountOpened
 from contracts.vocabulary import Building, DeadlineReason, Name, Role
 from services.notify.message.listing import MessageRow
-from services.notify.message.message import NoSuchMessage, NotAPerson, Received, UnfitNumber, read, reader_of
-from services.notify.message.queries import view
+from services.notify.message.message import (
+    InvalidCount,
+    NoSuchMessage,
+    NotAPerson,
+    Received,
+    read,
+    require_reader,
+)
+from services.notify.message.queries import build_view
 from services.notify.message.rules import RULES, To
 from services.notify.reference.relations import Account, Relation
 from services.notify.reference.repository import Category
-from services.notify.texts.keys import TEMPLATES, template_of
+from services.notify.texts.keys import TEMPLATES, get_template
 from services.notify.texts.subject import CaseSubject
 from services.notify.texts.templates import CATALOGUE, Template
 from services.notify.texts.variants import VARIANTS
@@ -58,13 +65,13 @@ def test_no_two_texts_are_alike() -> None:
 def test_a_text_about_a_vote_names_neither_the_vote_nor_anybody() -> None:
     assert len({text.zh for text in VOTE_TEXTS.values()}) == len(VoteTemplate)
     for template in VoteTemplate:
-        assert template_of(template.value) is template
+        assert get_template(template.value) is template
         assert not fields(VOTE_TEXTS[template].zh) | fields(VOTE_TEXTS[template].en)
 
 
 def test_every_text_names_its_case_in_words() -> None:
     for template in Template:
-        shown = view(a_line(template), AT_THE_BUILDING, LAMP)
+        shown = build_view(a_line(template), AT_THE_BUILDING, LAMP)
         assert "路灯故障" in shown.text_zh
         assert "street lamp" in shown.text_en
         assert NUMBER not in shown.text_zh + shown.text_en
@@ -84,7 +91,7 @@ def test_every_text_names_its_case_in_words() -> None:
 )
 def test_an_alert_names_what_is_known_of_its_case(subject, category, name) -> None:
     assert (
-        view(a_line(Template.DANGER), subject, category).text_zh
+        build_view(a_line(Template.DANGER), subject, category).text_zh
         == f"紧急：案件{name}可能危及生命，请立即查看。"
     )
 
@@ -101,7 +108,7 @@ def test_an_alert_names_what_is_known_of_its_case(subject, category, name) -> No
 )
 def test_a_case_that_may_be_confidential_has_only_its_number(subject, category) -> None:
     for template in Template:
-        assert view(a_line(template), subject, category).text_zh == CATALOGUE[template].zh.format(
+        assert build_view(a_line(template), subject, category).text_zh == CATALOGUE[template].zh.format(
             subject=NUMBER
         )
 
@@ -109,24 +116,24 @@ def test_a_case_that_may_be_confidential_has_only_its_number(subject, category) 
 def test_nobody_is_told_a_building_who_may_not_know_the_place() -> None:
     rules = [rule for each in RULES.values() for rule in each]
     for rule in (each for each in rules if each.to in (To.SUPPORTERS, To.ARCHIVIST, To.COLLEAGUE)):
-        assert "3号楼" not in view(a_line(rule.template), AT_THE_BUILDING, LAMP).text_zh
+        assert "3号楼" not in build_view(a_line(rule.template), AT_THE_BUILDING, LAMP).text_zh
 
 
 def test_a_reporter_in_danger_reads_whom_to_call_first_and_no_digits_of_the_case() -> None:
-    assert view(a_line(Template.REPORTED_DANGER), IN_THE_GRID, None).text_zh == (
+    assert build_view(a_line(Template.REPORTED_DANGER), IN_THE_GRID, None).text_zh == (
         "如有生命危险，请立即拨打119、120或110，不要等待答复。您的上报“桥头第一网格 6月18日09:02上报”已收到。"
     )
 
 
 def test_staff_get_the_end_of_the_number_and_residents_do_not() -> None:
     for rule in (rule for each in RULES.values() for rule in each):
-        has_digits = "尾号0123" in view(a_line(rule.template), IN_THE_GRID, LAMP).text_zh
+        has_digits = "尾号0123" in build_view(a_line(rule.template), IN_THE_GRID, LAMP).text_zh
         assert has_digits == (rule.to not in (To.REPORTER, To.SUPPORTERS)), rule.template
 
 
 def shown_for(event) -> dict[str, str]:
     lines = (a_line(note.template)._replace(figures=note.figures) for note in told(event))
-    return {line.template.value: view(line, AT_THE_BUILDING, LAMP).text_zh for line in lines}
+    return {line.template.value: build_view(line, AT_THE_BUILDING, LAMP).text_zh for line in lines}
 
 
 @pytest.mark.parametrize(
@@ -160,7 +167,7 @@ def test_a_variant_has_the_same_placeholders_in_both_languages() -> None:
 
 def test_only_messages_that_warn_of_a_danger_are_marked() -> None:
     lines = (a_line(each)._replace(figures=defaultdict(int)) for each in TEMPLATES)
-    assert {line.template.value for line in lines if view(line, None, None).danger} == {
+    assert {line.template.value for line in lines if build_view(line, None, None).danger} == {
         "case.danger",
         "case.reported_danger",
         "order.danger",
@@ -189,9 +196,9 @@ def test_what_is_not_ones_own_is_as_if_it_were_not_there(message: Received | Non
 
 
 def test_only_a_person_has_messages() -> None:
-    assert reader_of(Principal(subject=str(REPORTER))) == REPORTER
+    assert require_reader(Principal(subject=str(REPORTER))) == REPORTER
     with pytest.raises(NotAPerson):
-        reader_of(get_system_principal())
+        require_reader(get_system_principal())
 
 
 @pytest.mark.parametrize(
@@ -222,7 +229,7 @@ def test_a_role_without_its_place_leads_to_nobody() -> None:
 
 
 def test_every_refusal_has_a_public_code() -> None:
-    found = [NoSuchMessage, NotAPerson, UnfitNumber]
+    found = [NoSuchMessage, NotAPerson, InvalidCount]
     assert {each.code for each in found} <= CODES.keys()
 
 

@@ -7,8 +7,8 @@ from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card, DeadlineReason, Evidence, MediaKind, Role
 from services.notify.message.kinds import KINDS, Kind
-from services.notify.message.message import notes
-from services.notify.message.rules import RULES, NotifiedEvent, To, relations, required_relations
+from services.notify.message.message import build_notes
+from services.notify.message.rules import RULES, NotifiedEvent, To, list_relations, list_required_relations
 from services.notify.reference.relations import Relation
 from services.notify.texts.templates import Template
 from tests.unit.notify.builders import (
@@ -275,17 +275,17 @@ def test_what_a_batch_loads_is_all_that_telling_asks_for(kind: type[NotifiedEven
         asked.add(relation)
         return ()
 
-    list(notes(event, people))
-    assert asked == set(required_relations(event))
+    list(build_notes(event, people))
+    assert asked == set(list_required_relations(event))
 
 
 def test_the_reporter_is_named_by_the_event_and_looked_up_nowhere() -> None:
-    assert relations(To.REPORTER, an_event(intake.CaseClosed)) == ()
+    assert list_relations(To.REPORTER, an_event(intake.CaseClosed)) == ()
 
 
 def test_an_event_of_a_case_has_no_department_to_tell() -> None:
     event = an_event(intake.CaseClosed)
-    assert relations(To.LEAD, event) == relations(To.CO_HANDLERS, event) == ()
+    assert list_relations(To.LEAD, event) == list_relations(To.CO_HANDLERS, event) == ()
 
 
 def test_the_people_of_other_places_are_never_told() -> None:
@@ -350,7 +350,7 @@ def test_a_dispatcher_relays_a_question_to_a_caller() -> None:
 
 
 def test_a_communitys_own_order_is_told_to_the_staff_of_that_community() -> None:
-    assert set(relations(To.LEAD, an_event(dispatch.WorkOrderOffered, department="COM"))) == {
+    assert set(list_relations(To.LEAD, an_event(dispatch.WorkOrderOffered, department="COM"))) == {
         Relation(Role.CLERK, "c01"),
         Relation(Role.COMMITTEE, "c01"),
         Relation(Role.DEPARTMENT, "COM"),

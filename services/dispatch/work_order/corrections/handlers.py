@@ -16,14 +16,14 @@ from contracts.intake.events import (
     CaseTextAdded,
 )
 from contracts.procedures import UNRESTRICTED
-from services.dispatch.deadline.clock import clock_of
-from services.dispatch.responsibility.matrix import fits_a_rescue, limit_on
+from services.dispatch.deadline.clock import get_clock
+from services.dispatch.responsibility.matrix import find_limit, fits_a_rescue
 from services.dispatch.responsibility.repository import Responsibilities
 from services.dispatch.work_order import offering
 from services.dispatch.work_order.callers import CENTRE, INTAKE
 from services.dispatch.work_order.corrections import limits
 from services.dispatch.work_order.corrections.taking_back import (
-    pass_on_if_delicate,
+    pass_on_if_sensitive,
     recall_if_open,
     resume_if_suspended,
 )
@@ -45,7 +45,7 @@ CALLED_OFF = "险情已排除，无需救援。 No life is in danger; the rescue
 Assignment = CaseClassified | CaseCategoryCorrected
 
 
-def category_corrected(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
+def correct_category(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
     """更正类别: correct the order or replace it; once it is completed, only a later cycle is affected."""
     record = uow.store(Cases).get(event.case_id)
     order = None if record is None else uow.store(Orders).get(record.order_id)
@@ -53,11 +53,11 @@ def category_corrected(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
         return
     record = _save_category(record, event, uow)
     if order.state is State.COMPLETED:
-        restrict(event, uow)
+        copy_restriction(event, uow)
         return
     order = resume_if_suspended(order, uow)
     if order.is_running and order.lead == event.lead:
-        outcome = limits.correct(order, record, event, clock_of(uow))
+        outcome = limits.correct(order, record, event, get_clock(uow))
         save_outcome(outcome, uow, StepInfo(Step.CASE_CORRECTED, INTAKE, Trigger.FACT))
         order = outcome.order
         if set(order.co_handlers) == set(event.co_handlers):
@@ -65,7 +65,7 @@ def category_corrected(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
     _offer_anew(recall_if_open(order, REASSIGNED, uow), record, event, uow)
 
 
-def case_withdrawn(event: CaseCancelled, uow: UnitOfWork) -> None:
+def recall_withdrawn_case(event: CaseCancelled, uow: UnitOfWork) -> None:
     """撤回: recall the order of a withdrawn case, even if a signature has crossed the withdrawal."""
     record = uow.store(Cases).get(event.case_id)
     order = None if record is None else uow.store(Orders).get(record.order_id)
@@ -76,8 +76,11 @@ def case_withdrawn(event: CaseCancelled, uow: UnitOfWork) -> None:
     save_order(offering.mark_followed(recall_if_open(order, reason, uow)), uow)
 
 
-def danger_confirmed(event: CaseDangerConfirmed, uow: UnitOfWork) -> None:
-    """确认危险: flag the order; if it is the rescue, see that it runs and has a rescue's time limit."""
+def confirm_danger(event: CaseDangerConfirmed, uow: UnitOfWork) -> None:
+    """确认危险: mark a case's order as a danger.
+
+    If the order is the rescue, it is also resumed or offered again, and gets a rescue's time limit.
+    """
     order = _flag_danger(event, uow)
     if order is None:
         return
@@ -85,19 +88,22 @@ def danger_confirmed(event: CaseDangerConfirmed, uow: UnitOfWork) -> None:
     is_slow = order.state is State.SUSPENDED or (order.is_running and not fits_a_rescue(order.limit))
     if event.rescue and event.lead is not None and (was_called_off or is_slow):
         same = msgspec.to_builtins(event) | {"lead": order.lead, "co_handlers": order.co_handlers}
-        category_corrected(msgspec.convert(same, CaseCategoryCorrected), uow)
-    pass_on_if_delicate(uow.store(Orders).get(order.id) or order, uow)
+        correct_category(msgspec.convert(same, CaseCategoryCorrected), uow)
+    pass_on_if_sensitive(uow.store(Orders).get(order.id) or order, uow)
 
 
-def danger_dismissed(event: CaseDangerDismissed, uow: UnitOfWork) -> None:
+def dismiss_danger(event: CaseDangerDismissed, uow: UnitOfWork) -> None:
     """排除危险: clear the order's flag, and recall the order if it was only a rescue."""
     order = _flag_danger(event, uow)
     if order is not None and event.called_off:
         recall_if_open(order, CALLED_OFF, uow)
 
 
-def reporter_spoke(event: CaseDangerStated | CaseTextAdded, uow: UnitOfWork) -> None:
-    """Note that the reporter has made an order's possible danger certain; a new one awaits confirmation."""
+def mark_danger_certain(event: CaseDangerStated | CaseTextAdded, uow: UnitOfWork) -> None:
+    """Mark an order's possible danger as certain, after its reporter has said so.
+
+    An order that had no danger is left alone until a dispatcher confirms one.
+    """
     if not event.danger or event.possible:
         return
     record = uow.store(Cases).get(event.case_id)
@@ -106,16 +112,16 @@ def reporter_spoke(event: CaseDangerStated | CaseTextAdded, uow: UnitOfWork) -> 
         _flag_danger(event, uow)
 
 
-def restrict(event: CaseEvent, uow: UnitOfWork) -> None:
-    """Give the case's latest order, by which all its orders are shown, the event's restriction."""
+def copy_restriction(event: CaseEvent, uow: UnitOfWork) -> None:
+    """Copy an event's restriction to the case's latest order, which decides who sees all its orders."""
     record = uow.store(Cases).get(event.case_id)
     if record is not None and (order := uow.store(Orders).get(record.order_id)) is not None:
         order = msgspec.structs.replace(order, restriction=event.restriction or UNRESTRICTED)
         save_order(order, uow)
-        pass_on_if_delicate(order, uow)
+        pass_on_if_sensitive(order, uow)
 
 
-def classified_again(event: CaseClassified, record: CaseRecord, uow: UnitOfWork) -> None:
+def offer_restored_case(event: CaseClassified, record: CaseRecord, uow: UnitOfWork) -> None:
     """派遣: offer a new order for a case that was merged or withdrawn, and has been restored."""
     order = uow.store(Orders).get(record.order_id)
     assert order is not None, "a record names its order"
@@ -123,7 +129,7 @@ def classified_again(event: CaseClassified, record: CaseRecord, uow: UnitOfWork)
 
 
 def _flag_danger(event: CaseEvent, uow: UnitOfWork) -> WorkOrder | None:
-    """Return the case's order with the event's danger flag, which puts it first in its department's list."""
+    """Copy an event's danger flags to the case's order, and return the order."""
     record = uow.store(Cases).get(event.case_id)
     order = None if record is None else uow.store(Orders).get(record.order_id)
     possible = event.possible is True
@@ -139,7 +145,7 @@ def _save_category(record: CaseRecord, event: Assignment, uow: UnitOfWork) -> Ca
     """Save a record with the event's category and, if that is another, the limit that it has today."""
     is_rescue = event.rescue is True
     if record.category != event.category or (is_rescue and not fits_a_rescue(record.limit)):
-        limit = limit_on(
+        limit = find_limit(
             uow.store(Responsibilities).get(event.category),
             local_day(event.at),
             event.urgency,
@@ -163,7 +169,7 @@ def _offer_anew(ended: WorkOrder, record: CaseRecord, event: Assignment, uow: Un
         starts_afresh=isinstance(event, CaseClassified) or ended.limit != record.limit,
         is_known=True,
         by=CENTRE,
-        clock=clock_of(uow),
+        clock=get_clock(uow),
     )
     save_redirect(
         redirected._replace(old=offering.mark_followed(ended)), uow, StepInfo(Step.REDIRECT, CENTRE)

@@ -18,9 +18,9 @@ from services.dispatch.work_order.callers import INTAKE
 from services.dispatch.work_order.decision import (
     StepOutcome,
     apply_row,
-    change_messages,
-    event,
-    guard_input,
+    build_change_messages,
+    build_events,
+    build_guard_input,
     renew_deadlines,
 )
 from services.dispatch.work_order.lifecycle import State, Step, transition
@@ -47,7 +47,7 @@ def correct(order: WorkOrder, record: CaseRecord, case: AcceptedCaseEvent, clock
 
     A due time that has passed stays missed, and a date that a meeting has set stays too.
     """
-    facts = guard_input(order, by=INTAKE, now=clock.now)
+    facts = build_guard_input(order, by=INTAKE, now=clock.now)
     row = transition(order.state, Step.CASE_CORRECTED, facts, kind=Trigger.FACT)
     assert row is not None, "only a running order is corrected"
     changed, whole = with_category(order, case, record.limit), Limit.parse(record.limit)
@@ -58,20 +58,24 @@ def correct(order: WorkOrder, record: CaseRecord, case: AcceptedCaseEvent, clock
         clock,
         reason=DeadlineReason.CORRECTION,
         whose=lambda party: moves and party.is_open and clock.now <= party.term.due_at,
-        due_of=partial(_corrected_due, limit=limit, offered_at=order.offered_at, clock=clock),
+        due_of=partial(_correct_due_time, limit=limit, offered_at=order.offered_at, clock=clock),
     )
     corrected = apply_row(changed, row, parties=parties, again_at=_sign_by(changed, clock))
     term = parties[0].term
     return StepOutcome(
         corrected,
-        event(WorkOrderCorrected, corrected, at=clock.now, due_at=term.due_at, provisional=term.provisional),
+        build_events(
+            WorkOrderCorrected, corrected, at=clock.now, due_at=term.due_at, provisional=term.provisional
+        ),
         deadlines,
-        change_messages(corrected, Change.CORRECTED, *(each.department for each in parties if each.is_open)),
+        build_change_messages(
+            corrected, Change.CORRECTED, *(each.department for each in parties if each.is_open)
+        ),
         detail={"category": case.category, "from_category": order.category},
     )
 
 
-def _corrected_due(party: Party, *, limit: Limit, offered_at: datetime, clock: Clock) -> Due:
+def _correct_due_time(party: Party, *, limit: Limit, offered_at: datetime, clock: Clock) -> Due:
     """Return the new due time: a longer limit counts from the offer, a shorter one from now.
 
     So a correction gives no more time than the right category would have, and makes nobody late.

@@ -2,7 +2,7 @@
 
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.states import OPEN_ORDER_STATES
-from services.dispatch.deadline.clock import clock_of
+from services.dispatch.deadline.clock import get_clock
 from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import offering, requests
 from services.dispatch.work_order.callers import CENTRE
@@ -21,7 +21,7 @@ def resume_if_suspended(order: WorkOrder, uow: UnitOfWork) -> WorkOrder:
     """Resume an order if it is suspended, and return it."""
     if order.state is not State.SUSPENDED:
         return order
-    outcome = requests.resume(order, by=CENTRE, clock=clock_of(uow))
+    outcome = requests.resume(order, by=CENTRE, clock=get_clock(uow))
     save_outcome(outcome, uow, StepInfo(Step.RESUME, CENTRE))
     return outcome.order
 
@@ -36,22 +36,22 @@ def recall_if_open(order: WorkOrder, reason: str, uow: UnitOfWork) -> WorkOrder:
 
 
 def pass_to_supervisor(order: WorkOrder, reason: str, uow: UnitOfWork) -> WorkOrder:
-    """转主管部门: give the work to the lead's supervisor, if it has one; return what became of `order`.
+    """转主管部门: redirect an order to its lead's supervisor, if there is one. Return the old order.
 
-    The bureau gets the full time limit, and a missed one stays on the lead's record.
+    The supervisor gets the full time limit. A deadline that the lead has missed stays on its record.
     """
-    supervisor = uow.store(Departments).supervisor_of(order.lead)
+    supervisor = uow.store(Departments).find_supervisor(order.lead)
     if supervisor is None or (record := uow.store(Cases).get(order.case_id)) is None:
         return order
     ended = recall_if_open(order, reason, uow)
     redirected = offering.redirect(
-        ended, record, to=supervisor, reason=reason, is_known=True, by=CENTRE, clock=clock_of(uow)
+        ended, record, to=supervisor, reason=reason, is_known=True, by=CENTRE, clock=get_clock(uow)
     )
     save_redirect(redirected, uow, StepInfo(Step.REDIRECT, CENTRE))
     return redirected.old
 
 
-def pass_on_if_delicate(order: WorkOrder, uow: UnitOfWork) -> None:
-    """Take an open order from a local body if its case has become confidential or a danger."""
+def pass_on_if_sensitive(order: WorkOrder, uow: UnitOfWork) -> None:
+    """Pass a local body's open order to its supervisor if the case is now confidential or a danger."""
     if order.state in OPEN_ORDER_STATES and (order.danger or order.access.confidential):
         pass_to_supervisor(order, _FOR_THE_BUREAU, uow)

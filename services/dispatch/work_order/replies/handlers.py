@@ -23,7 +23,7 @@ from contracts.department import ReplyAccepted, ReplyRefused
 from contracts.dispatch.views import OrderReceipt
 from services.dispatch import metrics
 from services.dispatch.responsibility.matrix import SANDBOX
-from services.dispatch.work_order.callers import department_of
+from services.dispatch.work_order.callers import require_department
 from services.dispatch.work_order.decision import offer_message
 from services.dispatch.work_order.persistence import to_department
 from services.dispatch.work_order.queue_locks import QueueLocks
@@ -36,7 +36,7 @@ from services.dispatch.work_order.replies.senders import (
     MalformedMessage,
     Sender,
     UnsignedSender,
-    message_id_of,
+    get_message_id,
     read,
 )
 from services.dispatch.work_order.repository import Orders
@@ -44,8 +44,8 @@ from services.dispatch.work_order.routes import DEPARTMENT_STEPS
 from services.dispatch.work_order.sandbox import grant_requests
 
 # Only a sample of unusable messages is parked.
-LONGEST_BYTES = 64 * 1024
-MOST, WITHIN_S = 100, 3600.0
+MAX_MESSAGE_BYTES = 64 * 1024
+MAX_PARKED, WITHIN_S = 100, 3600.0
 
 
 class Reconciled(msgspec.Struct, frozen=True):
@@ -121,7 +121,7 @@ def _execute_request(
         raise RefusedBeforeError
     uow.cause = request.message_id
     if request.step is None:
-        reconciles.check(department_of(uow.principal), request.message_id, now=time.monotonic())
+        reconciles.check(require_department(uow.principal), request.message_id, now=time.monotonic())
         return Reconciled()
     handler, _ = DEPARTMENT_STEPS[type(request.step)]
     return handler(request.step, uow)
@@ -133,7 +133,7 @@ def _restrict_load_to_steps(load: Load, steps: frozenset[type[Any]]) -> Load:
     return store, lambda command: key_of(command.step) if type(command.step) in steps else None
 
 
-def _batch_loads() -> tuple[Load, ...]:
+def _list_batch_loads() -> tuple[Load, ...]:
     """Return the batch loads of all steps, each limited to the messages that need it."""
     wanted: dict[Load, frozenset[type[Any]]] = {}
     for step, (_, loads) in DEPARTMENT_STEPS.items():
@@ -149,12 +149,12 @@ class ParkingLimiter:
     """Limits the parking of unusable messages to 100 an hour per sender, and to 64 KiB each."""
 
     def __init__(self) -> None:
-        self._kept: dict[str, deque[float]] = defaultdict(lambda: deque(maxlen=MOST))
+        self._kept: dict[str, deque[float]] = defaultdict(lambda: deque(maxlen=MAX_PARKED))
 
     def take(self, sender: str, size: int, *, now: float) -> bool:
         """Return whether a message of `size` bytes may be parked; `now` is in monotonic seconds."""
         kept = self._kept[sender]
-        if size > LONGEST_BYTES or (len(kept) == MOST and now - kept[0] < WITHIN_S):
+        if size > MAX_MESSAGE_BYTES or (len(kept) == MAX_PARKED and now - kept[0] < WITHIN_S):
             return False
         kept.append(now)
         return True
@@ -166,7 +166,7 @@ class ReplyProcessor:
     def __init__(self, service: str) -> None:
         execute = partial(_execute_request, reconciles=ReconcileLimiter())
         self._commands = CommandProcessor(
-            service, (CommandRoute(DepartmentRequest, execute, _batch_loads()),), answer=answer
+            service, (CommandRoute(DepartmentRequest, execute, _list_batch_loads()),), answer=answer
         )
         self._crash_guard = CrashGuard()
         self._parking_limiter = ParkingLimiter()
@@ -213,7 +213,7 @@ class ReplyProcessor:
             raise Unavailable
 
     def _handle_unsigned(self, database: Database, message: Inbound, refusal: UnsignedSender) -> None:
-        """Park a message without a valid sender; the sandbox is told what it has left out instead."""
+        """Park a message without a valid sender. The sandbox gets a refusal that explains it instead."""
         if message.routing_key == SANDBOX and not message.user_id:
             _refuse(database, message, MalformedRequest.code, mistake=Mistake("user_id", "missing"))
             return
@@ -227,8 +227,8 @@ class ReplyProcessor:
 
 
 def _refuse(database: Database, message: Inbound, code: str, *, mistake: Mistake | None = None) -> None:
-    """Answer a message that was not executed, to the department of its verified routing key."""
-    sender = Sender(message.routing_key, message_id_of(message))
+    """Send a refusal to the department that the message's verified routing key names."""
+    sender = Sender(message.routing_key, get_message_id(message))
     with database.writing(Context(correlation_id=str(sender.message_id))) as uow:
         answer_refused(sender, code, uow, order_id=None, mistake=mistake)
 

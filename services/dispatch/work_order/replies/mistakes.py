@@ -29,8 +29,8 @@ class Mistake(NamedTuple):
     reason: str
 
 
-def mistake_of(error: MalformedEvent, *, within: str | None = None) -> Mistake:
-    """Return the mistake behind an error in decoding an envelope, or its attribute `within`."""
+def find_mistake(error: MalformedEvent, *, within: str | None = None) -> Mistake:
+    """Return the field and the cause of a decoding error. `within` is the attribute that was decoded."""
     text = str(error)
     found = _NAME.fullmatch(text) if text.startswith("Object ") else _PATH.search(text)
     name = found[1] if found else error.attribute

@@ -10,8 +10,8 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.dispatch.queries import GetAnswer
 from contracts.dispatch.views import AnswerView
-from services.dispatch.work_order.callers import department_of
-from services.dispatch.work_order.replies.senders import Sender, command_id_of
+from services.dispatch.work_order.callers import require_department
+from services.dispatch.work_order.replies.senders import Sender, derive_command_id
 
 RECONCILED = "reconciled"
 _ANSWER = sa.text("""
@@ -29,7 +29,7 @@ class _Receipt(msgspec.Struct):
 
 def answer_to(database: Database, principal: Principal, query: GetAnswer) -> AnswerView:
     """Return the answer to a message of the caller's department. Raises: Forbidden."""
-    command_id = command_id_of(Sender(department_of(principal), query.message_id))
+    command_id = derive_command_id(Sender(require_department(principal), query.message_id))
     with database.reading() as connection:
         reply, code = connection.execute(_ANSWER, {"id": command_id}).one()
     view = AnswerView(in_reply_to=query.message_id, code=code)

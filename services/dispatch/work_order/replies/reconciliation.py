@@ -8,7 +8,7 @@ from uuid import UUID
 
 from chassis.refusal import Refusal
 
-MOST, WITHIN_S = 10, 600.0
+MAX_RECONCILES, WITHIN_S = 10, 600.0
 
 
 class TooManyReconciles(Refusal):
@@ -21,7 +21,7 @@ class ReconcileLimiter:
     """Rate-limits each department's reconcile requests within this process."""
 
     def __init__(self) -> None:
-        self._last: dict[str, deque[tuple[UUID, float]]] = defaultdict(lambda: deque(maxlen=MOST))
+        self._last: dict[str, deque[tuple[UUID, float]]] = defaultdict(lambda: deque(maxlen=MAX_RECONCILES))
 
     def check(self, department: str, message_id: UUID, *, now: float) -> None:
         """Count a reconcile request, ignoring repeats; `now` is in monotonic seconds.
@@ -31,6 +31,6 @@ class ReconcileLimiter:
         last = self._last[department]
         if any(message_id == known for known, _ in last):
             return
-        if len(last) == MOST and now - last[0][1] < WITHIN_S:
+        if len(last) == MAX_RECONCILES and now - last[0][1] < WITHIN_S:
             raise TooManyReconciles
         last.append((message_id, now))

@@ -19,9 +19,9 @@ from contracts.envelope import UNREADABLE, CloudEvent, MalformedEvent, decode, d
 from contracts.nesting import check_depth
 from contracts.topology import find_department_of_user
 from contracts.vocabulary import Role
-from services.dispatch.work_order.replies.mistakes import Mistake, mistake_of
+from services.dispatch.work_order.replies.mistakes import Mistake, find_mistake
 
-LONGEST_CORRELATION_ID = 64
+MAX_CORRELATION_ID_LENGTH = 64
 Step = (
     commands.SignOrder
     | commands.ReturnOrder
@@ -79,7 +79,7 @@ class _OnlyId(msgspec.Struct):
     id: UUID
 
 
-def sender_of(message: Inbound) -> str:
+def verify_sender(message: Inbound) -> str:
     """Return the code of the department that sent a message. Raises: UnsignedSender."""
     code = find_department_of_user(message.user_id or "")
     if code is None or code != message.routing_key:
@@ -87,7 +87,7 @@ def sender_of(message: Inbound) -> str:
     return code
 
 
-def message_id_of(message: Inbound) -> UUID:
+def get_message_id(message: Inbound) -> UUID:
     """Return the message id to reply to: the envelope's id, or else an id derived from the body."""
     try:
         return msgspec.json.decode(check_depth(message.body), type=_OnlyId).id
@@ -95,38 +95,38 @@ def message_id_of(message: Inbound) -> UUID:
         return uuid5(NAMESPACE_OID, sha256(message.body).hexdigest())
 
 
-def command_id_of(sender: Sender) -> UUID:
+def derive_command_id(sender: Sender) -> UUID:
     """Derive a message's idempotency id, which differs between departments."""
     return uuid5(sender.message_id, f"department {sender.department}")
 
 
 def read(message: Inbound) -> Request:
     """Parse a department's message into a request. Raises: UnsignedSender, MalformedMessage."""
-    department = sender_of(message)
-    with _decoding():
+    department = verify_sender(message)
+    with _translate_decoding_errors():
         event = decode(message.body)
-    with _decoding(within="data"):
+    with _translate_decoding_errors(within="data"):
         request = _to_request(event, department)
     principal = Principal(
         subject=message.user_id or "",
         roles=frozenset({Role.DEPARTMENT.value}),
         scope={"department": department},
     )
-    context = Context(principal=principal, correlation_id=_correlation_id(event))
+    context = Context(principal=principal, correlation_id=_get_correlation_id(event))
     return Request(request.command_id, request, context, Sender(department, event.id))
 
 
 @contextmanager
-def _decoding(*, within: str | None = None) -> Iterator[None]:
+def _translate_decoding_errors(*, within: str | None = None) -> Iterator[None]:
     try:
         yield
     except MalformedEvent as error:
-        mistake = mistake_of(error, within=within)
+        mistake = find_mistake(error, within=within)
         raise MalformedMessage(f"unreadable: {type(error).__name__}", mistake) from error
 
 
 def _to_request(event: CloudEvent, department: str) -> DepartmentRequest:
-    command_id = command_id_of(Sender(department, event.id))
+    command_id = derive_command_id(Sender(department, event.id))
     return DepartmentRequest(
         command_id=command_id,
         message_id=event.id,
@@ -147,8 +147,8 @@ def _decode_command(event: CloudEvent, command_id: UUID) -> Step | None:
     return step(command_id=command_id, **fields)
 
 
-def _correlation_id(event: CloudEvent) -> str:
+def _get_correlation_id(event: CloudEvent) -> str:
     """Return the department's correlation id if it is safe to pass on, else the message id."""
-    given = event.correlationid
-    fit = 0 < len(given) <= LONGEST_CORRELATION_ID and given.isascii() and given.isprintable()
-    return given if fit else str(event.id)
+    sent = event.correlationid
+    fit = 0 < len(sent) <= MAX_CORRELATION_ID_LENGTH and sent.isascii() and sent.isprintable()
+    return sent if fit else str(event.id)
