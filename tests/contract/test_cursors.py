@@ -12,7 +12,7 @@ from services.dispatch.work_order import queries as orders
 from services.governance import paging
 from services.intake.case.lists import filters as cases
 from services.intake.figures import queries as figures
-from services.notify.message import repository as messages
+from services.notify.message import listing as messages
 
 AT = datetime(2012, 6, 18, 12, 15, 0, 123456, tzinfo=UTC)
 ID = UUID("0192f0c1-2d3e-7f40-8a5b-6c7d8e9f0a1b")
