@@ -33,7 +33,7 @@ def set_number_entitled(assembly: Assembly, command: _Command, members: Sequence
         members = ()
     registered = _count_from_register(members) or _count_from_roster(electorate, command.roster)
     counts = registered if registered is not None and typed == Counts() else typed
-    # The numbers that the rule needs are known before anybody comes.
+    # Check now that the rule has all the numbers that it needs before the meeting.
     decide_quorum(rule, replace(counts, p=0))
     reason = None
     if registered is not None and _contradicts_register(counts, registered):

@@ -70,7 +70,7 @@ TABLE: tuple[Row, ...] = (
     command(State.PUBLISHED, Step.OBJECT, State.PUBLISHED, _RESIDENT | _STAFF,
             guard=(guards.require_publication_running,)),
     command(State.PUBLISHED, Step.ANSWER_OBJECTION, State.PUBLISHED, _COMMITTEE),
-    # What was upheld is corrected and published anew; if no number can mend it, the assembly is cancelled.
+    # An upheld objection leads to corrected counts and a new publication, or else to cancellation.
     command(State.PUBLISHED, Step.CORRECT_HANDS, State.PUBLISHED, _COMMITTEE,
             guard=(guards.require_point_counted, guards.require_upheld_objection)),
     command(State.PUBLISHED, Step.CANCEL, State.CANCELLED, _COMMITTEE,

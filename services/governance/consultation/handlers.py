@@ -67,7 +67,7 @@ def correct_consultation(message: commands.CorrectConsultation, uow: UnitOfWork)
     """
     found, by = _load(message.consultation_id, uow, Role.COMMITTEE)
     corrected = steps.correct(found, message, now=uow.now)
-    if uow.store(Answers).exist_for(found.id):
+    if uow.store(Answers).has_any(found.id):
         steps.check_same_question(found, corrected)
     return _save_step(corrected, uow, step="correct", by=by)
 

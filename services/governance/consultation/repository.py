@@ -53,7 +53,7 @@ class Consultations(TableStore[UUID, Consultation], table=consultation, lock="UP
 class Answers(TableStore[tuple[UUID, str], Answer], table=consultation_answer):
     """The answers by consultation and household, protected by the lock on the consultation."""
 
-    def exist_for(self, consultation_id: UUID) -> bool:
+    def has_any(self, consultation_id: UUID) -> bool:
         """Return whether any household has answered, in this unit of work or before."""
         is_unsaved = any(key[0] == consultation_id for key in self._kept)
         return is_unsaved or bool(self.read(self.connection, _ANY_ANSWER, {"id": consultation_id}))

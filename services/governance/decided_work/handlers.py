@@ -33,7 +33,7 @@ def commission_all(
     UnknownGrid for a grid outside the community, UnknownCategory, TextTooShort, TextTooLong.
     """
     if source.community in uow.principal.communities:
-        # What a community has decided before its end is done in its heir.
+        # Work that a dissolved community had decided is carried out in its heir.
         source = source._replace(community=uow.principal.communities[0])
     items = []
     for number, action in enumerate(actions, start=1):

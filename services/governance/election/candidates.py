@@ -19,7 +19,7 @@ from services.governance.vote.errors import (
 
 MIN_NOMINATORS = 10
 _CODE = re.compile(r"[a-z0-9][a-z0-9-]{0,19}")
-# The answers to a question cannot be codes of candidates.
+# The options of an ordinary question are reserved, and cannot be candidates' codes.
 _ANSWERS = frozenset({"yes", "no", "abstain"})
 
 

@@ -91,7 +91,7 @@ def _build_action_if_allowed(
     except Forbidden:
         return None
     if step is Step.NOTICE:
-        # Its times are judged once they are named.
+        # The times are checked only when the command supplies them.
         return DecisionAction(step=step, not_before=now + timedelta(days=hearing.notice_days))
     facts = GuardInput(
         by=by,

@@ -9,8 +9,9 @@ from contracts.governance.views.hearings import Answered, Capacity, Side
 from contracts.governance.views.hearings import HearingState as State
 from contracts.vocabulary import Evidence
 
-# Local hearing rules: a notice of ten days, a third interested or public, two thirds present.
-NOTICE_DAYS, MAX_NOTICE_DAYS_LENGTH = 10, 60
+# Local hearing rules: ten days' notice, a third of the seats for interested parties or the public, and two
+# thirds of the panel present.
+NOTICE_DAYS, MAX_NOTICE_DAYS = 10, 60
 MIN_PANEL_SIZE, MAX_PANEL_SIZE = 3, 500
 MIN_SPEECH_MINUTES, MAX_SPEECH_MINUTES = 1, 60
 MAX_EVIDENCE, MAX_OPINIONS, MAX_ACTIONS, MAX_NOTES, MAX_CORRECTIONS = 100, 1_000, 20, 200, 20

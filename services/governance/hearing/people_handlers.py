@@ -22,7 +22,7 @@ from services.governance.hearing.hearing import Hearing, Registration
 from services.governance.hearing.lifecycle import Step
 from services.governance.hearing.repository import Registrations
 
-# No characters that are mistaken for another, read or heard.
+# Omits characters that are easily confused when read or heard.
 _LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
 _CODE_LENGTH = 8
 

@@ -24,7 +24,7 @@ from services.governance.hearing.hearing import (
     MAX_ACTIONS,
     MAX_CORRECTIONS,
     MAX_NOTES,
-    MAX_NOTICE_DAYS_LENGTH,
+    MAX_NOTICE_DAYS,
     MAX_PANEL_SIZE,
     MAX_SPEECH_MINUTES,
     MIN_PANEL_SIZE,
@@ -286,7 +286,7 @@ def _validate_draft(command: DraftHearing | EditHearing) -> dict[str, Any]:
     """Validate and return the fields of a draft. Raises: Invalid, TextTooShort, TextTooLong."""
     _check_range(command.seats, MIN_PANEL_SIZE, MAX_PANEL_SIZE, "seats")
     _check_range(command.speech_minutes, MIN_SPEECH_MINUTES, MAX_SPEECH_MINUTES, "speech_minutes")
-    _check_range(command.notice_days, NOTICE_DAYS, MAX_NOTICE_DAYS_LENGTH, "notice_days")
+    _check_range(command.notice_days, NOTICE_DAYS, MAX_NOTICE_DAYS, "notice_days")
     return {
         "title": fit_text(command.title, "title", MIN_TITLE_LENGTH, MAX_TITLE_LENGTH),
         "seats": command.seats,

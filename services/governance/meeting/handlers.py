@@ -131,7 +131,7 @@ def reply_to_meeting(message: ReplyToMeeting, uow: UnitOfWork) -> MeetingReceipt
     own = tuple(uow.principal.communities)
     meeting = reply(_load_meeting(message.meeting_id, uow), message, of=own, now=uow.now)
     _save_meeting(meeting, MeetingNews.REPLIED, uow)
-    # A committee does not learn of other communities' items.
+    # A committee must not see other communities' items.
     return MeetingReceipt(meeting_id=meeting.id, items=())
 
 

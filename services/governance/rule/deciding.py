@@ -24,7 +24,7 @@ _COMPARE: dict[Comparison, Callable[[int, int], bool]] = {
     Comparison.AT_MOST: le,
 }
 
-# Of which whole each count is a part.
+# Maps each count to the total that it is part of.
 WHOLES = {
     "p": ("n", "m"),
     "y": ("p",),
@@ -124,7 +124,7 @@ def _evaluate(inequality: Inequality, counts: Counts) -> Judged:
         inequality=f"{_format_term(inequality.left)} {inequality.op} {_format_term(inequality.right)}",
         left=left,
         right=right,
-        # Of nothing there is no share: a rule over an empty roll decides nothing.
+        # An inequality never holds against a total of 0, so an empty roll decides nothing.
         holds=right > 0 and _COMPARE[inequality.op](left, right),
     )
 

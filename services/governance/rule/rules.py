@@ -119,7 +119,7 @@ _BEFORE_2026 = (
         "delegates",
         ("居民会议, 每组代表二至三人 (1990)", "residents' meeting, 2 or 3 delegates of each group (1990)"),
         (Electorate.DELEGATES,),
-        # Adults or households ask, who are not the delegates that n counts here.
+        # The demand comes from adults or households, whereas n counts delegates here.
         demand=("5a >= N", "3g >= groups"),
         valid_if=("n >= 2groups", "n <= 3groups", *_HALF_TAKE_PART),
         passes_if=_MAJORITY,

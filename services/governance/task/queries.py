@@ -43,7 +43,7 @@ from services.governance.paging import CURSORS, Cursor
 from services.governance.task.repository import Tasks, committee_task
 from services.governance.task.task import ENTRY_LIST, release_names
 
-# As long as released names, since a file can hold names too.
+# The same period as for released names, because a file can contain names too.
 _FILES_OPEN_FOR = timedelta(days=30)
 _RULING_DAYS = 7
 _MAX_LISTED = 500

@@ -103,7 +103,7 @@ def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -
 
 
 def _validate_request(request: TaskRequest) -> TaskRequest:
-    # The counts of one building could tell a resident's needs.
+    # The counts of a single building could reveal a resident's care needs.
     if request.people and request.people.place:
         raise Invalid("a task covers the community; name buildings in its text", field="request")
     if request.kind is TaskKind.LIST:

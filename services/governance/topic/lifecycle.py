@@ -46,7 +46,7 @@ TABLE: tuple[Row, ...] = (
             guard=(guards.require_nothing_under_way,)),
     # The report of its hearing is published.
     command(State.ADMITTED, Step.HEAR, State.ADMITTED, _COMMITTEE),
-    # By an assembly or a vote, whichever way.
+    # An assembly or a vote has decided the topic, for or against.
     command(State.ADMITTED, Step.DECIDE, State.DECIDED, _COMMITTEE, guard=(guards.require_hearing_held,)),
 )
 # fmt: on

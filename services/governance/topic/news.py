@@ -51,7 +51,7 @@ def notify_of_hearing(topic_id: UUID, before: HearingState, after: HearingState,
     """Publish a formal hearing's change of state, if it is one that followers are notified of."""
     news = _OF_HEARING.get(after)
     if before is HearingState.DRAFT:
-        # Nobody knew of a draft, and a notice may open the registration at once.
+        # A draft was never public, and a notice may open the registration at once.
         news = None if after is HearingState.CANCELLED else TopicNews.HEARING_ANNOUNCED
     if news is not None and after is not before:
         notify_followers(topic_id, news, uow, by=uow.principal.account)
@@ -65,7 +65,7 @@ def track_case_end(event: CaseEvent, uow: UnitOfWork) -> None:
     item = uow.store(WorkItems).get(event.case_id)
     track_case(event, uow)
     topic_id = None if item is None or item.done else course.find_topic_id(uow.connection, item.origin_id)
-    # The topic's lock makes the later of two cases that end together see the earlier one.
+    # If two cases end at the same time, the topic's lock ensures that the second sees the first.
     topic = None if topic_id is None else uow.store(Topics).get(topic_id)
     if topic is None:
         return

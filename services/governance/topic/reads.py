@@ -11,7 +11,7 @@ from services.governance.paging import CURSORS, Cursor
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic, may_be_decided
 
-# What residents have only raised is not published: nobody has read it yet.
+# A topic is not published before it is admitted, because nobody has reviewed it yet.
 PUBLISHED = (TopicState.ADMITTED, TopicState.DECIDED)
 _HEARD_NOW = sa.text(
     "SELECT EXISTS (SELECT 1 FROM hearing WHERE topic_id = :topic_id "

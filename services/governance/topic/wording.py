@@ -93,7 +93,7 @@ def list_doubted_subjects(text: str, code: str | None) -> tuple[Subject, ...]:
     suggested = (each for each in (*recognised.subjects, *recognised.perhaps) if each not in treated)
     if not any(each.hearing or each.major for each in treated):
         return tuple(each for each in suggested if each.listed)
-    # Beside such a subject, only the owners' right to decide is in doubt, and only if the words are plain.
+    # With such a subject, only subjects of the owners are doubted, and only if the text clearly names them.
     if not recognised.subjects:
         return ()
     return tuple(each for each in suggested if each.of_owners and not any(one.major for one in treated))

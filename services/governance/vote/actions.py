@@ -22,7 +22,7 @@ from services.governance.vote.lifecycle import VOTE, State, Step
 from services.governance.vote.results import ObjectionCounts, was_roll_objection_upheld_late
 from services.governance.vote.vote import Vote, authorize_in_vote, build_guard_input, is_leader
 
-# What leads on from each state; in the others, a vote waits for a time or for registry.
+# The usual next step in each state. In other states, a vote waits for a time or for registry.
 _NEXT_STEP = {
     State.DRAFT: Step.BIND_RULE,
     State.STUDIED: Step.BIND_RULE,
@@ -128,7 +128,7 @@ def _build_guard_fields(vote: Vote, step: Step, context: VoteContext, now: datet
         "answered": not to_roll.open + (to_result.open if vote.election_id is None else 0),
         "papers": context.settled + context.boxes,
     }
-    # A notice names the times anew.
+    # A new notice sets new times.
     announced = ("opens_at", "closes_at", "extended_until")
     return more | (dict.fromkeys(announced) if step in (Step.GIVE_NOTICE, Step.CORRECT_NOTICE) else {})
 

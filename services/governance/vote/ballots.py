@@ -50,7 +50,7 @@ _TAKE_OUT_OPEN = (
     "DELETE FROM open_ballot b USING participation p WHERE b.vote_id = %(vote_id)s AND b.cast_at < %(at)s "
     "AND p.channel <> 'online' AND (p.vote_id, p.entitlement_id) = (b.vote_id, b.entitlement_id)"
 )
-# Both may change their mind at once: the second one finds a single ballot, which stays.
+# If both co-owners switch at once, the second finds only one ballot left, and does not delete it.
 _LOCK = (
     "SELECT FROM participation WHERE vote_id = %(vote_id)s AND entitlement_id = %(entitlement_id)s FOR UPDATE"
 )

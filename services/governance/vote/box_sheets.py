@@ -15,7 +15,7 @@ from services.governance.vote.errors import BoxTooSmall, TotalsDoNotAddUp
 from services.governance.vote.tally import Tally, Total
 from services.governance.vote.vote import Nominee, Vote
 
-# Fewer papers would tell too much about each of them.
+# A subtotal of fewer papers would reveal too much about individual votes.
 MIN_PAPERS = 10
 _PAPERS = ("issued", "returned", "invalid", "blank")
 

@@ -33,7 +33,7 @@ from services.governance.vote.vote import (
 )
 from services.wording import fit_text
 
-# What the step that has led to a state leaves behind, and what is there once it is taken back.
+# For each state, the field values that undo the step which led to it.
 _FIELDS_TO_RESET: dict[State, dict[str, object]] = {
     State.STUDIED: {"studied_on": None, "study": None},
     State.RULE_BOUND: {"rule": None, "rule_hash": None},

@@ -29,8 +29,8 @@ from services.governance.vote.errors import (
 )
 from services.refusals import OccurredInFuture
 
-# What a vote may be held again after: nothing was decided, or what was decided does not count.
-# Beyond these a date is more likely mistyped than meant.
+# The states after which a vote may be repeated: nothing was decided, or the decision does not count.
+# A date beyond these limits is probably a typing error.
 _SHORT, _FAR = timedelta(hours=1), timedelta(days=183)
 _PRINTING = timedelta(hours=1)
 MAJOR_RULE = "CN-OWNERS.major"

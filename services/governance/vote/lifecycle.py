@@ -203,7 +203,7 @@ TABLE: tuple[Row, ...] = (
         command(state, Step.RECOUNT, State.COUNTING, _COMMITTEE, when=guards.has_paper_ballots,
                 guard=(guards.require_papers_marked,)),
         command(state, Step.RECOUNT, State.PRELIMINARY, _COMMITTEE, when=guards.has_no_paper_ballots))),
-    # What waiting does not mend is refused first: a recount begins the days of publication anew.
+    # Check the publication period after the faults that need a recount, because a recount restarts it.
     command(State.PUBLISHED, Step.CERTIFY, State.CERTIFIED, _COMMITTEE, when=guards.has_passed,
             guard=(guards.require_objections_answered, roll_guards.require_no_late_upheld_objection,
                    guards.require_recounted, guards.require_publication_over,
@@ -223,7 +223,7 @@ TABLE: tuple[Row, ...] = (
     *list[Row](command(state, Step.VOID, State.VOIDED, _DISPATCHER, emits=VoteVoided)
                for state in (State.OPEN, State.EXTENDED, State.CLOSED, State.COUNTING, State.PRELIMINARY,
                              State.PUBLISHED)),
-    # A run-off falls with the result that called for it.
+    # A run-off is voided if the result that required it no longer stands.
     fact(State.ROLL_FROZEN, Step.VOID, State.VOIDED, _SYSTEM, when=election_guards.is_outdated),
     *list[Row](fact(state, Step.VOID, State.VOIDED, _SYSTEM, when=election_guards.is_outdated,
                     emits=VoteVoided)

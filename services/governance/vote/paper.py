@@ -47,7 +47,7 @@ _UNCOUNTED = CASTING | {State.CLOSED}
 # Ballots are printed and brought round before the vote opens.
 _HANDED_OUT = CASTING | _OVER | {State.NOTICED}
 _TAKEN_IN = {BallotMode.SECRET: _OVER, BallotMode.OPEN: _OVER | {State.OPEN, State.EXTENDED}}
-# What is done next with a slip that is not to be entered or resolved.
+# The next step for a slip that cannot be entered or resolved.
 _NEXT = {
     SlipStage.ENTERED_ONCE: "two members of staff have to enter it first",
     SlipStage.DISPUTED: "a third member of staff has to resolve it",

@@ -19,7 +19,7 @@ from services.governance.vote.tally import Total
 from services.governance.vote.vote import Vote
 
 _HANDED_IN = sa.text("SELECT count(*) FROM participation WHERE vote_id = :vote_id AND channel <> 'online'")
-# Envelopes that a result has overtaken can no longer be confirmed, and hold up no recount.
+# Once a vote is counted, its late envelopes can no longer be confirmed, so they do not block a recount.
 _UNCONFIRMED = sa.text(
     "SELECT coalesce(sum(cardinality(entitlement_ids)), 0) FROM late_papers l "
     "JOIN vote v ON v.id = l.vote_id "
@@ -46,7 +46,7 @@ JOIN roll_entry e ON e.roll_id = v.roll_id AND e.entitlement_id = p.entitlement_
 WHERE p.vote_id = :vote_id AND p.channel <> 'online' AND NOT EXISTS (
     SELECT 1 FROM open_ballot b WHERE (b.vote_id, b.entitlement_id) = (p.vote_id, p.entitlement_id))
 """)
-# What was entered of an open vote's slip was entered for somebody else, too.
+# In an open vote, the slip and the ballot were also entered for the wrong entitlement.
 _UNDO = (
     "DELETE FROM participation WHERE vote_id = %(vote_id)s AND entitlement_id = %(entitlement_id)s",
     "DELETE FROM open_ballot WHERE vote_id = %(vote_id)s AND entitlement_id = %(entitlement_id)s",
@@ -150,7 +150,7 @@ class CorrectedHandIn(paper.CorrectedHandIn, frozen=True, kw_only=True):
 class HandInCorrections(TableJournal[CorrectedHandIn], table=hand_in_correction):
     """The hand-ins that this unit of work undoes; each correction stays on record."""
 
-    # Before the right one is written: an envelope can be given back to whom it was taken from.
+    # Flushed before new hand-ins, so that an undone entitlement can be registered again in the same batch.
     flush_order: ClassVar[int] = -1
 
     def write_many(self, rows: list[CorrectedHandIn]) -> None:

@@ -87,8 +87,8 @@ _SAME = (
     "online_until",
 )
 _READS_OBJECTIONS = (Role.DISPATCHER, Role.INSPECTOR)
-# An open ballot is told once its vote is counted, as to the other owners. Nothing leads to a secret one.
 _TITLES = sa.text("SELECT id, title FROM vote WHERE id = ANY(:ids)")
+# An open ballot's choice is shown after the count, as it is to other owners. A secret one cannot be found.
 _VOTES = sa.text("""
 SELECT v.id AS vote_id, v.title, v.community, v.mode, v.state, v.opens_at, v.closes_at, e.entitlement_id,
        p.vote_id IS NOT NULL AS used, CASE WHEN v.counted_at IS NOT NULL THEN b.choice END AS choice

@@ -177,7 +177,7 @@ def complain(
 ) -> Objection:
     """选举申诉: complain to the district. Raises: Forbidden, Conflict, TextTooShort, TextTooLong."""
     by = Role.RESIDENT if elector else authorize(principal, vote.community, Role.RESIDENT, Role.CLERK)
-    # A missed quorum ends a round at once, and may be the very thing that is complained of.
+    # A missed quorum ends a round at once, but the complaint may be about exactly that.
     if not vote.presiding or vote.state in FINAL - {State.FAILED_QUORUM}:
         raise Conflict("no election is running here; report it as a complaint about staff instead")
     return Objection(

@@ -21,9 +21,9 @@ from services.governance.vote.guards import GuardInput, check_not_before, get_bo
 MIN_ELECTORS = 10
 # A roll is published at least twenty days before the vote, and can be made again.
 _AHEAD = timedelta(days=90)
-# A day further back is more likely mistyped than meant.
+# An earlier day is probably a typing error.
 _PAST = timedelta(days=31)
-# This product's own, where the law sets no days for objections to a roll.
+# This product's own default, for rules in which the law sets no period for objections to a roll.
 OBJECTION_DAYS = 5
 
 

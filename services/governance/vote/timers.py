@@ -28,7 +28,7 @@ _SWEPT = text(
     "UPDATE vote SET swept = true FROM unnest(CAST(:ids AS uuid[]), CAST(:versions AS bigint[])) "
     "AS seen(id, version) WHERE (vote.id, vote.version) = (seen.id, seen.version)"
 )
-# A vote that is locked is in somebody's hands just now; if nobody begins the count, the next run finds it.
+# Skip a locked vote, which somebody is working on. If it stays uncounted, the next run finds it.
 _REMIND = text("""
 UPDATE vote SET reminded_at = cell_now() WHERE id IN (
     SELECT id FROM vote
