@@ -173,19 +173,19 @@ def _make_figures_query(scope: Scope) -> Any:
     """Return a function that queries the figures of this scope."""
 
     def ask(database: Database, _: Random, period: Any) -> None:
-        queries.figures(database, _CONTEXT, GetFigures(scope=scope, **period))
+        queries.get_figures(database, _CONTEXT, GetFigures(scope=scope, **period))
 
     return ask
 
 
 def _query_ranking(database: Database, _: Random, period: Any) -> None:
-    queries.ranking(database, RankCommunities(**period))
+    queries.get_ranking(database, RankCommunities(**period))
 
 
 def _query_figure_cases(database: Database, random: Random, period: Any) -> None:
     place: Any = {"scope": "community", "group": f"c{random.randint(1, 38):02}"}
     query = ListFigureCases(figure=random.choice(list(Figure)), **place, **period)
-    queries.figure_cases(database, _INSPECTOR, query)
+    queries.list_figure_cases(database, _INSPECTOR, query)
 
 
 _QUESTIONS: tuple[tuple[str, Any], ...] = (

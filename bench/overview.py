@@ -21,7 +21,7 @@ from ops.cell import DEFAULT_FOLDER, Cell
 from ops.servers.servers import Servers
 from services.intake.figures import models
 from services.intake.figures.tally import COUNTERS
-from services.intake.overview.queries import overview_in
+from services.intake.overview.queries import compute_overview
 
 CASES, TIMES = 100_000, 20
 # Due times cover two weeks, and a seventh of them have passed.
@@ -64,7 +64,7 @@ def main(folder: Path) -> None:
         connection.execute(sa.text("ANALYZE current_case, figure_case"))
         now = cell_now(connection) + timedelta(seconds=1)
         server = psutil.Process(connection.scalar(sa.text("SELECT pg_backend_pid()")))
-        spent_ms = _measure_cpu_ms(lambda: overview_in(connection, now=now), server)
+        spent_ms = _measure_cpu_ms(lambda: compute_overview(connection, now=now), server)
         kept.rollback()
     Console(highlight=False).print(
         f"an overview of {CASES:,} open cases: [bold]{spent_ms:.0f} ms[/bold] of CPU"

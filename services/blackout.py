@@ -32,21 +32,21 @@ class TextTable(NamedTuple):
     of_case: Condition = sa.column("case_id") == CASE_ID
 
 
-def blacked_out(text: str, wording: Wording) -> str:
-    """Return a text of the same length without the passages and the numbers."""
-    passages = (found.span() for each in wording.passages for found in _pattern(each).finditer(text))
+def black_out(text: str, wording: Wording) -> str:
+    """Replace the passages and numbers of a wording in a text by black marks of the same length."""
+    passages = (found.span() for each in wording.passages for found in _compile_passage(each).finditer(text))
     numbers = (span for each in wording.numbers for span in find_number_spans(text, each))
-    return _with_black(text, (*passages, *numbers))
+    return _black_out_spans(text, (*passages, *numbers))
 
 
-def _pattern(passage: str) -> re.Pattern[str]:
+def _compile_passage(passage: str) -> re.Pattern[str]:
     """Match a passage whatever its spacing and case, but not inside a Latin word: Li is not in "light"."""
     spaced = r"\s*".join(map(re.escape, "".join(passage.split())))
     edge = "(?:(?<![a-z])|(?![a-z]))"
     return re.compile(f"{edge}{spaced}{edge}", re.IGNORECASE)
 
 
-def _with_black(text: str, spans: Iterable[tuple[int, int]]) -> str:
+def _black_out_spans(text: str, spans: Iterable[tuple[int, int]]) -> str:
     for start, end in spans:
         text = text[:start] + BLACK * (end - start) + text[end:]
     return text
@@ -60,12 +60,15 @@ def black_out_case(
     wording: Wording,
     marks: Sequence[Mark],
 ) -> tuple[Mark, ...]:
-    """Black out a wording and earlier marks; return the marks of all that is black, also in a repeat."""
+    """Black out a wording and earlier marks in a case's texts.
+
+    Returns the marks of everything that is blacked out, so a repeated call returns the same marks.
+    """
     earlier = {(each.location, each.length): each.spans for each in marks}
     found = []
 
     def rewrite(location: str, text: str) -> str:
-        text = _with_black(blacked_out(text, wording), earlier.get((location, len(text)), ()))
+        text = _black_out_spans(black_out(text, wording), earlier.get((location, len(text)), ()))
         if spans := tuple(each.span() for each in _BLACK_RUN.finditer(text)):
             found.append(Mark(location=location, length=len(text), spans=spans))
         return text
@@ -78,34 +81,36 @@ def black_out_case(
 def _rewrite_table(
     connection: Connection, table: TextTable, case_id: UUID, rewrite: Callable[[str, str], str]
 ) -> None:
+    """Lock a case's rows in one table, and save each text or JSON value that `rewrite` changes."""
     name, key, columns, of_case = table
     stored = sa.table(name, *map(sa.column, (key, *columns)))
     select = sa.select(stored).where(of_case).order_by(stored.c[key]).with_for_update()
     for row, *values in connection.execute(select, {"of_case": case_id}).all():
         for column, old in zip(columns, values, strict=True):
-            new = _rewritten(old, f"{name}/{row}/{column}", rewrite)
+            new = _rewrite_value(old, f"{name}/{row}/{column}", rewrite)
             if new != old:
                 value = sa.literal(new, sa.Text if isinstance(new, str) else JSONB)
                 update = sa.update(stored).where(of_case, stored.c[key] == row).values({column: value})
                 connection.execute(update, {"of_case": case_id})
 
 
-def _rewritten(value: object, location: str, rewrite: Callable[[str, str], str]) -> object:
+def _rewrite_value(value: object, location: str, rewrite: Callable[[str, str], str]) -> object:
+    """Apply `rewrite` to a text, or to the user-written texts within a JSON value."""
     match value:
         case str():
             return rewrite(location, value)
         case list():
-            return [_rewritten(each, f"{location}/{at}", rewrite) for at, each in enumerate(value)]
+            return [_rewrite_value(each, f"{location}/{at}", rewrite) for at, each in enumerate(value)]
         case dict():
             return {
-                key: _rewritten(each, f"{location}/{key}", rewrite) if _may_hold_words(key, each) else each
+                key: _rewrite_value(each, f"{location}/{key}", rewrite) if _may_hold_text(key, each) else each
                 for key, each in value.items()
             }
         case _:
             return value
 
 
-def _may_hold_words(key: str, value: object) -> bool:
+def _may_hold_text(key: str, value: object) -> bool:
     if isinstance(value, str):
         return key in _WRITTEN and not (key == "reason" and _CODE.fullmatch(value))
     return isinstance(value, dict)

@@ -16,7 +16,7 @@ class DangerRank(IntEnum):
     NONE = 3
 
 
-def rank_of(*, danger: bool, certain: bool, denied: bool = False) -> DangerRank:
+def rank_danger(*, danger: bool, certain: bool, denied: bool = False) -> DangerRank:
     """Return the rank of a case or an order."""
     if not danger:
         return DangerRank.NONE
@@ -26,7 +26,7 @@ def rank_of(*, danger: bool, certain: bool, denied: bool = False) -> DangerRank:
 
 
 def build_rank(*, danger: Condition, possible: Condition, denied: Condition | None = None) -> Expression:
-    """Return `rank_of` as an SQL expression of these conditions; NULL counts as false."""
+    """Return `rank_danger` as an SQL expression of these conditions; NULL counts as false."""
     return sa.case(
         (danger.is_not(sa.true()), inline(DangerRank.NONE)),
         (possible.is_not(sa.true()), inline(DangerRank.CERTAIN)),
@@ -35,10 +35,10 @@ def build_rank(*, danger: Condition, possible: Condition, denied: Condition | No
     )
 
 
-def rank_at_cursor(rank: DangerRank | None, *, danger: bool | None) -> int:
-    """Return the rank at which a list goes on, as an SQL parameter.
+def get_cursor_rank(rank: DangerRank | None, *, danger: bool | None) -> int:
+    """Return the danger rank at which a list continues after a cursor.
 
-    A cursor of 0.4.0 or earlier says only whether it ended at a danger. It goes on among the certain ones, so
-    a possible danger may be listed again, but none is skipped.
+    A cursor of 0.4.0 or earlier says only whether it ended at a danger. The list then continues among the
+    certain dangers, so a possible danger may be listed again, but none is skipped.
     """
-    return int(rank_of(danger=bool(danger), certain=True) if rank is None else rank)
+    return int(rank_danger(danger=bool(danger), certain=True) if rank is None else rank)

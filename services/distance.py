@@ -8,7 +8,7 @@ from contracts.vocabulary import Point
 EARTH_RADIUS_M = 6_371_008.8
 
 
-def distance_m(one: Point, other: Point) -> float:
+def measure_distance_m(one: Point, other: Point) -> float:
     """Return the great-circle distance in metres, by the haversine formula."""
     north_one, north_other = radians(one.latitude_deg), radians(other.latitude_deg)
     half_north = (north_other - north_one) / 2
@@ -17,7 +17,7 @@ def distance_m(one: Point, other: Point) -> float:
     return 2 * EARTH_RADIUS_M * asin(sqrt(min(1.0, haversine)))
 
 
-def square(around: Point, metres: float) -> tuple[float, float, float, float]:
+def compute_bounding_box(around: Point, metres: float) -> tuple[float, float, float, float]:
     """Return the west, east, south and north bounds (degrees) of a box that extends `metres` each way."""
     north = degrees(metres / EARTH_RADIUS_M)
     east = north / cos(radians(around.latitude_deg))

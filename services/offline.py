@@ -6,10 +6,12 @@ from msgspec import UnsetType
 
 from chassis.refusal import Invalid
 
-LONGEST_AGO = timedelta(hours=72)
+MAX_AGE = timedelta(hours=72)
 
 
-def counted_at(done_at: datetime | UnsetType | None, *, after: datetime, now: datetime) -> datetime | None:
+def resolve_offline_time(
+    done_at: datetime | UnsetType | None, *, after: datetime, now: datetime
+) -> datetime | None:
     """Return the time to record for an offline step, or None if its time of arrival applies.
 
     `done_at` is accepted if it follows the previous step (`after`) and is at most 72 hours old. Raises:
@@ -19,4 +21,4 @@ def counted_at(done_at: datetime | UnsetType | None, *, after: datetime, now: da
         return None
     if done_at.tzinfo is None:
         raise Invalid("a time needs a time zone", field="done_at")
-    return done_at.astimezone(UTC) if after < done_at <= now <= done_at + LONGEST_AGO else None
+    return done_at.astimezone(UTC) if after < done_at <= now <= done_at + MAX_AGE else None

@@ -20,7 +20,7 @@ from chassis.refusal import Forbidden, IllegalTransition, NotFound
 from contracts.parked import ListParked, ParkedMessage, ParkedMessages, ReplayParked, ReplayReceipt
 from contracts.vocabulary import Role
 
-_MOST = 100
+_MAX_LISTED = 100
 _PARKED, _REPLAYED = "parked", "replayed"
 _ALREADY = "asked"
 
@@ -51,7 +51,7 @@ _OPEN = (
     _ROWS.add_columns(_COUNT_WAITING.label("waiting"))
     .where(_MESSAGE.state == inline(_PARKED))
     .order_by(_MESSAGE.position)
-    .limit(_MOST)
+    .limit(_MAX_LISTED)
 )
 _ONE = _ROWS.where(_MESSAGE.message_key == sa.bindparam("key")).with_for_update()
 # The service looks for this reason every few seconds.
@@ -71,7 +71,7 @@ def list_parked(database: Database, principal: Principal, _query: ListParked) ->
                 reason=each.reason,
                 parked_at=each.parked_at,
                 waiting=each.waiting,
-                obstacle=_replay_obstacle(database.source, each),
+                obstacle=_find_replay_obstacle(database.source, each),
             )
             for each in found
         )
@@ -90,7 +90,7 @@ def replay_parked(command: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
     [parked] = rows
     if parked.state != _PARKED:
         raise IllegalTransition(parked.state, "replay")
-    if (found := _replay_obstacle(uow.source, parked)) is not None:
+    if (found := _find_replay_obstacle(uow.source, parked)) is not None:
         raise IllegalTransition(found, "replay")
     by = uow.principal.subject
     driver = cast("psycopg.Connection[Any]", uow.connection.connection.driver_connection)
@@ -99,7 +99,7 @@ def replay_parked(command: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
     return ReplayReceipt(key=command.key)
 
 
-def _replay_obstacle(service: str, parked: _Row) -> str | None:
+def _find_replay_obstacle(service: str, parked: _Row) -> str | None:
     """Return the reason why a parked message cannot be replayed, or None if it can be."""
     return _ALREADY if parked.reason == REPLAY_REQUESTED else settling.find_replay_obstacle(service, parked)
 

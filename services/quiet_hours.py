@@ -12,12 +12,12 @@ def is_day(moment: datetime) -> bool:
     return MORNING <= moment.astimezone(SHANGHAI).time() < NIGHT
 
 
-def by_day(moment: datetime) -> datetime:
+def postpone_to_daytime(moment: datetime) -> datetime:
     """Return `moment` unchanged, or the next morning if `moment` falls in the quiet hours."""
-    return moment if is_day(moment) else next_at(MORNING, moment)
+    return moment if is_day(moment) else find_next_time(MORNING, moment)
 
 
-def next_at(at: time, after: datetime) -> datetime:
+def find_next_time(at: time, after: datetime) -> datetime:
     """Return the first moment at or after `after` that has the local time `at`."""
     local = after.astimezone(SHANGHAI)
     found = datetime.combine(local.date(), at, SHANGHAI)

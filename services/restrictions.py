@@ -6,7 +6,7 @@ from chassis.principal import Principal
 from contracts.procedures import Restriction
 
 
-def acting_on(restriction: Restriction, principal: Principal) -> Principal:
-    """Return the caller with the roles that count in a case: none if accused, more if standing in."""
+def adjust_roles(restriction: Restriction, principal: Principal) -> Principal:
+    """Return the caller with the roles that apply to a case: none if accused, more if standing in."""
     roles = restriction.roles_of(principal.roles, principal.scope.get("department"))
     return principal if roles == principal.roles else replace(principal, roles=roles)

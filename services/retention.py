@@ -14,14 +14,14 @@ log = structlog.get_logger()
 
 # The hour of the night in which nobody waits for the database.
 _HOUR = 3
-_AT_ONCE = 1000
+_BATCH_SIZE = 1000
 _DELETE = (
     "{action} WHERE ctid = ANY(ARRAY(SELECT ctid FROM {table} "
     "WHERE {since} < :before AND {only} LIMIT :limit))"
 )
 
 
-def every_night(database: Database) -> None:
+def delete_nightly(database: Database) -> None:
     """Delete expired rows, but only during the nightly hour set aside for it."""
     with database.reading() as connection:
         now = cell_now(connection)
@@ -44,9 +44,9 @@ def _delete_expired_rows(database: Database, kept: Kept, now: datetime) -> int:
     # The rules are constants that are written in SQL.
     action = f"UPDATE {kept.table} SET {kept.clears}" if kept.clears else f"DELETE FROM {kept.table}"  # noqa: S608
     sql = _DELETE.format(action=action, table=kept.table, since=kept.since, only=kept.only)
-    given = {"before": now - kept.period, "limit": _AT_ONCE}
+    params = {"before": now - kept.period, "limit": _BATCH_SIZE}
     number = 0
     with database.autocommitting() as connection:
-        while deleted := connection.execute(sa.text(sql), given).rowcount:
+        while deleted := connection.execute(sa.text(sql), params).rowcount:
             number += deleted
     return number

@@ -59,15 +59,15 @@ def list_sent(database: Database, principal: Principal, query: ListSent) -> Sent
     _require_operator(principal)
     with database.reading() as connection:
         rows = fetch_values(connection, _Row, _SENT, {"case": str(query.case_id)})
-    return SentMessages(items=tuple(map(_sent_message_view, rows)))
+    return SentMessages(items=tuple(map(_build_sent_view, rows)))
 
 
 def list_received(database: Database, principal: Principal, query: ListReceived) -> ReceivedMessages:
     """Return the processing status of messages received from another service. Raises: Forbidden."""
     _require_operator(principal)
-    given = {"source": query.source, "subjects": list(query.subjects)}
+    params = {"source": query.source, "subjects": list(query.subjects)}
     with database.reading() as connection:
-        return ReceivedMessages(items=tuple(fetch_values(connection, ReceivedMessage, _RECEIVED, given)))
+        return ReceivedMessages(items=tuple(fetch_values(connection, ReceivedMessage, _RECEIVED, params)))
 
 
 def find_receipt(database: Database, _context: Context, query: FindReceipt) -> dict[str, Any] | None:
@@ -77,7 +77,7 @@ def find_receipt(database: Database, _context: Context, query: FindReceipt) -> d
     return None if reply is None else msgspec.json.decode(reply, type=dict[str, Any])
 
 
-def _sent_message_view(row: _Row) -> SentMessage:
+def _build_sent_view(row: _Row) -> SentMessage:
     event = decode(row.body)
     return SentMessage(
         id=event.id,

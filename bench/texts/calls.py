@@ -75,8 +75,8 @@ def _measure_speed(district: District, rows: Sequence[Row]) -> str:
         suggester.refresh(connection, datetime.now(UTC).date())
     for row in rows:
         began = time.thread_time()
-        suggester.suggestions(row["text"])
-        suggester.departments(row["text"])
+        suggester.suggest_categories(row["text"])
+        suggester.suggest_departments(row["text"])
         spent_ms.append(1000 * (time.thread_time() - began))
     return f"CPU of a suggestion: mean {sum(spent_ms) / len(rows):.1f} ms, at most {max(spent_ms):.1f} ms"
 

@@ -100,5 +100,5 @@ class District:
             learn_all(self.database)
             time.sleep(READ_AGAIN_S)
             with self.database.reading() as connection:
-                if examples.marker(connection) == repository.stored_marker(connection):
+                if examples.compute_marker(connection) == repository.load_stored_marker(connection):
                     return

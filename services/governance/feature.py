@@ -6,6 +6,6 @@ from services.governance import own_statements, titles
 
 GENERAL = Feature(
     queries=(*own_statements.QUERIES, *titles.QUERIES),
-    timers=(Every("delete_old", retention.every_night, seconds=3600.0),),
+    timers=(Every("delete_old", retention.delete_nightly, seconds=3600.0),),
     tables=(kept("civic_record", why=ONLY_IDS),),
 )

@@ -50,7 +50,7 @@ _DESKS = {
 _COLLEAGUES = tuple(role for role in Role if role not in (Role.RESIDENT, Role.DEPARTMENT, Role.HOTLINE))
 
 
-def desk_counts(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
+def count_desks(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
     """Return the number of cases waiting at each of the caller's desks."""
     own = _list_desks(principal)
     if not own:
@@ -62,13 +62,13 @@ def desk_counts(database: Database, principal: Principal, _query: CountDesks) ->
         }
         counts = {desk: found[desk] for desk in own if found[desk].waiting or desk is not Desk.HANDED_OVER}
         if Desk.CONFERENCE in counts:
-            counts[Desk.CONFERENCE] = _with_problems(counts[Desk.CONFERENCE], connection, principal)
+            counts[Desk.CONFERENCE] = _add_problems(counts[Desk.CONFERENCE], connection, principal)
     return DeskCounts(items=tuple(counts.values()))
 
 
-def _with_problems(count: DeskCount, connection: Connection, principal: Principal) -> DeskCount:
+def _add_problems(count: DeskCount, connection: Connection, principal: Principal) -> DeskCount:
     """Add the recurring problems that wait for the joint conference."""
-    problems = reads.referred(connection, principal)
+    problems = reads.list_referred(connection, principal)
     if not problems:
         return count
     now = cell_now(connection)
@@ -88,7 +88,7 @@ def _list_desks(principal: Principal) -> dict[Desk, Listing]:
         if principal.has(role):
             follow_up = principal.account if role in {Role.GRID_WORKER, Role.CLERK} else None
             own = msgspec.structs.replace(filters, follow_up=follow_up)
-            desks[desk] = _build_listing(_visibility_in_role(role, visibility), own)
+            desks[desk] = _build_listing(_narrow_to_role(role, visibility), own)
     if principal.has(Role.INSPECTOR):
         desks[Desk.VISITS] = _build_listing(visibility, Filters(follow_up=principal.account))
     if principal.has(*_COLLEAGUES):
@@ -110,7 +110,7 @@ def _select_counts(desks: tuple[tuple[Desk, Listing], ...]) -> sa.CompoundSelect
     return sa.union_all(*rows)
 
 
-def _visibility_in_role(role: Role, visibility: Visibility) -> Visibility:
+def _narrow_to_role(role: Role, visibility: Visibility) -> Visibility:
     """Narrow a visibility to one role, leaving out the caller's own reports and other roles."""
     own = msgspec.structs.replace(visibility, district=False, reporter_id=None, department=None)
     if role is Role.GRID_WORKER:
@@ -120,4 +120,4 @@ def _visibility_in_role(role: Role, visibility: Visibility) -> Visibility:
     return visibility
 
 
-QUERIES = (answer(CountDesks, desk_counts),)
+QUERIES = (answer(CountDesks, count_desks),)

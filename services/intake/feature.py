@@ -6,5 +6,5 @@ from services.intake import desk_counts
 
 GENERAL = Feature(
     queries=desk_counts.QUERIES,
-    timers=(Every("delete_old", retention.every_night, seconds=600.0, exclusive=True),),
+    timers=(Every("delete_old", retention.delete_nightly, seconds=600.0, exclusive=True),),
 )

@@ -67,7 +67,7 @@ HELD = Gauge(
 LATE = Counter("qiaotou_case_late_facts_total", "Facts that came when they no longer counted", ["step"])
 
 
-def step_of(event: CaseEvent) -> str:
+def get_step_label(event: CaseEvent) -> str:
     """Return an event's step label, such as `closed` for `intake.case.closed.v1`."""
     return event.type.split(".")[2]
 
@@ -75,7 +75,7 @@ def step_of(event: CaseEvent) -> str:
 def count_steps(events: Sequence[CaseEvent], waited_s: float) -> None:
     """Count the steps of one outcome; `waited_s` is recorded for the first and zero for the rest."""
     for event in events:
-        step = step_of(event)
+        step = get_step_label(event)
         STEPS.labels(step, event.community).inc()
         if not isinstance(event, _LEAVE_NO_STATE):
             STEP_SECONDS.labels(step).observe(waited_s)

@@ -8,7 +8,7 @@ AUDIT = audit.HeadLog()
 
 GENERAL = Feature(
     timers=(
-        Every("delete_old", retention.every_night, seconds=3600.0),
+        Every("delete_old", retention.delete_nightly, seconds=3600.0),
         Every("log_audit_head", AUDIT.write, seconds=5.0, eager=True),
     ),
     tables=(impersonal("audit_link"),),

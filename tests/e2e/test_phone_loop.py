@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from contracts.vocabulary import Point
-from services.distance import distance_m
+from services.distance import measure_distance_m
 from services.registry.places.outlines.gcj02 import to_wgs84
 from tests.e2e.conftest import District
 from tests.e2e.district import GRID, WORKER, eventually
@@ -74,7 +74,7 @@ def test_a_case_goes_round_on_three_phones(district: District, phones: dict[str,
     case = district.person("resident").get(f"/cases/{case_id}").json()
     assert case["grid"] == GRID
     assert case["point"]["latitude_deg"] < PLACE["latitude"] - 0.0004
-    assert distance_m(middle_of(tile), Point(**case["point"])) < HALF_A_TILE_M
+    assert measure_distance_m(middle_of(tile), Point(**case["point"])) < HALF_A_TILE_M
     resident = phones["resident"].open(f"/cases/{case_id}")
     # The picture moves what is below it.
     resident.locator(".pictures img").wait_for()

@@ -15,7 +15,7 @@ from bench.sms_sink import SmsSink
 from chassis.processing.parking import SUSPECTED
 from demo.district.people import iter_homes
 from ops.parked.repository import ParkedMessages
-from services.quiet_hours import next_at
+from services.quiet_hours import find_next_time
 from services.registry.places import reference_data
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
@@ -72,7 +72,7 @@ def rows(district, service, sql):
 def let_it_be(district, hour, minute=0):
     """Move the clock on, and wait until what is due by then has been sent."""
     now = clock.now(district)
-    clock.advance(district, next_at(clock_time(hour, minute), now) - now)
+    clock.advance(district, find_next_time(clock_time(hour, minute), now) - now)
     none_left(district, "notify", "SELECT 1 FROM planned_delivery WHERE send_at <= cell_now()")
     clock.drain(district)
     none_left(district, "registry", "SELECT 1 FROM delivery WHERE state IN ('waiting', 'sending')")

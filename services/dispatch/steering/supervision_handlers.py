@@ -32,7 +32,7 @@ from services.dispatch.work_order.lifecycle import By
 from services.dispatch.work_order.persistence import StepInfo, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders
 from services.dispatch.work_order.work_order import WorkOrder
-from services.restrictions import acting_on
+from services.restrictions import adjust_roles
 from services.wording import fit_text
 
 
@@ -181,7 +181,7 @@ def _get_supervisor(uow: UnitOfWork) -> Caller:
 def _load_current(order_id: UUID, uow: UnitOfWork) -> WorkOrder:
     """Lock the current order of a case. Raises: UnknownOrder, NotTheSandbox, NotCurrent."""
     order = uow.store(Orders).get(order_id)
-    if order is None or not acting_on(order.access, uow.principal).roles:
+    if order is None or not adjust_roles(order.access, uow.principal).roles:
         raise UnknownOrder
     if order.sandbox:
         raise NotTheSandbox

@@ -29,7 +29,7 @@ from services.dispatch.work_order.lifecycle import State, Step
 from services.dispatch.work_order.party import Ending, Party
 from services.dispatch.work_order.result import CLOCK_TOLERANCE, NamedStatement, Result
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
-from services.offline import counted_at
+from services.offline import resolve_offline_time
 
 # When a client says that a step was done, if it says so.
 DoneAt = datetime | UnsetType | None
@@ -213,7 +213,7 @@ def check_takes_statement(order: WorkOrder, *, by: str) -> None:
 
 def _accept_offline_time(order: WorkOrder, done_at: DoneAt, now: datetime) -> datetime | None:
     """Return the time to record for an offline step, or None if its time of arrival applies."""
-    return counted_at(done_at, after=order.signed_at or order.offered_at, now=now)
+    return resolve_offline_time(done_at, after=order.signed_at or order.offered_at, now=now)
 
 
 def _judge_result_time(

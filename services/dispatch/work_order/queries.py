@@ -27,7 +27,7 @@ from contracts.dispatch.views import OrderPage, OrderView
 from contracts.intake.views.cases import PageOrder
 from contracts.states import OPEN_ORDER_STATES
 from contracts.vocabulary import Role
-from services.danger_order import DangerRank, rank_at_cursor, rank_of
+from services.danger_order import DangerRank, get_cursor_rank, rank_danger
 from services.dispatch import history
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import department_exists
@@ -257,12 +257,12 @@ def _build_cursor_after(last: WorkOrder, filters: reads.OrderFilters) -> _Cursor
     if filters.order is not PageOrder.DUE:
         return _Cursor(last.offered_at, last.id, filters.order)
     due_at = get_due_time(last, filters.department or last.lead)
-    rank = rank_of(danger=last.danger, certain=not last.possible)
+    rank = rank_danger(danger=last.danger, certain=not last.possible)
     return _Cursor(last.offered_at, last.id, filters.order, last.danger, due_at, rank)
 
 
 def _decode_position(cursor: _Cursor) -> reads.PagePosition:
-    rank = rank_at_cursor(cursor.rank, danger=cursor.danger)
+    rank = get_cursor_rank(cursor.rank, danger=cursor.danger)
     return reads.PagePosition(cursor.offered_at, cursor.order_id, rank, cursor.due_at)
 
 

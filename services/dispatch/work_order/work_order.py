@@ -14,7 +14,7 @@ from contracts.vocabulary import DeadlineReason, Kind, Urgency
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.party import Ending, FormerLead, Party, Request, Waiting
-from services.restrictions import acting_on
+from services.restrictions import adjust_roles
 
 
 class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
@@ -194,7 +194,7 @@ def limit_roles_for_order(order: WorkOrder, principal: Principal) -> Principal:
 
     A department that is a party to the order keeps all its roles.
     """
-    return principal if find_own_party(principal, order) else acting_on(order.access, principal)
+    return principal if find_own_party(principal, order) else adjust_roles(order.access, principal)
 
 
 def require_party(order: WorkOrder | None, principal: Principal) -> tuple[WorkOrder, str]:

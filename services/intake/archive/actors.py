@@ -1,4 +1,4 @@
-"""Who of the staff acted on a case, for the dossier that an auditor gets."""
+"""The query for the staff who acted on a case, which an auditor's dossier lists."""
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -14,7 +14,7 @@ from services.intake.case.states import By, Step
 _NEVER_NAMED = (By.RESIDENT, By.REPORTER)
 
 
-def step_actors(database: Database, principal: Principal, query: ListStepActors) -> StepActors:
+def list_step_actors(database: Database, principal: Principal, query: ListStepActors) -> StepActors:
     """Return the account behind each step that staff took. Raises: Forbidden, NotFound."""
     if not principal.has(Role.ARCHIVIST, Role.INSPECTOR):
         raise Forbidden
@@ -36,4 +36,4 @@ def step_actors(database: Database, principal: Principal, query: ListStepActors)
     )
 
 
-QUERIES = (answer(ListStepActors, step_actors),)
+QUERIES = (answer(ListStepActors, list_step_actors),)

@@ -5,14 +5,14 @@ from chassis.crypto.signing import SigningKey
 from chassis.data.engine import Database
 from services.intake.archive import log, repository
 from services.intake.archive.log import Head
-from services.intake.reference.repository import district_code
+from services.intake.reference.repository import find_district_code
 
-_BATCH = 2_000
+_BATCH_SIZE = 2_000
 
 
 def append_all_seals(database: Database, key: SigningKey) -> None:
     """Append every seal that is not yet in the log, in batches."""
-    while append_seals(database, key) == _BATCH:
+    while append_seals(database, key) == _BATCH_SIZE:
         pass
 
 
@@ -22,12 +22,12 @@ def append_seals(database: Database, key: SigningKey) -> int:
     with database.writing(context) as uow:
         if not repository.try_lock(uow.connection):
             return 0
-        waiting = repository.pending_seals(uow.connection, limit=_BATCH)
+        waiting = repository.list_pending_seals(uow.connection, limit=_BATCH_SIZE)
         if not waiting:
             return 0
-        grown, leaves = log.append(repository.frontier(uow.connection), waiting)
-        district = key.choose_district_code(district_code(uow.connection))
-        content = log.signed_content(district, grown, uow.now)
+        grown, leaves = log.append(repository.load_frontier(uow.connection), waiting)
+        district = key.choose_district_code(find_district_code(uow.connection))
+        content = log.build_signed_content(district, grown, uow.now)
         head = Head(
             district=district,
             size=grown.size,

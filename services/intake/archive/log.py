@@ -29,7 +29,7 @@ class Head(msgspec.Struct, frozen=True, kw_only=True):
     signature: str
 
 
-def hash_of(case_id: UUID, seal: str) -> bytes:
+def hash_seal(case_id: UUID, seal: str) -> bytes:
     """Return the hash of a seal's leaf."""
     return hash_leaf(_canonical.encode({"case_id": case_id, "seal": seal}))
 
@@ -39,11 +39,11 @@ def append(frontier: Frontier, seals: list[tuple[UUID, str]]) -> tuple[Frontier,
     leaves = []
     for case_id, seal in seals:
         leaves.append(Leaf(index=frontier.size, case_id=case_id, seal=seal))
-        frontier = frontier.with_leaf(hash_of(case_id, seal))
+        frontier = frontier.with_leaf(hash_seal(case_id, seal))
     return frontier, tuple(leaves)
 
 
-def signed_content(district: str, frontier: Frontier, now: datetime) -> dict[str, object]:
+def build_signed_content(district: str, frontier: Frontier, now: datetime) -> dict[str, object]:
     """Return the fields of a head that its signature covers."""
     return {
         "district": district,

@@ -10,16 +10,16 @@ from contracts.intake.queries import GetLogHead, ListLogLeaves
 from contracts.intake.views.figures import LogHead, LogLeaf, LogLeaves
 from services.intake.archive import repository
 
-MOST_LEAVES = 1_000
+MAX_LEAVES = 1_000
 _LEAVES = sa.text(
     "SELECT log_index, case_id, seal FROM case_seal WHERE log_index >= :since ORDER BY log_index LIMIT :limit"
 )
 
 
-def log_head(database: Database, key: SigningKey) -> LogHead:
+def get_log_head(database: Database, key: SigningKey) -> LogHead:
     """Return the newest signed head. Raises: NotFound if nothing has been archived yet."""
     with database.reading() as connection:
-        head = repository.head(connection)
+        head = repository.find_head(connection)
     if head is None:
         raise NotFound
     return LogHead(
@@ -32,13 +32,13 @@ def log_head(database: Database, key: SigningKey) -> LogHead:
     )
 
 
-def log_leaves(database: Database, query: ListLogLeaves) -> LogLeaves:
+def list_log_leaves(database: Database, query: ListLogLeaves) -> LogLeaves:
     """Return leaves from index `since` on. Raises: Invalid."""
     since, limit = query.since, query.limit
     if since < 0:
         raise Invalid("must not be negative", field="since")
-    if not 1 <= limit <= MOST_LEAVES:
-        raise Invalid(f"from 1 to {MOST_LEAVES}", field="limit")
+    if not 1 <= limit <= MAX_LEAVES:
+        raise Invalid(f"from 1 to {MAX_LEAVES}", field="limit")
     with database.reading() as connection:
         rows = connection.execute(_LEAVES, {"since": since, "limit": limit + 1}).all()
     items = tuple(LogLeaf(index=row[0], case_id=row[1], seal=row[2]) for row in rows[:limit])
@@ -46,6 +46,6 @@ def log_leaves(database: Database, query: ListLogLeaves) -> LogLeaves:
 
 
 QUERIES = (
-    answer_anyone(GetLogHead, lambda database, _query: log_head(database, load_signing_key())),
-    answer_anyone(ListLogLeaves, log_leaves),
+    answer_anyone(GetLogHead, lambda database, _query: get_log_head(database, load_signing_key())),
+    answer_anyone(ListLogLeaves, list_log_leaves),
 )

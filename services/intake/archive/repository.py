@@ -38,13 +38,13 @@ def try_lock(connection: Connection) -> bool:
     return bool(connection.scalar(_LOCK))
 
 
-def frontier(connection: Connection) -> Frontier:
+def load_frontier(connection: Connection) -> Frontier:
     """Return the Merkle frontier of the newest head, to which new leaves are appended."""
     row = connection.execute(_LAST).one_or_none()
     return Frontier() if row is None else Frontier(row[0], tuple(map(bytes.fromhex, row[1])))
 
 
-def pending_seals(connection: Connection, *, limit: int) -> list[tuple[UUID, str]]:
+def list_pending_seals(connection: Connection, *, limit: int) -> list[tuple[UUID, str]]:
     """Return the seals that are not in the log yet, oldest first."""
     return [(row[0], row[1]) for row in connection.execute(_WAITING, {"limit": limit})]
 
@@ -57,7 +57,7 @@ def add(connection: Connection, leaves: tuple[Leaf, ...], head: Head, grown: Fro
     bulk.insert(connection, heads, [row | {"peaks": [peak.hex() for peak in grown.peaks]}])
 
 
-def head(connection: Connection) -> Head | None:
+def find_head(connection: Connection) -> Head | None:
     """Return the newest head, or None if nothing has been archived yet."""
     row = connection.execute(_HEAD).mappings().one_or_none()
     return None if row is None else Head(**row)

@@ -19,7 +19,7 @@ from contracts.vocabulary import Role
 from services.intake.case.case import Case, CaseId
 from services.intake.case.seal import Seal
 from services.intake.case.states import RECORDED_AS, By, State, Step
-from services.offline import counted_at
+from services.offline import resolve_offline_time
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
@@ -92,7 +92,7 @@ class Actor(NamedTuple):
 
         The time never precedes the last timeline entry, which may be a reminder sent in the meantime.
         """
-        at = counted_at(done_at, after=case.state_since, now=self.now)
+        at = resolve_offline_time(done_at, after=case.state_since, now=self.now)
         if at is None:
             return self
         return self._replace(now=max(at, case.updated_at), done_at=at, received_at=self.now)

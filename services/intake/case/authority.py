@@ -10,7 +10,7 @@ from contracts.procedures import CENTRE, UNRESTRICTED, Restriction
 from contracts.vocabulary import Role
 from services.intake.case.errors import ForeignGrid
 from services.intake.case.states import By, Step
-from services.restrictions import acting_on
+from services.restrictions import adjust_roles
 
 COMMUNITY, DEPARTMENT = "community", "department"
 _SEES_DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
@@ -41,7 +41,7 @@ def authorize(principal: Principal, roles: frozenset[By], at: AccessScope) -> By
     Raises: ForeignGrid if the caller has the role at another place; Forbidden without any of the roles;
     NotFound if the case is kept from the caller.
     """
-    own, principal = principal, acting_on(at.restriction, principal)
+    own, principal = principal, adjust_roles(at.restriction, principal)
     held = [role for role in sorted(roles) if _has_role(principal, role, at)]
     for role in held:
         if _role_covers_place(principal, role, at):
@@ -160,7 +160,7 @@ def location_visibility(principal: Principal) -> Visibility:
 
 def may_see_location(principal: Principal, at: AccessScope) -> bool:
     """Return whether the caller may see the address and coordinates of a case."""
-    is_verifier = at.restriction.is_hidden and acting_on(at.restriction, principal).has(Role.INSPECTOR)
+    is_verifier = at.restriction.is_hidden and adjust_roles(at.restriction, principal).has(Role.INSPECTOR)
     return is_verifier or location_visibility(principal).sees(at)
 
 

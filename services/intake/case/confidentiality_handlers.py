@@ -18,7 +18,7 @@ from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import By
 from services.intake.case.steps import complaints, confidentiality
-from services.intake.reference.repository import unknown_departments
+from services.intake.reference.repository import find_unknown_departments
 from services.refusals import UnknownDepartment
 
 _Handler = Callable[[Any, UnitOfWork], CaseReceipt]
@@ -48,7 +48,7 @@ def honouring_secrecy(handler: _Handler) -> _Handler:
 
 def name_accused(command: NameAccused, uow: UnitOfWork) -> CaseReceipt:
     """设定回避: say whom a complaint is about. Raises: UnknownDepartment."""
-    if command.accused_department and unknown_departments(uow, [command.accused_department]):
+    if command.accused_department and find_unknown_departments(uow, [command.accused_department]):
         raise UnknownDepartment(department=command.accused_department)
     return save(
         complaints.name_accused(load_for_command(uow, command.case_id), command, uow.principal, now=uow.now),

@@ -15,7 +15,7 @@ from services.intake.case.persistence import is_followed, load_for_command, save
 from services.intake.case.repository import CaseStore, MergedStore, SupporterStore
 from services.intake.case.steps import classification, merging, restoring, triage
 from services.intake.case.steps.merging import SupportedCase
-from services.intake.reference.repository import category_of, unknown_departments
+from services.intake.reference.repository import find_category, find_unknown_departments
 
 
 def withdraw(command: WithdrawCase, uow: UnitOfWork) -> CaseReceipt:
@@ -33,8 +33,8 @@ def correct_category(command: commands.CorrectCategory, uow: UnitOfWork) -> Case
         case,
         command,
         uow.principal,
-        category_of(uow, command.category),
-        unknown_departments=unknown_departments(uow, named),
+        find_category(uow, command.category),
+        unknown_departments=find_unknown_departments(uow, named),
         now=uow.now,
     )
     remits.check_named(outcome.case, command.lead, command.co_handlers or (), uow)

@@ -31,8 +31,8 @@ from services.intake.case.states import UNRESOLVED
 from services.intake.case.steps import danger, window_code
 from services.intake.case.steps.rescue import plan_for
 from services.intake.danger.recogniser import Recogniser
-from services.intake.danger.repository import current_recogniser, recogniser_of
-from services.intake.reference.repository import CategoryStore, category_of
+from services.intake.danger.repository import get_recogniser, load_recogniser
+from services.intake.reference.repository import CategoryStore, find_category
 from services.intake.reference.values import Category
 
 _MOST_LISTED = 100
@@ -87,7 +87,7 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
         cases = [each for each in found if is_staff_for(principal, each.access_scope)]
         if not cases:
             return OpenDangers(items=())
-        recogniser, today = current_recogniser(connection), local_day(cell_now(connection))
+        recogniser, today = load_recogniser(connection), local_day(cell_now(connection))
         in_force = {
             each.code: each for each in CategoryStore.read(connection, "", {}) if each.in_force(today)
         }
@@ -99,7 +99,7 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
 
 def _dismiss(case: Case, dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
     code = case.category if case.danger.former_routing is None else case.danger.former_routing.category
-    named, is_only_rescue = category_of(uow, code), recogniser_of(uow).is_only_rescue(code)
+    named, is_only_rescue = find_category(uow, code), get_recogniser(uow).is_only_rescue(code)
     outcome = danger.dismiss(
         case, dismissal, uow.principal, named, is_only_rescue=is_only_rescue, now=uow.now
     )

@@ -12,7 +12,7 @@ from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore
 from services.intake.case.rescues import with_rescuer
 from services.intake.case.steps import danger, escalation
-from services.intake.danger.duty_list import current_list
+from services.intake.danger.duty_list import load_duty_list
 
 _BATCH = 100
 _UNCONFIRMED = "WHERE danger_due_at < %(now)s ORDER BY danger_due_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
@@ -47,7 +47,7 @@ def escalate_all(database: Database) -> None:
         )
         if not waiting:
             return
-        levels, now = current_list(connection).levels, cell_now(connection)
+        levels, now = load_duty_list(connection).levels, cell_now(connection)
     if due := [case.case_id for case in waiting if escalation.climb(case, levels, now=now)]:
         with database.writing(Context.for_system()) as uow:
             for case in uow.store(CaseStore).lock_unlocked(list(due)):

@@ -14,7 +14,7 @@ from contracts.vocabulary import MediaKind, Role, Urgency
 from services.intake.case.authority import as_reader, may_see_location, visibility_of
 from services.intake.case.case import Case, Stage
 from services.intake.case.states import UNRESOLVED, By
-from services.restrictions import acting_on
+from services.restrictions import adjust_roles
 
 # A text, so that the software of departments shows it as it shows any other.
 NOT_REDACTED_YET = (
@@ -93,7 +93,7 @@ def department_disclosure(principal: Principal, case: Case) -> Disclosure | None
     # An earlier release may have given a complaint to a community, which then has to finish it.
     restriction, held, is_local = case.restriction, case.privacy.held, department == COMMUNITY_WORK
     is_barred = restriction.bars(department) and case.state not in UNRESOLVED
-    is_accused = principal.has(Role.DEPARTMENT) and not acting_on(restriction, principal).roles
+    is_accused = principal.has(Role.DEPARTMENT) and not adjust_roles(restriction, principal).roles
     if is_barred or (is_accused and not restriction.rescue):
         return None
     if case.confidential:

@@ -12,7 +12,7 @@ from contracts.intake.views.danger import DangerStatus
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import CENTRE
 from contracts.vocabulary import Evidence, Kind, MediaKind, Role, Urgency
-from services.distance import distance_m
+from services.distance import measure_distance_m
 from services.intake.case.case import new_evidence
 from services.intake.case.errors import (
     DangerWouldBeLost,
@@ -443,7 +443,7 @@ def is_from_afar(facts: GuardInput) -> bool:
     case, own_point = facts.case, facts.get_request(SiteVisit).point
     if not case.is_checked_on_site(facts.by) or case.kind not in VISIBLE_KINDS or case.point is None:
         return False
-    return own_point is None or distance_m(case.point, own_point) > REACH_M
+    return own_point is None or measure_distance_m(case.point, own_point) > REACH_M
 
 
 def within_reach(facts: GuardInput) -> None:

@@ -34,7 +34,7 @@ from services.intake.case.advancing import Outcome, followed_by
 from services.intake.case.errors import UnknownPlaceError
 from services.intake.case.joining import joining
 from services.intake.case.joining.targets import OpenIncidents
-from services.intake.case.outcome.answering import or_answer
+from services.intake.case.outcome.answering import redirect_to_answer
 from services.intake.case.persistence import (
     current_grid,
     load_for_command,
@@ -67,15 +67,15 @@ from services.intake.case.steps import (
 )
 from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.steps.reporting import ReportContext
-from services.intake.danger.repository import recogniser_of
+from services.intake.danger.repository import get_recogniser
 from services.intake.reference.repository import (
     CategoryStore,
     DepartmentStore,
     PlaceStore,
-    category_of,
-    grid_of,
-    unknown_departments,
-    well_formed_codes,
+    filter_valid_codes,
+    find_category,
+    find_grid,
+    find_unknown_departments,
 )
 
 
@@ -85,7 +85,7 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
     if command.complaint:
         command = msgspec.structs.replace(command, category=WRONGDOING)
     context = report_context(uow, command.grid_code, command.category)
-    recogniser = recogniser_of(uow)
+    recogniser = get_recogniser(uow)
     found = recogniser.recognise(command.text[:MAX_TEXT_LENGTH], command.address[:MAX_TEXT_LENGTH])
     context = context._replace(
         recognised=found,
@@ -99,7 +99,7 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
             outcome, lambda case: rescues.with_rescuer(danger.confirm_at_once(case, now=uow.now), uow)
         )
     new = outcome.case
-    joined = joining.repeated(new, uow) if new.incident_id else reports.join(new, command, uow)
+    joined = joining.find_repeated_report(new, uow) if new.incident_id else reports.join(new, command, uow)
     if joined is not None:
         uow.store(NumberStore).discard()
         return msgspec.structs.replace(save(joined, uow), repeated=True)
@@ -124,7 +124,7 @@ def ask_reporter(command: commands.AskReporter, uow: UnitOfWork) -> CaseReceipt:
 def correct_place(command: commands.CorrectPlace, uow: UnitOfWork) -> CaseReceipt:
     """更正地点: correct the point, address or grid of a case."""
     case = load_for_command(uow, command.case_id)
-    grid = None if command.grid_code is None else grid_of(uow, command.grid_code)
+    grid = None if command.grid_code is None else find_grid(uow, command.grid_code)
     correct = partial(corrections.correct_place, principal=uow.principal, grid=grid, now=uow.now)
     receipt = save(correct(case, command), uow)
     rescues.pass_on(
@@ -169,7 +169,7 @@ def split(command: commands.SplitCase, uow: UnitOfWork) -> CaseReceipt:
     check_id_unused(uow, command.second_id)
     case, waits = load_for_command(uow, command.case_id), uow.store(WaitStore)
     grid = current_grid(uow, case)
-    recognised = recogniser_of(uow).recognise(command.text[:MAX_TEXT_LENGTH])
+    recognised = get_recogniser(uow).recognise(command.text[:MAX_TEXT_LENGTH])
     number = next_case_number(uow, grid.district)
     outcome = splitting.split(case, command, uow.principal, grid, number, recognised=recognised, now=uow.now)
     save(outcome.first, uow)
@@ -188,8 +188,8 @@ def classify(command: commands.ClassifyCase, uow: UnitOfWork) -> CaseReceipt:
         command,
         uow.principal,
         remits.category_for(case, command.category, uow),
-        unknown_departments=unknown_departments(uow, _department_codes(command)),
-        is_rescue=case.danger.is_active and recogniser_of(uow).is_rescue(command.category, None),
+        unknown_departments=find_unknown_departments(uow, _department_codes(command)),
+        is_rescue=case.danger.is_active and get_recogniser(uow).is_rescue(command.category, None),
         now=uow.now,
     )
     remits.check_named(outcome.case, command.lead, command.co_handlers, uow)
@@ -263,9 +263,9 @@ def check_id_unused(uow: UnitOfWork, case_id: UUID) -> None:
 
 def report_context(uow: UnitOfWork, grid_code: str | None, category_code: str | None) -> ReportContext:
     """Look up the grid and the category of a new case, and take its number."""
-    grid = None if grid_code is None else grid_of(uow, grid_code)
+    grid = None if grid_code is None else find_grid(uow, grid_code)
     number = "" if grid is None else next_case_number(uow, grid.district)
-    return ReportContext(number=number, grid=grid, category=category_of(uow, category_code))
+    return ReportContext(number=number, grid=grid, category=find_category(uow, category_code))
 
 
 def _department_codes(command: commands.ClassifyCase) -> list[str]:
@@ -274,10 +274,10 @@ def _department_codes(command: commands.ClassifyCase) -> list[str]:
 
 
 _OF_CASE = (CaseStore, attrgetter("case_id"))
-_PLACE = (PlaceStore, lambda command: well_formed_codes(command.grid_code))
-_CATEGORY = (CategoryStore, lambda command: well_formed_codes(command.category))
-_NEW = (_OF_CASE, (PlaceStore, lambda fact: well_formed_codes(fact.grid)), _CATEGORY)
-_PHOTOS = (photos.UsedPhotos, lambda fact: photos.fingerprints(getattr(fact, "evidence", ())))
+_PLACE = (PlaceStore, lambda command: filter_valid_codes(command.grid_code))
+_CATEGORY = (CategoryStore, lambda command: filter_valid_codes(command.category))
+_NEW = (_OF_CASE, (PlaceStore, lambda fact: filter_valid_codes(fact.grid)), _CATEGORY)
+_PHOTOS = (photos.UsedPhotos, lambda fact: photos.list_fingerprints(getattr(fact, "evidence", ())))
 _REPORT = (_OF_CASE, _PLACE, _CATEGORY)
 COMMANDS = (
     command(
@@ -285,9 +285,9 @@ COMMANDS = (
         report,
         loads=(
             *_REPORT,
-            (reports.SameWords, reports.likely_key),
+            (reports.SameWords, reports.list_prefetch_keys),
             (OpenIncidents, lambda _: OpenIncidents.KEY),
-            (joining.JoinedReports, joining.likely_key),
+            (joining.JoinedReports, joining.list_prefetch_keys),
         ),
     ),
     command(commands.SettleOnSpot, settle_on_spot, loads=_REPORT),
@@ -317,7 +317,7 @@ COMMANDS = (
         loads=(
             _OF_CASE,
             _CATEGORY,
-            (DepartmentStore, lambda command: well_formed_codes(*_department_codes(command))),
+            (DepartmentStore, lambda command: filter_valid_codes(*_department_codes(command))),
         ),
     ),
     *confidentiality_handlers.COMMANDS,
@@ -325,7 +325,7 @@ COMMANDS = (
     *later_word_handlers.COMMANDS,
     command(
         commands.RecordSatisfied,
-        or_answer(_command_handler(return_visit.record_satisfied)),
+        redirect_to_answer(_command_handler(return_visit.record_satisfied)),
         loads=(_OF_CASE,),
     ),
     command(commands.ArchiveCase, archive, loads=(_OF_CASE, (StoredTimelines, attrgetter("case_id")))),

@@ -16,13 +16,13 @@ from services.intake.case import remits, rescues
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
 from services.intake.case.confidentiality_handlers import honouring_secrecy
-from services.intake.case.outcome.answering import or_answer
+from services.intake.case.outcome.answering import redirect_to_answer
 from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
 from services.intake.case.repository import CaseStore
 from services.intake.case.steps import corrections, later_danger, return_visit, screening, triage
 from services.intake.case.steps.splitting import SecondCase
 from services.intake.danger.recogniser import Recognition
-from services.intake.danger.repository import recogniser_of
+from services.intake.danger.repository import get_recogniser
 
 
 def add_text(command: AddText, uow: UnitOfWork) -> CaseReceipt:
@@ -56,7 +56,7 @@ def reopen(command: ReopenCase, uow: UnitOfWork) -> CaseReceipt:
 
 def _danger_in(text: str, uow: UnitOfWork, *, is_disputed: bool = False) -> Recognition | None:
     """Return the danger in a text; whatever disputes the result of a rescue is a certain one."""
-    found = recogniser_of(uow).recognise(text[:MAX_TEXT_LENGTH])
+    found = get_recogniser(uow).recognise(text[:MAX_TEXT_LENGTH])
     return (found or Recognition(""))._replace(certain=True) if is_disputed else found
 
 
@@ -130,6 +130,6 @@ _OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
     command(AnswerQuestion, honouring_secrecy(answer_question), loads=_OF_CASE),
     command(AddText, honouring_secrecy(add_text), loads=_OF_CASE),
-    command(RecordDissatisfied, or_answer(record_dissatisfied), loads=_OF_CASE),
-    command(ReopenCase, or_answer(reopen), loads=_OF_CASE),
+    command(RecordDissatisfied, redirect_to_answer(record_dissatisfied), loads=_OF_CASE),
+    command(ReopenCase, redirect_to_answer(reopen), loads=_OF_CASE),
 )

@@ -20,7 +20,7 @@ from services.intake.case.errors import JoinedByReport, MainCaseOfIncident, OwnM
 from services.intake.case.guard_input import UNRELATED, GuardInput, Related
 from services.intake.case.lifecycle import Row, roles_of, transition
 from services.intake.case.states import VERIFIERS, By, State, Step
-from services.restrictions import acting_on
+from services.restrictions import adjust_roles
 
 _TAKE_CALLS = frozenset({By.HOTLINE, By.CLERK})
 # In these, staff who made the report themselves act as its reporter.
@@ -184,7 +184,7 @@ def _list_speaker_roles(case: Case, principal: Principal, _related: Related) -> 
 
 def _list_urging_roles(case: Case, principal: Principal, related: Related) -> Iterator[By]:
     """Yield the role of staff who watch the case or serve its caller, or of a follower. Raises: NotFound."""
-    principal = acting_on(case.restriction, principal)
+    principal = adjust_roles(case.restriction, principal)
     if principal.has(By.DISPATCHER) and not (principal.has(By.INSPECTOR) and related.is_overdue):
         yield By.DISPATCHER
     elif principal.has(By.INSPECTOR):

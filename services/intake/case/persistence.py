@@ -29,7 +29,7 @@ from services.intake.case.states import By
 from services.intake.case.steps import confidentiality, inheritance, readers, window_code
 from services.intake.case.steps.escalation import with_listening_time
 from services.intake.case.time_limits import has_time_limit, reassigned, wait_of
-from services.intake.reference.repository import district_code, grid_of
+from services.intake.reference.repository import find_district_code, find_grid
 from services.intake.reference.values import Grid
 
 _WAITING = attrgetter("state", "returned", "waits_until")
@@ -60,9 +60,9 @@ def is_followed(uow: UnitOfWork, case_id: UUID) -> bool:
 
 def current_grid(uow: UnitOfWork, case: Case) -> Grid:
     """Return the grid in which a case lies, even if that is no longer in force."""
-    if (grid := grid_of(uow, case.grid)) is not None:
+    if (grid := find_grid(uow, case.grid)) is not None:
         return grid
-    district = district_code(uow.connection) or case.number.partition("-")[0]
+    district = find_district_code(uow.connection) or case.number.partition("-")[0]
     return Grid(code=case.grid, community=case.community, district=district)
 
 

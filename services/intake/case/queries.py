@@ -60,15 +60,15 @@ from services.intake.case.disclosure import (
 from services.intake.case.erasures import blacked_out_files, erased_documents
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.guard_input import Related
-from services.intake.case.joining.members import count_members, latest_members
+from services.intake.case.joining.members import count_members, list_latest_members
 from services.intake.case.lifecycle import CASE, RELEASERS
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
-from services.intake.case.lists.department_search import handled_cases
+from services.intake.case.lists.department_search import find_handled_cases
 from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
 from services.intake.case.lists.own_reports import find_joined_in_secret
-from services.intake.case.lists.related import build_scope, read_meaning, related_cases, with_matches
-from services.intake.case.outcome.repository import awaiting_answer
+from services.intake.case.lists.related import add_matches, build_scope, find_related_cases, read_meaning
+from services.intake.case.outcome.repository import find_awaiting_answer
 from services.intake.case.permissions import find_role
 from services.intake.case.states import UNRESOLVED, Step
 from services.intake.case.steps import publicity, urging, window_code
@@ -86,7 +86,7 @@ from services.intake.case.views import (
     visible_evidence,
     visible_evidence_with_stages,
 )
-from services.intake.reference.public_categories import public_codes
+from services.intake.reference.public_categories import list_public_codes
 from services.intake.reference.repository import CategoryStore
 
 WAIT_S = 2.0
@@ -299,7 +299,7 @@ def _page(
     with database.reading() as connection:
         found = list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
         cases = reads.cases_of(connection, (line.summary.case_id for line in found))
-        asked = awaiting_answer(connection, cases.values(), principal.account)
+        asked = find_awaiting_answer(connection, cases.values(), principal.account)
     summaries = [_with_excerpt(line.summary, cases[line.summary.case_id], principal) for line in found]
     summaries = [
         msgspec.structs.replace(each, asks_if_fixed=True) if each.case_id in asked else each
@@ -318,7 +318,7 @@ def _wider_page(
     found = [] if listed else list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
     ranks: dict[UUID, int] = {}
     if room := limit + 1 - len(found):
-        related = related_cases(connection, listing, meaning, build_scope(listing))
+        related = find_related_cases(connection, listing, meaning, build_scope(listing))
         ranks = {case_id: rank for rank, case_id in enumerate(related, 1)}
         found += list_reads.read_cases(connection, related[listed : listed + room])
     cases = reads.cases_of(connection, (line.summary.case_id for line in found))
@@ -327,7 +327,7 @@ def _wider_page(
         case = cases[line.summary.case_id]
         readable = visible_copy(case, _disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS).text
         summary = _with_excerpt(line.summary, case, principal)
-        summaries.append(with_matches(summary, meaning, readable, related=case.case_id in ranks))
+        summaries.append(add_matches(summary, meaning, readable, related=case.case_id in ranks))
     items, next_cursor = CURSORS.page(
         summaries,
         limit,
@@ -422,7 +422,7 @@ def _load_for_evidence(database: Database, principal: Principal, case_id: UUID) 
 
 def _merged_reports(connection: Connection, main: Case, principal: Principal) -> list[Case]:
     if main.is_incident:
-        return latest_members(connection, main.case_id, for_department=principal.has(Role.DEPARTMENT))
+        return list_latest_members(connection, main.case_id, for_department=principal.has(Role.DEPARTMENT))
     return reads.merged_into(connection, main.case_id)
 
 
@@ -436,7 +436,7 @@ def _case_view(connection: Connection, found: VisibleCase, principal: Principal)
     listed = sum(bool(disclosure) or not each.confidential for each, disclosure in seen)
     # Most readers cannot release a photo, and are spared reading the list.
     is_releaser = bool(found.case.documents) and principal.has(*RELEASERS)
-    is_public = is_releaser and publicity.is_public(found.case, public_codes(connection))
+    is_public = is_releaser and publicity.is_public(found.case, list_public_codes(connection))
     related = Related(has_followers=followed, caller_follows=follows, is_public=is_public)
     related = urging.add_timing(related, found.case, extras.wait, now)
     return msgspec.structs.replace(
@@ -470,7 +470,7 @@ QUERIES = (
     answer(GetCallerWithQuestion, caller_to_ask),
     answer(GetReporterForDepartment, reporter_for_department),
     answer(GetCaseForDepartment, case_for_department),
-    answer(FindHandledCases, handled_cases),
+    answer(FindHandledCases, find_handled_cases),
     answer(GetEvidence, evidence_of),
     answer(ListEvidence, evidence_listing),
 )

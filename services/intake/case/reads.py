@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 
 from chassis.data.sql import equals_any
 from contracts.intake.views.cases import Channel, CityTicket, SealView
-from services.distance import square
+from services.distance import compute_bounding_box
 from services.intake.case import models
 from services.intake.case.advancing import Entry
 from services.intake.case.case import Case
@@ -157,7 +157,9 @@ def open_near(
 
     They are event and component cases; with `of_any_kind` also the others, and unclassified ones.
     """
-    west, east, south, north = (None,) * 4 if sketch.point is None else square(sketch.point, NEAR_M)
+    west, east, south, north = (
+        (None,) * 4 if sketch.point is None else compute_bounding_box(sketch.point, NEAR_M)
+    )
     params = {
         "since": since,
         "kinds": sorted(VISIBLE_KINDS),

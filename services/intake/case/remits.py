@@ -15,7 +15,7 @@ from services.intake.case.states import UNRESOLVED, By, State
 from services.intake.case.steps import confidentiality
 from services.intake.case.steps.classification import correct_by_rule
 from services.intake.case.steps.local_leads import covers, is_blamed, lead_for, may_lead
-from services.intake.reference.repository import DepartmentStore, category_of
+from services.intake.reference.repository import DepartmentStore, find_category
 from services.intake.reference.values import Category, LocalLead
 
 _WITH_A_LEAD = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
@@ -23,7 +23,7 @@ _WITH_A_LEAD = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
 
 def category_for(case: Case, code: str, uow: UnitOfWork) -> Category | None:
     """Return a category in force, without the local bodies that a report merged into the case blames."""
-    category = category_of(uow, code)
+    category = find_category(uow, code)
     if category is None or not category.local_leads:
         return category
     words = _merged_words(case, uow)
@@ -34,7 +34,7 @@ def category_for(case: Case, code: str, uow: UnitOfWork) -> Category | None:
 
 def check_named(case: Case, lead: str | None, co_handlers: Iterable[str], uow: UnitOfWork) -> None:
     """Check the departments that a dispatcher has named for a case in its new category. Raises: Invalid."""
-    local, category = _local_body(lead, uow), category_of(uow, case.category)
+    local, category = _local_body(lead, uow), find_category(uow, case.category)
     is_unfit = (
         local
         and category
@@ -75,7 +75,7 @@ def after_move(receipt: CaseReceipt, uow: UnitOfWork) -> CaseReceipt:
 
 def _pass_on(case: Case, uow: UnitOfWork, *, to: str | None = None) -> bool:
     """Give open work to another lead, by default that of its place; return whether that was possible."""
-    category = category_of(uow, case.category)
+    category = find_category(uow, case.category)
     if category is None or case.state not in _WITH_A_LEAD:
         return False
     lead = to or lead_for(case, category)

@@ -15,8 +15,8 @@ from services.intake.case.permissions import check_timer_step
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import By, Step
-from services.intake.reference.changes import destinations
-from services.intake.reference.repository import PlaceStore, grid_changes
+from services.intake.reference.changes import map_destinations
+from services.intake.reference.repository import PlaceStore, load_grid_changes
 from services.intake.reference.values import Grid
 
 _BATCH = 100
@@ -40,13 +40,13 @@ def move(case: Case, to: Grid, *, now: datetime) -> Outcome:
 def move_all(database: Database) -> None:
     """Move the open cases of all changed places, in batches."""
     with database.reading() as connection:
-        changes = grid_changes(connection)
+        changes = load_grid_changes(connection)
     moved = _BATCH if changes else 0
     while moved == _BATCH:
         with database.writing(Context.for_system()) as uow:
             places = uow.store(PlaceStore)
             places.prefetch(code for each in changes for code in (each.grid, each.successor))
-            goes_to = destinations(changes, places.get, local_day(uow.now))
+            goes_to = map_destinations(changes, places.get, local_day(uow.now))
             found = uow.store(CaseStore).lock_open_at(list(goes_to), limit=_BATCH)
             for case in found:
                 save(move(case, goes_to[case.community, case.grid], now=uow.now), uow)

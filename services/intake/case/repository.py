@@ -129,12 +129,14 @@ def _index_entry(case: Case) -> terms.IndexEntry:
     found = terms.index_entry(terms.indexed_fields(case))
     if not case.confidential:
         return found
-    return terms.as_confidential(found, "" if case.redaction is None else case.redaction.text)
+    return terms.mark_confidential(found, "" if case.redaction is None else case.redaction.text)
 
 
 def _same_index_entry(old: Case, new: Case) -> bool:
     disclosed_alike = (old.confidential, old.redaction) == (new.confidential, new.redaction)
-    return disclosed_alike and terms.same_index_entry(terms.indexed_fields(old), terms.indexed_fields(new))
+    return disclosed_alike and terms.has_same_index_entry(
+        terms.indexed_fields(old), terms.indexed_fields(new)
+    )
 
 
 class Timeline(TableJournal[Entry], table=timeline):

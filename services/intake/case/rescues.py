@@ -17,8 +17,8 @@ from services.intake.case.steps import danger, rescue
 from services.intake.case.steps.later_danger import is_live
 from services.intake.case.steps.splitting import SecondCase
 from services.intake.danger.recogniser import Recogniser, Recognition
-from services.intake.danger.repository import recogniser_of
-from services.intake.reference.repository import category_of
+from services.intake.danger.repository import get_recogniser
+from services.intake.reference.repository import find_category
 
 
 def danger_in(case: Case, recogniser: Recogniser) -> Recognition | None:
@@ -34,14 +34,14 @@ def with_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
     case = step.case
     if not (is_live(case) and danger.is_confirmed(case)):
         return step
-    recogniser = recogniser_of(uow)
+    recogniser = get_recogniser(uow)
     is_rescue = recogniser.is_rescue(case.category, None)
     if is_chosen and not is_rescue and case.danger.rescue_of is not None:
         raise Invalid(
             "a rescue needs a rescue category; to call it off, dismiss the danger", field="category"
         )
     found = None if is_chosen and is_rescue else danger_in(case, recogniser)
-    plan = rescue.plan_for(case, found, recogniser, partial(category_of, uow))
+    plan = rescue.plan_for(case, found, recogniser, partial(find_category, uow))
     if not plan.needs_second_case(case):
         return rescue.in_own_case(step, plan, now=uow.now)
     grid = current_grid(uow, case)

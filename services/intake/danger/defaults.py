@@ -9,6 +9,6 @@ from contracts.intake.views.danger import DangerRules
 
 
 @cache
-def default_rules() -> DangerRules:
+def load_default_rules() -> DangerRules:
     """Return the rules of `rules.toml`."""
     return msgspec.toml.decode(Path(__file__).with_name("rules.toml").read_bytes(), type=DangerRules)

@@ -24,7 +24,7 @@ from contracts.vocabulary import Role
 from services.intake.danger.repository import metadata
 
 DEFAULT = DutyList(levels=(DutyLevel(after_min=30, accounts=()),))
-# Not the dispatchers: the list reports on them.
+# Dispatchers may not edit the list, because it says who is alerted when they do not answer.
 _EDITORS = (Role.INSPECTOR, Role.OPERATOR)
 _LATEST = sa.text("SELECT levels, saved_at FROM duty_list ORDER BY saved_at DESC, command_id DESC LIMIT 1")
 
@@ -51,7 +51,7 @@ class SavedLists(TableJournal[SavedList], table=versions):
     """The versions of the duty list."""
 
 
-def current_list(connection: Connection) -> DutyList:
+def load_duty_list(connection: Connection) -> DutyList:
     """Return the duty list in force."""
     return next(iter(fetch_values(connection, DutyList, _LATEST)), DEFAULT)
 
@@ -70,7 +70,7 @@ def get_list(database: Database, principal: Principal, _query: GetDutyList) -> D
     if not principal.has(*_EDITORS, Role.DISPATCHER):
         raise Forbidden
     with database.reading() as connection:
-        return current_list(connection)
+        return load_duty_list(connection)
 
 
 COMMANDS = (command(SaveDutyList, save_list),)

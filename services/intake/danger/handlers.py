@@ -10,17 +10,17 @@ from contracts.intake.commands.danger import SaveDangerRules
 from contracts.intake.queries import GetDangerRules, TryDangerRules
 from contracts.intake.views.danger import DangerRules, DangerRulesReceipt, DangerRulesView, DangerTrial
 from contracts.vocabulary import Role
-from services.intake.danger.defaults import default_rules
+from services.intake.danger.defaults import load_default_rules
 from services.intake.danger.repository import (
     BUILT_IN,
     RuleVersions,
     SavedRules,
     compile_rules,
-    current_recogniser,
-    latest_version,
+    load_recogniser,
     lock_versions,
+    read_latest_version,
 )
-from services.intake.reference.repository import category_of
+from services.intake.reference.repository import find_category
 from services.refusals import UnknownCategory
 
 _EDITORS = (Role.DISPATCHER, Role.OPERATOR)
@@ -34,7 +34,7 @@ def save_rules(save: SaveDangerRules, uow: UnitOfWork) -> DangerRulesReceipt:
     compile_rules(save.rules)
     _check_categories(save.rules, uow)
     lock_versions(uow.connection)
-    versions, latest = uow.store(RuleVersions), latest_version(uow.connection)
+    versions, latest = uow.store(RuleVersions), read_latest_version(uow.connection)
     # Earlier commands of this batch are not in the table yet.
     while versions.get(latest + 1) is not None:
         latest += 1
@@ -52,11 +52,11 @@ def get_rules(database: Database, principal: Principal, query: GetDangerRules) -
     if not principal.has(*_READERS):
         raise Forbidden
     with database.reading() as connection:
-        latest = latest_version(connection)
+        latest = read_latest_version(connection)
         number = query.number or latest
         saved = RuleVersions.find(connection, [number]).get(number)
     if number == BUILT_IN:
-        return DangerRulesView(version=number, latest=latest, saved_at=None, rules=default_rules())
+        return DangerRulesView(version=number, latest=latest, saved_at=None, rules=load_default_rules())
     if saved is None:
         raise NotFound
     return DangerRulesView(version=number, latest=latest, saved_at=saved.saved_at, rules=saved.rules)
@@ -70,7 +70,7 @@ def try_rules(database: Database, principal: Principal, query: TryDangerRules) -
         recogniser = compile_rules(query.rules)
     else:
         with database.reading() as connection:
-            recogniser = current_recogniser(connection)
+            recogniser = load_recogniser(connection)
     found = recogniser.recognise(query.text)
     if found is None:
         return DangerTrial(danger=False, rule=None, words=None)
@@ -79,7 +79,7 @@ def try_rules(database: Database, principal: Principal, query: TryDangerRules) -
 
 def _check_categories(rules: DangerRules, uow: UnitOfWork) -> None:
     for code in (rules.category, *(each.category for each in rules.rules)):
-        if code is not None and category_of(uow, code) is None:
+        if code is not None and find_category(uow, code) is None:
             raise UnknownCategory(category=code)
 
 

@@ -16,8 +16,8 @@ from typing import NamedTuple
 CLAUSE_ENDS = ",.;!?。\n"
 GAP, LATIN_GAP = 6, 24
 # Each gap and each list multiplies the ways in which a word can match.
-MOST_GAPS, MOST_LISTS = 2, 3
-MOST_CONDITIONS, LONGEST_EXPRESSION = 5, 20_000
+MAX_GAPS, MAX_LISTS = 2, 3
+MAX_CONDITIONS, MAX_EXPRESSION_LENGTH = 5, 20_000
 _ALTERNATIVES = re.compile("[、,;]|(?<=[\u4e00-\u9fff])\\s+(?=[\u4e00-\u9fff])")
 _OPERATOR = re.compile(r"(\+|(?<![a-z0-9])-|-(?![a-z0-9]))")
 _PIECE = re.compile(r"(\*|\{[^{}]*\})")
@@ -37,7 +37,7 @@ class NotationError(ValueError):
 class Line(NamedTuple):
     """A parsed line of a rule: patterns for the event, and for required and excluded words near it.
 
-    A text can match `event` only if its `fragments_of` include one of the `clues`.
+    A text can match `event` only if its `list_fragments` include one of the `clues`.
     """
 
     event: re.Pattern[str]
@@ -51,45 +51,48 @@ class Line(NamedTuple):
         return sum(len(each.pattern) for each in (self.event, *self.required, *self.excluded))
 
 
-def normalised(text: str) -> str:
+def normalise(text: str) -> str:
     """Return a text in lower case, with full-width characters converted to their plain forms."""
     return unicodedata.normalize("NFKC", text).lower().replace("’", "'")
 
 
-def words_of(text: str) -> tuple[str, ...]:
+def split_alternatives(text: str) -> tuple[str, ...]:
     """Split a text into the alternatives that it lists."""
-    found = (each.strip() for line in normalised(text).splitlines() for each in _ALTERNATIVES.split(line))
+    found = (each.strip() for line in normalise(text).splitlines() for each in _ALTERNATIVES.split(line))
     return tuple(each for each in found if each)
 
 
-def any_of(words: Iterable[str]) -> re.Pattern[str]:
+def compile_any_word(words: Iterable[str]) -> re.Pattern[str]:
     """Return a pattern that matches any of the literal words, preferring the longest."""
-    return re.compile(_alternatives_regex(words))
+    return re.compile(_build_alternatives_regex(words))
 
 
-def fragments_of(text: str) -> set[str]:
+def list_fragments(text: str) -> set[str]:
     """Return the characters of a text, and its pairs of adjacent characters."""
     return {*text, *map(add, text, text[1:])}
 
 
 def parse_line(text: str, lists: Lists) -> Line:
     """Parse one line of a rule. Raises: NotationError."""
-    event, *rest = _OPERATOR.split(normalised(text))
-    if len(rest) > 2 * MOST_CONDITIONS:
+    event, *rest = _OPERATOR.split(normalise(text))
+    if len(rest) > 2 * MAX_CONDITIONS:
         raise NotationError("rules_too_large")
     parts = [
         (sign, _compile_alternatives(words, lists)) for sign, words in zip(rest[::2], rest[1::2], strict=True)
     ]
     return Line(
         event=_compile_alternatives(event, lists),
-        clues=frozenset(clue for word in words_of(event) for clue in _clues_of(word, lists)),
+        clues=frozenset(clue for word in split_alternatives(event) for clue in _list_clues(word, lists)),
         required=tuple(pattern for sign, pattern in parts if sign == "+"),
         excluded=tuple(pattern for sign, pattern in parts if sign == "-"),
     )
 
 
-def _clues_of(word: str, lists: Lists) -> set[str]:
-    """Return fragments of which every match of a valid alternative has one, from its most telling piece."""
+def _list_clues(word: str, lists: Lists) -> set[str]:
+    """Return fragments of which a text must contain at least one to match a valid alternative.
+
+    They are taken from the most distinctive piece of the alternative.
+    """
     pieces = (each.strip() for each in _PIECE.split(word))
     choices = (lists[each[1:-1]] if each[0] == "{" else (each,) for each in pieces if each not in {"", "*"})
     best = max(choices, key=lambda words: (all(len(each) > 1 for each in words), -len(words)))
@@ -98,47 +101,48 @@ def _clues_of(word: str, lists: Lists) -> set[str]:
 
 def _compile_alternatives(text: str, lists: Lists) -> re.Pattern[str]:
     """Compile a list of alternatives into one pattern. Raises: NotationError."""
-    words = words_of(text)
+    words = split_alternatives(text)
     if not words:
         raise NotationError("words_missing")
     expressions, length = [], 0
     for word in words:
-        expressions.append(_word_regex(word, lists))
+        expressions.append(_build_word_regex(word, lists))
         length += len(expressions[-1])
-        if length > LONGEST_EXPRESSION:
+        if length > MAX_EXPRESSION_LENGTH:
             raise NotationError("rules_too_large")
     return re.compile("|".join(expressions))
 
 
-def _word_regex(word: str, lists: Lists) -> str:
+def _build_word_regex(word: str, lists: Lists) -> str:
     """Return the regex for one alternative; gaps are captured so they can be checked for negation."""
-    if word.count("*") > MOST_GAPS or word.startswith("*") or word.endswith("*"):
+    if word.count("*") > MAX_GAPS or word.startswith("*") or word.endswith("*"):
         raise NotationError("gaps_misplaced")
-    if word.count("{") > MOST_LISTS:
+    if word.count("{") > MAX_LISTS:
         raise NotationError("rules_too_large")
     gap = f"([^{CLAUSE_ENDS}]{{0,{LATIN_GAP if word.isascii() else GAP}}}?)"
     pieces = (each.strip() for each in _PIECE.split(word))
-    return "".join(gap if each == "*" else _piece_regex(each, lists) for each in pieces if each)
+    return "".join(gap if each == "*" else _build_piece_regex(each, lists) for each in pieces if each)
 
 
-def _piece_regex(piece: str, lists: Lists) -> str:
+def _build_piece_regex(piece: str, lists: Lists) -> str:
     """Return the regex for literal text or for a `{list}` reference. Raises: NotationError."""
     if piece.startswith("{") and piece.endswith("}"):
         if piece[1:-1] not in lists:
             raise NotationError("list_unknown")
-        return f"(?:{_alternatives_regex(lists[piece[1:-1]])})"
+        return f"(?:{_build_alternatives_regex(lists[piece[1:-1]])})"
     if "{" in piece or "}" in piece:
         raise NotationError("brace_alone")
-    return _literal_regex(piece)
+    return _build_literal_regex(piece)
 
 
-def _alternatives_regex(words: Iterable[str]) -> str:
+def _build_alternatives_regex(words: Iterable[str]) -> str:
     return (
-        "|".join(_literal_regex(each) for each in sorted(set(words), key=lambda w: (-len(w), w))) or _NOTHING
+        "|".join(_build_literal_regex(each) for each in sorted(set(words), key=lambda w: (-len(w), w)))
+        or _NOTHING
     )
 
 
-def _literal_regex(word: str) -> str:
+def _build_literal_regex(word: str) -> str:
     """Return the regex for literal text. A Latin word or a number matches only as a whole."""
     first, rest = re.escape(word[0]), re.escape(word[1:])
     # The look-behind follows the first character, so that the search can still skip to that character.

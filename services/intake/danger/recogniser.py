@@ -14,18 +14,18 @@ from msgspec import UNSET
 from chassis.refusal import Refusal
 from contracts.intake.views.danger import ContextWords, DangerRule, DangerRules
 from contracts.vocabulary import EMERGENCY, VIOLENCE
-from services.intake.danger.defaults import default_rules
+from services.intake.danger.defaults import load_default_rules
 from services.intake.danger.patterns import (
     CLAUSE_ENDS,
     Line,
     NotationError,
-    any_of,
-    fragments_of,
-    normalised,
+    compile_any_word,
+    list_fragments,
+    normalise,
     parse_line,
-    words_of,
+    split_alternatives,
 )
-from services.intake.danger.resemblance import resembling_passage
+from services.intake.danger.resemblance import find_alarming_passage
 
 # They have no work left once nobody is in danger, unlike a gas leak or a broken lift.
 _ONLY_RESCUES = frozenset({EMERGENCY, "0491", VIOLENCE})
@@ -33,9 +33,9 @@ _ONLY_RESCUES = frozenset({EMERGENCY, "0491", VIOLENCE})
 SENTENCE, NEARBY, BEFORE, AFTER, NEXT_TO = 80, 40, 16, 20, 1
 _LETTERS_PER_CHARACTER = 3
 # Somebody who needs help now seldom writes more than this.
-LONGEST_CALL = 120
-# Of all expressions together: about three times the built-in rules.
-_LARGEST = 250_000
+MAX_CALL_LENGTH = 120
+# The limit for the length of all expressions together is about three times that of the built-in rules.
+_MAX_TOTAL_SIZE = 250_000
 _CLAUSE_END = re.compile(f"[{CLAUSE_ENDS}]")
 _SENTENCE_END = re.compile("[。!?\n]|\\. ")
 _HAN = re.compile("[\u4e00-\u9fff]")
@@ -96,34 +96,39 @@ class Recogniser:
         self._rescue_categories = {each.category for each in rules.rules if each.category}
         self._with_examples = rules.examples
         self._lines = list(_parse_rules(rules))
-        built_in = {each.name: each.public for each in default_rules().rules if each.public is not UNSET}
+        built_in = {each.name: each.public for each in load_default_rules().rules if each.public is not UNSET}
         self._public = built_in | {each.name: each.public for each in rules.rules if each.public is not UNSET}
         self._context = _Context(rules.context)
         self._spellings = {
-            wrong: normalised(each.name) for each in rules.misspellings for wrong in words_of(each.words)
+            wrong: normalise(each.name)
+            for each in rules.misspellings
+            for wrong in split_alternatives(each.words)
         }
-        self._misspelt = any_of(self._spellings)
-        self._harmless = any_of(words_of(rules.context.harmless))
+        self._misspelt = compile_any_word(self._spellings)
+        self._harmless = compile_any_word(split_alternatives(rules.context.harmless))
 
     def recognise(self, *texts: str) -> Recognition | None:
-        """Return a certain match in any text, else a possible one, else a passage like the examples."""
-        plain = [normalised(each) for each in texts if each]
+        """Return the danger that the texts describe, or None.
+
+        A certain match is preferred to a possible one, and that to a passage that resembles the examples.
+        """
+        plain = [normalise(each) for each in texts if each]
         readings = dict.fromkeys(_BLANKS.sub(joint, each) for each in plain for joint in (",", ""))
-        if found := list(chain.from_iterable(self._matches(self._cleaned(each)) for each in readings)):
+        if found := list(chain.from_iterable(self._find_matches(self._clean(each)) for each in readings)):
             first = next((each for each in found if each.certain), found[0])
             return first._replace(
                 public=min({each.public for each in found} - {None}, default=None, key=bool)
             )
         if self._with_examples:
-            for text in map(self._cleaned, plain):
-                if passage := resembling_passage(text):
+            for text in map(self._clean, plain):
+                if passage := find_alarming_passage(text):
                     in_letter = _is_letter(text)
                     certain = in_letter and self._context.calls_for_help(text)
                     return Recognition(passage, certain=certain, in_letter=in_letter)
         return None
 
     def is_only_rescue(self, category: str | None) -> bool:
-        """Return whether a category has no other work than rescues."""
+        """Return whether a category is used for nothing but rescues."""
         return category is not None and category in {*_ONLY_RESCUES, self.other_category}
 
     def is_rescue(self, category: str | None, found: Recognition | None) -> bool:
@@ -131,37 +136,38 @@ class Recogniser:
         fitting = {found.category} if found and found.category else self._rescue_categories
         return category in fitting or self.is_only_rescue(category)
 
-    def _cleaned(self, text: str) -> str:
-        """Correct known misspellings, and blank out harmless phrases and the memories in a letter."""
+    def _clean(self, text: str) -> str:
+        """Correct known misspellings, and blank out harmless phrases and a letter's past events."""
         spelt = self._misspelt.sub(lambda found: self._spellings[found[0]], text)
         text = self._harmless.sub(lambda found: _BLANK * len(found[0]), spelt)
-        return self._context.without_memories(text) if _is_letter(text) else text
+        return self._context.blank_out_past(text) if _is_letter(text) else text
 
-    def _matches(self, text: str) -> Iterator[Recognition]:
+    def _find_matches(self, text: str) -> Iterator[Recognition]:
         in_letter = _is_letter(text)
         certain = not in_letter or self._context.calls_for_help(text)
-        fragments = fragments_of(text)
+        fragments = list_fragments(text)
         for rule, line in self._lines:
             if line.clues.isdisjoint(fragments):
                 continue
             for match in line.event.finditer(text):
-                site = _MatchSite(match, _scale_of(match[0]))
+                site = _MatchSite(match, _get_distance_scale(match[0]))
                 if _meets_conditions(line, site) and self._context.is_present(site):
                     yield Recognition(
                         match[0], rule.name, rule.category, certain, in_letter, self._public.get(rule.name)
                     )
 
 
-def _scale_of(text: str) -> int:
+def _get_distance_scale(text: str) -> int:
     return 1 if _HAN.search(text) else _LETTERS_PER_CHARACTER
 
 
 def _is_letter(text: str) -> bool:
-    return len(text) > LONGEST_CALL * _scale_of(text)
+    """Return whether a text is too long for an emergency call, and so is read as a letter."""
+    return len(text) > MAX_CALL_LENGTH * _get_distance_scale(text)
 
 
 def _parse_rules(rules: DangerRules) -> Iterator[tuple[DangerRule, Line]]:
-    lists, size = {normalised(each.name).strip(): words_of(each.words) for each in rules.lists}, 0
+    lists, size = {normalise(each.name).strip(): split_alternatives(each.words) for each in rules.lists}, 0
     for rule in rules.rules:
         for number, text in enumerate(rule.lines, start=1):
             try:
@@ -169,7 +175,7 @@ def _parse_rules(rules: DangerRules) -> Iterator[tuple[DangerRule, Line]]:
             except NotationError as error:
                 raise UnreadableRule(rule=rule.name, line=number, why=error.cause) from error
             size += line.size
-            if size > _LARGEST:
+            if size > _MAX_TOTAL_SIZE:
                 raise UnreadableRule(rule=rule.name, line=number, why="rules_too_large")
             yield rule, line
 
@@ -204,11 +210,11 @@ class _Context:
         """Return whether a text asks somebody to come at once."""
         return bool(self._urgency.search(text))
 
-    def without_memories(self, letter: str) -> str:
-        """Blank out what a letter recalls: from 去年 to the end of its sentence, or to a word for 'now'."""
+    def blank_out_past(self, letter: str) -> str:
+        """Blank out a letter's past events: from 去年 to the end of its sentence, or to a word for 'now'."""
         kept = list(letter)
         for marker in self._past.finditer(letter):
-            reach = marker.end() + SENTENCE * _scale_of(marker[0])
+            reach = marker.end() + SENTENCE * _get_distance_scale(marker[0])
             stops = (each.search(letter, marker.end(), reach) for each in (_SENTENCE_END, self._present))
             # Without a stop the letter has no sentences, and nothing says where the memory ends.
             end = min((each.start() for each in stops if each), default=marker.end())
@@ -220,7 +226,7 @@ class _Context:
         """Return whether a negation occurs inside the match or just before it."""
         if any(self._denial.search(gap) for gap in site.match.groups("")):
             return True
-        clause = _last_clause(site.before(BEFORE))
+        clause = _get_last_clause(site.before(BEFORE))
         return any(len(clause) - each.end() < NEXT_TO * site.scale for each in self._denial.finditer(clause))
 
     def _is_topic(self, site: _MatchSite) -> bool:
@@ -230,7 +236,7 @@ class _Context:
 
     def _is_possibility(self, site: _MatchSite) -> bool:
         """Return whether the matched event is described as only possible."""
-        return self._marker_applies(self._possibility, _last_clause(site.before(BEFORE)), site)
+        return self._marker_applies(self._possibility, _get_last_clause(site.before(BEFORE)), site)
 
     def _is_past(self, site: _MatchSite) -> bool:
         """Return whether the matched event is described as having happened in the past."""
@@ -256,8 +262,8 @@ class _Context:
 
 
 def _compile_word_lists(*lists: str) -> list[re.Pattern[str]]:
-    return [any_of(words_of(each)) for each in lists]
+    return [compile_any_word(split_alternatives(each)) for each in lists]
 
 
-def _last_clause(text: str) -> str:
+def _get_last_clause(text: str) -> str:
     return _CLAUSE_END.split(text)[-1]

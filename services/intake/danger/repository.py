@@ -15,7 +15,7 @@ from chassis.data.store import Store
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.intake.views.danger import DangerRules
-from services.intake.danger.defaults import default_rules
+from services.intake.danger.defaults import load_default_rules
 from services.intake.danger.recogniser import Recogniser
 
 BUILT_IN = 1
@@ -54,21 +54,21 @@ class CurrentRecogniser(Store[str, Recogniser]):
 
     def load_many(self, keys: list[str]) -> dict[str, Recogniser]:
         """Return the recogniser for the latest rules; every key maps to that same recogniser."""
-        return dict.fromkeys(keys, current_recogniser(self.connection))
+        return dict.fromkeys(keys, load_recogniser(self.connection))
 
 
-def recogniser_of(uow: UnitOfWork) -> Recogniser:
+def get_recogniser(uow: UnitOfWork) -> Recogniser:
     """Return the recogniser for the current rules, cached in the unit of work."""
     found = uow.store(CurrentRecogniser).get("current")
     assert found is not None, "there are always rules"
     return found
 
 
-def current_recogniser(connection: Connection) -> Recogniser:
+def load_recogniser(connection: Connection) -> Recogniser:
     """Return the recogniser for the current rules; it is recompiled only when they change."""
-    stamp = _latest_stamp(connection)
+    stamp = _read_latest_stamp(connection)
     if stamp is None:
-        return default_recogniser()
+        return compile_default_rules()
     rules = _rules_in_force.get(stamp)
     if rules is None:
         rules = RuleVersions.find(connection, [stamp[0]])[stamp[0]].rules
@@ -78,9 +78,9 @@ def current_recogniser(connection: Connection) -> Recogniser:
 
 
 @cache
-def default_recogniser() -> Recogniser:
+def compile_default_rules() -> Recogniser:
     """Return the built-in rules, compiled."""
-    return Recogniser(default_rules())
+    return Recogniser(load_default_rules())
 
 
 @lru_cache(maxsize=4)
@@ -89,9 +89,9 @@ def compile_rules(rules: DangerRules) -> Recogniser:
     return Recogniser(rules)
 
 
-def latest_version(connection: Connection) -> int:
+def read_latest_version(connection: Connection) -> int:
     """Return the number of the version in force."""
-    stamp = _latest_stamp(connection)
+    stamp = _read_latest_stamp(connection)
     return BUILT_IN if stamp is None else stamp[0]
 
 
@@ -100,6 +100,6 @@ def lock_versions(connection: Connection) -> None:
     connection.execute(sa.text("LOCK TABLE danger_rules IN SHARE ROW EXCLUSIVE MODE"))
 
 
-def _latest_stamp(connection: Connection) -> Stamp | None:
+def _read_latest_stamp(connection: Connection) -> Stamp | None:
     """Return the version number and save time of the newest rules, or None."""
     return next(((version, at) for version, at in direct.rows(connection, _LATEST, {})), None)

@@ -21,24 +21,26 @@ _ENOUGH, _ENOUGH_IF_LONG = 0.3, 3.0
 _SHORT, _LONG = 30, 90
 
 
-def resembling_passage(text: str) -> str | None:
+def find_alarming_passage(text: str) -> str | None:
     """Return the most emergency-like passage of a normalised text; None if below the threshold."""
-    score, passage = best_passage(text, weights())
+    score, passage = find_best_passage(text, load_weights())
     length = min(1.0, max(0.0, (len(text) - _SHORT) / (_LONG - _SHORT)))
     return passage if score > _ENOUGH + length * (_ENOUGH_IF_LONG - _ENOUGH) else None
 
 
-def best_passage(text: str, feature_weights: Mapping[str, float]) -> tuple[float, str]:
+def find_best_passage(text: str, feature_weights: Mapping[str, float]) -> tuple[float, str]:
     """Return the highest passage score, in log-odds, and that passage."""
-    return max((score_of(features, feature_weights), passage) for passage, features in passages(text))
+    return max(
+        (score_passage(features, feature_weights), passage) for passage, features in split_passages(text)
+    )
 
 
-def score_of(features: frozenset[str], feature_weights: Mapping[str, float]) -> float:
+def score_passage(features: frozenset[str], feature_weights: Mapping[str, float]) -> float:
     """Return the score of one passage."""
     return math.fsum(feature_weights.get(each, 0.0) for each in features)
 
 
-def passages(text: str) -> Iterator[tuple[str, frozenset[str]]]:
+def split_passages(text: str) -> Iterator[tuple[str, frozenset[str]]]:
     """Yield overlapping passages with their features: tokens and pairs of tokens."""
     found = list(_TOKEN.finditer(text))
     tokens = ["0" if each[0].isdigit() else each[0] for each in found]
@@ -51,7 +53,7 @@ def passages(text: str) -> Iterator[tuple[str, frozenset[str]]]:
 
 
 @cache
-def weights() -> dict[str, float]:
+def load_weights() -> dict[str, float]:
     """Return the weight of each feature, as written by `training.py`."""
     rows = (line.split("\t") for line in WEIGHTS.read_text(encoding="utf-8").splitlines())
     return {feature: float(weight) for feature, weight in rows}

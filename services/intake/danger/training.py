@@ -11,11 +11,11 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from services.intake.danger.patterns import normalised
-from services.intake.danger.resemblance import BIAS, WEIGHTS, passages, score_of
+from services.intake.danger.patterns import normalise
+from services.intake.danger.resemblance import BIAS, WEIGHTS, score_passage, split_passages
 
 EXAMPLES = Path(__file__).with_name("examples.txt")
-_ROUNDS, _RATE, _FEWEST_USES, _SMALLEST = 12, 0.05, 2, 0.02
+_ROUNDS, _RATE, _MIN_USES, _MIN_WEIGHT = 12, 0.05, 2, 0.02
 
 
 class Example(NamedTuple):
@@ -25,37 +25,37 @@ class Example(NamedTuple):
     passages: list[frozenset[str]]
 
 
-def examples() -> Iterator[Example]:
+def read_examples() -> Iterator[Example]:
     """Yield the training examples; a line starts with `+` for a danger and `-` otherwise."""
     for line in EXAMPLES.read_text(encoding="utf-8").splitlines():
         if line.startswith(("+", "-")):
-            yield Example(line[0] == "+", [features for _, features in passages(normalised(line[2:]))])
+            yield Example(line[0] == "+", [features for _, features in split_passages(normalise(line[2:]))])
 
 
 def learn(samples: Sequence[Example]) -> dict[str, float]:
     """Train the model and return each feature's weight. The result is deterministic."""
-    scales, order = _feature_scales(samples), list(samples)
+    scales, order = _compute_feature_scales(samples), list(samples)
     weights: dict[str, float] = defaultdict(float)
     rng = random.Random(0)  # noqa: S311 - it only orders the examples
     for _ in range(_ROUNDS):
         rng.shuffle(order)
         for example in order:
-            best = max(example.passages, key=lambda each: score_of(each, weights))
-            error = example.is_danger - (1 + math.tanh(score_of(best, weights) / 2)) / 2
+            best = max(example.passages, key=lambda each: score_passage(each, weights))
+            error = example.is_danger - (1 + math.tanh(score_passage(best, weights) / 2)) / 2
             for feature in best & scales.keys():
                 weights[feature] += _RATE * error * scales[feature]
     return weights
 
 
-def table() -> str:
+def build_weights_table() -> str:
     """Return the contents of `weights.tsv`."""
-    weights = learn(list(examples()))
+    weights = learn(list(read_examples()))
     return "".join(
-        f"{each}\t{weights[each]:.2f}\n" for each in sorted(weights) if abs(weights[each]) >= _SMALLEST
+        f"{each}\t{weights[each]:.2f}\n" for each in sorted(weights) if abs(weights[each]) >= _MIN_WEIGHT
     )
 
 
-def _feature_scales(samples: Sequence[Example]) -> dict[str, float]:
+def _compute_feature_scales(samples: Sequence[Example]) -> dict[str, float]:
     """Return each feature's scale: the absolute log-count ratio between dangers and other texts."""
     dangers, others = Counter[str](), Counter[str]()
     for example in samples:
@@ -64,9 +64,9 @@ def _feature_scales(samples: Sequence[Example]) -> dict[str, float]:
     return {
         each: abs(math.log(balance * (dangers[each] + 1) / (others[each] + 1)))
         for each, uses in (dangers + others).items()
-        if uses >= _FEWEST_USES
+        if uses >= _MIN_USES
     } | {BIAS: 1.0}
 
 
 if __name__ == "__main__":
-    WEIGHTS.write_text(table(), encoding="utf-8")
+    WEIGHTS.write_text(build_weights_table(), encoding="utf-8")

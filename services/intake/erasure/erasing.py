@@ -28,14 +28,14 @@ _ALLOW_SCAN = sa.text("SET LOCAL statement_timeout = '60s'")
 _IS_HELD = sa.text("SELECT EXISTS (SELECT FROM cases WHERE documents @> CAST(:file AS jsonb))")
 
 
-def queued(database: Database, _context: Context, _query: ListQueuedErasures) -> tuple[UUID, ...]:
+def list_queued(database: Database, _context: Context, _query: ListQueuedErasures) -> tuple[UUID, ...]:
     """Return the ids of the newest queued erasures."""
     with database.reading() as connection:
         return tuple(connection.scalars(_QUEUED))
 
 
 def erase_in_case(database: Database, context: Context, query: EraseInCase) -> ErasedInCase | None:
-    """Carry out a queued erasure, and return what is left for others to do."""
+    """Carry out a queued erasure in intake, and return what the other services still have to erase."""
     with database.writing(context) as uow:
         erasure = uow.store(ErasureStore).get(query.erasure_id)
         if erasure is None or erasure.state is not ErasureState.QUEUED:
@@ -47,12 +47,12 @@ def erase_in_case(database: Database, context: Context, query: EraseInCase) -> E
     return ErasedInCase(
         record=replace(msgspec.convert(erasure, ErasureRecord, from_attributes=True), marks=marks),
         wording=Wording() if spares_orders or erasure.wording is None else erasure.wording,
-        unused_files=_unused_files(database, erasure.media_id),
+        unused_files=_list_unused_files(database, erasure.media_id),
     )
 
 
-def repeat(database: Database, context: Context, query: RepeatErasure) -> ErasedInCase:
-    """Erase by its marks what a restore has brought back, and put that on record again."""
+def repeat_erasure(database: Database, context: Context, query: RepeatErasure) -> ErasedInCase:
+    """Repeat an erasure from its stored marks after a restore brought the text back, and record it."""
     record = query.record
     erasure = msgspec.convert(record, Erasure, from_attributes=True)
     with database.writing(context) as uow:
@@ -62,12 +62,12 @@ def repeat(database: Database, context: Context, query: RepeatErasure) -> Erased
             _erase(erasure, record.marks, uow)
             uow.store(ErasureStore).put(record.erasure_id, erasure)
     return ErasedInCase(
-        record=record, wording=Wording(), unused_files=_unused_files(database, record.media_id)
+        record=record, wording=Wording(), unused_files=_list_unused_files(database, record.media_id)
     )
 
 
-def finish(database: Database, context: Context, query: FinishErasure) -> None:
-    """Forget an erasure's wording and the hashes of the case's words."""
+def finish_erasure(database: Database, context: Context, query: FinishErasure) -> None:
+    """Finish an erasure: delete its wording, and the hashes of the case's texts."""
     record = query.record
     with database.writing(context) as uow:
         erasure = uow.store(ErasureStore).get(record.erasure_id)
@@ -86,21 +86,22 @@ def finish(database: Database, context: Context, query: FinishErasure) -> None:
 
 
 def _erase(erasure: Erasure, marks: Sequence[Mark], uow: UnitOfWork) -> tuple[Mark, ...]:
+    """Black out a case's texts and remove the erasure's file; return the marks of what is blacked out."""
     connection, case_id, store = uow.connection, erasure.case_id, uow.store(CaseStore)
     before = store.get(case_id)
     assert before is not None, "no case is ever deleted"
-    sealed = seals.documents_of(connection, before)
+    sealed = seals.load_sealed_documents(connection, before)
     found = black_out_case(
         connection, CASE_TEXTS.collect(), case_id, wording=erasure.wording or Wording(), marks=marks
     )
-    after = _without_file(CaseStore.find(connection, [case_id])[case_id], erasure.media_id)
+    after = _remove_file(CaseStore.find(connection, [case_id])[case_id], erasure.media_id)
     # The store rewrites the search index.
     store.put(case_id, after)
     seals.destroy_blindings(connection, after, before=sealed, at=erasure.at)
     return found
 
 
-def _without_file(case: Case, media_id: UUID | None) -> Case:
+def _remove_file(case: Case, media_id: UUID | None) -> Case:
     redaction = case.redaction and replace(
         case.redaction, files=tuple(each for each in case.redaction.files if each != media_id)
     )
@@ -108,7 +109,8 @@ def _without_file(case: Case, media_id: UUID | None) -> Case:
     return replace(case, documents=documents, redaction=redaction)
 
 
-def _unused_files(database: Database, media_id: UUID | None) -> tuple[UUID, ...]:
+def _list_unused_files(database: Database, media_id: UUID | None) -> tuple[UUID, ...]:
+    """Return the removed file, unless another case still has it."""
     if media_id is None:
         return ()
     with database.engine.begin() as connection:
@@ -118,8 +120,8 @@ def _unused_files(database: Database, media_id: UUID | None) -> tuple[UUID, ...]
 
 
 QUERIES = (
-    answer_system(ListQueuedErasures, queued),
+    answer_system(ListQueuedErasures, list_queued),
     answer_system(EraseInCase, erase_in_case),
-    answer_system(RepeatErasure, repeat),
-    answer_system(FinishErasure, finish),
+    answer_system(RepeatErasure, repeat_erasure),
+    answer_system(FinishErasure, finish_erasure),
 )

@@ -25,17 +25,20 @@ _HOLDERS = sa.text("""
 _WITH_MERGED = "WHERE case_id = ANY(%(ids)s) OR master_id = ANY(%(ids)s)"
 
 
-def expired_files(database: Database, _context: Context, query: FindExpiredFiles) -> tuple[UUID, ...]:
-    """Return the files that may be deleted. One that no case has is not among them: its use is unknown."""
+def list_expired_files(database: Database, _context: Context, query: FindExpiredFiles) -> tuple[UUID, ...]:
+    """Return the files that may be deleted.
+
+    A file that belongs to no case is not returned, because its use is unknown.
+    """
     with database.engine.begin() as connection:
         connection.execute(_ALLOW_SCAN)
         before = cell_now(connection) - timedelta(days=query.days)
         rows = connection.execute(_HOLDERS, {"media_ids": list(query.media_ids)})
         held = [(row.media_id, row.case_id) for row in rows]
         held += [(each.media_id, each.case_id) for each in query.in_orders.results]
-        cases = _with_related(connection, {case_id for _, case_id in held})
+        cases = _load_with_related(connection, {case_id for _, case_id in held})
     needing = {each.case_id for each in cases if needs_files(each, before=before)}
-    spared = _spread({*needing, *query.in_orders.supervised}, cases)
+    spared = _add_related_ids({*needing, *query.in_orders.supervised}, cases)
     finished: set[UUID] = {each.case_id for each in cases if each.case_id not in spared}
     needed = {media_id for media_id, case_id in held if case_id not in finished}
     published = {each.released_picture for each in cases}
@@ -43,9 +46,10 @@ def expired_files(database: Database, _context: Context, query: FindExpiredFiles
 
 
 def needs_files(case: Case, *, before: datetime) -> bool:
-    """Return whether a case keeps its files, if those of cases that ended `before` expire.
+    """Return whether a case must keep its files when those of cases that ended `before` expire.
 
-    A refused or withdrawn report keeps them: one member of staff can end it so, and it can be restored.
+    A refused or withdrawn report keeps them, because a single member of staff can end it that way, and it can
+    be restored.
     """
     ended_at = case.aside_at if case.state is State.MERGED else case.archived_at
     if ended_at is None or ended_at >= before:
@@ -54,15 +58,16 @@ def needs_files(case: Case, *, before: datetime) -> bool:
     return was_contested or may_accuse(case) or case.danger.is_active or case.unheard
 
 
-def _links(case: Case) -> set[UUID]:
+def _list_linked_ids(case: Case) -> set[UUID]:
+    """Return the ids of a case, of the cases split from it or with it, and of its main case."""
     return {case.case_id, *case.split_with, *filter(None, [case.master_id])}
 
 
-def _with_related(connection: sa.Connection, case_ids: set[UUID]) -> list[Case]:
+def _load_with_related(connection: sa.Connection, case_ids: set[UUID]) -> list[Case]:
     """Load cases with all those that splits and merges connect them to."""
     found: dict[UUID, Case] = {}
     asked: set[UUID] = set()
-    while missing := case_ids.union(*map(_links, found.values())) - asked:
+    while missing := case_ids.union(*map(_list_linked_ids, found.values())) - asked:
         found |= {
             each.case_id: each for each in CaseStore.read(connection, _WITH_MERGED, {"ids": [*missing]})
         }
@@ -70,12 +75,12 @@ def _with_related(connection: sa.Connection, case_ids: set[UUID]) -> list[Case]:
     return list(found.values())
 
 
-def _spread(case_ids: Iterable[UUID], cases: Collection[Case]) -> set[UUID]:
+def _add_related_ids(case_ids: Iterable[UUID], cases: Collection[Case]) -> set[UUID]:
     """Return the ids together with those of all related cases."""
-    reached, groups = set(case_ids), [_links(each) for each in cases]
+    reached, groups = set(case_ids), [_list_linked_ids(each) for each in cases]
     while more := {each for group in groups if group & reached for each in group} - reached:
         reached |= more
     return reached
 
 
-QUERIES = (answer_system(FindExpiredFiles, expired_files),)
+QUERIES = (answer_system(FindExpiredFiles, list_expired_files),)

@@ -23,7 +23,7 @@ from services.intake.case.lists.conditions import contains
 from services.intake.case.lists.own_reports import NAMES_ANOTHER
 from services.intake.case.lists.search_conditions import KEYS
 from services.intake.case.repository import CaseStore
-from services.intake.case.search.terms import keys_of, normalise, place_key
+from services.intake.case.search.terms import list_index_keys, normalise, to_address_key
 from services.intake.deleted_persons import (
     MAX_MENTIONS,
     add_stated_wording,
@@ -38,9 +38,10 @@ c, _INDEX = models.cases.c, models.words.c
 
 
 def erase_person(database: Database, context: Context, query: ErasePerson) -> bool:
-    """Queue the erasures for a deleted person; return whether an open case has to be settled first.
+    """Queue the erasures for a deleted person; return whether some must wait for an open case to end.
 
-    Their own open case waits, so that no deletion takes words from an inquiry; so does anybody's danger.
+    The person's own open cases wait, so that a deletion cannot remove text from a running inquiry. Other
+    people's open dangers wait too.
     """
     person, known = query.person, query.person.wording or Wording()
     with database.writing(context) as uow:
@@ -49,10 +50,10 @@ def erase_person(database: Database, context: Context, query: ErasePerson) -> bo
         named = [each for each in named if not may_accuse(each)]
         others = [
             each
-            for each in _mentions(uow.connection, person, known)
+            for each in _find_mentions(uow.connection, person, known)
             if not (may_accuse(each) or each in named)
         ]
-        due = [(each, _own_wording(uow.connection, each, known)) for each in own if _is_settled(each)]
+        due = [(each, _find_own_wording(uow.connection, each, known)) for each in own if _is_settled(each)]
         if person.community:
             due += [(each, known) for each in others if _is_settled(each) or not each.danger.is_active]
         else:
@@ -81,7 +82,8 @@ def _is_settled(case: Case) -> bool:
     return case.closed_at is not None or case.aside_at is not None
 
 
-def _own_wording(connection: Connection, case: Case, known: Wording) -> Wording:
+def _find_own_wording(connection: Connection, case: Case, known: Wording) -> Wording:
+    """Return the names and numbers to black out in a case that the deleted person reported."""
     steps = (each for each in reads.timeline_of(connection, case.case_id) if case.is_reported_by(each.actor))
     later = (each.detail.get(key, "") for each in steps for key in ("answer", "reason", "text"))
     found = add_stated_wording(known, "。".join((case.text, case.address, *case.later_words, *later)))
@@ -92,8 +94,8 @@ def _own_wording(connection: Connection, case: Case, known: Wording) -> Wording:
     return replace(found, numbers=tuple(each for each in found.numbers if each not in passed_on))
 
 
-def _mentions(connection: Connection, person: DeletedPerson, known: Wording) -> Iterator[Case]:
-    """Yield other people's cases with one of the numbers, and those of the community with the name."""
+def _find_mentions(connection: Connection, person: DeletedPerson, known: Wording) -> Iterator[Case]:
+    """Yield other people's cases that contain one of the person's numbers or, in their community, name."""
     is_own = equals_any(c.reporter_id, list_accounts(person))
     of_others = CaseStore.select().where(c.reported_at <= person.deleted_at, is_own.is_not(sa.true()))
     of_others = of_others.limit(MAX_MENTIONS + 1)
@@ -110,10 +112,10 @@ def _mentions(connection: Connection, person: DeletedPerson, known: Wording) -> 
 def _select_with_number(number: str) -> Query:
     """Select the ids of the cases whose text or address has a number, through the search index."""
     # However a number is grouped, its last four digits stand together.
-    keys = keys_of(normalise(number[-4:]))
+    keys = list_index_keys(normalise(number[-4:]))
     unspaced = sa.func.replace(_INDEX.text + _INDEX.address, inline(" "), inline(""))
     return sa.select(_INDEX.case_id).where(
-        sa.or_(KEYS.contains(keys), KEYS.contains([*map(place_key, keys)])),
+        sa.or_(KEYS.contains(keys), KEYS.contains([*map(to_address_key, keys)])),
         contains(unspaced, number.lower()),
     )
 

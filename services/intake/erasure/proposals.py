@@ -34,7 +34,7 @@ from services.intake.case.erasures import Erasure, ErasureStore, copies_of, queu
 from services.intake.case.persistence import load_for_command
 from services.intake.case.validation import cleaned
 
-# Nobody of a community, or two colleagues could black out what residents say of them.
+# No community staff may confirm; otherwise two colleagues could black out what residents say about them.
 _CONFIRM = (Role.DISPATCHER, Role.INSPECTOR)
 _PROPOSE = (*_CONFIRM, Role.CLERK, Role.COMMITTEE, Role.HOTLINE, Role.ARCHIVIST)
 _OF_CASE = "WHERE case_id = %(case_id)s AND cause <> 'file_removed' ORDER BY at, erasure_id"
@@ -42,9 +42,10 @@ _PROPOSED = "WHERE state = 'proposed' ORDER BY at, erasure_id LIMIT 200"
 
 
 def propose(command: ProposeErasure, uow: UnitOfWork) -> ErasureReceipt:
-    """Record a proposal. Raises: NotFound, Forbidden, Invalid.
+    """Record a proposed erasure. Raises: NotFound, Forbidden, Invalid.
 
-    The passage is not looked for: a refusal would tell what stands in an address that the caller cannot read.
+    It does not check that the passage occurs, because a refusal would reveal the content of an address that
+    the caller may not read.
     """
     case, principal = load_for_command(uow, command.case_id), uow.principal
     _authorize(principal, case)
@@ -58,14 +59,15 @@ def propose(command: ProposeErasure, uow: UnitOfWork) -> ErasureReceipt:
         proposed_by=own_account(principal),
         media_id=command.media,
         state=ErasureState.PROPOSED,
-        wording=_checked_wording(command, case),
-        copies=tuple(each.case_id for each in copies_of(uow.connection, case) if _reads(principal, each)),
+        wording=_parse_wording(command, case),
+        copies=tuple(each.case_id for each in copies_of(uow.connection, case) if _can_read(principal, each)),
     )
     uow.store(ErasureStore).put(erasure.erasure_id, erasure)
     return ErasureReceipt(erasure_id=erasure.erasure_id, state=erasure.state)
 
 
-def _checked_wording(command: ProposeErasure, case: Case) -> Wording | None:
+def _parse_wording(command: ProposeErasure, case: Case) -> Wording | None:
+    """Return the wording to black out, or None if the proposal is for a file. Raises: Invalid."""
     passage = cleaned(command.passage, "passage")
     if command.media is None and MIN_PASSAGE_LENGTH <= len(passage) <= MAX_PASSAGE_LENGTH:
         return Wording(passages=(passage,), numbers=tuple(find_numbers(passage)))
@@ -83,20 +85,20 @@ def decide(command: DecideErasure, uow: UnitOfWork) -> ErasureReceipt:
     _authorize(principal, case)
     if erasure.state is not ErasureState.PROPOSED:
         raise Conflict("this has been done already; reload the page")
-    view = _view(erasure, case, principal)
+    view = _build_view(erasure, case, principal)
     if not (view.may_confirm if command.agreed else view.may_decline):
         raise Forbidden("a dispatcher or an inspector who has not proposed it must decide")
     decided = replace(erasure, state=ErasureState.QUEUED, decided_by=own_account(principal), at=uow.now)
     if command.agreed:
         copies = reads.cases_of(uow.connection, erasure.copies).values()
-        queue(decided, (each for each in copies if _reads(principal, each)), uow)
+        queue(decided, (each for each in copies if _can_read(principal, each)), uow)
     else:
         decided = replace(decided, state=ErasureState.DECLINED, wording=None)
         uow.store(ErasureStore).put(decided.erasure_id, decided)
     return ErasureReceipt(erasure_id=decided.erasure_id, state=decided.state)
 
 
-def erasures_of_case(database: Database, principal: Principal, query: ListErasures) -> Erasures:
+def list_case_erasures(database: Database, principal: Principal, query: ListErasures) -> Erasures:
     """Return the erasures of a case; removed files are in its timeline. Raises: NotFound."""
     with database.reading() as connection:
         case = reads.case_of(connection, query.case_id)
@@ -105,20 +107,22 @@ def erasures_of_case(database: Database, principal: Principal, query: ListErasur
         raise NotFound
     if not (may_read(principal, case) and principal.has(*_PROPOSE)):
         return Erasures(items=())
-    return Erasures(items=tuple(_view(each, case, principal) for each in found), may_propose=True)
+    return Erasures(items=tuple(_build_view(each, case, principal) for each in found), may_propose=True)
 
 
-def proposed_erasures(database: Database, principal: Principal, _query: ListProposedErasures) -> Erasures:
+def list_proposed_erasures(
+    database: Database, principal: Principal, _query: ListProposedErasures
+) -> Erasures:
     """Return the proposals that the caller may confirm."""
     with database.reading() as connection:
         found = ErasureStore.read(connection, _PROPOSED, {})
         cases = reads.cases_of(connection, (each.case_id for each in found))
-    readable = (each for each in found if _reads(principal, cases[each.case_id]))
-    views = (_view(each, cases[each.case_id], principal) for each in readable)
+    readable = (each for each in found if _can_read(principal, cases[each.case_id]))
+    views = (_build_view(each, cases[each.case_id], principal) for each in readable)
     return Erasures(items=tuple(each for each in views if each.may_confirm))
 
 
-def _reads(principal: Principal, case: Case) -> bool:
+def _can_read(principal: Principal, case: Case) -> bool:
     return disclosure_for(principal, case) is not None and may_read(principal, case)
 
 
@@ -129,7 +133,7 @@ def _authorize(principal: Principal, case: Case) -> None:
         raise Forbidden("only staff who may read the report can black out in it; ask the district centre")
 
 
-def _view(erasure: Erasure, case: Case, principal: Principal) -> ErasureView:
+def _build_view(erasure: Erasure, case: Case, principal: Principal) -> ErasureView:
     is_own = erasure.proposed_by == principal.account
     may_decline = erasure.state is ErasureState.PROPOSED and (is_own or principal.has(*_CONFIRM))
     return ErasureView(
@@ -143,4 +147,4 @@ def _view(erasure: Erasure, case: Case, principal: Principal) -> ErasureView:
 
 
 COMMANDS = (command(ProposeErasure, propose), command(DecideErasure, decide))
-QUERIES = (answer(ListErasures, erasures_of_case), answer(ListProposedErasures, proposed_erasures))
+QUERIES = (answer(ListErasures, list_case_erasures), answer(ListProposedErasures, list_proposed_erasures))

@@ -1,7 +1,7 @@
-"""Destroys the means to test a guess against the commitment of an erased document.
+"""Makes sure that nobody can test a guessed text against the seal of an erased document.
 
-The case's salt gives way to one blinding for each document, and an erased document loses its own. The
-commitments and the seal never change.
+The case's salt is replaced by one blinding value for each document, and that of an erased document is
+deleted. The commitments and the seal never change.
 """
 
 from datetime import datetime
@@ -27,7 +27,7 @@ _DESTROY = sa.text(
 )
 
 
-def documents_of(connection: Connection, case: Case) -> Documents:
+def load_sealed_documents(connection: Connection, case: Case) -> Documents:
     """Return the sealed documents of a case as they are now; none if it has no seal."""
     if case.seal is None:
         return {}
@@ -41,8 +41,8 @@ def documents_of(connection: Connection, case: Case) -> Documents:
 
 
 def destroy_blindings(connection: Connection, case: Case, *, before: Documents, at: datetime) -> None:
-    """Destroy the blindings of the documents that are no longer as they were `before`."""
-    after = documents_of(connection, case)
+    """Delete the blinding values of the documents that differ from their version `before`."""
+    after = load_sealed_documents(connection, case)
     rows = {key: {"case_id": case.case_id, "document": key[0], "reference": key[1]} for key in before}
     erased = [{**rows[key], "at": at} for key in before if before[key] != after.get(key)]
     if not erased:

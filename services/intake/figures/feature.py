@@ -12,13 +12,13 @@ OLDEST_TRANSACTION = OldestTransaction()
 
 def _show_held_figures(database: Database) -> None:
     """Refresh the gauge of how long an open transaction has delayed the figures."""
-    metrics.HELD.set(OLDEST_TRANSACTION.held_s(database))
+    metrics.HELD.set(OLDEST_TRANSACTION.measure_delay_s(database))
 
 
 FIGURES = Feature(
     queries=(*queries.QUERIES, *review.QUERIES, *procedures.QUERIES, *rows.QUERIES),
     timers=(
-        AfterChanges("carry_missed_limits", merged_misses.carry_over, seconds=10.0),
+        AfterChanges("carry_missed_limits", merged_misses.carry_over_misses, seconds=10.0),
         AfterChanges("project_figures", project_all, seconds=1.0, max_interval_s=5.0),
         Every("show_held_figures", _show_held_figures, seconds=15.0, first_only=True),
     ),

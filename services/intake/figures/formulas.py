@@ -53,12 +53,12 @@ FORMULAS: dict[Figure, Formula] = {
 }
 RANKED = (Figure.COMPLETION, Figure.REPORTING)
 
-# Whatever was reported: a number of the cockpit, and no published figure.
+# The number of all reported cases. The overview shows it, but it is not a published figure.
 REPORTED = "reported"
 _ALL = ("headline", "others", "disputes", "petitions", "spot")
 
 
-def formula_of(name: str) -> Formula:
+def get_formula(name: str) -> Formula:
     """Return the formula of a figure by name, to list its cases. Raises: ValueError."""
     return Formula(_ALL, _ALL) if name == REPORTED else FORMULAS[Figure(name)]
 
@@ -91,7 +91,7 @@ class RankingEntry(NamedTuple):
     few: bool
 
 
-def ratio(figure: Figure, counters: Mapping[str, int]) -> Ratio:
+def compute_ratio(figure: Figure, counters: Mapping[str, int]) -> Ratio:
     """Compute one group's figure from its counters."""
     formula = FORMULAS[figure]
     return Ratio(_sum_counters(formula.numerator, counters), _sum_counters(formula.denominator, counters))

@@ -22,8 +22,8 @@ class OldestTransaction:
         self._oldest: int | None = None
         self._since = 0.0
 
-    def held_s(self, database: Database) -> float:
-        """Return how long the oldest transaction has held back newer commits, or 0."""
+    def measure_delay_s(self, database: Database) -> float:
+        """Return for how many seconds the oldest transaction has held back newer commits, or 0."""
         with database.reading() as connection:
             oldest, following = connection.execute(_RUNNING).one()
         if oldest != self._oldest:

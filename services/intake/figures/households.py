@@ -1,4 +1,4 @@
-"""The households behind the cases of a period: one failure is one case, however many homes report it."""
+"""Counts the households behind the cases of a period; many households may report one failure."""
 
 import sqlalchemy as sa
 from sqlalchemy import Connection

@@ -46,52 +46,56 @@ LIMIT 100
 
 
 class _Miss(NamedTuple):
+    """A time limit that a department missed, and when its order ended."""
+
     department: str
     due_at: datetime
     ended_at: str
 
 
-def carry_over(database: Database) -> None:
-    """Record on open main cases, once for each department, the limits that their merged reports missed."""
+def carry_over_misses(database: Database) -> None:
+    """Record on open main cases the limits that their merged reports missed, once for each department."""
     with database.writing(Context.for_system()) as uow:
         found = uow.connection.execute(_NOT_CARRIED, {"no_place": NO_PLACE})
         late_report: dict[UUID, UUID] = {row.main_id: row.case_id for row in found}
         for locked in uow.store(CaseStore).lock_unlocked(list(late_report)) if late_report else ():
             main, entries = locked, uow.store(Timeline).timeline_of(locked)
-            own = reduce(Tally.with_entry, entries, _empty(entries[0]))
-            for miss in _misses(reads.timeline_of(uow.connection, late_report[main.case_id])):
+            own = reduce(Tally.with_entry, entries, _start_tally(entries[0]))
+            for miss in _find_misses(reads.timeline_of(uow.connection, late_report[main.case_id])):
                 if main.state in _TAKING_OVER and miss.department not in own.missed_by:
-                    outcome = _with_miss(main, miss, own, now=uow.now)
+                    outcome = _record_miss(main, miss, own, now=uow.now)
                     save(outcome, uow)
                     main = outcome.case
 
 
-def _empty(first: Entry) -> Tally:
-    return Tally.begun(first, community=NO_PLACE, grid=NO_PLACE)
+def _start_tally(first: Entry) -> Tally:
+    return Tally.start(first, community=NO_PLACE, grid=NO_PLACE)
 
 
-def _misses(entries: Iterable[Entry]) -> Iterator[_Miss]:
+def _find_misses(entries: Iterable[Entry]) -> Iterator[_Miss]:
     """Yield the first limit that each department missed."""
     tally: Tally | None = None
     for entry in entries:
-        before = tally or _empty(entry)
+        before = tally or _start_tally(entry)
         tally = before.with_entry(entry)
         if tally.missed_by != before.missed_by and before.due_at is not None:
             yield _Miss(tally.missed_by[-1], before.due_at, entry.detail["ended_at"])
 
 
-def _with_miss(main: Case, miss: _Miss, own: Tally, *, now: datetime) -> Outcome:
+def _record_miss(main: Case, miss: _Miss, own: Tally, *, now: datetime) -> Outcome:
+    """Add two timeline entries to a main case: one takes a missed limit over, the other ends it late."""
+
     def record(case: Case, step: Step, detail: dict[str, str]) -> Outcome:
         return advance(case, check_timer_step(case, step, now), Actor(By.SYSTEM, now), detail=detail)
 
-    ending = {"ended_at": miss.ended_at} | _limit(own.lead, own.due_at)
+    ending = {"ended_at": miss.ended_at} | _build_limit_detail(own.lead, own.due_at)
     return followed_by(
-        record(main, step=Step.TAKE_OVER_LIMIT, detail=_limit(miss.department, miss.due_at)),
+        record(main, step=Step.TAKE_OVER_LIMIT, detail=_build_limit_detail(miss.department, miss.due_at)),
         partial(record, step=Step.KEEP_MISS, detail=ending),
     )
 
 
-def _limit(lead: str | None, due_at: datetime | None) -> dict[str, str]:
+def _build_limit_detail(lead: str | None, due_at: datetime | None) -> dict[str, str]:
     return ({"counted_lead": lead} if lead else {}) | (
         {"counted_due_at": due_at.isoformat()} if due_at else {}
     )

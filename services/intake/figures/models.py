@@ -7,7 +7,7 @@ from services.intake.figures.tally import COUNTERS
 
 metadata = sa.MetaData()
 
-# The tally whole, to be continued; beside it what is asked for and added up.
+# Each case's whole tally, which later entries update, and the columns that queries filter by and add up.
 cases = sa.Table(
     "figure_case",
     metadata,
@@ -28,21 +28,21 @@ cases = sa.Table(
 )
 
 
-def _sums_table(name: str, time: str) -> sa.Table:
+def _define_sums_table(name: str, time: str) -> sa.Table:
     return sa.Table(
         name,
         metadata,
         sa.Column("scope", sa.Text, primary_key=True),
         sa.Column(time, sa.Date, primary_key=True),
         sa.Column("grp", sa.Text, primary_key=True),
-        # Of one day or month: PostgreSQL adds integers up three times as fast as bigints.
+        # Integers suffice for a day or a month, and PostgreSQL adds them three times as fast as bigints.
         *(sa.Column(name, sa.Integer, nullable=False) for name in COUNTERS),
     )
 
 
-sums = _sums_table("figure_sum", "day")
-# The same once more by the month's first day: of a year eleven months and two times some days are added up.
-months = _sums_table("figure_month", "month")
+sums = _define_sums_table("figure_sum", "day")
+# The same sums by month, so that a year needs about eleven monthly rows and a few daily ones.
+months = _define_sums_table("figure_month", "month")
 
 # Everything below this transaction id has been counted.
 cursor = sa.Table(

@@ -73,7 +73,9 @@ def _select_counts(matters: sa.Subquery) -> Query:
     return sa.select(*counts).select_from(matters)
 
 
-def procedure_counts(database: Database, principal: Principal, query: GetProcedureCounts) -> ProcedureCounts:
+def get_procedure_counts(
+    database: Database, principal: Principal, query: GetProcedureCounts
+) -> ProcedureCounts:
     """Return the counts of the district or of one community. Raises: Forbidden, Invalid."""
     visibility, community = visibility_of(principal), query.community
     if not (visibility.district or (community is not None and community == visibility.community)):
@@ -87,4 +89,4 @@ def procedure_counts(database: Database, principal: Principal, query: GetProcedu
     return counts if community is None or principal.has(*CENTRE) else replace(counts, became_petitions=None)
 
 
-QUERIES = (answer(GetProcedureCounts, procedure_counts),)
+QUERIES = (answer(GetProcedureCounts, get_procedure_counts),)

@@ -13,9 +13,9 @@ from services.intake.case.advancing import Entry
 from services.intake.case.timeline_feed import Window, changed_case_ids
 from services.intake.figures import repository
 from services.intake.figures.repository import Cell
-from services.intake.figures.tally import Attribution, Tally, contributions_of
+from services.intake.figures.tally import Attribution, Tally, list_contributions
 
-_BATCH = 5_000
+_BATCH_SIZE = 5_000
 
 Deltas = dict[Cell, dict[str, int]]
 
@@ -23,36 +23,40 @@ Deltas = dict[Cell, dict[str, int]]
 def project_all(database: Database) -> None:
     """Add all committed timeline entries to the figures."""
     _count_outdated(database)
-    repository.FOLLOWER.read_on(database, _project_window, most=_BATCH)
+    repository.FOLLOWER.read_on(database, _project_window, most=_BATCH_SIZE)
 
 
 def _project_window(uow: UnitOfWork, window: Window) -> bool:
     """Add a window's timeline entries to the figures; return whether any case changed."""
     ids = changed_case_ids(uow.connection, window)
     if ids:
-        _count(uow.connection, ids)
+        _count_cases(uow.connection, ids)
     return bool(ids)
 
 
-def _count(connection: Connection, ids: list[UUID]) -> None:
-    before = repository.tallies(connection, ids)
+def _count_cases(connection: Connection, ids: list[UUID]) -> None:
+    """Update the tallies of cases from their new timeline entries, and adjust the sums."""
+    before = repository.load_tallies(connection, ids)
     reached = {each: before[each].position if each in before else 0 for each in ids}
     after = update_tallies(
-        repository.entries(connection, reached), before, repository.places(connection, ids)
+        repository.load_new_entries(connection, reached),
+        before,
+        repository.load_attributions(connection, ids),
     )
     repository.save(connection, after.values())
-    repository.add(connection, deltas(before, after))
+    repository.add(connection, compute_deltas(before, after))
 
 
 def _count_outdated(database: Database) -> None:
+    """Count the cases again that a migration has marked, in batches."""
     while True:
         with database.reading() as connection:
-            ids = repository.outdated(connection, limit=_BATCH)
+            ids = repository.list_outdated(connection, limit=_BATCH_SIZE)
         if not ids:
             return
         with database.writing(Context.for_system()) as uow:
             repository.lock(uow.connection)
-            _count(uow.connection, ids)
+            _count_cases(uow.connection, ids)
 
 
 def rebuild(database: Database) -> None:
@@ -70,20 +74,20 @@ def update_tallies(
     after = dict(before)
     for entry in entries:
         place = places[entry.case_id]
-        tally = after.get(entry.case_id) or Tally.begun(entry, community=place.community, grid=place.grid)
+        tally = after.get(entry.case_id) or Tally.start(entry, community=place.community, grid=place.grid)
         after[entry.case_id] = tally.with_entry(entry)
     # A place may have been corrected or made secret since.
     return {key: msgspec.structs.replace(tally, **places[key]._asdict()) for key, tally in after.items()}
 
 
-def deltas(before: dict[UUID, Tally], after: dict[UUID, Tally]) -> Deltas:
+def compute_deltas(before: dict[UUID, Tally], after: dict[UUID, Tally]) -> Deltas:
     """Return the changes to the sums of each group and day. Pure."""
     found: Deltas = defaultdict(lambda: defaultdict(int))
     for case_id, tally in after.items():
         for sign, each in ((-1, before.get(case_id)), (1, tally)):
             if each is None:
                 continue
-            for scope, group, counters in contributions_of(each):
+            for scope, group, counters in list_contributions(each):
                 cell = found[scope, group, each.day]
                 for name, amount in counters.items():
                     cell[name] += sign * amount

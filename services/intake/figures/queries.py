@@ -33,15 +33,15 @@ from services.intake.figures.formulas import (
     Figure,
     Formula,
     Ratio,
-    formula_of,
+    compute_ratio,
+    get_formula,
     rank_groups,
-    ratio,
 )
 from services.intake.figures.reads import Period
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 
 HALF_A_YEAR = timedelta(days=183)
-LONGEST = timedelta(days=3660)
+MAX_PERIOD = timedelta(days=3660)
 MINIMUM_VOLUME = 10
 PAGE_MAX = 500
 # No scope of its own: nothing is counted or published by it.
@@ -60,32 +60,32 @@ class _Cursor(NamedTuple):
 _CURSORS = Cursors(_Cursor)
 
 
-def figures(database: Database, context: Context, query: GetFigures) -> views.Figures:
+def get_figures(database: Database, context: Context, query: GetFigures) -> views.Figures:
     """Return all figures for each group of a scope.
 
     A grid's figures describe a single worker, so only supervising roles may see them. Raises: Invalid,
     Forbidden.
     """
     if query.scope == BY_STREET:
-        return _figures_of_streets(database, query)
+        return _sum_by_street(database, query)
     scope, principal = _parse_scope(query.scope), context.principal
     if scope is Scope.GRID and (principal is None or not principal.has(*_MAY_SEE_GRIDS)):
         raise Forbidden
     return _load_figures(database, scope, query)
 
 
-def _figures_of_streets(database: Database, query: GetFigures) -> views.Figures:
+def _sum_by_street(database: Database, query: GetFigures) -> views.Figures:
     """Add up the figures of the communities that belong to each street office."""
     of_communities = _load_figures(database, Scope.COMMUNITY, query)
     with database.reading() as connection:
-        streets = reads.streets(connection)
+        streets = reads.load_streets(connection)
     members = defaultdict[str, list[views.GroupFigures]](list)
     for each in of_communities.groups:
         if each.group in streets:
             members[streets[each.group]].append(each)
     groups = tuple(
         views.GroupFigures(
-            group=street, figures=tuple(figure_view(each, _sum_ratios(found, each)) for each in Figure)
+            group=street, figures=tuple(build_figure_view(each, _sum_ratios(found, each)) for each in Figure)
         )
         for street, found in sorted(members.items())
     )
@@ -101,12 +101,12 @@ def _load_figures(database: Database, scope: Scope, query: GetFigures | RankComm
     with database.reading() as connection:
         now = cell_now(connection)
         cut_on = query.cut_on if isinstance(query, GetFigures) and scope is Scope.COMMUNITY else None
-        return figures_in(
-            connection, scope, _requested_period(query, today=local_day(now)), now=now, cut_on=cut_on
+        return compute_figures(
+            connection, scope, _parse_period(query, today=local_day(now)), now=now, cut_on=cut_on
         )
 
 
-def figures_in(
+def compute_figures(
     connection: Connection, scope: Scope, period: Period, *, now: datetime, cut_on: date | None = None
 ) -> views.Figures:
     """Compute all figures for each group of a scope, using the given connection and time.
@@ -115,18 +115,21 @@ def figures_in(
     """
     calendar = calendar_of(connection)
     working_days = count_working_days(period.since, period.last, calendar)
-    communities = reads.grids(connection, period, on=cut_on or period.last)
+    communities = reads.load_grid_communities(connection, period, on=cut_on or period.last)
     summed = scope if cut_on is None else Scope.GRID
-    counted = reads.sums(connection, summed, period)
-    for group, number in reads.overdue(connection, summed, period, now).items():
+    counted = reads.sum_counters(connection, summed, period)
+    for group, number in reads.count_overdue(connection, summed, period, now).items():
         counted.setdefault(group, {})[OVERDUE] = number
-    for group, grids in _grid_counts(summed, counted, communities).items():
+    for group, grids in _count_grids(summed, counted, communities).items():
         counted.setdefault(group, {})[CAPACITY] = grids * working_days
     if cut_on is not None:
-        counted = _sum_by_community(counted, reads.grids(connection, Period(date.min, date.max), on=cut_on))
+        counted = _sum_by_community(
+            counted, reads.load_grid_communities(connection, Period(date.min, date.max), on=cut_on)
+        )
     groups = tuple(
         views.GroupFigures(
-            group=group, figures=tuple(figure_view(each, ratio(each, counts)) for each in Figure)
+            group=group,
+            figures=tuple(build_figure_view(each, compute_ratio(each, counts)) for each in Figure),
         )
         for group, counts in sorted(counted.items())
     )
@@ -151,7 +154,7 @@ def _sum_by_community(
     return {community: dict(counts) for community, counts in found.items()}
 
 
-def ranking(database: Database, query: RankCommunities) -> views.Ranking:
+def get_ranking(database: Database, query: RankCommunities) -> views.Ranking:
     """Return the communities ranked by one rate. Raises: Invalid."""
     figure = _parse_figure(query.figure)
     if figure not in RANKED:
@@ -159,10 +162,10 @@ def ranking(database: Database, query: RankCommunities) -> views.Ranking:
     if query.minimum_volume < 0:
         raise Invalid("must not be negative", field="minimum_volume")
     found = _load_figures(database, Scope.COMMUNITY, query)
-    return ranking_of(found, figure, minimum_volume=query.minimum_volume)
+    return rank_communities(found, figure, minimum_volume=query.minimum_volume)
 
 
-def ranking_of(found: views.Figures, figure: Figure, *, minimum_volume: int) -> views.Ranking:
+def rank_communities(found: views.Figures, figure: Figure, *, minimum_volume: int) -> views.Ranking:
     """Rank the communities by one rate, given their figures."""
     rates = {each.group: _find_ratio(each.figures, figure) for each in found.groups}
     return views.Ranking(
@@ -185,7 +188,7 @@ def ranking_of(found: views.Figures, figure: Figure, *, minimum_volume: int) -> 
     )
 
 
-def figure_cases(database: Database, principal: Principal, query: ListFigureCases) -> views.FigureCases:
+def list_figure_cases(database: Database, principal: Principal, query: ListFigureCases) -> views.FigureCases:
     """Return a page of the cases counted in a figure. Raises: Forbidden, Invalid, MalformedCursor."""
     if not principal.has(*_MAY_LOOK_BEHIND):
         raise Forbidden
@@ -196,8 +199,8 @@ def figure_cases(database: Database, principal: Principal, query: ListFigureCase
     after = _CURSORS.decode(query.cursor)
     with database.reading() as connection:
         now = cell_now(connection)
-        period = _requested_period(query, today=local_day(now))
-        found = reads.counted_cases(
+        period = _parse_period(query, today=local_day(now))
+        found = reads.list_counted_cases(
             connection, (scope, group), formula, period, now=now, after=after, limit=limit + 1
         )
         known = CaseStore.find(connection, [each.case_id for each in found])
@@ -226,8 +229,8 @@ class FigureCondition(NamedTuple):
 
 
 def build_figure_condition(query: ListFigureCases, *, now: datetime) -> FigureCondition:
-    """Return the SQL that selects the same cases as `figure_cases`. Raises: Invalid."""
-    formula, period = _parse_formula(query.figure), _requested_period(query, today=local_day(now))
+    """Return the SQL that selects the same cases as `list_figure_cases`. Raises: Invalid."""
+    formula, period = _parse_formula(query.figure), _parse_period(query, today=local_day(now))
     added = reads.build_contribution(_parse_scope(query.scope), query.group, formula, period, now=now)
     return FigureCondition(
         condition=added.is_counted,
@@ -236,7 +239,7 @@ def build_figure_condition(query: ListFigureCases, *, now: datetime) -> FigureCo
     )
 
 
-def _grid_counts(scope: Scope, counted: Iterable[str], communities: dict[str, str]) -> dict[str, int]:
+def _count_grids(scope: Scope, counted: Iterable[str], communities: dict[str, str]) -> dict[str, int]:
     """Return the number of grids in each group; a department counts all grids of the district."""
     if scope is Scope.GRID:
         return dict.fromkeys(communities, 1)
@@ -247,7 +250,7 @@ def _grid_counts(scope: Scope, counted: Iterable[str], communities: dict[str, st
     return dict.fromkeys(groups, len(communities))
 
 
-def figure_view(figure: Figure, found: Ratio) -> views.FigureView:
+def build_figure_view(figure: Figure, found: Ratio) -> views.FigureView:
     """Return the view of one figure."""
     numerator, denominator = found
     return views.FigureView(figure=figure, numerator=numerator, denominator=denominator, value=found.value)
@@ -267,7 +270,7 @@ def _parse_scope(name: str) -> Scope:
 
 def _parse_formula(name: str) -> Formula:
     try:
-        return formula_of(name)
+        return get_formula(name)
     except ValueError as error:
         raise Invalid("not one of the choices", field="figure") from error
 
@@ -279,17 +282,17 @@ def _parse_figure(name: str) -> Figure:
         raise Invalid("not one of the choices", field="figure") from error
 
 
-def _requested_period(query: GetFigures | RankCommunities | ListFigureCases, *, today: date) -> Period:
+def _parse_period(query: GetFigures | RankCommunities | ListFigureCases, *, today: date) -> Period:
     """Return the query's period; the default is the past half year. Raises: Invalid."""
     end = query.until or today + timedelta(days=1)
     begin = query.since or end - HALF_A_YEAR
-    if not timedelta() < end - begin <= LONGEST:
-        raise Invalid(f"the period must end after it begins, within {LONGEST.days} days", field="until")
+    if not timedelta() < end - begin <= MAX_PERIOD:
+        raise Invalid(f"the period must end after it begins, within {MAX_PERIOD.days} days", field="until")
     return Period(begin, end)
 
 
 QUERIES = (
-    answer_in_context(GetFigures, figures),
-    answer_anyone(RankCommunities, ranking),
-    answer(ListFigureCases, figure_cases),
+    answer_in_context(GetFigures, get_figures),
+    answer_anyone(RankCommunities, get_ranking),
+    answer(ListFigureCases, list_figure_cases),
 )

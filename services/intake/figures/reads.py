@@ -14,8 +14,8 @@ from services.intake.case.models import cases
 from services.intake.figures import models
 from services.intake.figures.formulas import OVERDUE, Formula
 from services.intake.figures.tally import COUNTERS, MISSED, NO_PLACE, WHOLE_DISTRICT, Scope
-from services.intake.reference.changes import community_on
-from services.intake.reference.repository import grid_changes
+from services.intake.reference.changes import find_community_on
+from services.intake.reference.repository import load_grid_changes
 
 # The group of the cases that have no category. It has no stored sums, and is not published.
 UNCLASSIFIED = "-"
@@ -57,7 +57,7 @@ SELECT code, parent FROM places WHERE tier = 'grid' AND (
 ) ORDER BY code
 """)
 _STREETS = sa.text("SELECT code, street FROM places WHERE street IS NOT NULL")
-_SHORTEST_MONTH, _INTO_THE_NEXT = timedelta(days=28), timedelta(days=31)
+_MIN_MONTH, _INTO_THE_NEXT = timedelta(days=28), timedelta(days=31)
 _GROUP: dict[Scope, Expression] = {
     Scope.DISTRICT: sa.cast(inline(WHOLE_DISTRICT), sa.Text),
     Scope.COMMUNITY: f.community,
@@ -85,13 +85,13 @@ class Period(NamedTuple):
         The query corrects the difference, at most half a month at each end, with daily sums. A short period
         uses daily sums only, and gets the empty range (`until`, `until`).
         """
-        if self.until - self.since < _SHORTEST_MONTH:
+        if self.until - self.since < _MIN_MONTH:
             return (self.until, self.until)
-        first, last = _nearest_month_start(self.since), _nearest_month_start(self.until)
+        first, last = _round_to_month(self.since), _round_to_month(self.until)
         return (first, last) if first < last else (self.until, self.until)
 
 
-def _nearest_month_start(day: date) -> date:
+def _round_to_month(day: date) -> date:
     """Return the first of a month that is nearest to a day; the earlier one in a tie."""
     before = day.replace(day=1)
     after = (before + _INTO_THE_NEXT).replace(day=1)
@@ -116,16 +116,16 @@ class Contribution(NamedTuple):
     is_counted: Condition
 
 
-def sums(connection: Connection, scope: Scope, period: Period) -> dict[str, dict[str, int]]:
+def sum_counters(connection: Connection, scope: Scope, period: Period) -> dict[str, dict[str, int]]:
     """Return the counters of each group that has any."""
     first, last = period.months
     params = {"scope": scope.value, "first": first, "last": last, **period._asdict()}
     found = connection.execute(_SUMS, params)
-    # A group whose cases have all gone elsewhere is none any more.
+    # A group is left out once all its cases have moved to other groups.
     return {row[0]: dict(zip(COUNTERS, map(int, row[1:]), strict=True)) for row in found if any(row[1:])}
 
 
-def overdue(connection: Connection, scope: Scope, period: Period, now: datetime) -> dict[str, int]:
+def count_overdue(connection: Connection, scope: Scope, period: Period, now: datetime) -> dict[str, int]:
     """Return how many open cases of each group are past their due time, and not yet counted as missed."""
     query = sa.select(_GROUP[scope], sa.func.count()).where(f.runs, f.due_at < now, IS_IN_PERIOD)
     if scope is not Scope.DEPARTMENT:
@@ -134,22 +134,22 @@ def overdue(connection: Connection, scope: Scope, period: Period, now: datetime)
     return {row[0]: int(row[1]) for row in found if row[0] not in (None, NO_PLACE)}
 
 
-def grids(connection: Connection, period: Period, *, on: date) -> dict[str, str]:
+def load_grid_communities(connection: Connection, period: Period, *, on: date) -> dict[str, str]:
     """Return every grid that existed in the period, with its community on the day `on`."""
     found = {row[0]: row[1] for row in connection.execute(_GRIDS, period._asdict())}
-    if not (changes := grid_changes(connection)):
+    if not (changes := load_grid_changes(connection)):
         return found
     today = {row[0]: row[1] for row in connection.execute(_GRIDS, Period(date.min, date.max)._asdict())}
-    then = {grid: community_on(grid, on, changes) for grid in found}
+    then = {grid: find_community_on(grid, on, changes) for grid in found}
     return {grid: community or today.get(code, found[grid]) for grid, (code, community) in then.items()}
 
 
-def streets(connection: Connection) -> dict[str, str]:
+def load_streets(connection: Connection) -> dict[str, str]:
     """Return the street office of each community that belongs to one."""
     return {row.code: row.street for row in connection.execute(_STREETS)}
 
 
-def counted_cases(
+def list_counted_cases(
     connection: Connection,
     place: tuple[Scope, str],
     formula: Formula,

@@ -17,7 +17,7 @@ from services.intake.case.lists.expressions import IS_COMPLAINT, IS_CONFIDENTIAL
 from services.intake.case.repository import Timeline
 from services.intake.case.timeline_feed import TimelineReader
 from services.intake.figures.models import cases, cursor, months, sums
-from services.intake.figures.tally import COUNTERS, NO_PLACE, Attribution, Scope, Tally, counters_of
+from services.intake.figures.tally import COUNTERS, NO_PLACE, Attribution, Scope, Tally, compute_counters
 
 _ENTRIES = (
     "JOIN unnest(%(ids)s::uuid[], %(positions)s::int[]) AS counted (id, last) "
@@ -33,14 +33,14 @@ _LOCK = sa.text("SELECT FROM figure_cursor FOR UPDATE")
 _KEEP_CASE = "ON CONFLICT (case_id) DO UPDATE SET " + ", ".join(
     f"{column.name} = EXCLUDED.{column.name}" for column in cases.columns if column.name != "case_id"
 )
-_FORGET = ("TRUNCATE figure_case, figure_sum, figure_month", "UPDATE figure_cursor SET below = 0")
+_RESET = ("TRUNCATE figure_case, figure_sum, figure_month", "UPDATE figure_cursor SET below = 0")
 
 _tallies = msgspec.json.Decoder(Tally)
 Cell = tuple[Scope, str, date]
 FOLLOWER = TimelineReader(cursor)
 
 
-def entries(connection: Connection, after: Mapping[UUID, int]) -> list[Entry]:
+def load_new_entries(connection: Connection, after: Mapping[UUID, int]) -> list[Entry]:
     """Return each case's timeline entries after the given position, in order.
 
     This reads past the window, because the later of two transactions on a case may have the lower id.
@@ -48,14 +48,17 @@ def entries(connection: Connection, after: Mapping[UUID, int]) -> list[Entry]:
     return Timeline.read(connection, _ENTRIES, {"ids": list(after), "positions": list(after.values())})
 
 
-def tallies(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, Tally]:
+def load_tallies(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, Tally]:
     """Return the stored tallies of cases."""
     found = connection.execute(_TALLIES, {"ids": list(case_ids)})
     return {tally.case_id: tally for tally in (_tallies.decode(row[0]) for row in found)}
 
 
-def places(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, Attribution]:
-    """Return where each case counts. One day's count of a place would show where an informer lives."""
+def load_attributions(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, Attribution]:
+    """Return the place for which each case counts.
+
+    A confidential case counts for none, because a place's daily count would show where its reporter lives.
+    """
     found = connection.execute(_PLACES, {"ids": list(case_ids)})
     return {
         case_id: Attribution(NO_PLACE, NO_PLACE, is_complaint)
@@ -65,7 +68,7 @@ def places(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, Attri
     }
 
 
-def outdated(connection: Connection, *, limit: int) -> list[UUID]:
+def list_outdated(connection: Connection, *, limit: int) -> list[UUID]:
     """Return cases that a migration has marked to be counted again."""
     return list(connection.scalars(_OUTDATED, {"limit": limit}))
 
@@ -77,7 +80,7 @@ def lock(connection: Connection) -> None:
 
 def save(connection: Connection, counted: Iterable[Tally]) -> None:
     """Insert or update the tallies of cases."""
-    bulk.insert(connection, cases, [_tally_row(tally) for tally in counted], on_conflict=_KEEP_CASE)
+    bulk.insert(connection, cases, [_build_tally_row(tally) for tally in counted], on_conflict=_KEEP_CASE)
 
 
 def add(connection: Connection, deltas: Mapping[Cell, Mapping[str, int]]) -> None:
@@ -91,7 +94,7 @@ def add(connection: Connection, deltas: Mapping[Cell, Mapping[str, int]]) -> Non
 
 def reset(connection: Connection) -> None:
     """Delete all figures and rewind the cursor to the first entry."""
-    for statement in _FORGET:
+    for statement in _RESET:
         connection.execute(sa.text(statement))
 
 
@@ -109,8 +112,8 @@ def _add_to_sums(
     bulk.insert(connection, table, added, on_conflict=on_conflict)
 
 
-def _tally_row(tally: Tally) -> dict[str, object]:
-    counters = counters_of(tally)
+def _build_tally_row(tally: Tally) -> dict[str, object]:
+    counters = compute_counters(tally)
     return {
         "case_id": tally.case_id,
         "day": tally.day,

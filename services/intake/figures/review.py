@@ -1,4 +1,4 @@
-"""The review of a period for the Monday meeting. It has no grids, since a grid is one person."""
+"""The review of a period for the Monday meeting. It omits grids, whose figures describe one worker."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -17,12 +17,12 @@ from contracts.intake.views.review import PeriodReview, ReviewedGroup, Share
 from services.intake.case.authority import visibility_of
 from services.intake.case.states import Step
 from services.intake.figures import reads
-from services.intake.figures.formulas import OVERDUE, REPORTED, Figure, formula_of, ratio
+from services.intake.figures.formulas import OVERDUE, REPORTED, Figure, compute_ratio, get_formula
 from services.intake.figures.households import count_households
 from services.intake.figures.reads import Period
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 
-LONGEST_DAYS = 366
+MAX_DAYS = 366
 _SCOPES = (Scope.DISTRICT, Scope.CATEGORY, Scope.COMMUNITY, Scope.DEPARTMENT)
 _NONE = Share(numerator=0, denominator=0)
 # A case that goes back and forth counts once for each department.
@@ -37,7 +37,7 @@ GROUP BY 1
 
 
 def review_period(database: Database, principal: Principal, query: ReviewPeriod) -> PeriodReview:
-    """Return how every group did with the cases reported in a period. Raises: Forbidden, Invalid."""
+    """Return each group's figures for the cases reported in a period. Raises: Forbidden, Invalid."""
     if not visibility_of(principal).district:
         raise Forbidden
     check_period(query.since, query.until)
@@ -47,52 +47,55 @@ def review_period(database: Database, principal: Principal, query: ReviewPeriod)
         groups = tuple(
             each
             for scope in _SCOPES
-            for each in _groups(connection, scope, period, households[scope], now=now)
+            for each in _review_groups(connection, scope, period, households[scope], now=now)
         )
     return PeriodReview(since=period.since, until=period.until, at=now, groups=groups)
 
 
 def check_period(since: date, until: date) -> None:
     """Check that a period has from one day to a year. Raises: Invalid."""
-    if not 0 < (until - since).days <= LONGEST_DAYS:
-        raise Invalid(f"the period must end after it begins, within {LONGEST_DAYS} days", field="until")
+    if not 0 < (until - since).days <= MAX_DAYS:
+        raise Invalid(f"the period must end after it begins, within {MAX_DAYS} days", field="until")
 
 
-def _groups(
+def _review_groups(
     connection: Connection, scope: Scope, period: Period, households: dict[str, int], *, now: datetime
 ) -> Iterator[ReviewedGroup]:
-    counted = _counters(connection, scope, period, now=now)
+    """Yield the figures of each group of a scope; unclassified cases form a category of their own."""
+    counted = _load_counters(connection, scope, period, now=now)
     if scope is Scope.CATEGORY:
-        rest = Counter(_counters(connection, Scope.DISTRICT, period, now=now).get(WHOLE_DISTRICT, {}))
+        rest = Counter(_load_counters(connection, Scope.DISTRICT, period, now=now).get(WHOLE_DISTRICT, {}))
         for classified in counted.values():
             rest.subtract(classified)
-        if any(rest[name] > 0 for name in formula_of(REPORTED).numerator):
+        if any(rest[name] > 0 for name in get_formula(REPORTED).numerator):
             counted[reads.UNCLASSIFIED] = +rest
-    returns = _returns(connection, period) if scope is Scope.DEPARTMENT else {}
+    returns = _count_returns(connection, period) if scope is Scope.DEPARTMENT else {}
     for group in sorted(counted.keys() | returns.keys() | households.keys()):
         counts = counted.get(group, {})
         yield ReviewedGroup(
             scope=scope,
             group=group,
-            reported=sum(counts.get(name, 0) for name in formula_of(REPORTED).numerator),
-            on_time=Share(**ratio(Figure.ON_TIME, counts)._asdict()),
-            rework=Share(**ratio(Figure.REWORK, counts)._asdict()),
-            satisfaction=Share(**ratio(Figure.SATISFACTION, counts)._asdict()),
+            reported=sum(counts.get(name, 0) for name in get_formula(REPORTED).numerator),
+            on_time=Share(**compute_ratio(Figure.ON_TIME, counts)._asdict()),
+            rework=Share(**compute_ratio(Figure.REWORK, counts)._asdict()),
+            satisfaction=Share(**compute_ratio(Figure.SATISFACTION, counts)._asdict()),
             returns=returns.get(group, _NONE) if scope is Scope.DEPARTMENT else None,
             households=households.get(group, 0),
         )
 
 
-def _counters(
+def _load_counters(
     connection: Connection, scope: Scope, period: Period, *, now: datetime
 ) -> dict[str, dict[str, int]]:
-    counted = reads.sums(connection, scope, period)
-    for group, number in reads.overdue(connection, scope, period, now).items():
+    """Return the counters of each group, including the number of its overdue cases."""
+    counted = reads.sum_counters(connection, scope, period)
+    for group, number in reads.count_overdue(connection, scope, period, now).items():
         counted.setdefault(group, {})[OVERDUE] = number
     return counted
 
 
-def _returns(connection: Connection, period: Period) -> dict[str, Share]:
+def _count_returns(connection: Connection, period: Period) -> dict[str, Share]:
+    """Return the share of its offered cases that each department has returned."""
     steps = {"offered": Step.ORDER_OFFERED.value, "returned": Step.ORDER_RETURNED.value}
     return {
         department: Share(numerator=returned, denominator=offered)

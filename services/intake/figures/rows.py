@@ -15,10 +15,10 @@ from services.intake.case.lists.expressions import HIDES_PLACE
 from services.intake.case.models import cases
 from services.intake.case.states import State
 from services.intake.figures import models
-from services.intake.figures.formulas import FORMULAS, REPORTED, Figure, formula_of
+from services.intake.figures.formulas import FORMULAS, REPORTED, Figure, get_formula
 from services.intake.figures.reads import HAS_MISSED_LIMIT, IS_IN_PERIOD, Period, add_counters
 
-LONGEST_DAYS = 31
+MAX_DAYS = 31
 f = models.cases.c
 _NOW = sa.bindparam("now", type_=f.due_at.type)
 _NOTHING = inline("")
@@ -56,7 +56,7 @@ _LABELLED = [column.label(name) for name, column in _COLUMNS.items()]
 _ROWS = (
     sa.select(*_LABELLED)
     .join_from(models.cases, cases, cases.c.case_id == f.case_id)
-    .where(IS_IN_PERIOD, add_counters(formula_of(REPORTED).numerator, _NOW) > inline(0))
+    .where(IS_IN_PERIOD, add_counters(get_formula(REPORTED).numerator, _NOW) > inline(0))
     # The order within a day must not reveal the numbers of the cases.
     .order_by(*_LABELLED)
 )
@@ -65,21 +65,24 @@ _TOTALS = sa.select(*(sa.func.coalesce(sa.func.sum(each), inline(0)) for each in
 )
 
 
-def figure_rows(database: Database, query: ListFigureRows) -> FigureRows:
+def list_figure_rows(database: Database, query: ListFigureRows) -> FigureRows:
     """Return what each case of a period adds to the figures. Raises: Invalid."""
-    if not 0 < (query.until - query.since).days <= LONGEST_DAYS:
-        raise Invalid(f"the period must end after it begins, within {LONGEST_DAYS} days", field="until")
+    if not 0 < (query.until - query.since).days <= MAX_DAYS:
+        raise Invalid(f"the period must end after it begins, within {MAX_DAYS} days", field="until")
     period = Period(query.since, query.until)
     with database.reading() as connection:
         found = connection.execute(_ROWS, {"now": cell_now(connection), **period._asdict()})
         return FigureRows(columns=tuple(_COLUMNS), rows=tuple(map(tuple, found)))
 
 
-def case_totals(database: Database, query: CountReportedCases) -> CaseTotals:
-    """Return how many cases the rates of a period count, and what has become of them."""
+def count_reported_cases(database: Database, query: CountReportedCases) -> CaseTotals:
+    """Return how many cases of a period count in the rates, and how many are closed or refused."""
     with database.reading() as connection:
         found = connection.execute(_TOTALS, Period(query.since, query.until)._asdict()).one()
     return CaseTotals(**dict(zip(_HEADLINE, found, strict=True)))
 
 
-QUERIES = (answer_anyone(ListFigureRows, figure_rows), answer_anyone(CountReportedCases, case_totals))
+QUERIES = (
+    answer_anyone(ListFigureRows, list_figure_rows),
+    answer_anyone(CountReportedCases, count_reported_cases),
+)

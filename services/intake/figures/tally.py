@@ -81,7 +81,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
     district_only: bool = False
 
     @classmethod
-    def begun(cls, entry: Entry, *, community: str, grid: str) -> Self:
+    def start(cls, entry: Entry, *, community: str, grid: str) -> Self:
         """Return the empty tally for a case's first entry, before that entry is counted."""
         return cls(
             case_id=entry.case_id,
@@ -94,10 +94,10 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 
     def with_entry(self, entry: Entry) -> Self:
         """Return the tally with one more entry counted; a late fact only advances the position."""
-        changes = {} if entry.late else self._changes_for(entry)
+        changes = {} if entry.late else self._compute_changes(entry)
         return msgspec.structs.replace(self, position=entry.position, state=entry.state, **changes)
 
-    def _changes_for(self, entry: Entry) -> dict[str, object]:
+    def _compute_changes(self, entry: Entry) -> dict[str, object]:
         """Return the changes that a timeline entry makes to the tally's fields."""
         due_at = self.due_at if entry.cycle == self.cycle and entry.step not in _RESTORATIONS else None
         new_due = entry.detail.get("due_at") if entry.step in _TELL_DUE else None
@@ -116,35 +116,35 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         elif entry.step is Step.ORDER_OFFERED:
             changes |= {"lead": entry.detail["department"], "offered": True}
         elif entry.step is Step.ORDER_COMPLETED:
-            changes |= self._answer_changes(entry, due_at)
+            changes |= self._count_answer(entry, due_at)
         elif entry.step in _VISITS:
-            changes |= self._visit_changes(entry)
+            changes |= self._count_visit(entry)
         elif "was_score" in entry.detail:
-            changes |= self._rating_changes(entry)
+            changes |= self._count_rating(entry)
         elif entry.step is Step.RULE_ON_RESULT_TIME:
-            changes["answered_in_time"] = _in_time(entry.detail["answered_at"], due_at)
+            changes["answered_in_time"] = _is_in_time(entry.detail["answered_at"], due_at)
         elif entry.step in _ENDINGS and self._was_overdue(entry.detail.get("ended_at"), due_at):
             changes["missed_by"] = tuple(dict.fromkeys((*self.missed_by, self.lead)))
-        return changes | _carried_limit(entry)
+        return changes | _read_carried_limit(entry)
 
     def _was_overdue(self, ended_at: str | None, due_at: datetime | None) -> bool:
         """Return whether the lead had missed its limit when its order ended; older entries do not say."""
         is_running = self.lead is not None and self.state is not State.SUSPENDED
-        return is_running and ended_at is not None and not _in_time(ended_at, due_at)
+        return is_running and ended_at is not None and not _is_in_time(ended_at, due_at)
 
-    def _answer_changes(self, entry: Entry, due_at: datetime | None) -> dict[str, object]:
+    def _count_answer(self, entry: Entry, due_at: datetime | None) -> dict[str, object]:
         """Return the changes that a department's result makes to the tally's fields."""
         contacted_at = entry.detail.get("contacted_at")
-        is_contacted = contacted_at is not None and _in_time(contacted_at, due_at)
+        is_contacted = contacted_at is not None and _is_in_time(contacted_at, due_at)
         is_kept = not is_contacted and self.contacted_in_time and "rework" in entry.detail
         return {
             "answered": True,
-            "answered_in_time": _in_time(entry.detail["answered_at"], due_at),
+            "answered_in_time": _is_in_time(entry.detail["answered_at"], due_at),
             "contacted_in_time": is_contacted or is_kept,
             "contact_kept": is_kept,
         }
 
-    def _visit_changes(self, entry: Entry) -> dict[str, object]:
+    def _count_visit(self, entry: Entry) -> dict[str, object]:
         """Return the changes that a return visit makes to the tally's fields."""
         good = entry.step is Step.RECORD_SATISFIED
         return {
@@ -153,7 +153,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
             "satisfied": self.satisfied + (good and int(entry.detail["score"]) >= SATISFIED_FROM),
         }
 
-    def _rating_changes(self, entry: Entry) -> dict[str, object]:
+    def _count_rating(self, entry: Entry) -> dict[str, object]:
         """Return the changes that replace the last rating, or withdraw it if the entry has no new one."""
         detail = entry.detail
         resolved, was_resolved = (detail.get(name) == "true" for name in ("resolved", "was_resolved"))
@@ -209,7 +209,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 _TELL_DUE = frozenset({Step.ORDER_OFFERED, Step.ORDER_EXTENDED, Step.ORDER_CORRECTED, Step.ORDER_RESUMED})
 
 
-def _carried_limit(entry: Entry) -> dict[str, object]:
+def _read_carried_limit(entry: Entry) -> dict[str, object]:
     """Return the lead and the due time that count after a step of `merged_misses`."""
     if entry.step not in {Step.TAKE_OVER_LIMIT, Step.KEEP_MISS}:
         return {}
@@ -217,11 +217,11 @@ def _carried_limit(entry: Entry) -> dict[str, object]:
     return {"lead": entry.detail.get("counted_lead"), "due_at": due_at and datetime.fromisoformat(due_at)}
 
 
-def _in_time(at: str, due_at: datetime | None) -> bool:
+def _is_in_time(at: str, due_at: datetime | None) -> bool:
     return due_at is None or datetime.fromisoformat(at) <= due_at
 
 
-# What is added up. The overdue ones are no counter: they become so by time alone.
+# The counters that are added up. Overdue cases have none, because a case becomes overdue without a step.
 COUNTERS = (
     "headline",
     "headline_closed",
@@ -245,7 +245,7 @@ COUNTERS = (
 )
 
 
-def counters_of(tally: Tally | None) -> dict[str, int]:
+def compute_counters(tally: Tally | None) -> dict[str, int]:
     """Return what a case adds to each counter, missed limits apart; nothing if it is merged or cancelled."""
     if tally is None or not tally.valid:
         return {}
@@ -258,12 +258,12 @@ def counters_of(tally: Tally | None) -> dict[str, int]:
         case Cohort.PETITION:
             return {"petitions": 1, "petitions_closed": closed}
         case Cohort.HEADLINE:
-            return {"headline": 1, "headline_closed": closed} | _common_counters(tally)
+            return {"headline": 1, "headline_closed": closed} | _compute_common_counters(tally)
         case Cohort.OTHERS:
-            return {"others": 1} | _common_counters(tally)
+            return {"others": 1} | _compute_common_counters(tally)
 
 
-def _common_counters(tally: Tally) -> dict[str, int]:
+def _compute_common_counters(tally: Tally) -> dict[str, int]:
     accepted = tally.closed and tally.answered
     return {
         "classified": int(tally.classified),
@@ -296,20 +296,20 @@ WHOLE_DISTRICT = "*"
 MISSED = {"fell_due": 1, "on_time": 0}
 
 
-def contributions_of(tally: Tally) -> Iterator[tuple[Scope, str, dict[str, int]]]:
+def list_contributions(tally: Tally) -> Iterator[tuple[Scope, str, dict[str, int]]]:
     """Yield what a case adds to the counters of each group.
 
     A missed limit counts for the department that missed it, and for the case's places and category. A
     department that takes the case over is judged by its own limit.
     """
-    counters, misses = counters_of(tally), tally.misses
-    for scope, group in _groups_of(tally):
+    counters, misses = compute_counters(tally), tally.misses
+    for scope, group in _list_groups(tally):
         is_missed = group in misses if scope is Scope.DEPARTMENT else bool(misses)
         yield scope, group, counters | MISSED if is_missed else counters
     yield from ((Scope.DEPARTMENT, each, MISSED) for each in misses if each != tally.lead)
 
 
-def _groups_of(tally: Tally) -> Iterator[tuple[Scope, str]]:
+def _list_groups(tally: Tally) -> Iterator[tuple[Scope, str]]:
     """Yield every group that a case belongs to."""
     yield Scope.DISTRICT, WHOLE_DISTRICT
     yield Scope.COMMUNITY, tally.community

@@ -22,7 +22,7 @@ _SAVE = sa.text(
 _READ = sa.text("SELECT columns FROM column_mapping WHERE kind = :kind")
 
 
-def remember(command: RememberColumns, uow: UnitOfWork) -> ColumnMapping:
+def save_column_mapping(command: RememberColumns, uow: UnitOfWork) -> ColumnMapping:
     """Replace the mapping of a kind of spreadsheet. Raises: Forbidden."""
     if not uow.principal.has(_IMPORTER[command.kind]):
         raise Forbidden
@@ -31,13 +31,13 @@ def remember(command: RememberColumns, uow: UnitOfWork) -> ColumnMapping:
     return ColumnMapping(columns=command.columns)
 
 
-def remembered(database: Database, principal: Principal, query: GetColumns) -> ColumnMapping:
-    """Return the mapping of a kind of spreadsheet; empty before its first import. Raises: Forbidden."""
+def load_column_mapping(database: Database, principal: Principal, query: GetColumns) -> ColumnMapping:
+    """Return the saved mapping of a kind of spreadsheet; empty if there is none. Raises: Forbidden."""
     if not principal.has(_IMPORTER[query.kind]):
         raise Forbidden
     with database.reading() as connection:
         return ColumnMapping(columns=connection.scalar(_READ, {"kind": query.kind.value}) or {})
 
 
-COMMANDS = (command(RememberColumns, remember),)
-QUERIES = (answer(GetColumns, remembered),)
+COMMANDS = (command(RememberColumns, save_column_mapping),)
+QUERIES = (answer(GetColumns, load_column_mapping),)

@@ -1,4 +1,4 @@
-"""Dangers to life in the city's tickets. Each reaches the dispatchers once, as a report or an addition."""
+"""Reports the dangers to life in the city's tickets to the dispatchers, each only once."""
 
 import re
 from collections.abc import Sequence
@@ -33,9 +33,9 @@ from services.intake.case.permissions import list_roles
 from services.intake.case.persistence import load_for_command
 from services.intake.case.states import By, State, Step
 from services.intake.case.steps.later_danger import is_live
-from services.intake.danger.repository import current_recogniser, recogniser_of
+from services.intake.danger.repository import get_recogniser, load_recogniser
 from services.intake.hotline import tickets
-from services.intake.reference.repository import grid_of
+from services.intake.reference.repository import find_grid
 
 # Later than this, the same words under a new number are another emergency.
 _CORRECTED_WITHIN = timedelta(days=1)
@@ -49,18 +49,24 @@ raised_dangers = sa.Table(
 
 
 class RaisedDanger(msgspec.Struct, frozen=True, kw_only=True):
-    """The digest of a passage, or the fingerprint of a row without a number, and the case that has it."""
+    """A danger that was already reported from a ticket, and its case.
+
+    Its key is the digest of a passage, or the fingerprint of a row without a number.
+    """
 
     digest: str
     case_id: UUID
 
 
 class RaisedDangers(TableStore[str, RaisedDanger], table=raised_dangers, lock="UPDATE"):
-    """Raised dangers by digest. Of two imports at once, one fails on the key and is run again."""
+    """Raised dangers by digest. If two imports run at once, one fails on the key and is retried."""
 
 
 def raise_danger(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
-    """Raise the passages of a row that are new. Raises: Forbidden, and what a report raises."""
+    """Report those dangerous passages of a ticket's row that were not reported before.
+
+    Raises: Forbidden, and whatever a report raises.
+    """
     _check_hotline(uow.principal)
     store = uow.store(RaisedDangers)
     raised = {digest: found for digest in command.passages if (found := store.get(digest))}
@@ -68,12 +74,18 @@ def raise_danger(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
     if raised and not command.owns_number:
         receipt = TicketReceipt(case_id=next(iter(raised.values())).case_id, new=False)
     else:
-        receipt = _numbered_case(command, uow) if command.owns_number else _unnumbered_case(command, uow)
+        receipt = (
+            _get_or_report_numbered(command, uow)
+            if command.owns_number
+            else _get_or_report_unnumbered(command, uow)
+        )
     case = load_for_command(uow, receipt.case_id)
     fresh = {digest: text for digest, text in fresh.items() if not _was_blacked_out(text, case)}
     if not receipt.danger:
-        for text in _joined([each for each in fresh.values() if not _was_raised(each, case)], uow):
-            receipt = replace(receipt, case_id=_pass_on(text, case.case_id, command.row, uow), danger=True)
+        for text in _join_passages([each for each in fresh.values() if not _was_raised(each, case)], uow):
+            receipt = replace(
+                receipt, case_id=_add_or_report(text, case.case_id, command.row, uow), danger=True
+            )
     if command.row.confidential and not case.confidential:
         mark_for_caller(case.case_id, uow)
     for digest in fresh:
@@ -81,8 +93,8 @@ def raise_danger(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
     return receipt
 
 
-def _numbered_case(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
-    """Return the case of a ticket, which may be the one that its row got while it had no number."""
+def _get_or_report_numbered(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
+    """Return the case of a ticket with a number. Its row may have got that case before it had a number."""
     row, earlier = command.row, uow.store(RaisedDangers).get(command.fingerprint)
     if earlier is not None and uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket)) is None:
         case = load_for_command(uow, earlier.case_id)
@@ -93,8 +105,12 @@ def _numbered_case(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt
     return tickets.import_ticket(row, uow)
 
 
-def _unnumbered_case(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
-    """Return the case of the ticket whose number a row repeats at the same place, or else a new one."""
+def _get_or_report_unnumbered(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
+    """Return the case for a row without its own number.
+
+    If the row repeats the number of a ticket at the same place, it is that ticket's case; otherwise a new
+    one.
+    """
     row, store = command.row, uow.store(RaisedDangers)
     if (known := uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket))) is not None:
         address = load_for_command(uow, known.case_id).address
@@ -102,38 +118,39 @@ def _unnumbered_case(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketRecei
             address and address in {row.address, row.address.removesuffix(f" {GUESSED}")}
         ):
             return TicketReceipt(case_id=known.case_id, new=False)
-    receipt = handlers.report(tickets.report_of(row, now=uow.now), uow)
+    receipt = handlers.report(tickets.build_report(row, now=uow.now), uow)
     if store.get(command.fingerprint) is None:
         store.put(command.fingerprint, RaisedDanger(digest=command.fingerprint, case_id=row.case_id))
     return TicketReceipt(case_id=row.case_id, new=True, danger=receipt.danger is True)
 
 
 def _was_raised(passage: str, case: Case) -> bool:
-    """Return whether the dispatchers have had these words as a danger, though not under this digest."""
-    return any(each == passage or each.endswith(f"：{passage}") for each in _raised_parts(case))
+    """Return whether a passage was already reported as a danger in this case, under another digest."""
+    return any(each == passage or each.endswith(f"：{passage}") for each in _list_raised_texts(case))
 
 
 def _was_blacked_out(passage: str, case: Case) -> bool:
-    """Return whether these words were raised, and have lost a part and their digest to an erasure since."""
-    ends = (each[-len(passage) :] for each in _raised_parts(case))
-    # What is all black would match any new danger.
+    """Return whether a passage was reported before, and an erasure has since changed it and its digest."""
+    ends = (each[-len(passage) :] for each in _list_raised_texts(case))
+    # A part that is wholly blacked out would match any new danger.
     partly_black = (each for each in ends if BLACK in each and each.strip(BLACK))
     return any(re.fullmatch(re.escape(each).replace(BLACK, "."), passage, re.DOTALL) for each in partly_black)
 
 
-def _raised_parts(case: Case) -> list[str]:
+def _list_raised_texts(case: Case) -> list[str]:
+    """Return the parts of a case's texts, if the case was ever reported as a danger."""
     said = (case.text, case.address, *(each.text for each in case.additions))
     return [] if case.danger.status is None else [part for each in said for part in each.split(REMARKS)]
 
 
-def _joined(passages: Sequence[str], uow: UnitOfWork) -> Sequence[str]:
-    """Return passages as one text, unless that is too long or hides the danger."""
+def _join_passages(passages: Sequence[str], uow: UnitOfWork) -> Sequence[str]:
+    """Join passages into one text, unless that would be too long or no longer be recognised as a danger."""
     text = REMARKS.join(passages)
-    return [text] if len(text) <= MAX_TEXT_LENGTH and recogniser_of(uow).recognise(text) else passages
+    return [text] if len(text) <= MAX_TEXT_LENGTH and get_recogniser(uow).recognise(text) else passages
 
 
-def _pass_on(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork) -> UUID:
-    """Add words to a case, or report them at its place if it takes none; return the case of the danger."""
+def _add_or_report(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork) -> UUID:
+    """Add a text to a case, or report it as a new case at the same place; return the case that has it."""
     case = load_for_command(uow, case_id)
     if _takes_additions(case):
         later_word_handlers.add_text(AddText(command_id=row.command_id, case_id=case_id, text=text), uow)
@@ -143,14 +160,14 @@ def _pass_on(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork) -> UU
     second = replace(
         row,
         case_id=uuid7(),
-        text=_joined([text, f"原案件 {case.number}"], uow)[0],
+        text=_join_passages([text, f"原案件 {case.number}"], uow)[0],
         occurred_at=None,
-        grid=case.grid if grid_of(uow, case.grid) else row.grid,
+        grid=case.grid if find_grid(uow, case.grid) else row.grid,
         address=case.address or row.address,
         caller=row.caller or case.reporter_id,
         confidential=row.confidential or case.confidential,
     )
-    return handlers.report(tickets.report_of(second, now=uow.now), uow).case_id
+    return handlers.report(tickets.build_report(second, now=uow.now), uow).case_id
 
 
 def _takes_additions(case: Case) -> bool:
@@ -162,10 +179,10 @@ def _takes_additions(case: Case) -> bool:
 
 
 def recognise_dangers(database: Database, principal: Principal, query: RecogniseDangers) -> tuple[int, ...]:
-    """Return the positions of the texts that tell of a danger. Raises: Forbidden."""
+    """Return the positions of the texts that describe a danger. Raises: Forbidden."""
     _check_hotline(principal)
     with database.reading() as connection:
-        recogniser = current_recogniser(connection)
+        recogniser = load_recogniser(connection)
     return tuple(at for at, text in enumerate(query.texts) if recogniser.recognise(text[:MAX_TEXT_LENGTH]))
 
 

@@ -8,8 +8,8 @@ from chassis.data import bulk
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.intake.erasure import DeletedPerson, Wording
 from contracts.intake.views.hotline import HistoricalCase
-from services.blackout import blacked_out
-from services.intake.case.search.terms import keys_of, normalise
+from services.blackout import black_out
+from services.intake.case.search.terms import list_index_keys, normalise
 from services.intake.deleted_persons import (
     MAX_MENTIONS,
     add_stated_wording,
@@ -41,7 +41,7 @@ def erase_in_questions(person: DeletedPerson, uow: UnitOfWork) -> None:
     patterns = [f"%{each.lower()}%" for each in known.numbers]
     for each in store.lock_where(_QUESTIONS, {"accounts": accounts, "patterns": patterns}):
         wording = add_stated_wording(known, each.text) if each.caller in accounts else known
-        text, answer = blacked_out(each.text, wording), blacked_out(each.answer, wording)
+        text, answer = black_out(each.text, wording), black_out(each.answer, wording)
         store.put(
             each.question_id, replace(each, text=text, answer=answer, words=normalise(f"{text} {answer}"))
         )
@@ -51,13 +51,17 @@ def erase_in_history(person: DeletedPerson, uow: UnitOfWork) -> None:
     """Black out names in historical cases, whose numbers the import has masked."""
     connection, known = uow.connection, person.wording or Wording()
     for name in list_distinct_names(person, known):
-        params = {"keys": keys_of(normalise(name)), "community": person.community, "limit": MAX_MENTIONS + 1}
+        params = {
+            "keys": list_index_keys(normalise(name)),
+            "community": person.community,
+            "limit": MAX_MENTIONS + 1,
+        }
         rows = []
         for row in connection.execute(_HISTORICAL, params).mappings().all():
-            texts = {each: blacked_out(row[each], known) for each in ("text", "address", "result")}
+            texts = {each: black_out(row[each], known) for each in ("text", "address", "result")}
             case = msgspec.convert(
                 {each: row[each] for each in HistoricalCase.__struct_fields__} | texts, HistoricalCase
             )
-            rows.append(history.row_of(case) | {"key": row["key"]})
+            rows.append(history.build_row(case) | {"key": row["key"]})
         if 0 < len(rows) <= MAX_MENTIONS:
             bulk.update(connection, history.history, rows, key=("key",))

@@ -27,9 +27,9 @@ from contracts.intake.views.hotline import (
 )
 from contracts.vocabulary import Role
 from services.intake.case.authority import as_reader, location_visibility, visibility_of
-from services.intake.case.search.terms import keys_of, normalise, parse_search
+from services.intake.case.search.terms import list_index_keys, normalise, parse_search
 
-MOST = 50
+MAX_RESULTS = 50
 metadata = sa.MetaData()
 
 history = sa.Table(
@@ -76,14 +76,14 @@ ORDER BY reported_on DESC NULLS LAST, key DESC LIMIT :limit
 """)
 
 
-def add(command: AddHistory, uow: UnitOfWork) -> HistoryReceipt:
+def add_cases(command: AddHistory, uow: UnitOfWork) -> HistoryReceipt:
     """Add the cases whose numbers are new. Raises: Forbidden."""
     _check_operator(uow.principal)
-    given = {normalise_ticket_number(each.number): each for each in reversed(command.cases)}
-    known = set(uow.connection.scalars(_KNOWN, {"keys": list(given)}))
+    by_key = {normalise_ticket_number(each.number): each for each in reversed(command.cases)}
+    known = set(uow.connection.scalars(_KNOWN, {"keys": list(by_key)}))
     rows = [
-        row_of(each) | {"key": key, "import_id": command.import_id}
-        for key, each in iter_yielding(given.items())
+        build_row(each) | {"key": key, "import_id": command.import_id}
+        for key, each in iter_yielding(by_key.items())
         if key not in known
     ]
     if rows:
@@ -93,24 +93,24 @@ def add(command: AddHistory, uow: UnitOfWork) -> HistoryReceipt:
     return HistoryReceipt(cases=len(rows))
 
 
-def row_of(case: HistoricalCase) -> dict[str, object]:
+def build_row(case: HistoricalCase) -> dict[str, object]:
     """Return the columns of a case, with its search index."""
     words = normalise(f"{case.number} {case.text} {case.category} {case.department}")
     address = normalise(case.address)
-    index = {"words": words, "address_words": address, "keys": keys_of(f"{words} {address}")}
+    index = {"words": words, "address_words": address, "keys": list_index_keys(f"{words} {address}")}
     return msgspec.structs.asdict(case) | index
 
 
-def remove(command: RemoveHistory, uow: UnitOfWork) -> HistoryReceipt:
-    """Delete what one file has added. Raises: Forbidden, NotFound."""
+def remove_import(command: RemoveHistory, uow: UnitOfWork) -> HistoryReceipt:
+    """Delete the cases that one imported file has added. Raises: Forbidden, NotFound."""
     _check_operator(uow.principal)
-    given = {"import_id": command.import_id, "now": uow.now, "by": own_account(uow.principal)}
-    if not uow.connection.execute(_MARK_REMOVED, given).rowcount:
+    params = {"import_id": command.import_id, "now": uow.now, "by": own_account(uow.principal)}
+    if not uow.connection.execute(_MARK_REMOVED, params).rowcount:
         raise NotFound
-    return HistoryReceipt(cases=uow.connection.execute(_REMOVE, given).rowcount)
+    return HistoryReceipt(cases=uow.connection.execute(_REMOVE, params).rowcount)
 
 
-def imports(database: Database, principal: Principal, _query: ListHistoryImports) -> HistoryImports:
+def list_imports(database: Database, principal: Principal, _query: ListHistoryImports) -> HistoryImports:
     """Return the imported files. Raises: Forbidden."""
     _check_operator(principal)
     with database.reading() as connection:
@@ -119,28 +119,28 @@ def imports(database: Database, principal: Principal, _query: ListHistoryImports
         )
 
 
-def find(database: Database, principal: Principal, query: FindHistory) -> HistoricalCases:
-    """Return historical cases by their words, with the rights that hold for present ones.
+def search_history(database: Database, principal: Principal, query: FindHistory) -> HistoricalCases:
+    """Search the historical cases that the caller may see, under the same rules as for present ones.
 
-    The hotline finds those of the whole district. Raises: Forbidden, Invalid.
+    The hotline searches the whole district. Raises: Forbidden, Invalid.
     """
     principal = as_reader(principal)
     sees, places = visibility_of(principal), location_visibility(principal)
     if not (sees.district or sees.calls or sees.community):
         raise Forbidden
     terms = parse_search(query.q)
-    given = {
+    params = {
         "keys": list(terms.keys),
         "patterns": [f"%{word}%" for word in terms.words],
         "district": sees.district or sees.calls,
         "communities": list(principal.communities) if sees.community else [],
         "confidential": sees.confidential,
         "exactly": places.district or places.calls or (places.community is not None and not sees.district),
-        "limit": MOST,
+        "limit": MAX_RESULTS,
     }
     with database.reading() as connection:
         return HistoricalCases(
-            items=tuple(HistoricalCase(**row) for row in connection.execute(_FOUND, given).mappings())
+            items=tuple(HistoricalCase(**row) for row in connection.execute(_FOUND, params).mappings())
         )
 
 
@@ -149,5 +149,5 @@ def _check_operator(principal: Principal) -> None:
         raise Forbidden
 
 
-COMMANDS = (command(AddHistory, add), command(RemoveHistory, remove))
-QUERIES = (answer(FindHistory, find), answer(ListHistoryImports, imports))
+COMMANDS = (command(AddHistory, add_cases), command(RemoveHistory, remove_import))
+QUERIES = (answer(FindHistory, search_history), answer(ListHistoryImports, list_imports))

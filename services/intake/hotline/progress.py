@@ -1,4 +1,4 @@
-"""The hotline tells whoever has a case's whole number how it stands, wherever it was reported."""
+"""Lets the hotline look up the progress of any case by its full number, wherever it was reported."""
 
 from msgspec import UNSET
 
@@ -18,7 +18,7 @@ _NUMBERED = "WHERE number = %(number)s"
 
 
 def find_progress(database: Database, principal: Principal, query: FindProgress) -> FoundProgress:
-    """Return how a case stands; a secret one is answered like an unknown number. Raises: Forbidden."""
+    """Return a case's progress; a secret case is treated as an unknown number. Raises: Forbidden."""
     if not principal.has(Role.HOTLINE):
         raise Forbidden
     with database.reading() as connection:

@@ -33,15 +33,15 @@ from contracts.vocabulary import Role
 from services.intake.case import handlers
 from services.intake.case.authority import COMMUNITY
 from services.intake.case.errors import PhoneWithheld, ReporterUnknown
-from services.intake.case.search.terms import normalise, pairs_of, parse_search
+from services.intake.case.search.terms import list_pairs, normalise, parse_search
 from services.intake.case.validation import cleaned
-from services.intake.danger.repository import recogniser_of
-from services.intake.reference.repository import all_grids
-from services.intake.reply.repository import replies_for
+from services.intake.danger.repository import get_recogniser
+from services.intake.reference.repository import list_grids
+from services.intake.reply.repository import load_replies
 
-MOST, MOST_ANSWERS = 50, 5
+MAX_QUESTIONS, MAX_ANSWERS = 50, 5
 # An answer is offered if it has this share of the question's pairs of characters, or this many of them.
-_LEAST_SHARE, _ENOUGH_PAIRS = 0.25, 3
+_MIN_SHARE, _ENOUGH_PAIRS = 0.25, 3
 metadata = sa.MetaData()
 
 questions = sa.Table(
@@ -85,7 +85,7 @@ class Questions(TableStore[UUID, Question], table=questions, lock="UPDATE"):
     """Answered questions by id."""
 
 
-def record(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt:
+def record_question(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt:
     """当场答复: record a question with its answer, and report a danger in it.
 
     The answer is not checked, since safety advice names dangers. Raises: Forbidden, Conflict, Invalid.
@@ -94,8 +94,8 @@ def record(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt:
     _check_takes_calls(principal)
     if store.get(command.question_id) is not None:
         raise Conflict(question_id=str(command.question_id))
-    text, given = cleaned(command.text, "text"), cleaned(command.answer, "answer")
-    if not text or not given:
+    text, reply = cleaned(command.text, "text"), cleaned(command.answer, "answer")
+    if not text or not reply:
         raise Invalid(field="answer" if text else "text", reason="required")
     question = Question(
         question_id=command.question_id,
@@ -104,20 +104,20 @@ def record(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt:
         community=None if principal.has(Role.HOTLINE) else principal.scope[COMMUNITY],
         caller=command.caller,
         text=text,
-        answer=given,
-        words=normalise(f"{text} {given}"),
+        answer=reply,
+        words=normalise(f"{text} {reply}"),
         shared=command.shared and not asks_for_secrecy(text),
         withdrawn_at=None,
     )
     store.put(question.question_id, question)
-    if not recogniser_of(uow).recognise(text):
+    if not get_recogniser(uow).recognise(text):
         return QuestionReceipt(question_id=question.question_id)
     return QuestionReceipt(question_id=question.question_id, case=_report_danger(question, command, uow))
 
 
 def _report_danger(question: Question, command: RecordQuestion, uow: UnitOfWork) -> CaseReceipt:
-    """Report a question in the likeliest grid in which its desk may report."""
-    allowed = [each.code for each in all_grids(uow) if question.community in {None, each.community}]
+    """Report a question as a danger, in the likeliest grid among those for which its desk may report."""
+    allowed = [each.code for each in list_grids(uow) if question.community in {None, each.community}]
     named = command.named_grids or ()
     likely = (*sorted(named, key=lambda each: each != command.grid), command.grid or None, *allowed)
     grid, address = next((each for each in likely if each in allowed), None), command.address or ""
@@ -135,15 +135,15 @@ def _report_danger(question: Question, command: RecordQuestion, uow: UnitOfWork)
     return handlers.report(report, uow)
 
 
-def withdraw(command: WithdrawQuestion, uow: UnitOfWork) -> QuestionReceipt:
-    """Mark a question of the caller's desk as wrong; the hotline looks after all shared ones.
+def withdraw_answer(command: WithdrawQuestion, uow: UnitOfWork) -> QuestionReceipt:
+    """Mark the answer to a question as wrong. Raises: Forbidden, NotFound.
 
-    Raises: Forbidden, NotFound.
+    Staff may do so for the questions of their own desk, and the hotline also for all shared ones.
     """
     principal, store = uow.principal, uow.store(Questions)
     _check_takes_calls(principal)
     found = store.get(command.question_id)
-    if found is None or not _looks_after(principal, found):
+    if found is None or not _can_manage(principal, found):
         raise NotFound
     if found.withdrawn_at is None:
         changed = msgspec.structs.replace(found, withdrawn_at=uow.now, withdrawn_by=own_account(principal))
@@ -151,12 +151,15 @@ def withdraw(command: WithdrawQuestion, uow: UnitOfWork) -> QuestionReceipt:
     return QuestionReceipt(question_id=found.question_id)
 
 
-def asker(database: Database, principal: Principal, query: GetAsker) -> UUID:
-    """Return who was given a wrong answer. Raises: Forbidden, NotFound, PhoneWithheld, ReporterUnknown."""
+def get_asker(database: Database, principal: Principal, query: GetAsker) -> UUID:
+    """Return the person who was given a wrong answer.
+
+    Raises: Forbidden, NotFound, PhoneWithheld, ReporterUnknown.
+    """
     _check_takes_calls(principal)
     with database.reading() as connection:
         found = Questions.find(connection, [query.question_id]).get(query.question_id)
-    if found is None or not _looks_after(principal, found):
+    if found is None or not _can_manage(principal, found):
         raise NotFound
     if found.withdrawn_at is None:
         raise PhoneWithheld
@@ -166,26 +169,28 @@ def asker(database: Database, principal: Principal, query: GetAsker) -> UUID:
 
 
 def find_questions(database: Database, principal: Principal, query: FindQuestions) -> AnsweredQuestions:
-    """Return the questions of the caller's desk by words or by who asked. Raises: Forbidden, Invalid."""
+    """Search the questions of the caller's desk, by text or by asker. Raises: Forbidden, Invalid."""
     _check_takes_calls(principal)
     words = parse_search(query.q).words if query.q else ()
-    given = {
+    params = {
         "hotline": principal.has(Role.HOTLINE),
-        "communities": list(_windows_of(principal)),
+        "communities": list(_list_own_communities(principal)),
         "callers": list(query.callers),
-        # Every text is like all of no patterns.
+        # `LIKE ALL` with no patterns matches every text.
         "patterns": [f"%{word}%" for word in words] or None,
-        "limit": MOST,
+        "limit": MAX_QUESTIONS,
     }
     with database.reading() as connection:
-        return _views(Questions.read(connection, _FOUND, given))
+        return _build_views(Questions.read(connection, _FOUND, params))
 
 
-def own_questions(database: Database, principal: Principal, _query: ListOwnQuestions) -> AnsweredQuestions:
+def list_own_questions(
+    database: Database, principal: Principal, _query: ListOwnQuestions
+) -> AnsweredQuestions:
     """Return what the caller has asked."""
     with database.reading() as connection:
         found = Questions.read(connection, _OWN, {"caller": own_account(principal)})
-    return _views(
+    return _build_views(
         [each for each in found if principal.may_read_secrets_of(each.at) or not asks_for_secrecy(each.text)]
     )
 
@@ -193,21 +198,21 @@ def own_questions(database: Database, principal: Principal, _query: ListOwnQuest
 def find_answers(database: Database, principal: Principal, query: FindAnswers) -> KnownAnswers:
     """Return the shared answers and ready-made texts that fit a question best. Raises: Forbidden."""
     _check_takes_calls(principal)
-    asked = pairs_of(query.text)
+    asked = list_pairs(query.text)
     with database.reading() as connection:
         shared = Questions.read(connection, _SHARED, {"patterns": [f"%{pair}%" for pair in asked]})
-        replies = replies_for(connection, own_account(principal))
+        replies = load_replies(connection, own_account(principal))
     known = [
         *(KnownAnswer(answer=each.answer, question=each.text, at=each.at) for each in shared),
         *(KnownAnswer(answer=each.text) for each in replies),
     ]
-    common = {each: len(asked & pairs_of(f"{each.question or ''} {each.answer}")) for each in known}
-    least = max(1.0, min(_ENOUGH_PAIRS, _LEAST_SHARE * len(asked)))
+    common = {each: len(asked & list_pairs(f"{each.question or ''} {each.answer}")) for each in known}
+    least = max(1.0, min(_ENOUGH_PAIRS, _MIN_SHARE * len(asked)))
     best: dict[str, KnownAnswer] = {}
     for each in sorted(known, key=common.__getitem__, reverse=True):
         if common[each] >= least:
             best.setdefault(each.answer, each)
-    return KnownAnswers(items=tuple(best.values())[:MOST_ANSWERS])
+    return KnownAnswers(items=tuple(best.values())[:MAX_ANSWERS])
 
 
 def _check_takes_calls(principal: Principal) -> None:
@@ -215,18 +220,19 @@ def _check_takes_calls(principal: Principal) -> None:
         raise Forbidden
 
 
-def _looks_after(principal: Principal, question: Question) -> bool:
-    return question.community in _windows_of(principal) or (
+def _can_manage(principal: Principal, question: Question) -> bool:
+    """Return whether a question is of the caller's desk; shared ones also belong to the hotline."""
+    return question.community in _list_own_communities(principal) or (
         principal.has(Role.HOTLINE) and (question.community is None or question.shared)
     )
 
 
-def _windows_of(principal: Principal) -> tuple[str, ...]:
+def _list_own_communities(principal: Principal) -> tuple[str, ...]:
     """Return a clerk's community and the dissolved ones that have passed to it."""
     return principal.communities if principal.has(Role.CLERK) else ()
 
 
-def _views(found: Iterable[Question]) -> AnsweredQuestions:
+def _build_views(found: Iterable[Question]) -> AnsweredQuestions:
     names = AnsweredQuestion.__struct_fields__
     return AnsweredQuestions(
         items=tuple(AnsweredQuestion(**{name: getattr(each, name) for name in names}) for each in found)
@@ -234,10 +240,13 @@ def _views(found: Iterable[Question]) -> AnsweredQuestions:
 
 
 _ONE = ((Questions, attrgetter("question_id")),)
-COMMANDS = (command(RecordQuestion, record, loads=_ONE), command(WithdrawQuestion, withdraw, loads=_ONE))
+COMMANDS = (
+    command(RecordQuestion, record_question, loads=_ONE),
+    command(WithdrawQuestion, withdraw_answer, loads=_ONE),
+)
 QUERIES = (
     answer(FindQuestions, find_questions),
-    answer(GetAsker, asker),
-    answer(ListOwnQuestions, own_questions),
+    answer(GetAsker, get_asker),
+    answer(ListOwnQuestions, list_own_questions),
     answer(FindAnswers, find_answers),
 )

@@ -88,22 +88,22 @@ class Ticket(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Tickets(TableStore[str, Ticket], table=tickets, lock="UPDATE"):
-    """Tickets by `normalise_ticket_number`. Of two imports at once, one fails on the key and is run again."""
+    """Tickets by `ticket_key`. If two imports run at once, one fails on the key and is retried."""
 
     def save_many(self, changes: list[Change[str, Ticket]]) -> None:
-        """Update before inserting: a renumbered case must leave its row before it gets another."""
+        """Save tickets, updates first: a renumbered case must give up its old row before getting another."""
         super().save_many([each for each in changes if each.old is not None])
         super().save_many([each for each in changes if each.old is None])
 
 
 def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
-    """Report the case of a ticket that has none. Raises: Forbidden, and what a report raises."""
+    """Report a case for a ticket that has none yet. Raises: Forbidden, and whatever a report raises."""
     if not uow.principal.has(Role.HOTLINE):
         raise Forbidden
     key, store = normalise_ticket_number(cleaned(command.ticket, "ticket")), uow.store(Tickets)
     if (known := store.get(key)) is not None and not _renumber(known, command, store):
         return TicketReceipt(case_id=known.case_id, new=False)
-    receipt = handlers.report(report_of(command, now=uow.now), uow)
+    receipt = handlers.report(build_report(command, now=uow.now), uow)
     attach(command, command.case_id, uow)
     return TicketReceipt(case_id=command.case_id, new=True, danger=receipt.danger is True)
 
@@ -121,8 +121,8 @@ def attach(command: ImportTicket, case_id: UUID, uow: UnitOfWork) -> None:
     uow.store(Tickets).put(ticket.key, ticket)
 
 
-def report_of(command: ImportTicket, *, now: datetime) -> ReportCase:
-    """Return a ticket as the hotline's report."""
+def build_report(command: ImportTicket, *, now: datetime) -> ReportCase:
+    """Convert a ticket to the command with which the hotline reports it."""
     return ReportCase(
         command_id=command.command_id,
         case_id=command.case_id,
@@ -151,7 +151,7 @@ def _renumber(known: Ticket, command: ImportTicket, store: Tickets) -> bool:
 
 
 def change_deadline(command: ChangeTicketDeadline, uow: UnitOfWork) -> TicketReceipt:
-    """Take over the city's deadline if it differs. Raises: Forbidden, NotFound."""
+    """Copy the city's deadline to a ticket, if it differs. Raises: Forbidden, NotFound."""
     ticket = _load_ticket(command.ticket, uow)
     if ticket.due_at != command.due_at:
         change = DeadlineChange(at=uow.now, was_due_at=ticket.due_at, by=uow.principal.account)
@@ -161,7 +161,7 @@ def change_deadline(command: ChangeTicketDeadline, uow: UnitOfWork) -> TicketRec
 
 
 def update_ticket(command: UpdateTicket, uow: UnitOfWork) -> TicketReceipt:
-    """Take over the city's urgency and secrecy. Raises: Forbidden, NotFound."""
+    """Copy the city's urgency and confidentiality to a ticket. Raises: Forbidden, NotFound."""
     ticket = _load_ticket(command.ticket, uow)
     if command.confidential:
         mark_for_caller(ticket.case_id, uow)
@@ -179,7 +179,7 @@ def _load_ticket(number: str, uow: UnitOfWork) -> Ticket:
     return ticket
 
 
-def open_tickets(database: Database, principal: Principal, _query: ListTickets) -> TicketCases:
+def list_open_tickets(database: Database, principal: Principal, _query: ListTickets) -> TicketCases:
     """Return the tickets that the city still waits for. Raises: Forbidden."""
     check_reader(principal)
     with database.reading() as connection:
@@ -194,7 +194,7 @@ def find_tickets(database: Database, principal: Principal, query: FindTickets) -
         return build_views(connection, Tickets.read(connection, _NUMBERED, {"keys": keys}), principal)
 
 
-def ticket_caller(database: Database, principal: Principal, query: GetTicketCaller) -> ReporterToCall:
+def get_ticket_caller(database: Database, principal: Principal, query: GetTicketCaller) -> ReporterToCall:
     """Return a ticket's caller. Raises: Forbidden, NotFound, PhoneWithheld, ReporterUnknown."""
     if not principal.has(Role.HOTLINE):
         raise Forbidden
@@ -230,11 +230,13 @@ def build_views(connection: Connection, found: Sequence[Ticket], principal: Prin
         if not visibility_of(principal).sees(cases[each.case_id].access_scope):
             continue
         main = cases[main_ids[each.case_id]]
-        views.append(_view(each, cases[each.case_id], main, principal, corrections[main.case_id]))
+        views.append(_build_view(each, cases[each.case_id], main, principal, corrections[main.case_id]))
     return TicketCases(items=tuple(views))
 
 
-def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, corrections: list[str]) -> TicketCase:
+def _build_view(
+    ticket: Ticket, case: Case, main: Case, principal: Principal, corrections: list[str]
+) -> TicketCase:
     disclosure = disclosure_for(principal, case) or OF_OTHER_RESIDENTS
     seen = visible_copy(case, disclosure)
     withheld = disclosure.access is not Access.ORIGINAL
@@ -268,7 +270,7 @@ COMMANDS = (
     command(UpdateTicket, update_ticket),
 )
 QUERIES = (
-    answer(ListTickets, open_tickets),
+    answer(ListTickets, list_open_tickets),
     answer(FindTickets, find_tickets),
-    answer(GetTicketCaller, ticket_caller),
+    answer(GetTicketCaller, get_ticket_caller),
 )

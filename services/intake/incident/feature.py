@@ -28,8 +28,8 @@ INCIDENTS = Feature(
     timers=(
         WhenDue("run_incidents", advance_all),
         AfterChanges("propose_incidents", propose_all, seconds=5.0, max_interval_s=15.0),
-        AfterChanges("join_incidents", joining_handlers.tick, seconds=2.0),
-        AfterChanges("ask_households", answer_handlers.tick, seconds=3.0),
+        AfterChanges("join_incidents", joining_handlers.update_members, seconds=2.0),
+        AfterChanges("ask_households", answer_handlers.ask_all_reporters, seconds=3.0),
     ),
     tables=(erased("incident", "incident_log", "shared_result"), kept("merged_answer")),
     hooks=(

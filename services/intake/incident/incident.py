@@ -36,7 +36,7 @@ class Incident(JoinTarget, frozen=True, kw_only=True):
 
     @property
     def is_public(self) -> bool:
-        """Whether it was ever announced, which no proposal is, dismissed or not."""
+        """Whether the incident was ever announced. A proposal never is, even if it was dismissed."""
         return self.latest is not None
 
     @property
@@ -46,17 +46,17 @@ class Incident(JoinTarget, frozen=True, kw_only=True):
 
     @property
     def update_due_at(self) -> datetime | None:
-        """When a new estimate is due: as the last one passes, or soon after an update that gave none."""
+        """When a new estimate is due: when the last one passes, or soon after an update without one."""
         if self.latest is None:
             return None
         return self.latest.estimate or max(self.latest.at, self.starts_at) + _WITHOUT_ESTIMATE
 
-    def estimate_passed(self, now: datetime) -> bool:
+    def is_past_estimate(self, now: datetime) -> bool:
         """Return whether the incident is still open after its estimate."""
         return self.state is IncidentState.OPEN and self.estimate is not None and self.estimate <= now
 
-    def public(self, now: datetime) -> PublicIncident:
-        """Return what anybody may know."""
+    def to_public_view(self, now: datetime) -> PublicIncident:
+        """Return the fields that anybody may see."""
         return PublicIncident(
             incident_id=self.incident_id,
             number=self.number,
@@ -70,7 +70,7 @@ class Incident(JoinTarget, frozen=True, kw_only=True):
             starts_at=self.starts_at,
             latest=self.latest,
             ended_at=self.ended_at,
-            estimate_passed=self.estimate_passed(now),
+            estimate_passed=self.is_past_estimate(now),
         )
 
     def receipt(self) -> IncidentReceipt:

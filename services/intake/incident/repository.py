@@ -22,7 +22,7 @@ class IncidentLog(TableJournal[LogLine], table=incident_log):
     """The log entries that this unit of work adds."""
 
 
-def current_incidents(connection: Connection) -> list[Incident]:
+def list_current_incidents(connection: Connection) -> list[Incident]:
     """Return the proposed, planned and open incidents, the earliest first."""
     return IncidentStore.read(connection, "WHERE ended_at IS NULL ORDER BY starts_at, incident_id", {})
 
@@ -32,7 +32,7 @@ def find_incident(connection: Connection, incident_id: UUID) -> Incident | None:
     return IncidentStore.find(connection, [incident_id]).get(incident_id)
 
 
-def record(
+def save_with_log_entry(
     incident: Incident,
     kind: IncidentLogKind,
     uow: UnitOfWork,

@@ -21,16 +21,16 @@ from services.intake.case.steps.merging import MergeOutcome, SupportedCase
 from services.intake.reference.public_categories import (
     PublicList,
     PublicLists,
-    eligible_codes,
-    latest_list,
-    public_codes,
+    list_eligible_codes,
+    list_public_codes,
+    load_latest_list,
 )
 
 
 def follow(command: commands.FollowCase, uow: UnitOfWork) -> CaseReceipt:
     """关注: add the caller to the followers of a public matter."""
     joined = _load(uow, command.case_id)
-    outcome = publicity.follow(joined, uow.principal, public_codes(uow.connection), now=uow.now)
+    outcome = publicity.follow(joined, uow.principal, list_public_codes(uow.connection), now=uow.now)
     return joined.case.receipt() if outcome is None else _save(outcome, uow)
 
 
@@ -47,7 +47,7 @@ def urge(command: commands.UrgeCase, uow: UnitOfWork) -> CaseReceipt:
 
 def release_picture(command: commands.ReleasePicture, uow: UnitOfWork) -> CaseReceipt:
     """公开照片: show a photo of a public matter to anybody."""
-    case, categories = load_for_command(uow, command.case_id), public_codes(uow.connection)
+    case, categories = load_for_command(uow, command.case_id), list_public_codes(uow.connection)
     return save(publicity.release_picture(case, command, uow.principal, categories, now=uow.now), uow)
 
 
@@ -55,10 +55,10 @@ def save_categories(command: commands.SavePublicCategories, uow: UnitOfWork) -> 
     """Save a new version of the list. Raises: Forbidden, NeverPublic, StaleVersion."""
     if not uow.principal.has(Role.OPERATOR):
         raise Forbidden
-    if refused := sorted({*command.categories}.difference(eligible_codes(uow.connection))):
+    if refused := sorted({*command.categories}.difference(list_eligible_codes(uow.connection))):
         raise NeverPublic(category=refused[0])
     uow.connection.execute(sa.text("LOCK TABLE public_categories IN SHARE ROW EXCLUSIVE MODE"))
-    lists, latest = uow.store(PublicLists), latest_list(uow.connection).version
+    lists, latest = uow.store(PublicLists), load_latest_list(uow.connection).version
     # Earlier commands of this batch are not in the table yet.
     while lists.get(latest + 1) is not None:
         latest += 1

@@ -28,9 +28,13 @@ from services.intake.case.repository import CaseStore, WaitStore
 from services.intake.case.steps import urging
 from services.intake.case.steps.publicity import PUBLIC_STATES, is_public
 from services.intake.case.time_limits import Wait
-from services.intake.reference.public_categories import eligible_codes, latest_list, public_codes
+from services.intake.reference.public_categories import (
+    list_eligible_codes,
+    list_public_codes,
+    load_latest_list,
+)
 
-MOST_OPEN, MOST_CLOSED = 300, 50
+MAX_OPEN, MAX_CLOSED = 300, 50
 CLOSED_SHOWN_FOR = timedelta(days=30)
 
 c = models.cases.c
@@ -53,34 +57,34 @@ def list_matters(database: Database, query: ListPublicMatters) -> PublicMatters:
     if query.grid or query.community:
         within = c.grid == query.grid if query.grid else c.community == query.community
     with database.reading() as connection:
-        now, categories = cell_now(connection), public_codes(connection)
+        now, categories = cell_now(connection), list_public_codes(connection)
         params = {"categories": sorted(categories), "since": now - CLOSED_SHOWN_FOR}
-        still_open = CaseStore.fetch(connection, _OPEN.where(within).limit(MOST_OPEN + 1), params)
-        closed = CaseStore.fetch(connection, _CLOSED.where(within).limit(MOST_CLOSED), params)
+        still_open = CaseStore.fetch(connection, _OPEN.where(within).limit(MAX_OPEN + 1), params)
+        closed = CaseStore.fetch(connection, _CLOSED.where(within).limit(MAX_CLOSED), params)
         # A case may be closed between the two statements.
-        cases = {each.case_id: each for each in (*still_open[:MOST_OPEN], *closed)}.values()
-        items = _matters(connection, [each for each in cases if is_public(each, categories)], now)
-    return PublicMatters(items=items, more=len(still_open) > MOST_OPEN)
+        cases = {each.case_id: each for each in (*still_open[:MAX_OPEN], *closed)}.values()
+        items = _build_views(connection, [each for each in cases if is_public(each, categories)], now)
+    return PublicMatters(items=items, more=len(still_open) > MAX_OPEN)
 
 
 def get_matter(database: Database, query: GetPublicMatter) -> PublicMatters:
     """Return a public matter, or the one that it was merged into. Raises: NotFound."""
     with database.reading() as connection:
-        case, categories = reads.case_of(connection, query.case_id), public_codes(connection)
+        case, categories = reads.case_of(connection, query.case_id), list_public_codes(connection)
         was_public = case is not None and case.category in categories and not case.restriction.is_private
         if case is not None and was_public and (main_id := reads.main_of(connection, case)):
             case = reads.case_of(connection, main_id)
         if case is None or not is_public(case, categories):
             raise NotFound
-        items = _matters(connection, [case], cell_now(connection))
+        items = _build_views(connection, [case], cell_now(connection))
     return PublicMatters(items=items)
 
 
 def get_following(database: Database, principal: Principal, query: GetMatterFollowing) -> MatterFollowing:
-    """Return what the caller has to do with a public matter. Raises: NotFound."""
+    """Return the caller's relation to a public matter, such as following it. Raises: NotFound."""
     account = principal.account
     with database.reading() as connection:
-        case, now = _public_case(connection, query.case_id), cell_now(connection)
+        case, now = _load_public_case(connection, query.case_id), cell_now(connection)
         wait = WaitStore.find(connection, [case.case_id]).get(case.case_id)
         own = connection.execute(_OWN_ENTRY, {"case_id": case.case_id, "account_id": account}).one_or_none()
     mine = case.is_reported_by(account)
@@ -98,7 +102,7 @@ def get_following(database: Database, principal: Principal, query: GetMatterFoll
 def get_categories(database: Database, _query: GetPublicCategories) -> PublicCategories:
     """Return the list of public categories."""
     with database.reading() as connection:
-        latest, eligible = latest_list(connection), eligible_codes(connection)
+        latest, eligible = load_latest_list(connection), list_eligible_codes(connection)
     return PublicCategories(
         version=latest.version,
         categories=tuple(each for each in eligible if each in latest.categories),
@@ -107,20 +111,22 @@ def get_categories(database: Database, _query: GetPublicCategories) -> PublicCat
     )
 
 
-def _public_case(connection: Connection, case_id: UUID) -> Case:
+def _load_public_case(connection: Connection, case_id: UUID) -> Case:
     case = reads.case_of(connection, case_id)
-    if case is None or not is_public(case, public_codes(connection)):
+    if case is None or not is_public(case, list_public_codes(connection)):
         raise NotFound
     return case
 
 
-def _matters(connection: Connection, cases: Sequence[Case], now: datetime) -> tuple[PublicMatter, ...]:
+def _build_views(connection: Connection, cases: Sequence[Case], now: datetime) -> tuple[PublicMatter, ...]:
     ids = [each.case_id for each in cases]
     waits, support = WaitStore.find(connection, ids), reads.support_of_each(connection, ids, None)
-    return tuple(_matter(each, waits.get(each.case_id), support[each.case_id].number, now) for each in cases)
+    return tuple(
+        _build_view(each, waits.get(each.case_id), support[each.case_id].number, now) for each in cases
+    )
 
 
-def _matter(case: Case, wait: Wait | None, supporters: int, now: datetime) -> PublicMatter:
+def _build_view(case: Case, wait: Wait | None, supporters: int, now: datetime) -> PublicMatter:
     photo = case.released_photo
     return PublicMatter(
         case_id=case.case_id,

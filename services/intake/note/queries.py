@@ -12,7 +12,7 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.intake.queries import ListEarlierCases, ListNotes
 from contracts.intake.views import notes as views
 from contracts.limits import EXCERPT_CHARACTERS
-from services.distance import square
+from services.distance import compute_bounding_box
 from services.intake.case import reads
 from services.intake.case.authority import is_staff_for
 from services.intake.case.case import Case
@@ -20,9 +20,9 @@ from services.intake.case.disclosure import may_read
 from services.intake.case.permissions import find_role
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import Step
-from services.intake.note.repository import notes_on
+from services.intake.note.repository import load_notes
 
-MOST = 5
+MAX_EARLIER_CASES = 5
 # What is reported from one corner or one entrance.
 SAME_PLACE_M = 30.0
 # Of one grid or one reporter, so both follow an index.
@@ -39,14 +39,14 @@ ORDER BY reported_at DESC, case_id DESC LIMIT %(limit)s
 _LOOKED_AT = 50
 
 
-def notes_on_case(database: Database, principal: Principal, query: ListNotes) -> views.Notes:
+def list_case_notes(database: Database, principal: Principal, query: ListNotes) -> views.Notes:
     """Return the notes on a case.
 
     A caller who may not read the report gets only the notes written by or to them. Raises: NotFound.
     """
     with database.reading() as connection:
         case = _load_for_staff(connection, principal, query.case_id)
-        found = notes_on(connection, query.case_id)
+        found = load_notes(connection, query.case_id)
     if not may_read(principal, case):
         found = [each for each in found if principal.account in {each.by, each.to}]
     items = tuple(
@@ -55,18 +55,22 @@ def notes_on_case(database: Database, principal: Principal, query: ListNotes) ->
     return views.Notes(case_id=query.case_id, items=items)
 
 
-def earlier_cases(database: Database, principal: Principal, query: ListEarlierCases) -> views.EarlierCases:
+def list_earlier_cases(
+    database: Database, principal: Principal, query: ListEarlierCases
+) -> views.EarlierCases:
     """Return earlier cases at the same place, and earlier cases by the same reporter.
 
     The latter are included only if the caller may know who the reporter is. Raises: NotFound.
     """
     with database.reading() as connection:
         case = _load_for_staff(connection, principal, query.case_id)
-        place = _earlier_at_place(connection, case) if may_read(principal, case) else []
-        reporter = _earlier_by_reporter(connection, case) if _may_call_reporter(principal, case) else None
+        place = _find_earlier_at_place(connection, case) if may_read(principal, case) else []
+        reporter = (
+            _find_earlier_by_reporter(connection, case) if _may_call_reporter(principal, case) else None
+        )
     return views.EarlierCases(
-        place=_earlier_case_views(place, principal),
-        reporter=None if reporter is None else _earlier_case_views(reporter, principal),
+        place=_build_earlier_views(place, principal),
+        reporter=None if reporter is None else _build_earlier_views(reporter, principal),
     )
 
 
@@ -86,21 +90,26 @@ def _may_call_reporter(principal: Principal, case: Case) -> bool:
     return True
 
 
-def _earlier_at_place(connection: Connection, case: Case) -> list[Case]:
-    around = (None,) * 4 if case.point is None else square(case.point, SAME_PLACE_M)
+def _find_earlier_at_place(connection: Connection, case: Case) -> list[Case]:
+    around = (None,) * 4 if case.point is None else compute_bounding_box(case.point, SAME_PLACE_M)
     sides = dict(zip(("west", "east", "south", "north"), around, strict=True))
-    params = {"grid": case.grid, "address": case.address, "before": case.reported_at, "limit": MOST}
+    params = {
+        "grid": case.grid,
+        "address": case.address,
+        "before": case.reported_at,
+        "limit": MAX_EARLIER_CASES,
+    }
     return CaseStore.read(connection, _SAME_PLACE, {**params, **sides})
 
 
-def _earlier_by_reporter(connection: Connection, case: Case) -> list[Case]:
+def _find_earlier_by_reporter(connection: Connection, case: Case) -> list[Case]:
     if case.reporter_id is None:
         return []
     params = {"reporter_id": case.reporter_id, "before": case.reported_at, "limit": _LOOKED_AT}
     return CaseStore.read(connection, _SAME_REPORTER, params)
 
 
-def _earlier_case_views(cases: Iterable[Case], principal: Principal) -> tuple[views.EarlierCase, ...]:
+def _build_earlier_views(cases: Iterable[Case], principal: Principal) -> tuple[views.EarlierCase, ...]:
     seen = [
         case for case in cases if is_staff_for(principal, case.access_scope) and may_read(principal, case)
     ]
@@ -113,8 +122,8 @@ def _earlier_case_views(cases: Iterable[Case], principal: Principal) -> tuple[vi
             category=case.category,
             reported_at=case.reported_at,
         )
-        for case in seen[:MOST]
+        for case in seen[:MAX_EARLIER_CASES]
     )
 
 
-QUERIES = (answer(ListNotes, notes_on_case), answer(ListEarlierCases, earlier_cases))
+QUERIES = (answer(ListNotes, list_case_notes), answer(ListEarlierCases, list_earlier_cases))

@@ -11,7 +11,7 @@ from sqlalchemy.dialects.postgresql import UUID as ID
 from chassis.data.table_store import TableJournal
 from services.intake.note.note import Note
 
-MOST = 200
+MAX_NOTES = 200
 metadata = sa.MetaData()
 
 notes = sa.Table(
@@ -32,6 +32,6 @@ class NoteJournal(TableJournal[Note], table=notes):
     """The notes that this unit of work adds."""
 
 
-def notes_on(connection: Connection, case_id: UUID) -> Sequence[Note]:
+def load_notes(connection: Connection, case_id: UUID) -> Sequence[Note]:
     """Return the latest notes on a case, latest first."""
-    return NoteJournal.read(connection, _OF_CASE, {"case_id": case_id, "limit": MOST})
+    return NoteJournal.read(connection, _OF_CASE, {"case_id": case_id, "limit": MAX_NOTES})

@@ -9,7 +9,7 @@ from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 from services.intake.case.timeline_feed import TimelineReader, Window, changed_case_ids
 from services.intake.overview.models import cursor
 
-_BATCH = 5_000
+_BATCH_SIZE = 5_000
 FOLLOWER = TimelineReader(cursor)
 _WITH_A_DEPARTMENT = (*DUE_BY_DEPARTMENT, State.SUSPENDED)
 _GONE = sa.text("""
@@ -31,7 +31,7 @@ ON CONFLICT (case_id) DO UPDATE SET
 
 def refresh_current_cases(database: Database) -> None:
     """Copy every case that has changed since the last run."""
-    FOLLOWER.read_on(database, _copy_changed_cases, most=_BATCH)
+    FOLLOWER.read_on(database, _copy_changed_cases, most=_BATCH_SIZE)
 
 
 def _copy_changed_cases(uow: UnitOfWork, window: Window) -> bool:

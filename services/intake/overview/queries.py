@@ -27,7 +27,7 @@ from contracts.intake.views.figures import (
 from services.intake.case.authority import visibility_of
 from services.intake.case.states import SIX_STEPS, State
 from services.intake.figures import reads as figure_reads
-from services.intake.figures.formulas import OVERDUE, Figure, rank_groups, ratio
+from services.intake.figures.formulas import OVERDUE, Figure, compute_ratio, rank_groups
 from services.intake.figures.projection import project_all
 from services.intake.figures.queries import HALF_A_YEAR, MINIMUM_VOLUME
 from services.intake.figures.reads import Period
@@ -39,7 +39,7 @@ from services.intake.overview.reads import CaseCounts, DueRange, ReportCounts
 DAYS, MONTHS, MOVES = 30, 12, 8
 A_DAY = timedelta(days=1)
 _ARCHIVED_STEP = 6
-LIMIT_MAX = 100
+MAX_PAGE_SIZE = 100
 
 
 class _Cursor(NamedTuple):
@@ -52,40 +52,40 @@ class _Cursor(NamedTuple):
 _CURSORS = Cursors(_Cursor)
 
 
-def overview(database: Database, principal: Principal, _query: GetOverview) -> Overview:
+def get_overview(database: Database, principal: Principal, _query: GetOverview) -> Overview:
     """Return the overview, including every committed step. Raises: Forbidden."""
     if not visibility_of(principal).district:
         raise Forbidden
-    # Whoever looks because something has changed must see it: not wait for the next turn of the timers.
+    # A screen reloads because something has changed, so the change must not wait for the timers' next run.
     refresh_current_cases(database)
     project_all(database)
     with database.reading() as connection:
-        return overview_in(connection, now=cell_now(connection))
+        return compute_overview(connection, now=cell_now(connection))
 
 
-def overview_in(connection: Connection, *, now: datetime) -> Overview:
+def compute_overview(connection: Connection, *, now: datetime) -> Overview:
     """Compute the overview using the given connection and time."""
     tomorrow = local_day(now) + A_DAY
-    standing = reads.counts_by_group(connection, now=now, tomorrow=first_moment(tomorrow))
+    standing = reads.count_by_group(connection, now=now, tomorrow=first_moment(tomorrow))
     period = Period(tomorrow - HALF_A_YEAR, tomorrow)
     return Overview(
         at=now,
-        steps=tuple(_step_counts(standing.states, reads.count_archived(connection))),
-        communities=_group_counts(standing.communities),
-        departments=_group_counts(standing.departments),
-        grids=_group_counts(standing.grids),
+        steps=tuple(_count_by_step(standing.states, reads.count_archived(connection))),
+        communities=_list_group_counts(standing.communities),
+        departments=_list_group_counts(standing.departments),
+        grids=_list_group_counts(standing.grids),
         since=period.since,
         until=period.until,
-        completion=_ranking(connection, Scope.COMMUNITY, Figure.COMPLETION, period, now=now),
-        on_time=_ranking(connection, Scope.DEPARTMENT, Figure.ON_TIME, period, now=now),
-        days=_period_counts(connection, "day", last_days(tomorrow, DAYS)),
-        months=_period_counts(connection, "month", last_months(tomorrow, MONTHS)),
-        moved=reads.latest_movements(connection, MOVES),
-        dangers=reads.live_dangers(connection),
+        completion=_rank_scope(connection, Scope.COMMUNITY, Figure.COMPLETION, period, now=now),
+        on_time=_rank_scope(connection, Scope.DEPARTMENT, Figure.ON_TIME, period, now=now),
+        days=_count_by_period(connection, "day", list_last_days(tomorrow, DAYS)),
+        months=_count_by_period(connection, "month", list_last_months(tomorrow, MONTHS)),
+        moved=reads.list_latest_movements(connection, MOVES),
+        dangers=reads.list_live_dangers(connection),
     )
 
 
-def _step_counts(states: Mapping[str, CaseCounts], archived: int) -> Iterator[StepCount]:
+def _count_by_step(states: Mapping[str, CaseCounts], archived: int) -> Iterator[StepCount]:
     """Yield the case counts for each of the six steps."""
     for step in range(1, _ARCHIVED_STEP):
         at_step = [counted for state, counted in states.items() if SIX_STEPS[State(state)] == step]
@@ -98,7 +98,7 @@ def _step_counts(states: Mapping[str, CaseCounts], archived: int) -> Iterator[St
     yield StepCount(step=_ARCHIVED_STEP, cases=archived, late=0, today=0)
 
 
-def _group_counts(counted: Mapping[str, CaseCounts]) -> tuple[GroupCount, ...]:
+def _list_group_counts(counted: Mapping[str, CaseCounts]) -> tuple[GroupCount, ...]:
     """Return the counts of the groups that have open cases."""
     return tuple(
         GroupCount(group=group, open=each.open, late=each.late, today=each.today)
@@ -107,14 +107,14 @@ def _group_counts(counted: Mapping[str, CaseCounts]) -> tuple[GroupCount, ...]:
     )
 
 
-def _ranking(
+def _rank_scope(
     connection: Connection, scope: Scope, figure: Figure, period: Period, *, now: datetime
 ) -> tuple[RankedGroup, ...]:
-    counted = figure_reads.sums(connection, scope, period)
+    counted = figure_reads.sum_counters(connection, scope, period)
     if figure is Figure.ON_TIME:
-        for group, number in figure_reads.overdue(connection, scope, period, now).items():
+        for group, number in figure_reads.count_overdue(connection, scope, period, now).items():
             counted.setdefault(group, {})[OVERDUE] = number
-    rates = {group: ratio(figure, counts) for group, counts in counted.items()}
+    rates = {group: compute_ratio(figure, counts) for group, counts in counted.items()}
     return tuple(
         RankedGroup(
             group=each.community,
@@ -127,21 +127,21 @@ def _ranking(
     )
 
 
-def _period_counts(connection: Connection, time: str, periods: list[Period]) -> tuple[PeriodCount, ...]:
-    found = reads.reports_by_time(connection, time, since=periods[0].since)
+def _count_by_period(connection: Connection, time: str, periods: list[Period]) -> tuple[PeriodCount, ...]:
+    found = reads.count_reports_by_time(connection, time, since=periods[0].since)
     return tuple(
         PeriodCount(since=each.since, until=each.until, **found.get(each.since, ReportCounts())._asdict())
         for each in periods
     )
 
 
-def last_days(tomorrow: date, number: int) -> list[Period]:
+def list_last_days(tomorrow: date, number: int) -> list[Period]:
     """Return the last `number` days, including today, as periods."""
     firsts = [tomorrow - number * A_DAY + days * A_DAY for days in range(number)]
     return [Period(first, first + A_DAY) for first in firsts]
 
 
-def last_months(tomorrow: date, number: int) -> list[Period]:
+def list_last_months(tomorrow: date, number: int) -> list[Period]:
     """Return the last `number` calendar months, including the current one, as periods."""
     today = tomorrow - A_DAY
     present = today.year * 12 + today.month - 1
@@ -149,15 +149,15 @@ def last_months(tomorrow: date, number: int) -> list[Period]:
     return [Period(first, after) for first, after in pairwise(firsts)]
 
 
-def current_cases(database: Database, principal: Principal, query: ListCurrentCases) -> CurrentCases:
+def list_current_cases(database: Database, principal: Principal, query: ListCurrentCases) -> CurrentCases:
     """Return a page of the cases behind one of the overview's numbers.
 
     Raises: Forbidden, Invalid, MalformedCursor.
     """
     if not visibility_of(principal).district:
         raise Forbidden
-    if not 1 <= query.limit <= LIMIT_MAX:
-        raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
+    if not 1 <= query.limit <= MAX_PAGE_SIZE:
+        raise Invalid(f"from 1 to {MAX_PAGE_SIZE}", field="limit")
     if query.due not in (None, "late", "today"):
         raise Invalid("not one of the choices", field="due")
     after = _CURSORS.decode(query.cursor)
@@ -165,11 +165,11 @@ def current_cases(database: Database, principal: Principal, query: ListCurrentCa
         now = cell_now(connection)
         end_of_today = first_moment(local_day(now) + A_DAY)
         due = {None: None, "late": DueRange(None, now), "today": DueRange(now, end_of_today)}[query.due]
-        found = reads.current_cases(
+        found = reads.list_current_cases(
             connection, query, principal.roles, due=due, after=after, limit=query.limit + 1
         )
     items, further = _CURSORS.page(found, query.limit, lambda last: _Cursor(last.reported_at, last.case_id))
     return CurrentCases(items=items, next_cursor=further)
 
 
-QUERIES = (answer(GetOverview, overview), answer(ListCurrentCases, current_cases))
+QUERIES = (answer(GetOverview, get_overview), answer(ListCurrentCases, list_current_cases))

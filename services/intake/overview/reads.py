@@ -119,7 +119,7 @@ class CountsByGroup(NamedTuple):
     departments: dict[str, CaseCounts]
 
 
-def counts_by_group(connection: Connection, *, now: datetime, tomorrow: datetime) -> CountsByGroup:
+def count_by_group(connection: Connection, *, now: datetime, tomorrow: datetime) -> CountsByGroup:
     """Count current cases by state, community, grid and department; `tomorrow` is when today ends."""
     found = CountsByGroup({}, {}, {}, {})
     for *groups, cases, still_open, late, today in connection.execute(
@@ -131,7 +131,7 @@ def counts_by_group(connection: Connection, *, now: datetime, tomorrow: datetime
     return found
 
 
-def current_cases(
+def list_current_cases(
     connection: Connection,
     query: ListCurrentCases,
     roles: frozenset[str],
@@ -182,7 +182,7 @@ class ReportCounts(NamedTuple):
     headline_closed: int = 0
 
 
-def reports_by_time(connection: Connection, time: str, *, since: date) -> dict[date, ReportCounts]:
+def count_reports_by_time(connection: Connection, time: str, *, since: date) -> dict[date, ReportCounts]:
     """Return the report counts by `day` or `month`."""
     row = {"day": figures.sums, "month": figures.months}[time].c
     reported = row.headline + row.others + row.disputes + row.petitions + row.spot
@@ -192,7 +192,7 @@ def reports_by_time(connection: Connection, time: str, *, since: date) -> dict[d
     return {first: ReportCounts(*counts) for first, *counts in connection.execute(query)}
 
 
-def latest_movements(connection: Connection, most: int) -> tuple[Movement, ...]:
+def list_latest_movements(connection: Connection, most: int) -> tuple[Movement, ...]:
     """Return the latest step of the most recently changed cases, newest first."""
     params = {"read": most * _READ_FOR_EACH, "steps": list(_MOVES)}
     moves: dict[object, Movement] = {}
@@ -208,6 +208,6 @@ def latest_movements(connection: Connection, most: int) -> tuple[Movement, ...]:
     return tuple(moves.values())[:most]
 
 
-def live_dangers(connection: Connection) -> tuple[LiveDanger, ...]:
+def list_live_dangers(connection: Connection) -> tuple[LiveDanger, ...]:
     """Return the dangers that no rescuer has answered, except suspicions that their reporters deny."""
     return tuple(fetch_values(connection, LiveDanger, _DANGERS))

@@ -62,7 +62,7 @@ def get_proceeding(database: Database, principal: Principal, query: GetProceedin
         case, disclosure = load_visible(connection, principal, query.case_id, to_departments=True)
         if disclosure.access is Access.PROGRESS or case.procedure not in _RULES:
             return ProceedingView(case_id=case.case_id, procedure=case.procedure, proceeding=CaseProceeding())
-        record = _visible_record(case, principal, disclosure)
+        record = _filter_record(case, principal, disclosure)
         text, broken_terms = (
             reads.timeline_of(connection, case.case_id)[each.position - 1].detail.get("text", "")
             if each
@@ -85,8 +85,8 @@ def get_proceeding(database: Database, principal: Principal, query: GetProceedin
     )
 
 
-def _visible_record(case: Case, principal: Principal, disclosure: Disclosure) -> CaseProceeding:
-    """Return the record without a conclusion that does not count yet, or the part of a former procedure."""
+def _filter_record(case: Case, principal: Principal, disclosure: Disclosure) -> CaseProceeding:
+    """Return the record without a conclusion that is not yet valid, and without a former procedure's part."""
     record = get_record(case)
     counts = SIX_STEPS[case.state] >= SIX_STEPS[State.ANSWERED]
     if not (disclosure.results and (counts or is_lead(case, principal))):

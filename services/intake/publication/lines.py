@@ -23,7 +23,7 @@ class Origin(NamedTuple):
     district_only: bool = False
 
 
-def _report_fields(detail: Mapping[str, str], origin: Origin) -> Line:
+def _build_report_fields(detail: Mapping[str, str], origin: Origin) -> Line:
     return {
         "community": origin.community,
         "grid": origin.grid,
@@ -32,20 +32,20 @@ def _report_fields(detail: Mapping[str, str], origin: Origin) -> Line:
     }
 
 
-def _deadline_fields(detail: Mapping[str, str], _: Origin) -> Line:
+def _build_deadline_fields(detail: Mapping[str, str], _: Origin) -> Line:
     return {"due_at": _format_optional_time(detail.get("due_at"))}
 
 
-def _ending_fields(detail: Mapping[str, str], _: Origin) -> Line:
+def _build_ending_fields(detail: Mapping[str, str], _: Origin) -> Line:
     return {"ended_at": _format_optional_time(detail["ended_at"])} if "ended_at" in detail else {}
 
 
-def _carried_fields(detail: Mapping[str, str], origin: Origin) -> Line:
+def _build_carried_fields(detail: Mapping[str, str], origin: Origin) -> Line:
     due_at = _format_optional_time(detail.get("counted_due_at"))
-    return {**_ending_fields(detail, origin), "lead": detail.get("counted_lead"), "due_at": due_at}
+    return {**_build_ending_fields(detail, origin), "lead": detail.get("counted_lead"), "due_at": due_at}
 
 
-def _answer_fields(detail: Mapping[str, str], _: Origin) -> Line:
+def _build_answer_fields(detail: Mapping[str, str], _: Origin) -> Line:
     times: Line = {
         "answered_at": _format_optional_time(detail["answered_at"]),
         "contacted_at": _format_optional_time(detail.get("contacted_at")),
@@ -53,37 +53,37 @@ def _answer_fields(detail: Mapping[str, str], _: Origin) -> Line:
     return {**times, "rework": True} if "rework" in detail else times
 
 
-def _rating_fields(detail: Mapping[str, str], _: Origin) -> Line:
+def _build_rating_fields(detail: Mapping[str, str], _: Origin) -> Line:
     return {"resolved": detail["resolved"] == "true", "score": int(detail["score"])}
 
 
-# The steps whose detail says something that a figure rests on; nothing else of a detail is told.
+# The steps with details that a figure depends on. No other detail is published.
 _FACTS: dict[Step, Facts] = {
-    Step.REPORT: _report_fields,
-    Step.SETTLE_ON_SPOT: _report_fields,
-    Step.RESOLUTION_CERTIFIED: _report_fields,
+    Step.REPORT: _build_report_fields,
+    Step.SETTLE_ON_SPOT: _build_report_fields,
+    Step.RESOLUTION_CERTIFIED: _build_report_fields,
     Step.CLASSIFY: lambda detail, _: {"category": detail["category"], "lead": detail["lead"]},
     Step.ORDER_OFFERED: lambda detail, _: {
         "lead": detail["department"],
         "due_at": _format_optional_time(detail.get("due_at")),
     },
-    Step.ORDER_RETURNED: _ending_fields,
-    Step.ORDER_RECALLED: _ending_fields,
-    Step.MERGE: _ending_fields,
-    Step.TAKE_OVER_LIMIT: _carried_fields,
-    Step.KEEP_MISS: _carried_fields,
-    Step.WITHDRAW: _ending_fields,
-    Step.ORDER_EXTENDED: _deadline_fields,
-    Step.ORDER_RESUMED: _deadline_fields,
-    Step.ORDER_CORRECTED: _deadline_fields,
+    Step.ORDER_RETURNED: _build_ending_fields,
+    Step.ORDER_RECALLED: _build_ending_fields,
+    Step.MERGE: _build_ending_fields,
+    Step.TAKE_OVER_LIMIT: _build_carried_fields,
+    Step.KEEP_MISS: _build_carried_fields,
+    Step.WITHDRAW: _build_ending_fields,
+    Step.ORDER_EXTENDED: _build_deadline_fields,
+    Step.ORDER_RESUMED: _build_deadline_fields,
+    Step.ORDER_CORRECTED: _build_deadline_fields,
     Step.CORRECT_CATEGORY: lambda detail, _: {"category": detail["category"]},
     # A restored case has no order, and so no department's due time.
-    Step.UNMERGE: _deadline_fields,
-    Step.RESTORE: _deadline_fields,
-    Step.ORDER_COMPLETED: _answer_fields,
+    Step.UNMERGE: _build_deadline_fields,
+    Step.RESTORE: _build_deadline_fields,
+    Step.ORDER_COMPLETED: _build_answer_fields,
     Step.RULE_ON_RESULT_TIME: lambda detail, _: {"answered_at": _format_optional_time(detail["answered_at"])},
-    Step.RECORD_SATISFIED: _rating_fields,
-    Step.CORRECT_RATING: _rating_fields,
+    Step.RECORD_SATISFIED: _build_rating_fields,
+    Step.CORRECT_RATING: _build_rating_fields,
     Step.REOPEN: lambda detail, _: {"rating_withdrawn": True} if "was_score" in detail else {},
 }
 _AMENDS = {
@@ -93,17 +93,17 @@ _AMENDS = {
 }
 
 
-def case_lines(entries: Iterable[Entry], origin: Origin) -> list[Line]:
+def build_case_lines(entries: Iterable[Entry], origin: Origin) -> list[Line]:
     """Return the published lines of a case's timeline.
 
-    Released verifiers pass over steps that they do not know. So an entry that a later step amends says what
-    counts now, and keeps in `recorded` what it said at first.
+    If a later step amends an entry, that entry's line has the amended facts, and the original ones under
+    `recorded`. This is because released verifiers skip the steps that they do not know.
     """
     lines: list[Line] = []
     latest: dict[Step, tuple[Line, Line]] = {}
     for entry in entries:
-        facts = _facts_of(entry, origin)
-        lines.append(_entry_line(entry, origin, facts))
+        facts = _collect_facts(entry, origin)
+        lines.append(_build_entry_line(entry, origin, facts))
         if facts and entry.step in _AMENDS:
             line, recorded = latest[_AMENDS[entry.step]]
             is_void = entry.step is Step.REOPEN
@@ -113,13 +113,13 @@ def case_lines(entries: Iterable[Entry], origin: Origin) -> list[Line]:
     return lines
 
 
-def _facts_of(entry: Entry, origin: Origin) -> Line:
+def _collect_facts(entry: Entry, origin: Origin) -> Line:
     fields = _FACTS.get(entry.step)
     facts = {} if fields is None or entry.late else fields(entry.detail, origin)
     return facts | {"lead": None} if origin.district_only and "lead" in facts else facts
 
 
-def _entry_line(entry: Entry, origin: Origin, facts: Line) -> Line:
+def _build_entry_line(entry: Entry, origin: Origin, facts: Line) -> Line:
     return {
         "case_id": str(entry.case_id),
         "number": origin.number,
@@ -135,7 +135,7 @@ def _entry_line(entry: Entry, origin: Origin, facts: Line) -> Line:
     }
 
 
-def figure_lines(found: views.Figures) -> list[Line]:
+def build_figure_lines(found: views.Figures) -> list[Line]:
     """Return the published lines for the figures of one scope."""
     return [
         {
@@ -151,7 +151,7 @@ def figure_lines(found: views.Figures) -> list[Line]:
     ]
 
 
-def rank_lines(found: views.Ranking) -> list[Line]:
+def build_rank_lines(found: views.Ranking) -> list[Line]:
     """Return the published lines for a ranking, in rank order."""
     return [
         {"figure": found.figure, "community": each.community, "rank": each.rank, "few": each.few}

@@ -12,7 +12,7 @@ from contracts.intake.views.cases import PublishedCase, PublishedCases
 from services.intake.case.lists.expressions import HIDES_PLACE, IS_PRIVATE, IS_WITHHELD
 from services.intake.case.models import cases
 
-MOST = 1_000
+MAX_PAGE_SIZE = 1_000
 c = cases.c
 _ENDED_AT = sa.func.coalesce(c.closed_at, c.aside_at)
 _CASES = sa.select(
@@ -26,10 +26,10 @@ _CASES = sa.select(
 ).order_by(c.reported_at.desc(), c.case_id.desc())
 
 
-def published_cases(database: Database, query: ListPublishedCases) -> PublishedCases:
+def list_published_cases(database: Database, query: ListPublishedCases) -> PublishedCases:
     """Return the published fields of cases. A private matter is found only by its number or id."""
     page = _CASES.where(*_list_conditions(query))
-    page = page.limit(max(0, min(query.limit, MOST))).offset(bigint(max(0, query.offset)))
+    page = page.limit(max(0, min(query.limit, MAX_PAGE_SIZE))).offset(bigint(max(0, query.offset)))
     with database.reading() as connection:
         return PublishedCases(items=tuple(fetch_values(connection, PublishedCase, page)))
 
@@ -53,4 +53,4 @@ def _list_conditions(query: ListPublishedCases) -> Iterator[Condition]:
         yield _ENDED_AT.is_(None) if query.open else _ENDED_AT.is_not(None)
 
 
-QUERIES = (answer_anyone(ListPublishedCases, published_cases),)
+QUERIES = (answer_anyone(ListPublishedCases, list_published_cases),)

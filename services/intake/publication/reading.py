@@ -17,7 +17,7 @@ from services.intake.case.lists.expressions import HIDES_PLACE, IS_COMPLAINT
 from services.intake.figures import models as figures
 from services.intake.figures.reads import Period
 from services.intake.figures.tally import NO_PLACE, Tally
-from services.intake.publication.lines import Line, Origin, case_lines
+from services.intake.publication.lines import Line, Origin, build_case_lines
 
 c, _ENTRY, _SEAL, _FIGURE = models.cases.c, models.timeline.c, models.seals.c, figures.cases.c
 _IN_PERIOD = sa.and_(c.reported_at >= sa.bindparam("begin"), c.reported_at < sa.bindparam("end"))
@@ -52,7 +52,7 @@ _LOG = sa.text("SELECT log_index, case_id, seal FROM case_seal WHERE log_index <
 _CATEGORIES = sa.text("SELECT code, kind FROM categories ORDER BY code")
 
 
-def _period_bounds(period: Period) -> dict[str, datetime]:
+def _to_time_bounds(period: Period) -> dict[str, datetime]:
     def midnight(of: object) -> datetime:
         return datetime.fromisoformat(f"{of}T00:00:00").replace(tzinfo=SHANGHAI)
 
@@ -61,7 +61,7 @@ def _period_bounds(period: Period) -> dict[str, datetime]:
 
 def count_unprojected(connection: Connection, period: Period) -> int:
     """Return how many cases of the period have entries that are not in the figures yet."""
-    return int(connection.scalar(_BEHIND, _period_bounds(period)) or 0)
+    return int(connection.scalar(_BEHIND, _to_time_bounds(period)) or 0)
 
 
 def needs_second_format(connection: Connection, period: Period) -> bool:
@@ -69,27 +69,27 @@ def needs_second_format(connection: Connection, period: Period) -> bool:
     return bool(connection.scalar(_SECOND_FORMAT, period._asdict()))
 
 
-def events(connection: Connection, period: Period, communities: Mapping[str, str]) -> Iterator[Line]:
+def read_events(connection: Connection, period: Period, communities: Mapping[str, str]) -> Iterator[Line]:
     """Yield the entries of the period's cases by number and position; `communities` is keyed by grid."""
-    fields, rows = Entry.__struct_fields__, connection.execute(_LIVES, _period_bounds(period))
+    fields, rows = Entry.__struct_fields__, connection.execute(_LIVES, _to_time_bounds(period))
     for of_case, life in groupby(rows, key=lambda row: row[: -len(fields)]):
         number, community, grid, anonymous, is_complaint, hides_place = of_case
         community, grid = (NO_PLACE, NO_PLACE) if hides_place else (communities.get(grid, community), grid)
         entries = (
             msgspec.convert(dict(zip(fields, row[-len(fields) :], strict=True)), Entry) for row in life
         )
-        yield from case_lines(entries, Origin(number, community, grid, anonymous, is_complaint))
+        yield from build_case_lines(entries, Origin(number, community, grid, anonymous, is_complaint))
 
 
-def unplaced_tallies(connection: Connection, period: Period) -> list[Tally]:
+def load_unplaced_tallies(connection: Connection, period: Period) -> list[Tally]:
     """Return the tallies of the period's cases whose place is not published."""
-    found = connection.scalars(_UNPLACED, _period_bounds(period))
+    found = connection.scalars(_UNPLACED, _to_time_bounds(period))
     return [msgspec.json.decode(each, type=Tally) for each in found]
 
 
-def seals(connection: Connection, period: Period) -> Iterator[Line]:
+def read_seals(connection: Connection, period: Period) -> Iterator[Line]:
     """Yield the seals of the period's cases, in log order."""
-    for case_id, number, sealed_at, commitments, seal in connection.execute(_SEALS, _period_bounds(period)):
+    for case_id, number, sealed_at, commitments, seal in connection.execute(_SEALS, _to_time_bounds(period)):
         yield {
             "case_id": str(case_id),
             "number": number,
@@ -99,13 +99,13 @@ def seals(connection: Connection, period: Period) -> Iterator[Line]:
         }
 
 
-def log(connection: Connection, size: int) -> Iterator[Line]:
+def read_log(connection: Connection, size: int) -> Iterator[Line]:
     """Yield the first `size` leaves of the log."""
     for index, case_id, seal in connection.execute(_LOG, {"size": size}):
         yield {"index": index, "case_id": str(case_id), "seal": seal}
 
 
-def categories(connection: Connection) -> Iterator[Line]:
+def read_categories(connection: Connection) -> Iterator[Line]:
     """Yield every category with the group in which it is counted."""
     for code, kind in connection.execute(_CATEGORIES):
         yield {"code": code, "kind": kind, "group": code[:2]}

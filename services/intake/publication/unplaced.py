@@ -10,55 +10,55 @@ from datetime import datetime
 from msgspec.structs import replace
 
 from contracts.intake.views.figures import Figures, GroupFigures
-from services.intake.figures.formulas import CAPACITY, OVERDUE, Figure, Ratio, ratio
-from services.intake.figures.queries import figure_view
-from services.intake.figures.tally import MISSED, NO_PLACE, Scope, Tally, counters_of
+from services.intake.figures.formulas import CAPACITY, OVERDUE, Figure, Ratio, compute_ratio
+from services.intake.figures.queries import build_figure_view
+from services.intake.figures.tally import MISSED, NO_PLACE, Scope, Tally, compute_counters
 from services.intake.publication.lines import Line
 
 Counts = Mapping[str, Counter[str]]
 
 
-def counts_by(tallies: Iterable[Tally], group_of: Mapping[str, str], *, now: datetime) -> Counts:
+def sum_by_group(tallies: Iterable[Tally], group_of: Mapping[str, str], *, now: datetime) -> Counts:
     """Add up the counters of cases; `group_of` gives the group of each grid."""
     found = defaultdict[str, Counter[str]](Counter)
     for tally in tallies:
         is_overdue = tally.runs and tally.due_at is not None and tally.due_at < now
         lateness = MISSED if tally.misses else {OVERDUE: int(is_overdue)}
-        found[group_of.get(tally.grid, NO_PLACE)].update(counters_of(tally) | lateness)
+        found[group_of.get(tally.grid, NO_PLACE)].update(compute_counters(tally) | lateness)
     return found
 
 
-def moved(found: Figures, tallies: Iterable[Tally], places: Mapping[str, str]) -> Figures:
-    """Return one scope's figures with these cases at `NO_PLACE`; `places` has the community of each grid."""
+def move_to_no_place(found: Figures, tallies: Iterable[Tally], places: Mapping[str, str]) -> Figures:
+    """Return one scope's figures with these cases moved to `NO_PLACE`; `places` maps grids to communities."""
     one_grid = Counter({CAPACITY: found.working_days})
     if found.scope not in (Scope.GRID, Scope.COMMUNITY):
-        return replace(found, groups=tuple(_plus(each, one_grid) for each in found.groups))
+        return replace(found, groups=tuple(_add_counts(each, one_grid) for each in found.groups))
     group_of = places if found.scope == Scope.COMMUNITY else {grid: grid for grid in places}
-    counts = counts_by(tallies, group_of, now=found.at)
+    counts = sum_by_group(tallies, group_of, now=found.at)
     total = sum(counts.values(), one_grid)
     own = GroupFigures(
-        group=NO_PLACE, figures=tuple(figure_view(each, ratio(each, total)) for each in Figure)
+        group=NO_PLACE, figures=tuple(build_figure_view(each, compute_ratio(each, total)) for each in Figure)
     )
-    rest = (_plus(each, counts.get(each.group, {}), times=-1) for each in found.groups)
+    rest = (_add_counts(each, counts.get(each.group, {}), times=-1) for each in found.groups)
     return replace(found, groups=(own, *rest))
 
 
-def share_lines(by_community: Counts) -> list[Line]:
+def build_share_lines(by_community: Counts) -> list[Line]:
     """Return what the cases at `NO_PLACE` add to each community's figures."""
     return [
         {"community": community, "figure": figure.value, **share._asdict()}
         for community, counts in sorted(by_community.items())
         for figure in sorted(Figure)
-        if any(share := ratio(figure, counts))
+        if any(share := compute_ratio(figure, counts))
     ]
 
 
-def _plus(group: GroupFigures, counts: Mapping[str, int], *, times: int = 1) -> GroupFigures:
+def _add_counts(group: GroupFigures, counts: Mapping[str, int], *, times: int = 1) -> GroupFigures:
     figures = []
     for each in group.figures:
         figure = Figure(each.figure)
-        above, below = ratio(figure, counts)
+        above, below = compute_ratio(figure, counts)
         figures.append(
-            figure_view(figure, Ratio(each.numerator + times * above, each.denominator + times * below))
+            build_figure_view(figure, Ratio(each.numerator + times * above, each.denominator + times * below))
         )
     return replace(group, figures=tuple(figures))

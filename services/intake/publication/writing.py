@@ -21,7 +21,7 @@ from services.intake.figures.reads import Period
 from services.intake.figures.tally import NO_PLACE, Scope
 from services.intake.publication import lines, reading, unplaced
 from services.intake.publication.lines import Line
-from services.intake.reference.repository import district_code
+from services.intake.reference.repository import find_district_code
 
 # A verifier that knows only the first format would count missed limits and kept contacts differently.
 FORMAT, SECOND_FORMAT = "qiaotou-publication/1", "qiaotou-publication/2"
@@ -63,7 +63,7 @@ def _write_publication(
     *,
     minimum_volume: int,
 ) -> dict[str, FileSummary]:
-    head = archive.head(connection)
+    head = archive.find_head(connection)
     behind = reading.count_unprojected(connection, period)
     if head is None or behind:
         raise NotReadyError(f"{behind} cases are not counted yet" if head else "nothing was archived yet")
@@ -71,31 +71,34 @@ def _write_publication(
     # The format gives each grid one community: that of the last day.
     cut = {Scope.COMMUNITY: period.last}
     found = {
-        each: queries.figures_in(connection, each, period, now=now, cut_on=cut.get(each)) for each in Scope
+        each: queries.compute_figures(connection, each, period, now=now, cut_on=cut.get(each))
+        for each in Scope
     }
-    places = reads.grids(connection, period, on=period.last)
-    if hidden := reading.unplaced_tallies(connection, period):
-        found = {scope: unplaced.moved(each, hidden, places) for scope, each in found.items()}
+    places = reads.load_grid_communities(connection, period, on=period.last)
+    if hidden := reading.load_unplaced_tallies(connection, period):
+        found = {scope: unplaced.move_to_no_place(each, hidden, places) for scope, each in found.items()}
         places[NO_PLACE] = NO_PLACE
     ranks = [
-        queries.ranking_of(found[Scope.COMMUNITY], figure, minimum_volume=minimum_volume)
+        queries.rank_communities(found[Scope.COMMUNITY], figure, minimum_volume=minimum_volume)
         for figure in sorted(RANKED)
     ]
-    figure_lines = [line for scope in sorted(Scope) for line in lines.figure_lines(found[scope])]
+    figure_lines = [line for scope in sorted(Scope) for line in lines.build_figure_lines(found[scope])]
     figure_lines.sort(key=lambda line: (str(line["scope"]), str(line["group"]), str(line["figure"])))
     written = {
         "places.jsonl": _write_jsonl(
             folder / "places.jsonl",
             ({"grid": grid, "community": above} for grid, above in sorted(places.items())),
         ),
-        "categories.jsonl": _write_jsonl(folder / "categories.jsonl", reading.categories(connection)),
-        "events.jsonl": _write_jsonl(folder / "events.jsonl", reading.events(connection, period, places)),
+        "categories.jsonl": _write_jsonl(folder / "categories.jsonl", reading.read_categories(connection)),
+        "events.jsonl": _write_jsonl(
+            folder / "events.jsonl", reading.read_events(connection, period, places)
+        ),
         "figures.jsonl": _write_jsonl(folder / "figures.jsonl", figure_lines),
         "rankings.jsonl": _write_jsonl(
-            folder / "rankings.jsonl", (line for each in ranks for line in lines.rank_lines(each))
+            folder / "rankings.jsonl", (line for each in ranks for line in lines.build_rank_lines(each))
         ),
-        "seals.jsonl": _write_jsonl(folder / "seals.jsonl", reading.seals(connection, period)),
-        "log.jsonl": _write_jsonl(folder / "log.jsonl", reading.log(connection, head.size)),
+        "seals.jsonl": _write_jsonl(folder / "seals.jsonl", reading.read_seals(connection, period)),
+        "log.jsonl": _write_jsonl(folder / "log.jsonl", reading.read_log(connection, head.size)),
         "head.json": _write_jsonl(
             folder / "head.json",
             [
@@ -110,11 +113,11 @@ def _write_publication(
         ),
     }
     if hidden:
-        shares = unplaced.share_lines(unplaced.counts_by(hidden, places, now=now))
+        shares = unplaced.build_share_lines(unplaced.sum_by_group(hidden, places, now=now))
         written["unplaced.jsonl"] = _write_jsonl(folder / "unplaced.jsonl", shares)
     manifest: Line = {
         "format": SECOND_FORMAT if reading.needs_second_format(connection, period) else FORMAT,
-        "district": key.choose_district_code(district_code(connection)),
+        "district": key.choose_district_code(find_district_code(connection)),
         "from": period.since.isoformat(),
         "to": period.until.isoformat(),
         "cut_off": format_time(now),

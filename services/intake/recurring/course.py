@@ -8,14 +8,14 @@ from contracts.intake.views.recurring import ProblemEffect, ProblemStep
 from services.intake.recurring.problem import PERIOD, Problem
 
 
-def came_back(reported: Sequence[datetime], closed: Sequence[datetime]) -> int:
-    """Count how often the next thing after a closure was a new report."""
+def count_recurrences(reported: Sequence[datetime], closed: Sequence[datetime]) -> int:
+    """Count how often a closure was directly followed by a new report."""
     moments = sorted([*((at, False) for at in reported), *((at, True) for at in closed)])
     return sum(was_closure and not is_closure for (_, was_closure), (_, is_closure) in pairwise(moments))
 
 
-def effect(problem: Problem, reported: Sequence[datetime], *, now: datetime) -> ProblemEffect | None:
-    """Compare the reports before and after the decision in force; None unless the problem was taken up."""
+def measure_effect(problem: Problem, reported: Sequence[datetime], *, now: datetime) -> ProblemEffect | None:
+    """Compare the reports before and after the latest decision; None unless the problem was taken up."""
     if problem.status in {None, ProblemStep.DISMISSED}:
         return None
     since = max(each.at for each in problem.decisions if each.step is problem.status)

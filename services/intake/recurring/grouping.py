@@ -11,9 +11,9 @@ from msgspec.structs import replace
 from sklearn.cluster import AgglomerativeClustering
 from sklearn.feature_extraction.text import TfidfVectorizer
 
-from services.intake.recurring.place_names import full_name, keys_of
-from services.intake.recurring.problem import FEWEST_CASES, Problem
-from services.intake.recurring.stock_phrases import without_stock_phrases
+from services.intake.recurring.place_names import extend_to_full_name, find_name_endings
+from services.intake.recurring.problem import MIN_CASES, Problem
+from services.intake.recurring.stock_phrases import remove_stock_phrases
 
 # The mean similarity within a group. A grid is large, so its reports must say nearly the same.
 _AT_ONE_PLACE, _IN_ONE_GRID = 0.065, 0.45
@@ -22,13 +22,13 @@ _CATEGORY_WEIGHT = 0.08
 # A name in more reports than both of these is the town's, or a common noun.
 _RARE_COUNT, _RARE_SHARE = 200, 0.05
 # Time and memory grow with the square of this.
-_COMPARED_AT_ONCE = 2_000
+_COMPARISON_BATCH_SIZE = 2_000
 _PAIRS = re.compile(r"(?=([^\W\d_]{2}))")
 _OF_ANY_ADDRESS = ("小区", "号楼", "单元")
 
 
 class Report(NamedTuple):
-    """A case to group; `grid` and `building` are None if they must not make its place."""
+    """A case to group; `grid` and `building` are None if they must not be used as its place."""
 
     case_id: UUID
     text: str
@@ -38,6 +38,8 @@ class Report(NamedTuple):
 
 
 class _Group(NamedTuple):
+    """The reports that concern one matter at one place."""
+
     place: str
     rows: list[int]
 
@@ -54,21 +56,22 @@ class _Matters:
         codes = ["", *(each.category or "" for each in reports)]
         self._categories = np.unique(codes, return_inverse=True)[1][1:]
 
-    def groups(self, rows: list[int], threshold: float, *, place: str = "") -> Iterator[_Group]:
-        """Yield the groups among the reports of one place, whose name does not count as their matter."""
+    def group(self, rows: list[int], threshold: float, *, place: str = "") -> Iterator[_Group]:
+        """Yield the groups among the reports of one place. The place's name is ignored in the comparison."""
         rows = sorted(rows, key=lambda row: int(self._categories[row]))
-        for start in range(0, len(rows) - FEWEST_CASES + 1, _COMPARED_AT_ONCE):
-            some = rows[start : start + _COMPARED_AT_ONCE]
+        for start in range(0, len(rows) - MIN_CASES + 1, _COMPARISON_BATCH_SIZE):
+            some = rows[start : start + _COMPARISON_BATCH_SIZE]
             found = defaultdict(list)
-            for row, label in zip(some, self._labels(some, threshold, place), strict=True):
+            for row, label in zip(some, self._cluster(some, threshold, place), strict=True):
                 found[label].append(row)
-            yield from (_Group(place, each) for each in found.values() if len(each) >= FEWEST_CASES)
+            yield from (_Group(place, each) for each in found.values() if len(each) >= MIN_CASES)
 
-    def nearest(self, row: int, among: list[int]) -> int:
-        """Return the report that is most like another."""
+    def find_nearest(self, row: int, among: list[int]) -> int:
+        """Return the report that is most similar to a given one."""
         return among[int((self._vectors[among] @ self._vectors[row].T).toarray().argmax())]
 
-    def _labels(self, rows: list[int], threshold: float, place: str) -> list[int]:
+    def _cluster(self, rows: list[int], threshold: float, place: str) -> list[int]:
+        """Return a cluster number for each of the reports."""
         vectors, codes = self._vectors[rows], self._categories[rows]
         ignored = [self._columns.get(each, -1) for each in (*_PAIRS.findall(place), *_OF_ANY_ADDRESS)]
         vectors.data[np.isin(vectors.indices, ignored)] = 0
@@ -88,12 +91,12 @@ def regroup(reports: Sequence[Report], earlier: Sequence[Problem] = ()) -> list[
     found: dict[UUID, Problem] = {}
     if not reports:
         return [each for each in earlier if each.decisions]
-    reports = [each._replace(text=without_stock_phrases(each.text)) for each in reports]
+    reports = [each._replace(text=remove_stock_phrases(each.text)) for each in reports]
     matters, ids = _Matters(reports), [each.case_id for each in reports]
-    for place, rows in _groups(reports, matters):
+    for place, rows in _find_groups(reports, matters):
         if anchors := [row for row in rows if ids[row] in pinned]:
             for row in set(rows).difference(anchors):
-                decided[pinned[ids[matters.nearest(row, anchors)]]].append(ids[row])
+                decided[pinned[ids[matters.find_nearest(row, anchors)]]].append(ids[row])
             continue
         cases = tuple(sorted(ids[row] for row in rows))
         votes = Counter(former[each] for each in cases if each in former)
@@ -107,32 +110,33 @@ def regroup(reports: Sequence[Report], earlier: Sequence[Problem] = ()) -> list[
     return [*kept, *found.values()]
 
 
-def _groups(reports: Sequence[Report], matters: _Matters) -> list[_Group]:
-    groups = _without_overlap(list(_at_places(reports, matters)))
+def _find_groups(reports: Sequence[Report], matters: _Matters) -> list[_Group]:
+    """Group reports by named place or building first, and the remaining ones by grid and category."""
+    groups = _remove_overlaps(list(_group_by_place(reports, matters)))
     taken = {row for group in groups for row in group.rows}
     grids = defaultdict(list)
     for row, report in enumerate(reports):
         if report.grid and row not in taken:
             grids[report.grid, report.category].append(row)
-    return groups + [group for rows in grids.values() for group in matters.groups(rows, _IN_ONE_GRID)]
+    return groups + [group for rows in grids.values() for group in matters.group(rows, _IN_ONE_GRID)]
 
 
-def _at_places(reports: Sequence[Report], matters: _Matters) -> Iterator[_Group]:
+def _group_by_place(reports: Sequence[Report], matters: _Matters) -> Iterator[_Group]:
     names, buildings = defaultdict(list), defaultdict(list)
     for row, report in enumerate(reports):
-        for key in keys_of(report.text):
+        for key in find_name_endings(report.text):
             names[key].append(row)
         if report.building:
             buildings[report.building].append(row)
     for key, rows in sorted(names.items()):
-        if FEWEST_CASES <= len(rows) <= max(_RARE_COUNT, _RARE_SHARE * len(reports)):
-            place = full_name(key, [reports[row].text for row in rows])
-            yield from matters.groups(rows, _AT_ONE_PLACE, place=place)
+        if MIN_CASES <= len(rows) <= max(_RARE_COUNT, _RARE_SHARE * len(reports)):
+            place = extend_to_full_name(key, [reports[row].text for row in rows])
+            yield from matters.group(rows, _AT_ONE_PLACE, place=place)
     for rows in buildings.values():
-        yield from matters.groups(rows, _AT_ONE_PLACE)
+        yield from matters.group(rows, _AT_ONE_PLACE)
 
 
-def _without_overlap(candidates: list[_Group]) -> list[_Group]:
+def _remove_overlaps(candidates: list[_Group]) -> list[_Group]:
     """Give each report to its largest group; a group that lies mostly in a larger one joins it."""
     groups: list[_Group] = []
     owners: dict[int, int] = {}
@@ -142,7 +146,7 @@ def _without_overlap(candidates: list[_Group]) -> list[_Group]:
         if shared and 2 * shared[0][1] > len(rows):
             groups[shared[0][0]].rows.extend(free)
             owners.update(dict.fromkeys(free, shared[0][0]))
-        elif len(free) >= FEWEST_CASES:
+        elif len(free) >= MIN_CASES:
             owners.update(dict.fromkeys(free, len(groups)))
             groups.append(_Group(place, free))
     return groups

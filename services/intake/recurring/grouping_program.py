@@ -9,8 +9,8 @@ from services.intake.recurring.grouping import Report, regroup
 def group_all(database: Database) -> None:
     """Group the present cases, and store the problems."""
     with database.snapshot() as connection:
-        marker = repository.marker(connection)
-        reports = [Report._make(row) for row in repository.reports(connection)]
+        marker = repository.compute_marker(connection)
+        reports = [Report._make(row) for row in repository.load_reports(connection)]
         earlier = repository.Problems.read(connection, "", {})
     found = regroup(reports, earlier)
     with database.engine.begin() as connection:

@@ -26,22 +26,22 @@ def decide_problem(message: commands.DecideProblem, uow: UnitOfWork) -> ProblemR
         raise Invalid("not one of the choices", field="step")
     if is_resolved != (message.result_id is not None):
         raise Invalid("name the resolution's case with `resolved`, and only then", field="result_id")
-    return _save(uow, decide(problem, _decision(uow, ProblemStep(message.step), message.result_id)))
+    return _save(uow, decide(problem, _build_decision(uow, ProblemStep(message.step), message.result_id)))
 
 
 def link_topic(message: commands.LinkProblemTopic, uow: UnitOfWork) -> ProblemReceipt:
     """Record a topic; a problem that waits for the conference keeps waiting. Raises: Forbidden, NotFound."""
     problem = _load(uow, message.problem_id, (Role.COMMITTEE,))
-    reads.summary(uow.connection, uow.principal, message.problem_id)
-    linked = decide(problem, _decision(uow, ProblemStep.TOPIC, message.topic_id))
+    reads.get_summary(uow.connection, uow.principal, message.problem_id)
+    linked = decide(problem, _build_decision(uow, ProblemStep.TOPIC, message.topic_id))
     return _save(
         uow, replace(linked, status=problem.status) if problem.status is ProblemStep.REFERRED else linked
     )
 
 
 def split_problem(message: commands.SplitProblem, uow: UnitOfWork) -> ProblemReceipt:
-    """拆分. Raises: Forbidden, NotFound, Invalid, Conflict."""
-    problem, decision = _load(uow, message.problem_id, _DECIDERS), _decision(uow, ProblemStep.SPLIT)
+    """拆分: move some cases to a problem of their own. Raises: Forbidden, NotFound, Invalid, Conflict."""
+    problem, decision = _load(uow, message.problem_id, _DECIDERS), _build_decision(uow, ProblemStep.SPLIT)
     if uow.store(Problems).get(message.part_id) is not None:
         raise Conflict("this part exists already")
     rest, part = split(problem, decision, case_ids=message.case_ids, part_id=message.part_id)
@@ -49,12 +49,12 @@ def split_problem(message: commands.SplitProblem, uow: UnitOfWork) -> ProblemRec
 
 
 def rejoin_problem(message: commands.RejoinProblem, uow: UnitOfWork) -> ProblemReceipt:
-    """撤销拆分. Raises: Forbidden, NotFound, Conflict."""
+    """撤销拆分: undo a split. Raises: Forbidden, NotFound, Conflict."""
     part = _load(uow, message.problem_id, _DECIDERS)
     if part.split_from is None or not part.case_ids:
         raise Conflict("this problem is not split from another")
     origin = _load(uow, part.split_from, _DECIDERS)
-    return _save(uow, *rejoin(origin, part, _decision(uow, ProblemStep.REJOINED)))
+    return _save(uow, *rejoin(origin, part, _build_decision(uow, ProblemStep.REJOINED)))
 
 
 def _load(uow: UnitOfWork, problem_id: UUID, roles: tuple[Role, ...]) -> Problem:
@@ -66,7 +66,7 @@ def _load(uow: UnitOfWork, problem_id: UUID, roles: tuple[Role, ...]) -> Problem
     return problem
 
 
-def _decision(uow: UnitOfWork, step: ProblemStep, result_id: UUID | None = None) -> ProblemDecision:
+def _build_decision(uow: UnitOfWork, step: ProblemStep, result_id: UUID | None = None) -> ProblemDecision:
     return ProblemDecision(step=step, at=uow.now, by=own_account(uow.principal), result_id=result_id)
 
 

@@ -18,19 +18,19 @@ _COMMON_NOUN = re.compile(
 _PERSONAL = re.compile(r"家(?![具电])\w{0,2}[院场厂]|(?:邻居|房东|租户)\w{2,3}")
 _NAME_LETTER = re.compile(_LETTER)
 _PHONE = re.compile(r"\d{7,}")
-_LONGEST = 16
+_MAX_NAME_LENGTH = 16
 _AGREEMENT = 0.7
 
 
-def keys_of(text: str) -> set[str]:
-    """Return the last characters of each name, such as 柳新城 of 翠柳新城."""
+def find_name_endings(text: str) -> set[str]:
+    """Return the last characters of each place name in a text, such as 柳新城 for 翠柳新城."""
     return {key for key in _KEY.findall(_PERSONAL.sub(" ", text)) if not _COMMON_NOUN.search(key)}
 
 
-def full_name(key: str, texts: Sequence[str]) -> str:
-    """Extend a key to the left for as long as most texts agree, but not over a phone number."""
+def extend_to_full_name(key: str, texts: Sequence[str]) -> str:
+    """Extend a name's ending to the left while most texts agree, stopping at a phone number."""
     name = key
-    while len(name) < _LONGEST:
+    while len(name) < _MAX_NAME_LENGTH:
         before = Counter(text[at - 1] for text in texts if (at := text.find(name)) > 0)
         letter, count = before.most_common(1)[0] if before else ("", 0)
         if count < _AGREEMENT * len(texts) or not _NAME_LETTER.match(letter):

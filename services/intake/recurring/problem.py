@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from chassis.refusal import Conflict, Invalid
 from contracts.intake.views.recurring import ProblemDecision, ProblemStep
 
-FEWEST_CASES = 3
+MIN_CASES = 3
 # Growth compares two such periods, and reports count as stopped after one without any.
 PERIOD = timedelta(days=30)
 
@@ -32,7 +32,7 @@ def decide(problem: Problem, decision: ProblemDecision) -> Problem:
     status = None if decision.step is ProblemStep.WITHDRAWN else decision.step
     if status is problem.status and status is not ProblemStep.TOPIC:
         raise Conflict("this has been done already; reload the page")
-    return replace(_recorded(problem, decision, problem.case_ids), status=status)
+    return replace(_record_decision(problem, decision, problem.case_ids), status=status)
 
 
 def split(
@@ -43,14 +43,19 @@ def split(
     if not leaving or not leaving < set(problem.case_ids):
         raise Invalid("choose some of the problem's cases, but not all", field="case_ids")
     part = Problem(problem_id=part_id, place=problem.place, case_ids=(), split_from=problem.problem_id)
-    return _recorded(problem, decision, set(problem.case_ids) - leaving), _recorded(part, decision, leaving)
+    return _record_decision(problem, decision, set(problem.case_ids) - leaving), _record_decision(
+        part, decision, leaving
+    )
 
 
 def rejoin(origin: Problem, part: Problem, decision: ProblemDecision) -> tuple[Problem, Problem]:
-    """Undo a split; the part stays without cases, for its record."""
-    return _recorded(origin, decision, {*origin.case_ids, *part.case_ids}), _recorded(part, decision, ())
+    """Undo a split. The split-off part is kept without cases, so that its decisions stay on record."""
+    return _record_decision(origin, decision, {*origin.case_ids, *part.case_ids}), _record_decision(
+        part, decision, ()
+    )
 
 
-def _recorded(problem: Problem, decision: ProblemDecision, case_ids: Collection[UUID]) -> Problem:
+def _record_decision(problem: Problem, decision: ProblemDecision, case_ids: Collection[UUID]) -> Problem:
+    """Return a problem with one more decision, and with these cases pinned to it."""
     cases = tuple(sorted(case_ids))
     return replace(problem, case_ids=cases, pinned=cases, decisions=(*problem.decisions, decision))

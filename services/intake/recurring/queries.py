@@ -12,7 +12,7 @@ from services.intake.case.case import Case
 from services.intake.case.disclosure import may_read
 from services.intake.case.repository import CaseStore
 from services.intake.recurring import course, reads
-from services.intake.recurring.repository import Problems, stored_marker
+from services.intake.recurring.repository import Problems, load_stored_marker
 
 
 def list_problems(
@@ -20,7 +20,7 @@ def list_problems(
 ) -> RecurringProblems:
     """Return a page of the problems that the caller may see. Raises: Invalid."""
     with database.snapshot() as connection:
-        found, marker = reads.summaries(connection, principal, query), stored_marker(connection)
+        found, marker = reads.list_summaries(connection, principal, query), load_stored_marker(connection)
     return RecurringProblems(
         items=tuple(found[: query.limit]), more=len(found) > query.limit, grouped_cases=marker.cases
     )
@@ -29,24 +29,24 @@ def list_problems(
 def get_problem(database: Database, principal: Principal, query: GetRecurringProblem) -> RecurringProblem:
     """Return a problem with the cases that the caller may see. Raises: NotFound."""
     with database.snapshot() as connection:
-        summary, now = reads.summary(connection, principal, query.problem_id), cell_now(connection)
+        summary, now = reads.get_summary(connection, principal, query.problem_id), cell_now(connection)
         problem = Problems.find(connection, [query.problem_id])[query.problem_id]
         cases = CaseStore.find(connection, summary.case_ids)
     reported = [each.reported_at for each in cases.values()]
     closed = [each.closed_at for each in cases.values() if each.closed_at]
     return RecurringProblem(
         summary=summary,
-        cases=tuple(_case_view(cases[each], principal) for each in summary.case_ids),
+        cases=tuple(_build_case_view(cases[each], principal) for each in summary.case_ids),
         closed=len(closed),
-        came_back=course.came_back(reported, closed),
-        effect=course.effect(problem, reported, now=now),
+        came_back=course.count_recurrences(reported, closed),
+        effect=course.measure_effect(problem, reported, now=now),
         split_from=problem.split_from,
         decisions=problem.decisions,
         at=now,
     )
 
 
-def _case_view(case: Case, principal: Principal) -> ProblemCase:
+def _build_case_view(case: Case, principal: Principal) -> ProblemCase:
     exactly = may_see_location(principal, case.access_scope)
     return ProblemCase(
         case_id=case.case_id,

@@ -23,8 +23,8 @@ from services.intake.case.authority import as_reader, visibility_of
 from services.intake.case.lists.expressions import PROCEDURE
 from services.intake.case.models import cases
 from services.intake.case.time_limits import conference_due
-from services.intake.recurring.problem import FEWEST_CASES, PERIOD
-from services.intake.recurring.repository import ELIGIBLE, IS_CENTRE, eligibility, problems
+from services.intake.recurring.problem import MIN_CASES, PERIOD
+from services.intake.recurring.repository import ELIGIBLE, IS_CENTRE, load_eligibility_params, problems
 
 _EXCERPT_CHARACTERS = sa.bindparam("excerpt", type_=sa.Integer)
 _DISMISSED, _REFERRED = inline("dismissed"), inline("referred")
@@ -123,18 +123,20 @@ ORDER BY length DESC LIMIT 1 OFFSET :offset
 _ANY_REFERRED = sa.text("SELECT EXISTS (SELECT FROM recurring_problem WHERE status = 'referred')")
 
 
-def summaries(
+def list_summaries(
     connection: Connection, principal: Principal, query: ListRecurringProblems
 ) -> list[ProblemSummary]:
     """Return a page of problems, and the first of the next page. Raises: Invalid."""
     if query.view not in _VIEWS:
         raise Invalid("not one of the choices", field="view")
     if query.view == "largest" and visibility_of(principal).district:
-        return _largest(connection, principal, limit=query.limit + 1, offset=query.offset)
-    return _read(connection, principal, _VIEWS[query.view], limit=query.limit + 1, offset=query.offset)
+        return _list_largest(connection, principal, limit=query.limit + 1, offset=query.offset)
+    return _read_summaries(
+        connection, principal, _VIEWS[query.view], limit=query.limit + 1, offset=query.offset
+    )
 
 
-def _largest(
+def _list_largest(
     connection: Connection, principal: Principal, *, limit: int, offset: int
 ) -> list[ProblemSummary]:
     """Return a page of the largest problems, without counting the many small ones if possible.
@@ -142,7 +144,7 @@ def _largest(
     No problem is larger than its stored list of cases, so those with shorter lists cannot be on a full page
     whose last problem has `shortest` cases. Twice the page is counted, in case some have shrunk.
     """
-    read = partial(_read, connection, principal, _VIEWS["largest"], limit=limit, offset=offset)
+    read = partial(_read_summaries, connection, principal, _VIEWS["largest"], limit=limit, offset=offset)
     shortest = connection.scalar(_NTH_LONGEST, {"offset": 2 * (offset + limit)}) or 0
     found = read(shortest=shortest)
     if shortest and (len(found) < limit or len(found[-1].case_ids) < shortest):
@@ -150,24 +152,25 @@ def _largest(
     return found
 
 
-def summary(connection: Connection, principal: Principal, problem_id: UUID) -> ProblemSummary:
+def get_summary(connection: Connection, principal: Principal, problem_id: UUID) -> ProblemSummary:
     """Return a problem that the caller may see. Raises: NotFound."""
-    found = _read(connection, principal, _ONE, problem_id=problem_id, limit=1, offset=0)
+    found = _read_summaries(connection, principal, _ONE, problem_id=problem_id, limit=1, offset=0)
     if not found:
         raise NotFound
     return found[0]
 
 
-def referred(connection: Connection, principal: Principal) -> list[ProblemSummary]:
+def list_referred(connection: Connection, principal: Principal) -> list[ProblemSummary]:
     """Return all problems that wait for the joint conference."""
     if not connection.scalar(_ANY_REFERRED):
         return []
-    return _read(connection, principal, _VIEWS["referred"], limit=None, offset=0)
+    return _read_summaries(connection, principal, _VIEWS["referred"], limit=None, offset=0)
 
 
-def _read(
-    connection: Connection, principal: Principal, query: Query, **given: object
+def _read_summaries(
+    connection: Connection, principal: Principal, query: Query, **params: object
 ) -> list[ProblemSummary]:
+    """Run one of the views' queries for a caller, and add the due time of each referred problem."""
     visible, now = visibility_of(principal), cell_now(connection)
     parameters = {
         "centre": visible.confidential,
@@ -175,12 +178,12 @@ def _read(
         "communities": [visible.community or "", *visible.inherited],
         "recent": now - PERIOD,
         "previous": now - 2 * PERIOD,
-        "fewest": FEWEST_CASES,
+        "fewest": MIN_CASES,
         "shortest": 0,
         "excerpt": EXCERPT_CHARACTERS if as_reader(principal).roles else 0,
     }
     found = fetch_values(
-        connection, ProblemSummary, query, {**eligibility(connection), **parameters, **given}
+        connection, ProblemSummary, query, {**load_eligibility_params(connection), **parameters, **params}
     )
     calendar = calendar_of(connection)
     return [

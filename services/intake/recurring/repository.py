@@ -19,11 +19,11 @@ from services.intake.case.lists.expressions import IS_CONFIDENTIAL
 from services.intake.case.models import cases
 from services.intake.case.states import By, State
 from services.intake.recurring.problem import Problem
-from services.intake.reference.public_categories import eligible_codes
+from services.intake.reference.public_categories import list_eligible_codes
 
 GROUPED_FOR = timedelta(days=730)
 # Fewer cases fit on one screen, and are not worth a process.
-FEWEST_TO_GROUP = 20
+MIN_CASES_TO_GROUP = 20
 # Noise, parking, property management, relocation, suggestions, shared grievances, buses and gas supply may
 # concern a household. Like unclassified cases, they are grouped only by a named place.
 _BY_NAME_ONLY = ("0502", "0506", "0604", "0606", "0701", "0705", "0283", "0380")
@@ -46,7 +46,7 @@ IS_CENTRE = sa.bindparam("centre", type_=sa.Boolean)
 
 
 def _select_eligible() -> sa.Subquery:
-    """Select the cases that may belong to a problem. `eligibility` returns the parameters.
+    """Select the cases that may belong to a problem. `load_eligibility_params` returns the parameters.
 
     A merged report counts, with the category of its main case. Resolutions and watches are no reports. Of the
     cases with a narrower audience, the centre counts those that only wait for their category.
@@ -121,15 +121,15 @@ class Problems(TableStore[UUID, Problem], table=problems, lock="UPDATE"):
 
 
 class Marker(NamedTuple):
-    """Changes whenever the cases to group do."""
+    """A fingerprint of the cases to group; it changes whenever they do."""
 
     cases: int = 0
     checksum: int = 0
 
 
-def eligibility(connection: Connection) -> dict[str, object]:
+def load_eligibility_params(connection: Connection) -> dict[str, object]:
     """Return the parameters of statements that use `ELIGIBLE`."""
-    public = eligible_codes(connection)
+    public = list_eligible_codes(connection)
     return {
         "centre": True,
         "public": [each for each in public if each not in _BY_NAME_ONLY],
@@ -138,17 +138,17 @@ def eligibility(connection: Connection) -> dict[str, object]:
     }
 
 
-def reports(connection: Connection) -> Sequence[sa.Row[Any]]:
+def load_reports(connection: Connection) -> Sequence[sa.Row[Any]]:
     """Return id, text, category, grid and building of the cases to group."""
-    return connection.execute(_REPORTS, eligibility(connection)).all()
+    return connection.execute(_REPORTS, load_eligibility_params(connection)).all()
 
 
-def marker(connection: Connection) -> Marker:
+def compute_marker(connection: Connection) -> Marker:
     """Return the marker of the present cases."""
-    return Marker(*connection.execute(_MARKER, eligibility(connection)).one())
+    return Marker(*connection.execute(_MARKER, load_eligibility_params(connection)).one())
 
 
-def stored_marker(connection: Connection) -> Marker:
+def load_stored_marker(connection: Connection) -> Marker:
     """Return the marker of the latest grouping."""
     return Marker(*(connection.execute(_STORED_MARKER).first() or ()))
 
@@ -156,12 +156,15 @@ def stored_marker(connection: Connection) -> Marker:
 def is_outdated(database: Database) -> bool:
     """Return whether there is something new to group."""
     with database.reading() as connection:
-        present, stored = marker(connection), stored_marker(connection)
-    return present != stored and max(present.cases, stored.cases) >= FEWEST_TO_GROUP
+        present, stored = compute_marker(connection), load_stored_marker(connection)
+    return present != stored and max(present.cases, stored.cases) >= MIN_CASES_TO_GROUP
 
 
 def save(connection: Connection, found: Sequence[Problem], *, earlier: Sequence[Problem], of: Marker) -> None:
-    """Replace the earlier problems, unless somebody has decided on one since: then the next grouping does."""
+    """Replace the earlier problems with those found.
+
+    Nothing is saved if somebody has decided on a problem in the meantime; the next grouping tries again.
+    """
     outdated = [each.problem_id for each in set(earlier).difference(found)]
     rows = [Problems.to_row(each) for each in set(found).difference(earlier)]
     connection.execute(_LOCK)

@@ -14,6 +14,6 @@ _STOCK_PHRASE = re.compile(
 )
 
 
-def without_stock_phrases(text: str) -> str:
+def remove_stock_phrases(text: str) -> str:
     """Return a text with a space for each phrase such as 市民反映 or 请尽快处理."""
     return _STOCK_PHRASE.sub(" ", text)

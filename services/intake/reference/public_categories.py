@@ -41,19 +41,19 @@ class PublicLists(TableStore[int, PublicList], table=versions):
     """The saved versions by number."""
 
 
-def latest_list(connection: Connection) -> PublicList:
+def load_latest_list(connection: Connection) -> PublicList:
     """Return the list in force."""
     return next(iter(PublicLists.read(connection, "ORDER BY version DESC LIMIT 1", {})), BUILT_IN)
 
 
-def eligible_codes(connection: Connection) -> tuple[str, ...]:
+def list_eligible_codes(connection: Connection) -> tuple[str, ...]:
     """Return the categories that may be put on the list."""
     return tuple(
         each.code for each in CategoryStore.read(connection, "ORDER BY code", {}) if each.may_be_public
     )
 
 
-def public_codes(connection: Connection) -> frozenset[str]:
+def list_public_codes(connection: Connection) -> frozenset[str]:
     """Return the public categories; one that was redefined after it was listed may no longer be eligible."""
-    listed = CategoryStore.find(connection, latest_list(connection).categories)
+    listed = CategoryStore.find(connection, load_latest_list(connection).categories)
     return frozenset(code for code, each in listed.items() if each.may_be_public)

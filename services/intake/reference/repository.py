@@ -107,7 +107,7 @@ class CategoryStore(TableStore[str, Category], table=categories, upsert=True):
 
     def load_many(self, keys: list[str]) -> dict[str, Category]:
         """Read categories with their local leads."""
-        return categories_with_leads(self.connection, keys)
+        return load_categories_with_leads(self.connection, keys)
 
 
 class DepartmentStore(TableStore[str, Department], table=departments, upsert=True):
@@ -118,30 +118,30 @@ class GridChanges(TableStore[tuple[date, str], GridChange], table=grid_change, u
     """The grid changes of reorganisations, by day and grid."""
 
 
-def categories_with_leads(connection: Connection, codes: Iterable[str]) -> dict[str, Category]:
+def load_categories_with_leads(connection: Connection, codes: Iterable[str]) -> dict[str, Category]:
     """Return categories by code, each with the bodies that lead it in their own places."""
     found = direct.values(connection, Category, _CATEGORIES, {"codes": list(codes)})
     return {each.code: each for each in found}
 
 
-def grid_changes(connection: Connection) -> list[GridChange]:
+def load_grid_changes(connection: Connection) -> list[GridChange]:
     """Return all grid changes, earliest first."""
     return GridChanges.read(connection, "ORDER BY day, grid", {})
 
 
-def district_code(connection: Connection) -> str | None:
+def find_district_code(connection: Connection) -> str | None:
     """Return the district's code, None until it is named."""
     found: str | None = connection.scalar(_DISTRICT)
     return found
 
 
-def counts(connection: Connection) -> tuple[int, int, int, int]:
+def count_mirrored_rows(connection: Connection) -> tuple[int, int, int, int]:
     """Return the numbers of places, categories, departments and years."""
     found = connection.execute(_COUNTS).one()
     return (int(found[0]), int(found[1]), int(found[2]), int(found[3]))
 
 
-def open_cases_by_code(connection: Connection) -> tuple[int, dict[str, dict[str, int]]]:
+def count_open_cases_by_code(connection: Connection) -> tuple[int, dict[str, dict[str, int]]]:
     """Return the total of open cases, and their counts by category, grid and lead."""
     total, by_code = 0, {column: dict[str, int]() for column in _NAMED_BY_CASES}
     for *codes, number in connection.execute(_OPEN_CASES):
@@ -153,25 +153,25 @@ def open_cases_by_code(connection: Connection) -> tuple[int, dict[str, dict[str,
     return total, by_code
 
 
-def grid_of(uow: UnitOfWork, code: str) -> Grid | None:
+def find_grid(uow: UnitOfWork, code: str) -> Grid | None:
     """Return a grid that exists today."""
     place = uow.store(PlaceStore).get(code) if is_code(code) else None
     return None if place is None else place.as_grid(local_day(uow.now))
 
 
-def all_grids(uow: UnitOfWork) -> list[Grid]:
+def list_grids(uow: UnitOfWork) -> list[Grid]:
     """Return the grids that exist today, in the order of their codes."""
     found = uow.store(PlaceStore).load_many(list(uow.connection.scalars(_GRID_CODES)))
     return [grid for code in sorted(found) if (grid := found[code].as_grid(local_day(uow.now)))]
 
 
-def category_of(uow: UnitOfWork, code: str | None) -> Category | None:
+def find_category(uow: UnitOfWork, code: str | None) -> Category | None:
     """Return a category that is in force today."""
     category = uow.store(CategoryStore).get(code) if code is not None and is_code(code) else None
     return category if category is not None and category.in_force(local_day(uow.now)) else None
 
 
-def unknown_departments(uow: UnitOfWork, codes: Iterable[str]) -> tuple[str, ...]:
+def find_unknown_departments(uow: UnitOfWork, codes: Iterable[str]) -> tuple[str, ...]:
     """Return the codes that match no department, or one that is removed."""
     departments = uow.store(DepartmentStore)
     return tuple(
@@ -181,6 +181,6 @@ def unknown_departments(uow: UnitOfWork, codes: Iterable[str]) -> tuple[str, ...
     )
 
 
-def well_formed_codes(*codes: str | None) -> list[str]:
+def filter_valid_codes(*codes: str | None) -> list[str]:
     """Return the codes that are well-formed."""
     return [code for code in codes if code is not None and is_code(code)]

@@ -83,7 +83,7 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def may_be_incident(self) -> bool:
-        """Whether its cases can be one announced failure, as those of a service such as heating can too."""
+        """Whether its cases may be combined into an announced incident, such as a heating failure."""
         return procedure_of(self.code, self.kind, self.urgency) is Procedure.REPAIR and self._is_impersonal
 
     @property

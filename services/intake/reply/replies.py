@@ -11,7 +11,7 @@ from contracts.intake.commands.notes import DropReply, WriteReply
 from contracts.intake.queries import ListReplies
 from contracts.intake.views.notes import ReadyReplies, ReadyReply, ReplyReceipt
 from services.intake.reply import reply
-from services.intake.reply.repository import Replies, replies_for
+from services.intake.reply.repository import Replies, load_replies
 
 
 def write_reply(command: WriteReply, uow: UnitOfWork) -> ReplyReceipt:
@@ -22,18 +22,18 @@ def write_reply(command: WriteReply, uow: UnitOfWork) -> ReplyReceipt:
     return ReplyReceipt(reply_id=written.reply_id)
 
 
-def drop_reply(command: DropReply, uow: UnitOfWork) -> ReplyReceipt:
+def delete_reply(command: DropReply, uow: UnitOfWork) -> ReplyReceipt:
     """Delete a ready-made reply."""
     replies = uow.store(Replies)
-    replies.put(command.reply_id, reply.drop(replies.get(command.reply_id), uow.principal))
+    replies.put(command.reply_id, reply.delete(replies.get(command.reply_id), uow.principal))
     return ReplyReceipt(reply_id=command.reply_id)
 
 
-def ready_replies(database: Database, principal: Principal, _query: ListReplies) -> ReadyReplies:
+def list_replies(database: Database, principal: Principal, _query: ListReplies) -> ReadyReplies:
     """Return the caller's own replies and the district's. Raises: Forbidden."""
     reply.check_staff(principal)
     with database.reading() as connection:
-        found = replies_for(connection, own_account(principal))
+        found = load_replies(connection, own_account(principal))
     return ReadyReplies(
         items=tuple(
             ReadyReply(
@@ -48,5 +48,5 @@ def ready_replies(database: Database, principal: Principal, _query: ListReplies)
 
 
 _ONE = ((Replies, attrgetter("reply_id")),)
-COMMANDS = (command(WriteReply, write_reply, loads=_ONE), command(DropReply, drop_reply, loads=_ONE))
-QUERIES = (answer(ListReplies, ready_replies),)
+COMMANDS = (command(WriteReply, write_reply, loads=_ONE), command(DropReply, delete_reply, loads=_ONE))
+QUERIES = (answer(ListReplies, list_replies),)

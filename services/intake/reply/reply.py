@@ -37,7 +37,7 @@ def write(command: WriteReply, existing: Reply | None, principal: Principal, *, 
     return Reply(reply_id=command.reply_id, owner=owner, text=text, written_at=now)
 
 
-def drop(existing: Reply | None, principal: Principal) -> Reply:
+def delete(existing: Reply | None, principal: Principal) -> Reply:
     """Return the reply marked as deleted. Raises: NotFound, Forbidden."""
     if existing is None or existing.owner not in (None, principal.account):
         raise NotFound

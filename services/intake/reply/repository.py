@@ -11,7 +11,7 @@ from sqlalchemy.dialects.postgresql import UUID as ID
 from chassis.data.table_store import TableStore
 from services.intake.reply.reply import Reply
 
-MOST = 200
+MAX_REPLIES = 200
 metadata = sa.MetaData()
 
 replies = sa.Table(
@@ -34,6 +34,6 @@ class Replies(TableStore[UUID, Reply], table=replies, lock="UPDATE"):
     """Ready-made replies by id."""
 
 
-def replies_for(connection: Connection, account_id: UUID) -> Sequence[Reply]:
+def load_replies(connection: Connection, account_id: UUID) -> Sequence[Reply]:
     """Return an account's own replies, then the shared ones, oldest first."""
-    return Replies.read(connection, _KNOWN_TO, {"account_id": account_id, "limit": MOST})
+    return Replies.read(connection, _KNOWN_TO, {"account_id": account_id, "limit": MAX_REPLIES})

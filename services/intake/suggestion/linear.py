@@ -49,9 +49,9 @@ class LinearModel(msgspec.Struct, frozen=True, kw_only=True):
     weights: bytes = b""
     sharpness: float = 1.0
 
-    def guesses(self, text: str) -> list[Guess]:
+    def guess_labels(self, text: str) -> list[Guess]:
         """Return every label, the likeliest first."""
-        scores = _scores(self, array("I", features_of(text)).tobytes())
+        scores = _compute_scores(self, array("I", extract_features(text)).tobytes())
         highest = max(scores, default=0.0)
         odds = [math.exp(self.sharpness * (score - highest)) for score in scores]
         whole = sum(odds)
@@ -61,7 +61,8 @@ class LinearModel(msgspec.Struct, frozen=True, kw_only=True):
 
 # The triage desk is read again after every change, with nearly the same reports.
 @lru_cache(maxsize=512)
-def _scores(model: LinearModel, packed_features: bytes) -> tuple[float, ...]:
+def _compute_scores(model: LinearModel, packed_features: bytes) -> tuple[float, ...]:
+    """Return the score of each label for a text's features."""
     known, rarities = memoryview(model.features).cast("I"), memoryview(model.rarities).cast("f")
     weights, width = memoryview(model.weights).cast("h"), len(model.labels)
     values, rows = [], []
@@ -77,7 +78,7 @@ def _scores(model: LinearModel, packed_features: bytes) -> tuple[float, ...]:
     return tuple(intercept + sum(map(mul, values, column)) / scale for intercept, column in columns)
 
 
-def features_of(text: str) -> list[int]:
+def extract_features(text: str) -> list[int]:
     """Return the hashes of a text's characters and pairs of characters, with repeats."""
     return [
         crc32(run[start : start + length].encode())
@@ -87,9 +88,9 @@ def features_of(text: str) -> list[int]:
     ]
 
 
-def from_samples(samples: Mapping[str, str]) -> LinearModel:
+def build_from_samples(samples: Mapping[str, str]) -> LinearModel:
     """Return a model that needs no training: a label scores the cosine between a text and its sample."""
-    counts = [Counter(features_of(text)) for text in samples.values()]
+    counts = [Counter(extract_features(text)) for text in samples.values()]
     uses = Counter(chain.from_iterable(counts))
     rows = {feature: row for row, feature in enumerate(sorted(uses))}
     rarity = {feature: 1 + math.log((1 + len(counts)) / (1 + uses[feature])) for feature in rows}

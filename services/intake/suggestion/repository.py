@@ -9,7 +9,7 @@ from sqlalchemy import Connection
 from services.intake.suggestion.linear import LinearModel
 
 PRECISIONS = range(90, 100)
-FEWEST_FOR_DEPARTMENTS = 200
+MIN_CASES_FOR_DEPARTMENTS = 200
 
 _TRAINED_AT = sa.text("SELECT trained_at FROM suggestion_model")
 _MARKER = sa.text("SELECT marker FROM suggestion_model")
@@ -22,7 +22,7 @@ SET marker = EXCLUDED.marker, trained_at = EXCLUDED.trained_at, models = EXCLUDE
 
 
 class Threshold(msgspec.Struct, frozen=True, kw_only=True):
-    """How far a department's score must lead the next, and the share of recent cases in which it does."""
+    """The margin by which a department's score must exceed the next, and the share of cases that reach it."""
 
     margin: float
     share: float
@@ -41,13 +41,13 @@ class Models(msgspec.Struct, frozen=True, kw_only=True):
     thresholds: dict[int, Threshold] = {}
 
 
-def trained_at(connection: Connection) -> datetime | None:
+def read_training_time(connection: Connection) -> datetime | None:
     """Return when the models were stored, in real time."""
     found: datetime | None = connection.scalar(_TRAINED_AT)
     return found
 
 
-def stored_marker(connection: Connection) -> str | None:
+def load_stored_marker(connection: Connection) -> str | None:
     """Return the marker of the data that the models were trained on."""
     found: str | None = connection.scalar(_MARKER)
     return found

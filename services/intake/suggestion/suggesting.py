@@ -17,10 +17,10 @@ from contracts.vocabulary import WRONGDOING
 from services.intake.reference.repository import CategoryStore, DepartmentStore
 from services.intake.reference.values import Category
 from services.intake.suggestion import repository
-from services.intake.suggestion.linear import LinearModel, from_samples
+from services.intake.suggestion.linear import LinearModel, build_from_samples
 from services.intake.suggestion.repository import Models
 
-MOST = 3
+MAX_SUGGESTIONS = 3
 READ_AGAIN_S = 15.0
 # Once the department is known, its own categories count as so many times likelier.
 _OWN_CATEGORY = 5
@@ -46,58 +46,62 @@ class Suggester:
         """Reload the categories and departments in force and the models, at most every `READ_AGAIN_S`."""
         if time.monotonic() < self._next:
             return
-        in_force = categories_in_force(connection, today)
+        in_force = load_categories_in_force(connection, today)
         if in_force != self._categories:
-            self._categories, self._samples = in_force, from_samples(samples_of(in_force.values()))
+            self._categories, self._samples = in_force, build_from_samples(build_samples(in_force.values()))
         working = DepartmentStore.read(connection, "WHERE NOT removed", {})
         # Words do not tell whose place it is.
         self._departments = {each.code for each in working if each.remit is None}
-        if (trained_at := repository.trained_at(connection)) != self._trained_at:
+        if (trained_at := repository.read_training_time(connection)) != self._trained_at:
             self.models, self._trained_at = repository.load(connection), trained_at
         self._next = time.monotonic() + READ_AGAIN_S
 
-    def by_sample_words(self, text: str) -> list[tuple[str, float]]:
+    def rank_by_sample_words(self, text: str) -> list[tuple[str, float]]:
         """Return the likeliest categories with their probabilities, using the sample words only."""
-        return [(each.label, each.share) for each in self._samples.guesses(text)[:MOST] if each.score]
+        return [
+            (each.label, each.share)
+            for each in self._samples.guess_labels(text)[:MAX_SUGGESTIONS]
+            if each.score
+        ]
 
-    def suggestions(self, text: str, *, named: str | None = None) -> tuple[Suggestion, ...]:
+    def suggest_categories(self, text: str, *, named: str | None = None) -> tuple[Suggestion, ...]:
         """Return the likeliest categories for a report's text, best first.
 
         If the report already names a category (`named`), that category comes first.
         """
-        guessed = ((each.label, each.share) for each in self._model.guesses(text) if each.label != named)
+        guessed = ((each.label, each.share) for each in self._model.guess_labels(text) if each.label != named)
         found = (
             Suggestion(category=code, lead=self._categories[code].department, share=round(share, 3))
             for code, share in ((named or "", 1.0), *guessed)
             if code in self._categories
         )
-        return tuple(islice(found, MOST))
+        return tuple(islice(found, MAX_SUGGESTIONS))
 
-    def fitting_category(self, text: str, *, lead: str) -> str | None:
+    def find_fitting_category(self, text: str, *, lead: str) -> str | None:
         """Return the likeliest category for a report that goes to a department; never that of wrongdoing."""
         weights = {
             each.label: each.share * (_OWN_CATEGORY if category.department == lead else 1)
-            for each in self._model.guesses(text)
+            for each in self._model.guess_labels(text)
             if each.label != WRONGDOING and (category := self._categories.get(each.label))
         }
         return max(weights, key=weights.__getitem__, default=None)
 
     def suspects_wrongdoing(self, text: str) -> bool:
         """Return whether a text may report wrongdoing, by what was learned or by the sample words."""
-        learned = (each.category for each in self.suggestions(text) if each.share >= _SUSPICIOUS_SHARE)
-        return WRONGDOING in learned or WRONGDOING in dict(self.by_sample_words(text)[:1])
+        learned = (each.category for each in self.suggest_categories(text) if each.share >= _SUSPICIOUS_SHARE)
+        return WRONGDOING in learned or WRONGDOING in dict(self.rank_by_sample_words(text)[:1])
 
-    def departments(self, text: str) -> tuple[str, ...]:
+    def suggest_departments(self, text: str) -> tuple[str, ...]:
         """Return the departments that have completed reports like this one, the likeliest first."""
-        guesses = self.models.departments.guesses(text)
-        return tuple(each.label for each in guesses if each.label in self._departments)[:MOST]
+        guesses = self.models.departments.guess_labels(text)
+        return tuple(each.label for each in guesses if each.label in self._departments)[:MAX_SUGGESTIONS]
 
-    def sure_department(self, text: str, *, precision_percent: int) -> str | None:
-        """Return the likeliest department, if guesses as clear as this one have reached the precision."""
+    def find_sure_department(self, text: str, *, precision_percent: int) -> str | None:
+        """Return the likeliest department, if its margin is wide enough to reach the given precision."""
         threshold = self.models.thresholds.get(precision_percent)
         if threshold is None:
             return None
-        first, second, *_ = self.models.departments.guesses(text)
+        first, second, *_ = self.models.departments.guess_labels(text)
         is_sure = first.score - second.score >= threshold.margin and first.label in self._departments
         return first.label if is_sure else None
 
@@ -105,33 +109,33 @@ class Suggester:
 _SUGGESTERS: WeakKeyDictionary[Engine, Suggester] = WeakKeyDictionary()
 
 
-def suggester_of(database: Database) -> Suggester:
+def get_suggester(database: Database) -> Suggester:
     """Return this process's suggester for a database."""
     return _SUGGESTERS.setdefault(database.engine, Suggester())
 
 
-def current_suggester(connection: Connection, today: date) -> Suggester:
+def load_suggester(connection: Connection, today: date) -> Suggester:
     """Return this process's suggester for a connection's database, refreshed."""
     suggester = _SUGGESTERS.setdefault(connection.engine, Suggester())
     suggester.refresh(connection, today)
     return suggester
 
 
-def categories_in_force(connection: Connection, today: date) -> dict[str, Category]:
+def load_categories_in_force(connection: Connection, today: date) -> dict[str, Category]:
     """Return the categories that a new case may get, by code."""
     known = CategoryStore.read(connection, "ORDER BY code", {})
     return {each.code: each for each in known if each.in_force(today)}
 
 
-def samples_of(categories: Iterable[Category]) -> dict[str, str]:
+def build_samples(categories: Iterable[Category]) -> dict[str, str]:
     """Return the name and the sample words of each category, by code."""
     return {
-        each.code: " ".join(dict.fromkeys([each.name, *sample_words().get(each.code, "").split()]))
+        each.code: " ".join(dict.fromkeys([each.name, *load_sample_words().get(each.code, "").split()]))
         for each in categories
     }
 
 
 @cache
-def sample_words() -> dict[str, str]:
+def load_sample_words() -> dict[str, str]:
     """Return the sample words of categories by code."""
     return tomllib.loads(Path(__file__).with_name("words.toml").read_text(encoding="utf-8"))

@@ -9,49 +9,49 @@ from sklearn.feature_extraction.text import TfidfVectorizer
 from sklearn.linear_model import LogisticRegression
 from sklearn.svm import LinearSVC
 
-from services.intake.suggestion.linear import WEIGHT_STEPS, LinearModel, features_of
-from services.intake.suggestion.repository import FEWEST_FOR_DEPARTMENTS, PRECISIONS, Models, Threshold
+from services.intake.suggestion.linear import WEIGHT_STEPS, LinearModel, extract_features
+from services.intake.suggestion.repository import MIN_CASES_FOR_DEPARTMENTS, PRECISIONS, Models, Threshold
 
 # A text and its label.
 Examples = Sequence[tuple[str, str]]
 
-_MOST_FEATURES = 30_000
+_MAX_FEATURES = 30_000
 # A category with so many cases no longer needs its sample words.
 _ENOUGH_CASES = 50
 # A threshold is chosen on the newest cases, and must let enough of them pass to mean something.
-_RECENT, _FEWEST_PASSING, _FOLDS = 5_000, 50, 5
+_RECENT, _MIN_PASSING, _FOLDS = 5_000, 50, 5
 # With this factor on scores, the first guess's share is about how often it is right.
 _SHARPNESS = 7.0
 
 
 def train(categories: Examples, departments: Examples, samples: Mapping[str, str]) -> Models:
     """Train both models on examples, newest first; `samples` has the sample words of each category."""
-    by_category = _distinct(categories)
+    by_category = _remove_repeats(categories)
     cases = Counter(label for _, label in by_category)
     words = [
         (word, code) for code in samples if cases[code] < _ENOUGH_CASES for word in samples[code].split()
     ]
-    is_enough = len(_distinct(departments)) >= FEWEST_FOR_DEPARTMENTS
+    is_enough = len(_remove_repeats(departments)) >= MIN_CASES_FOR_DEPARTMENTS
     return Models(
-        categories=_model([*by_category, *words] if by_category else ()),
-        departments=_model(departments if is_enough else ()),
+        categories=_train_model([*by_category, *words] if by_category else ()),
+        departments=_train_model(departments if is_enough else ()),
         category_cases=len(categories),
         department_cases=len(departments),
-        thresholds=_thresholds(departments) if is_enough else {},
+        thresholds=_find_thresholds(departments) if is_enough else {},
     )
 
 
-def _distinct(examples: Examples) -> Examples:
-    """Leave out repeats: one matter that was reported fifty times is still one example."""
+def _remove_repeats(examples: Examples) -> Examples:
+    """Remove repeated examples, so that a matter that was reported fifty times counts once."""
     found: dict[tuple[int, str], tuple[str, str]] = {}
     for text, label in examples:
-        if features := features_of(text):
+        if features := extract_features(text):
             found.setdefault((hash(tuple(features)), label), (text, label))
     return list(found.values())
 
 
-def _vectoriser() -> Any:
-    return TfidfVectorizer(analyzer=features_of, sublinear_tf=True, max_features=_MOST_FEATURES)
+def _build_vectoriser() -> Any:
+    return TfidfVectorizer(analyzer=extract_features, sublinear_tf=True, max_features=_MAX_FEATURES)
 
 
 def _fit(vectors: Any, labels: Any) -> tuple[Any, Any, Any]:
@@ -62,10 +62,10 @@ def _fit(vectors: Any, labels: Any) -> tuple[Any, Any, Any]:
     return machine.classes_, machine.coef_.T * signs, machine.intercept_ * signs
 
 
-def _model(examples: Examples) -> LinearModel:
+def _train_model(examples: Examples) -> LinearModel:
     if len({label for _, label in examples}) <= 1:
         return LinearModel()
-    vectoriser, limit = _vectoriser(), np.iinfo(np.int16).max
+    vectoriser, limit = _build_vectoriser(), np.iinfo(np.int16).max
     vectors = vectoriser.fit_transform(text for text, _ in examples)
     labels, weights, intercepts = _fit(vectors, [label for _, label in examples])
     return LinearModel(
@@ -78,12 +78,13 @@ def _model(examples: Examples) -> LinearModel:
     )
 
 
-def _thresholds(examples: Examples) -> dict[int, Threshold]:
-    """Return the lowest margin for each precision, judged by models that have not seen the judged case.
+def _find_thresholds(examples: Examples) -> dict[int, Threshold]:
+    """Return the lowest margin that reaches each precision, by cross-validation.
 
-    Repeats count, as they do among new reports. Each fold is a period, so a burst is not judged by itself.
+    Repeated examples are kept, because new reports repeat too. Each fold is a period of time, so that a burst
+    of reports is not used to judge itself.
     """
-    vectors = _vectoriser().fit_transform(text for text, _ in examples)
+    vectors = _build_vectoriser().fit_transform(text for text, _ in examples)
     truth, position = np.array([label for _, label in examples]), np.arange(len(examples))
     judged: list[tuple[float, bool]] = []
     for period in np.array_split(position[:_RECENT], _FOLDS):
@@ -97,14 +98,15 @@ def _thresholds(examples: Examples) -> dict[int, Threshold]:
             ranked[:, -1] - ranked[:, -2], labels[scores.argmax(axis=1)] == truth[held], strict=True
         )
     margins, right = np.array(sorted(judged, reverse=True)).T
-    return dict(_lowest_margins(margins, right))
+    return dict(_find_lowest_margins(margins, right))
 
 
-def _lowest_margins(margins: Any, right: Any) -> Iterator[tuple[int, Threshold]]:
-    """Yield the threshold of each precision that is reached; `margins` are sorted, the widest first.
+def _find_lowest_margins(margins: Any, right: Any) -> Iterator[tuple[int, Threshold]]:
+    """Yield the threshold for each precision that is reached; `margins` are sorted, the widest first.
 
-    Counted precision hangs on a handful of mistakes, and would make a threshold jump between trainings. So
-    a logistic curve decides (Platt scaling), unless the count is more than a standard error below the target.
+    A fitted logistic curve decides (Platt scaling), because the counted precision depends on a handful of
+    mistakes and would make a threshold jump between trainings. The count overrules the curve only if it is
+    more than a standard error below the target.
     """
     passing, column = np.arange(1, len(right) + 1), margins[:, None]
     is_mixed = 0 < right.mean() < 1
@@ -113,6 +115,6 @@ def _lowest_margins(margins: Any, right: Any) -> Iterator[tuple[int, Threshold]]
     for percent in PRECISIONS:
         target = percent / 100
         error = np.sqrt(target * (1 - target) / passing)
-        enough = passing[(expected >= target) & (counted >= target - error) & (passing >= _FEWEST_PASSING)]
+        enough = passing[(expected >= target) & (counted >= target - error) & (passing >= _MIN_PASSING)]
         if most := int(enough.max(initial=0)):
             yield percent, Threshold(margin=float(margins[most - 1]), share=most / len(right))

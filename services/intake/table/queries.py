@@ -34,12 +34,12 @@ from services.intake.case.disclosure import (
     visible_copy,
 )
 from services.intake.case.lists.expressions import IS_CURRENT_WAIT, IS_OPEN
-from services.intake.case.lists.related import read_meaning, related_cases, with_matches
+from services.intake.case.lists.related import add_matches, find_related_cases, read_meaning
 from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
 from services.intake.case.states import SIX_STEPS
 from services.intake.case.time_limits import CurrentDeadline, current_deadline
-from services.intake.table.selection import DUE_AT, GROUP_KEYS, Selection, selection_of
+from services.intake.table.selection import DUE_AT, GROUP_KEYS, Selection, build_selection
 
 c = models.cases.c
 # Each of the three kinds has an index of its own.
@@ -62,61 +62,61 @@ class _Page(NamedTuple):
     total: int
 
 
-def table_page(database: Database, principal: Principal, query: GetTablePage) -> TablePage:
+def get_table_page(database: Database, principal: Principal, query: GetTablePage) -> TablePage:
     """Return a page of a view, and its totals. Raises: Forbidden, Invalid."""
     if not 1 <= query.limit <= LIMIT_MAX or query.offset < 0:
         raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
     with database.snapshot() as connection:
         now = cell_now(connection)
-        selection = selection_of(connection, principal, query, now=now)
-        counts, total = _page(connection, selection, query)
+        selection = build_selection(connection, principal, query, now=now)
+        counts, total = _read_page(connection, selection, query)
         still_open, late = _count_open_and_late(connection, selection, now=now)
         meaning = read_meaning(connection, selection.listing) if query.related and query.q else None
         related: list[UUID] = []
         if meaning is not None and query.offset + query.limit >= total:
-            related = related_cases(connection, selection.listing, meaning, selection.scope)
+            related = find_related_cases(connection, selection.listing, meaning, selection.scope)
         following = related[max(0, query.offset - total) :][: query.limit - len(counts)]
-        shown = list(_shown_cases(connection, principal, [*counts, *following]))
-    items = tuple(_table_row(each, principal, counts=counts.get(each.case.case_id)) for each in shown)
+        shown = list(_load_visible_cases(connection, principal, [*counts, *following]))
+    items = tuple(_build_row(each, principal, counts=counts.get(each.case.case_id)) for each in shown)
     if meaning is not None:
         items = tuple(
-            with_matches(row, meaning, each.case.text, related=row.case_id not in counts)
+            add_matches(row, meaning, each.case.text, related=row.case_id not in counts)
             for row, each in zip(items, shown, strict=True)
         )
     return TablePage(items=items, total=total, open=still_open, late=late, related=len(related))
 
 
-def table_ids(database: Database, principal: Principal, query: ListTableIds) -> TableIds:
+def list_table_ids(database: Database, principal: Principal, query: ListTableIds) -> TableIds:
     """Return the ids of a whole view, so that its export neither repeats nor misses a case that moves.
 
     Raises: Forbidden, Invalid.
     """
     with database.reading() as connection:
-        selection = selection_of(connection, principal, query, now=cell_now(connection))
+        selection = build_selection(connection, principal, query, now=cell_now(connection))
         rows = _read_ids(connection, selection, limit=MAX_EXPORTED_CASES + 1, offset=0)
     case_ids = tuple(rows)[:MAX_EXPORTED_CASES]
     return TableIds(case_ids=case_ids, complete=len(rows) <= MAX_EXPORTED_CASES)
 
 
-def exported_cases(database: Database, principal: Principal, query: ListExportedCases) -> ExportedCases:
+def list_exported_cases(database: Database, principal: Principal, query: ListExportedCases) -> ExportedCases:
     """Return those of the given cases that the caller may see, with their whole text. Raises: Invalid."""
     if len(query.case_ids) > EXPORT_BATCH_SIZE:
         raise Invalid(f"at most {EXPORT_BATCH_SIZE} at a time", field="case_ids")
     with database.reading() as connection:
-        shown = list(_shown_cases(connection, principal, query.case_ids))
-    return ExportedCases(items=tuple(ExportedCase(**_fields(ExportedCase, each)) for each in shown))
+        shown = list(_load_visible_cases(connection, principal, query.case_ids))
+    return ExportedCases(items=tuple(ExportedCase(**_collect_fields(ExportedCase, each)) for each in shown))
 
 
-def _page(connection: Connection, selection: Selection, query: GetTablePage) -> _Page:
+def _read_page(connection: Connection, selection: Selection, query: GetTablePage) -> _Page:
     if query.sort in GROUP_KEYS:
-        return _page_of_groups(connection, selection, query, key=GROUP_KEYS[query.sort])
+        return _read_page_by_groups(connection, selection, query, key=GROUP_KEYS[query.sort])
     total = _count_cases(connection, selection)
     if query.sort in ("due", "step"):
         selection = _skip_old_archived(selection, keep=query.offset + query.limit)
     return _Page(_read_ids(connection, selection, limit=query.limit, offset=query.offset), total)
 
 
-def _page_of_groups(
+def _read_page_by_groups(
     connection: Connection, selection: Selection, query: GetTablePage, *, key: Expression
 ) -> _Page:
     """Count the cases with each value of `key`, and sort only those whose value is on the page."""
@@ -190,7 +190,9 @@ def _join_waits_if_used(selection: Selection, *expressions: Expression) -> sa.Fr
     return selection.tables.outerjoin(models.waits, IS_CURRENT_WAIT) if is_used else selection.tables
 
 
-def _shown_cases(connection: Connection, principal: Principal, case_ids: Sequence[UUID]) -> Iterator[_Shown]:
+def _load_visible_cases(
+    connection: Connection, principal: Principal, case_ids: Sequence[UUID]
+) -> Iterator[_Shown]:
     """Yield the cases that the caller may see, in the given order."""
     cases, waits = reads.cases_of(connection, case_ids), WaitStore.find(connection, case_ids)
     supported = reads.supported_by(connection, principal.account, case_ids)
@@ -202,7 +204,7 @@ def _shown_cases(connection: Connection, principal: Principal, case_ids: Sequenc
             yield _Shown(visible_copy(case, disclosure or OF_OTHER_RESIDENTS), due)
 
 
-def _table_row(shown: _Shown, principal: Principal, *, counts: bool | None) -> TableRow:
+def _build_row(shown: _Shown, principal: Principal, *, counts: bool | None) -> TableRow:
     case = shown.case
     derived: dict[str, Any] = {
         "step": SIX_STEPS[case.state],
@@ -212,10 +214,10 @@ def _table_row(shown: _Shown, principal: Principal, *, counts: bool | None) -> T
         "mine": case.is_reported_by(principal.account),
         "counts": counts,
     }
-    return TableRow(**_fields(TableRow, shown) | derived)
+    return TableRow(**_collect_fields(TableRow, shown) | derived)
 
 
-def _fields(view: type[TableRow | ExportedCase], shown: _Shown) -> dict[str, Any]:
+def _collect_fields(view: type[TableRow | ExportedCase], shown: _Shown) -> dict[str, Any]:
     """Return the fields that a view shares with a case and its deadline."""
     due, names = shown.due._asdict(), view.__struct_fields__
     of_case = copy_fields(shown.case, view)
@@ -223,7 +225,7 @@ def _fields(view: type[TableRow | ExportedCase], shown: _Shown) -> dict[str, Any
 
 
 QUERIES = (
-    answer(GetTablePage, table_page),
-    answer(ListTableIds, table_ids),
-    answer(ListExportedCases, exported_cases),
+    answer(GetTablePage, get_table_page),
+    answer(ListTableIds, list_table_ids),
+    answer(ListExportedCases, list_exported_cases),
 )

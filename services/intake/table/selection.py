@@ -65,19 +65,19 @@ class Selection(NamedTuple):
     scope: Scope
 
 
-def selection_of(
+def build_selection(
     connection: Connection, principal: Principal, query: TableQuery[Any], *, now: datetime
 ) -> Selection:
     """Return the SQL for the cases of a view that the caller may see. Raises: Forbidden, Invalid."""
     if (query.figure or query.work) and not visibility_of(principal).district:
         raise Forbidden
-    listing = _listing_of(principal, query)
+    listing = _build_listing(principal, query)
     tables: sa.FromClause = cases
     counts: Expression = sa.null()
     terms = [conditions.passes_filters(listing), *_list_progress_conditions(query, now=now)]
     if query.figure is not None:
         tables = tables.join(figures.cases, figures.cases.c.case_id == c.case_id)
-        figure = build_figure_condition(_figure_query(query, query.figure), now=now)
+        figure = build_figure_condition(_build_figure_query(query, query.figure), now=now)
         terms.append(figure.condition)
         counts = figure.counts if figure.is_rate else counts
         if query.counts is not None:
@@ -93,12 +93,12 @@ def selection_of(
     return Selection(tables, visible, sa.and_(*terms), _list_sort_keys(query), counts, listing, scope)
 
 
-def _listing_of(principal: Principal, query: TableQuery[Any]) -> Listing:
-    given = {name: getattr(query, name) for name in _AS_IN_LISTS}
-    # A number of a report has its own idea of a period, and of who led a case at its end.
+def _build_listing(principal: Principal, query: TableQuery[Any]) -> Listing:
+    params = {name: getattr(query, name) for name in _AS_IN_LISTS}
+    # A workload count applies the period and the lead itself, as they were at the period's end.
     if query.work is not None:
-        given |= {"since": None, "until": None, "lead": None}
-    filters = replace(parse_filters(principal, ListCases(**given)), unfinished=query.open)
+        params |= {"since": None, "until": None, "lead": None}
+    filters = replace(parse_filters(principal, ListCases(**params)), unfinished=query.open)
     visibility, places = visibility_of(principal), location_visibility(principal)
     if _is_department_alone(visibility):
         # Who handles a case may know its address.
@@ -136,7 +136,7 @@ def _list_progress_conditions(query: TableQuery[Any], *, now: datetime) -> list[
     return terms
 
 
-def _figure_query(query: TableQuery[Any], figure: str) -> ListFigureCases:
+def _build_figure_query(query: TableQuery[Any], figure: str) -> ListFigureCases:
     return ListFigureCases(
         figure=figure,
         scope=query.scope or "district",

@@ -20,7 +20,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
 from contracts.intake.views.cases import CaseSummary, PageOrder, Suggestion, TriageItem, TriagePage
 from contracts.vocabulary import WRONGDOING
-from services.danger_order import DangerRank, rank_of
+from services.danger_order import DangerRank, rank_danger
 from services.intake.case import models, reads
 from services.intake.case.authority import location_visibility, visibility_of
 from services.intake.case.case import Case, CaseId, copy_fields
@@ -36,10 +36,10 @@ from services.intake.case.states import SIX_STEPS, State, Step
 from services.intake.case.steps.local_leads import lead_for
 from services.intake.case.time_limits import Wait, current_deadline
 from services.intake.case.views import excerpt_of
-from services.intake.reference.repository import categories_with_leads
-from services.intake.suggestion.suggesting import Suggester, suggester_of
+from services.intake.reference.repository import load_categories_with_leads
+from services.intake.suggestion.suggesting import Suggester, get_suggester
 from services.intake.triage.duplicates import find_duplicates
-from services.intake.triage.nearby import nearby_cases
+from services.intake.triage.nearby import list_nearby_cases
 
 _BY_AGE = (DANGER_RANK, models.cases.c.reported_at, models.cases.c.case_id)
 
@@ -71,29 +71,29 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
     if not 1 <= query.limit <= LIMIT_MAX:
         raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
     behind = CURSORS.decode(query.cursor)
-    order = _page_order(query.order, behind)
-    suggester = suggester_of(database)
+    order = _parse_order(query.order, behind)
+    suggester = get_suggester(database)
     with database.reading() as connection:
-        ids = _page_ids(connection, principal, query, order, behind)
+        ids = _read_page_ids(connection, principal, query, order, behind)
         now, found = cell_now(connection), reads.cases_of(connection, ids)
         suggester.refresh(connection, local_day(now))
         waits = WaitStore.find(connection, ids)
         cases = [found[each] for each in ids if each in found]
         page, next_cursor = CURSORS.page(
-            cases, query.limit, lambda last: _cursor_of(last, waits.get(last.case_id), order)
+            cases, query.limit, lambda last: _build_cursor(last, waits.get(last.case_id), order)
         )
-        suggestions = {case.case_id: _suggestions(suggester, case) for case in page}
-        suggestions = _with_local_leads(connection, page, suggestions)
+        suggestions = {case.case_id: _suggest_categories(suggester, case) for case in page}
+        suggestions = _apply_local_leads(connection, page, suggestions)
         likely: dict[UUID, str] = {
             case_id: ranked[0].category for case_id, ranked in suggestions.items() if ranked
         }
         similar = find_duplicates(connection, page, now=now, likely_categories=likely)
         urgencies = {row.case_id: row.urgency for row in connection.execute(_CITY_URGENCIES, {"ids": ids})}
     items = (
-        _item_fields(case, principal, waits.get(case.case_id))
+        _collect_item_fields(case, principal, waits.get(case.case_id))
         | {
             "suggestions": suggestions[case.case_id],
-            "departments": suggester.departments(case.text),
+            "departments": suggester.suggest_departments(case.text),
             "similar": similar[case.case_id],
             "city_urgency": urgencies.get(case.case_id) or msgspec.UNSET,
         }
@@ -102,7 +102,7 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
     return TriagePage(items=tuple(TriageItem(**each) for each in items), next_cursor=next_cursor)
 
 
-def _page_order(requested: str | None, behind: TriageCursor | None) -> PageOrder:
+def _parse_order(requested: str | None, behind: TriageCursor | None) -> PageOrder:
     """Return the sort order of a page, which must match the cursor's sort order. Raises: Invalid."""
     if requested not in (None, PageOrder.OLDEST, PageOrder.DUE):
         raise Invalid("not one of the choices", field="order")
@@ -114,13 +114,13 @@ def _page_order(requested: str | None, behind: TriageCursor | None) -> PageOrder
     return cursor_order
 
 
-def _cursor_of(last: Case, wait: Wait | None, order: PageOrder) -> TriageCursor:
+def _build_cursor(last: Case, wait: Wait | None, order: PageOrder) -> TriageCursor:
     due_at = wait.due_at if wait is not None and order is PageOrder.DUE else None
-    rank = rank_of(danger=last.danger.is_active, certain=last.certain, denied=last.danger_denied)
+    rank = rank_danger(danger=last.danger.is_active, certain=last.certain, denied=last.danger_denied)
     return TriageCursor(last.danger.is_active, last.reported_at, last.case_id, due_at, rank)
 
 
-def _page_ids(
+def _read_page_ids(
     connection: Connection,
     principal: Principal,
     query: ListTriage,
@@ -157,7 +157,7 @@ def _page_ids(
     return list(execute_unprepared(connection, waiting.order_by(*_BY_AGE).limit(query.limit + 1)).scalars())
 
 
-def _item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]:
+def _collect_item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]:
     """Return the summary fields of a case, plus its full text."""
     due = current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
     excerpt = excerpt_of(case, Disclosure(exactly=True))
@@ -173,14 +173,16 @@ def _item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[st
     }
 
 
-QUERIES = (answer(ListTriage, list_triage), answer(ListNearbyCases, nearby_cases))
+QUERIES = (answer(ListTriage, list_triage), answer(ListNearbyCases, list_nearby_cases))
 
 
-def _with_local_leads(
+def _apply_local_leads(
     connection: Connection, cases: Iterable[Case], suggested: dict[CaseId, tuple[Suggestion, ...]]
 ) -> dict[CaseId, tuple[Suggestion, ...]]:
-    """Name in each suggestion the lead that its category has in the case's place."""
-    known = categories_with_leads(connection, {each.category for some in suggested.values() for each in some})
+    """Replace the lead of each suggestion by the one that its category has at the case's place."""
+    known = load_categories_with_leads(
+        connection, {each.category for some in suggested.values() for each in some}
+    )
     return {
         case.case_id: tuple(
             msgspec.structs.replace(each, lead=lead_for(case, known[each.category]))
@@ -192,9 +194,12 @@ def _with_local_leads(
     }
 
 
-def _suggestions(suggester: Suggester, case: Case) -> tuple[Suggestion, ...]:
-    """Suggest categories; for a complaint only its own, since any other would show it to the community."""
+def _suggest_categories(suggester: Suggester, case: Case) -> tuple[Suggestion, ...]:
+    """Suggest categories for a case.
+
+    A complaint gets only the category for complaints, because any other would show it to the community.
+    """
     if not case.is_complaint:
-        return suggester.suggestions(case.text, named=case.category)
-    found = suggester.suggestions(case.text, named=WRONGDOING)
+        return suggester.suggest_categories(case.text, named=case.category)
+    found = suggester.suggest_categories(case.text, named=WRONGDOING)
     return tuple(each for each in found if each.category == WRONGDOING)

@@ -13,17 +13,17 @@ from chassis.data.sql import Query, inline, is_one_of, text_at
 from contracts.intake.views.cases import SimilarCase
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Point
-from services.distance import square
+from services.distance import compute_bounding_box
 from services.intake.case.case import Case
 from services.intake.case.lists.expressions import ACCUSED_ROLE, IS_CONFIDENTIAL, IS_OPEN
 from services.intake.case.models import cases
-from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, Match, best_matches
-from services.intake.case.search.terms import pairs_of
+from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, Match, find_best_matches
+from services.intake.case.search.terms import list_pairs
 from services.intake.case.search.wording import TextComparer
 from services.intake.case.states import State
-from services.intake.triage.rarity import district_rarity
+from services.intake.triage.rarity import load_district_rarity
 
-_MOST = 3
+_MAX_DUPLICATES = 3
 _SIDES = ("west", "east", "south", "north")
 
 
@@ -91,34 +91,37 @@ def find_duplicates(
     matches even if it is worded differently.
     """
     reports = list(reports)
-    nearby = _open_cases_near(connection, reports, since=now - LATELY)
+    nearby = _load_open_cases_near(connection, reports, since=now - LATELY)
     if not nearby:
         return {each.case_id: () for each in reports}
-    comparer = TextComparer(district_rarity(connection))
+    comparer = TextComparer(load_district_rarity(connection))
     likely = likely_categories or {}
     return {
-        each.case_id: _duplicates_of(each, likely.get(each.case_id), nearby[each.case_id], comparer, now)
+        each.case_id: _pick_duplicates(each, likely.get(each.case_id), nearby[each.case_id], comparer, now)
         for each in reports
     }
 
 
-def _duplicates_of(
+def _pick_duplicates(
     report: Case, likely_category: str | None, nearby: list[OpenCase], comparer: TextComparer, now: datetime
 ) -> tuple[SimilarCase, ...]:
     suggested = frozenset([likely_category] if likely_category else [])
     draft = DraftReport(None, report.point, report.grid, report.text, suggested)
-    if not pairs_of(report.text):
+    if not list_pairs(report.text):
         return ()
     # Merging a confidential report with an open one could give its reporter away.
     offered = (each for each in nearby if each.confidential == report.confidential)
-    ranked = best_matches(offered, draft, comparer=comparer, now=now, most=len(nearby))
-    matches, classified = ranked[:_MOST], next((each for each in ranked if each.case.is_classified), None)
+    ranked = find_best_matches(offered, draft, comparer=comparer, now=now, most=len(nearby))
+    matches, classified = (
+        ranked[:_MAX_DUPLICATES],
+        next((each for each in ranked if each.case.is_classified), None),
+    )
     if classified is not None and classified not in matches:
         matches[-1] = classified
-    return tuple(_similar_case_view(each, report.community) for each in matches)
+    return tuple(_build_view(each, report.community) for each in matches)
 
 
-def _similar_case_view(found: Match[OpenCase], community: str) -> SimilarCase:
+def _build_view(found: Match[OpenCase], community: str) -> SimilarCase:
     return SimilarCase(
         case_id=found.case.case_id,
         number=found.case.number,
@@ -130,10 +133,12 @@ def _similar_case_view(found: Match[OpenCase], community: str) -> SimilarCase:
     )
 
 
-def _open_cases_near(
+def _load_open_cases_near(
     connection: Connection, reports: list[Case], *, since: datetime
 ) -> dict[UUID, list[OpenCase]]:
-    squares = [(None,) * 4 if each.point is None else square(each.point, NEAR_M) for each in reports]
+    squares = [
+        (None,) * 4 if each.point is None else compute_bounding_box(each.point, NEAR_M) for each in reports
+    ]
     params = {
         "since": since,
         "id": [each.case_id for each in reports],

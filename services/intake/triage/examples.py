@@ -10,7 +10,7 @@ from chassis.data.clock import cell_now
 from chassis.local_time import local_day
 from services.intake.case.states import By, State, Step
 from services.intake.suggestion.linear import READ_CHARACTERS
-from services.intake.suggestion.suggesting import categories_in_force, samples_of
+from services.intake.suggestion.suggesting import build_samples, load_categories_in_force
 
 _PARAMETERS = {
     "most": 20_000,
@@ -51,22 +51,22 @@ SELECT (
 """)
 
 
-def of_categories(connection: Connection, codes: Collection[str]) -> list[tuple[str, str]]:
+def load_category_examples(connection: Connection, codes: Collection[str]) -> list[tuple[str, str]]:
     """Return texts with their final category, if that is among `codes`."""
     return [(row[0], row[1]) for row in connection.execute(_CATEGORIES, _PARAMETERS | {"codes": [*codes]})]
 
 
-def of_departments(connection: Connection) -> list[tuple[str, str]]:
+def load_department_examples(connection: Connection) -> list[tuple[str, str]]:
     """Return texts with the department that has completed the work."""
     return [(row[0], row[1]) for row in connection.execute(_DEPARTMENTS, _PARAMETERS)]
 
 
-def samples(connection: Connection) -> dict[str, str]:
+def load_samples(connection: Connection) -> dict[str, str]:
     """Return the sample words of the categories in force."""
-    return samples_of(categories_in_force(connection, local_day(cell_now(connection))).values())
+    return build_samples(load_categories_in_force(connection, local_day(cell_now(connection))).values())
 
 
-def marker(connection: Connection) -> str | None:
+def compute_marker(connection: Connection) -> str | None:
     """Return a value that changes with the examples and the sample words; None while there is no example."""
     latest = tuple(connection.execute(_LATEST, _PARAMETERS).one())
-    return sha256(repr((latest, samples(connection))).encode()).hexdigest() if any(latest) else None
+    return sha256(repr((latest, load_samples(connection))).encode()).hexdigest() if any(latest) else None

@@ -4,9 +4,9 @@ from chassis.features import AfterChanges, Every, Feature, impersonal, kept
 from services.intake.triage import desk
 from services.intake.triage.automatic import handlers as automatic_handlers
 from services.intake.triage.automatic.dispatching import dispatch_all
-from services.intake.triage.learning import training_job
+from services.intake.triage.learning import build_training_job
 
-TRAINER = training_job()
+TRAINER = build_training_job()
 
 TRIAGE = Feature(
     commands=automatic_handlers.COMMANDS,

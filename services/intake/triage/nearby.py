@@ -22,63 +22,63 @@ from services.intake.case.disclosure import (
 )
 from services.intake.case.lifecycle import roles_of
 from services.intake.case.reads import Support
-from services.intake.case.search.similarity import LATELY, DraftReport, Match, best_matches
+from services.intake.case.search.similarity import LATELY, DraftReport, Match, find_best_matches
 from services.intake.case.search.wording import Rarity, TextComparer
 from services.intake.case.states import Step
 from services.intake.case.steps.publicity import is_public
 from services.intake.case.views import excerpt_of
-from services.intake.reference.public_categories import public_codes
-from services.intake.suggestion.suggesting import suggester_of
+from services.intake.reference.public_categories import list_public_codes
+from services.intake.suggestion.suggesting import get_suggester
 
-MOST = 5
+MAX_RESULTS = 5
 # A thousandth of a degree is about 100 m: distances from a few places would give away the reporter's door.
 _ROUGH_DIGITS = 3
-_LEAST_SHARE = 0.2
+_MIN_SHARE = 0.2
 
 
-def nearby_cases(database: Database, principal: Principal, query: ListNearbyCases) -> NearbyCases:
+def list_nearby_cases(database: Database, principal: Principal, query: ListNearbyCases) -> NearbyCases:
     """Return open cases that may duplicate a new report. Raises: Forbidden, Invalid.
 
-    Only text that the caller may read is compared; otherwise a match could confirm a guessed name. Those
-    who take calls also get the unclassified cases, and those of other kinds, that they may see. A neighbour
-    gets public matters only: a category and a distance would tell somebody of a complaint about them.
+    Only text that the caller may read is compared; otherwise a match could confirm a guessed name. Staff who
+    take calls also get unclassified cases and those of other kinds, if they may see them. A resident gets
+    only public matters, because a category and a distance could reveal a complaint about them.
     """
     if not principal.has(*roles_of(Step.REPORT, None)):
         raise Forbidden
-    draft = DraftReport(query.category, _query_point(query), query.grid, query.text or "", unfinished=True)
+    draft = DraftReport(query.category, _parse_point(query), query.grid, query.text or "", unfinished=True)
     takes_calls = principal.has(Role.HOTLINE, Role.CLERK)
-    suggester = suggester_of(database)
+    suggester = get_suggester(database)
     with database.reading() as connection:
         now = cell_now(connection)
         if query.text:
             suggester.refresh(connection, local_day(now))
             # What was learned would lead from a guessed name to the category of that person's report.
             suggested = (
-                code for code, share in suggester.by_sample_words(query.text) if share >= _LEAST_SHARE
+                code for code, share in suggester.rank_by_sample_words(query.text) if share >= _MIN_SHARE
             )
             draft = draft._replace(suggested=frozenset(suggested))
-        public = public_codes(connection)
+        public = list_public_codes(connection)
         cases = (
-            _as_visible(each, principal)
+            _restrict_to_visible(each, principal)
             for each in reads.open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)
             if is_public(each, public) or disclosure_for(principal, each) is not None
             if not _is_unlisted(each) or each.is_reported_by(principal.account)
             if not is_kept_from_session(principal, each)
         )
         # The district's rarity of a word would show whether hidden reports use it.
-        found = best_matches(cases, draft, comparer=TextComparer(Rarity()), now=now, most=MOST)
+        found = find_best_matches(cases, draft, comparer=TextComparer(Rarity()), now=now, most=MAX_RESULTS)
         support = reads.support_of_each(connection, [each.case.case_id for each in found], principal.account)
     return NearbyCases(
-        items=tuple(_nearby_case_view(each, support[each.case.case_id], principal) for each in found)
+        items=tuple(_build_view(each, support[each.case.case_id], principal) for each in found)
     )
 
 
 def _is_unlisted(case: Case) -> bool:
-    """Return whether even staff must not learn how near a case is."""
+    """Return whether a case is left out even for staff, who must not learn its distance."""
     return case.confidential or case.is_personal_danger or case.restriction.is_hidden
 
 
-def _as_visible(case: Case, principal: Principal) -> Case:
+def _restrict_to_visible(case: Case, principal: Principal) -> Case:
     """Return the case as the caller may see it, with rounded coordinates if the exact ones are hidden."""
     disclosure = disclosure_for(principal, case) or OF_OTHER_RESIDENTS
     seen = visible_copy(case, disclosure)
@@ -91,13 +91,13 @@ def _as_visible(case: Case, principal: Principal) -> Case:
     return msgspec.structs.replace(seen, point=rough)
 
 
-def _query_point(query: ListNearbyCases) -> Point | None:
+def _parse_point(query: ListNearbyCases) -> Point | None:
     if query.longitude_deg is None or query.latitude_deg is None:
         return None
     return validation.checked_point(Point(longitude_deg=query.longitude_deg, latitude_deg=query.latitude_deg))
 
 
-def _nearby_case_view(found: Match[Case], support: Support, principal: Principal) -> NearbyCase:
+def _build_view(found: Match[Case], support: Support, principal: Principal) -> NearbyCase:
     case, excerpt = found.case, excerpt_of(found.case, Disclosure())
     return NearbyCase(
         case_id=case.case_id,

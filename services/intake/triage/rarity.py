@@ -28,7 +28,7 @@ _TEXTS = sa.select(
 _CACHE: WeakKeyDictionary[Engine, tuple[float, Rarity]] = WeakKeyDictionary()
 
 
-def district_rarity(connection: Connection) -> Rarity:
+def load_district_rarity(connection: Connection) -> Rarity:
     """Return the rarity of words in the latest reports, except confidential ones.
 
     The reports of one day and grid are a group, so that a flood of them does not make its words common.

@@ -10,11 +10,11 @@ from services.intake.triage import examples
 def learn_all(database: Database) -> None:
     """Train on the present examples, and store the models."""
     with database.snapshot() as connection:
-        samples = examples.samples(connection)
-        marker = examples.marker(connection)
+        samples = examples.load_samples(connection)
+        marker = examples.compute_marker(connection)
         categories, departments = (
-            examples.of_categories(connection, samples),
-            examples.of_departments(connection),
+            examples.load_category_examples(connection, samples),
+            examples.load_department_examples(connection),
         )
     models = train(categories, departments, samples)
     with database.autocommitting() as connection:

@@ -9,7 +9,7 @@ MESSAGES = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
     events=(*handlers.EVENTS, *vote_handlers.EVENTS, *community_handlers.EVENTS, *matter_handlers.EVENTS),
-    timers=(Every("delete_old", retention.every_night, seconds=3600.0),),
+    timers=(Every("delete_old", retention.delete_nightly, seconds=3600.0),),
     tables=(erased("message"), kept("case_circle", why=ONLY_IDS), impersonal("case_subject")),
     hooks=(DELETE_ROWS.attach("DELETE FROM message WHERE person = ANY(:ids)"),),
 )

@@ -7,7 +7,7 @@ import msgspec
 
 from contracts.vocabulary import DeliveryChannel
 from services.notify.message.kinds import Kind
-from services.quiet_hours import by_day, next_at
+from services.quiet_hours import find_next_time, postpone_to_daytime
 
 # Whoever has the page open reads it meanwhile, and is not told again.
 PAUSE = timedelta(minutes=1)
@@ -43,4 +43,4 @@ def compute_send_time(kind: Kind, preference: Preference, due_at: datetime, *, n
     if kind is Kind.URGENT:
         return now
     daily = kind is Kind.OPTIONAL and preference.daily
-    return by_day(max(now, next_at(_EVENING, due_at) if daily else due_at))
+    return postpone_to_daytime(max(now, find_next_time(_EVENING, due_at) if daily else due_at))

@@ -20,7 +20,7 @@ from services.registry.accounts.errors import InvalidPlace, InvalidRoles
 from services.registry.accounts.password_strength import is_trivial
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import Place
-from services.wording import is_words
+from services.wording import is_printable_line
 
 MIN_PASSWORD_LENGTH, MAX_PASSWORD_LENGTH = 12, 128
 MAX_NAME_LENGTH = 64
@@ -165,7 +165,7 @@ def check_account(account: Account, posting: Posting) -> None:
 
 def check_name(name: str) -> None:
     """Check the name of an account. Raises: Invalid."""
-    if not is_words(name, MAX_NAME_LENGTH):
+    if not is_printable_line(name, MAX_NAME_LENGTH):
         raise Invalid(f"1 to {MAX_NAME_LENGTH} printable characters", field="display_name")
 
 

@@ -11,7 +11,7 @@ from contracts.registry.queries.announcements import (
 from contracts.registry.views.announcements import (
     AnnouncementPreview,
 )
-from services.quiet_hours import by_day, is_day
+from services.quiet_hours import is_day, postpone_to_daytime
 from services.registry.messaging.announcements import repository
 from services.registry.messaging.announcements.allowance import list_allowances
 from services.registry.messaging.announcements.handlers import check_may_announce, get_sending_community
@@ -66,7 +66,7 @@ def preview_announcement(
         sms_changes=list_applied_changes(query.text, sms or ()),
         wechat=None if wechat is None else "\n".join(wechat),
         wechat_shortened=bool(wechat and not is_complete(query.text, wechat)),
-        not_before=None if query.danger or is_day(now) else by_day(now),
+        not_before=None if query.danger or is_day(now) else postpone_to_daytime(now),
         texts=texts,
         texts_left=allowance.left if allowance else None,
     )

@@ -11,7 +11,7 @@ from contracts.registry.events import Tier
 from contracts.registry.queries.reference import FindGrid, LocatePlaces, NamePlaces
 from contracts.registry.views.reference import GridFound, PlacePath
 from contracts.vocabulary import Building, ChosenPlace, Point, Role
-from services.distance import distance_m
+from services.distance import measure_distance_m
 from services.registry.places.organisation import repository
 from services.registry.places.organisation.place import Place
 from services.registry.places.outlines.containment import contains
@@ -23,7 +23,7 @@ FARTHEST_M = 300.0
 
 def find_nearest_grid(point: Point, places: Iterable[Place]) -> str | None:
     """Return the grid of the nearest building or grid within 300 m."""
-    near = [(distance_m(point, at), each) for each in places if (at := _get_position(each))]
+    near = [(measure_distance_m(point, at), each) for each in places if (at := _get_position(each))]
     metres, nearest = min(near, key=lambda found: found[0], default=(FARTHEST_M + 1, None))
     if nearest is None or metres > FARTHEST_M:
         return None

@@ -12,7 +12,7 @@ from contracts.registry.views.organisation import Ending, Founding, Moving, Rena
 from services.registry.places.organisation.errors import MisplacedError
 from services.registry.places.organisation.place import ABOVE, Place, check_tree, is_code
 from services.registry.reorganisation.errors import InvalidPlan
-from services.wording import is_words
+from services.wording import is_printable_line
 
 _MAX_NAME_LENGTH = 120
 _UNITS = (Tier.COMMUNITY, Tier.GRID)
@@ -189,7 +189,7 @@ def group_grids(tree: Mapping[str, Place]) -> defaultdict[str, list[str]]:
 
 
 def _validate_names(code: str, named: Founding | Renaming) -> dict[str, Any]:
-    if not all(is_words(each, _MAX_NAME_LENGTH) for each in (named.name_zh, named.name_en)):
+    if not all(is_printable_line(each, _MAX_NAME_LENGTH) for each in (named.name_zh, named.name_en)):
         raise InvalidPlan(code, "malformed")
     return {"name_zh": named.name_zh, "name_en": named.name_en}
 

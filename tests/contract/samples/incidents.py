@@ -84,10 +84,10 @@ ANSWERS = (
     roll_calls.UnreachedPeople(
         items=(roll_calls.UnreachedPerson(name="王小花", address="1号楼1单元101", phone=None, result=None),)
     ),
-    page.IncidentList(items=(_INCIDENT.public(_AT),)),
+    page.IncidentList(items=(_INCIDENT.to_public_view(_AT),)),
     page.IncidentReports(items=(_CASE,), next_offset=50),
     page.IncidentView(
-        incident=_INCIDENT.public(_AT),
+        incident=_INCIDENT.to_public_view(_AT),
         counts=_COUNTS,
         buildings=(page.IncidentBuilding(code="c01-g01-s01", grid="c01-g01", counts=_COUNTS),),
         main=_CASE,
@@ -99,8 +99,8 @@ ANSWERS = (
     ),
     IncidentProposals(items=(_PROPOSAL,)),
     _INCIDENT.receipt(),
-    _INCIDENT.public(_AT),
-    PublicIncidents(items=(_INCIDENT.public(_AT),)),
+    _INCIDENT.to_public_view(_AT),
+    PublicIncidents(items=(_INCIDENT.to_public_view(_AT),)),
 )
 CHANGED = IncidentChanged(
     incident_id=CASE, news=IncidentNews.OPENED, lead="GRS", communities=("c01",), grids=("c01-g01",), at=_AT

@@ -107,7 +107,7 @@ def town(database: Callable[[str], str]) -> Iterator[Database]:
 
 def rows(town: Database, table: sa.Table) -> list[dict[str, Any]]:
     with town.reading() as connection:
-        return [dict(row) for row in connection.execute(sa.select(table)).mappings()]  # noqa: TID251
+        return [dict(row) for row in connection.execute(sa.select(table)).mappings()]
 
 
 def put(town: Database, *lamps: Lamp) -> None:
@@ -136,7 +136,7 @@ def test_an_update_touches_only_what_differs(town: Database) -> None:
     with town.writing(NOBODY) as uow:
         store = uow.store(Lamps)
         store.prefetch([one.id, other.id])
-        uow.connection.execute(sa.update(lamp).values(limit=7, written_by_somebody_else="me"))  # noqa: TID251
+        uow.connection.execute(sa.update(lamp).values(limit=7, written_by_somebody_else="me"))
         store.put(one.id, msgspec.structs.replace(one, colour=Colour.WARM))
         store.put(other.id, other)
     left = {

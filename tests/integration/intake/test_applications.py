@@ -27,12 +27,12 @@ from contracts.procedures import Finding
 from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import Building, ChosenPlace, Kind, Name, Urgency
 from services.intake.case import reads, timers
-from services.intake.case.lists.own_reports import own_reports
+from services.intake.case.lists.own_reports import list_own_reports
 from services.intake.erasure.persons import erase_person
 from services.intake.proceedings.application.catalogue import get_catalogue
 from services.intake.proceedings.application.handlers import list_applications
 from services.intake.proceedings.application.rules import check_conclusion
-from services.intake.proceedings.common.persons import case_persons
+from services.intake.proceedings.common.persons import get_case_persons
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -163,7 +163,7 @@ def test_only_those_who_handle_an_application_learn_who_applies_for_what(intake:
     case = take(intake, received=PAPERS, errand=errand)
 
     def named(to: Principal) -> tuple[int, bool]:
-        found = case_persons(
+        found = get_case_persons(
             intake.database, to, GetCasePersons(case_id=case.case_id, department_name="民政局")
         )
         return len(found.person_ids), found.with_identity
@@ -188,7 +188,7 @@ def test_export_and_deletion_find_a_person_in_somebody_elses_case(intake: Intake
     case = take(intake)
     with intake.database.engine.begin() as connection:
         connection.exec_driver_sql("UPDATE cases SET reporter_id = gen_random_uuid()")
-    assert [each.number for each in own_reports(intake.database, RESIDENT, ListOwnReports()).joined] == [
+    assert [each.number for each in list_own_reports(intake.database, RESIDENT, ListOwnReports()).joined] == [
         case.number
     ]
     erasure = ErasePerson(

@@ -14,7 +14,7 @@ from contracts.intake.hotline_queries import FindProgress
 from contracts.vocabulary import VIOLENCE, WRONGDOING, Kind, Urgency
 from services.intake.case.queries import find_calls, list_cases
 from services.intake.hotline.progress import find_progress
-from services.intake.publication.queries import published_cases
+from services.intake.publication.queries import list_published_cases
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -122,8 +122,8 @@ def test_a_dispatchers_merge_releases_a_report_only_into_a_repair(intake):
 
 def test_the_public_learns_neither_kind_nor_place_of_a_danger_to_a_person(intake):
     case = reported(intake, text=BEATEN, category=VIOLENCE, address=FLAT)
-    assert published_cases(intake.database, q.ListPublishedCases()).items == ()
-    (named,) = published_cases(intake.database, q.ListPublishedCases(numbers=(case.number,))).items
+    assert list_published_cases(intake.database, q.ListPublishedCases()).items == ()
+    (named,) = list_published_cases(intake.database, q.ListPublishedCases(numbers=(case.number,))).items
     assert (named.grid, named.community, named.category) == ("", "", None)
     assert [read_by(intake, case, who) for who in LOCAL] == [{FLAT}, set(), set()]
     assert not any(finds(intake, who, NAME) for who in LOCAL)

@@ -12,7 +12,7 @@ from services.intake.case.danger_handlers import list_dangers
 from services.intake.case.danger_timers import call_all_listeners, escalate_all
 from services.intake.case.queries import list_cases
 from services.intake.danger.duty_list import get_list
-from services.intake.overview.queries import overview
+from services.intake.overview.queries import get_overview
 from tests.integration.intake.district import (
     DISPATCHER,
     INSPECTOR,
@@ -71,7 +71,7 @@ def test_the_desk_and_the_cockpit_put_certain_dangers_first_and_the_wall_keeps_a
     assert [(each.case_id, each.certain, each.denied) for each in desk] == levels
     own = list_cases(intake.database, RESIDENT, ListCases()).items
     assert {(each.case_id, each.certain, each.danger_denied) for each in own} == set(levels)
-    shown = overview(intake.database, INSPECTOR, GetOverview()).dangers
+    shown = get_overview(intake.database, INSPECTOR, GetOverview()).dangers
     assert [(each.case_id, each.kind, bool(each.community)) for each in shown] == [
         (certain, "燃气泄漏", True),
         (secret, None, False),

@@ -25,7 +25,9 @@ from tests.integration.intake.running import Intake
 
 def found(intake: Intake, principal: Principal, q: str, **more: Any) -> set[UUID]:
     return set(
-        department_search.handled_cases(intake.database, principal, FindHandledCases(q=q, **more)).case_ids
+        department_search.find_handled_cases(
+            intake.database, principal, FindHandledCases(q=q, **more)
+        ).case_ids
     )
 
 
@@ -57,7 +59,7 @@ def test_a_co_handler_finds_its_cases_too(intake: Intake) -> None:
 def test_open_cases_are_found_behind_any_number_of_newer_closed_ones(
     intake: Intake, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(department_search, "MOST", 1)
+    monkeypatch.setattr(department_search, "MAX_RESULTS", 1)
     waiting = reported(intake)
     done = closed(intake)
     assert found(intake, OFFICER, "路灯") == {done.case_id}

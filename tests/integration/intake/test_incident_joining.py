@@ -13,7 +13,7 @@ from contracts.intake.commands.incidents import ChangeIncident, DismissIncident
 from contracts.intake.queries import GetCase
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.queries import get_case
-from services.intake.incident.joining.handlers import tick
+from services.intake.incident.joining.handlers import update_members
 from tests.integration.intake.district import (
     DISPATCHER,
     NEIGHBOUR,
@@ -42,7 +42,7 @@ def opened(intake: Intake, **changes: Any) -> UUID:
 
 
 def members_after_timer(intake: Intake) -> set[UUID]:
-    tick(intake.database)
+    update_members(intake.database)
     return {each for (each,) in intake.rows("SELECT case_id FROM cases WHERE master_id IS NOT NULL")}
 
 

@@ -12,7 +12,7 @@ from contracts.intake.commands.outcomes import AnswerOutcome
 from contracts.intake.incident_queries import GetIncident, ListIncidentReports, ListIncidents
 from contracts.intake.views.cases import Channel
 from contracts.intake.views.incident_page import IncidentCounts
-from services.intake.incident.answers.handlers import tick
+from services.intake.incident.answers.handlers import ask_all_reporters
 from services.intake.incident.overview.handlers import get_incident, list_incidents, list_reports
 from tests.integration.intake.district import (
     DISPATCHER,
@@ -107,5 +107,5 @@ def test_callers_of_one_address_are_rung_together(intake) -> None:
         reported(intake, hotline, category="0101", separate=False, channel=Channel.HOTLINE, address=address)
     complete(intake, main)
     take(intake, EndIncident, main, text="已恢复。")
-    tick(intake.database)
+    ask_all_reporters(intake.database)
     assert [each.address for each in to_ring(intake, hotline)] == ["1号楼101", "1号楼102", "2号楼101"]

@@ -22,7 +22,7 @@ from contracts.intake.events import CaseCancelled
 from contracts.intake.incident_events import IncidentChanged, IncidentTold
 from contracts.intake.incident_queries import GetPublicIncident, ListIncidentProposals, ListPublicIncidents
 from contracts.intake.views.cases import CaseReceipt
-from services.intake.incident.running import telling
+from services.intake.incident.running import notifications
 from services.intake.incident.running.proposals import list_proposals, propose_all
 from services.intake.incident.running.queries import get_public, list_public
 from services.intake.incident.running.timers import advance_all
@@ -148,7 +148,7 @@ def test_unfit_terms_are_refused_and_a_main_case_cannot_be_hidden(intake):
 
 
 def test_a_passed_estimate_asks_once_and_only_a_new_one_is_announced(intake, monkeypatch):
-    monkeypatch.setattr(telling, "AT_ONCE", 1)
+    monkeypatch.setattr(notifications, "BATCH_SIZE", 1)
     main, later = opened(intake, estimate=in_hours(1)), in_hours(5)
     intake.ask(
         *((a_merging(reported(intake, by), main), DISPATCHER) for by in (RESIDENT, somebody("resident")))

@@ -16,7 +16,7 @@ from contracts.intake.views.cases import NearbyCase
 from contracts.vocabulary import Building, ChosenPlace, Evidence, MediaKind, Name, Point
 from services.intake.case import queries
 from services.intake.figures.projection import project_all
-from services.intake.triage.nearby import nearby_cases
+from services.intake.triage.nearby import list_nearby_cases
 from tests.integration.intake.district import (
     DISPATCHER,
     LAMP_POST,
@@ -103,7 +103,9 @@ def test_a_neighbour_finds_what_is_reported_already_and_joins_it(intake: Intake)
     place = {"longitude_deg": LAMP_POST.longitude_deg, "latitude_deg": LAMP_POST.latitude_deg + 0.001}
 
     def near(principal: Principal) -> NearbyCase:
-        (item,) = nearby_cases(intake.database, principal, ListNearbyCases(category="0202", **place)).items
+        (item,) = list_nearby_cases(
+            intake.database, principal, ListNearbyCases(category="0202", **place)
+        ).items
         return item
 
     found = near(NEIGHBOUR)
@@ -122,7 +124,7 @@ def test_a_neighbour_finds_what_is_reported_already_and_joins_it(intake: Intake)
     view = queries.get_case(intake.database, NEIGHBOUR, GetCase(case_id=case.case_id))
     assert (view.supporters, view.address, view.evidence) == (1, None, ())
     with pytest.raises(Forbidden):
-        nearby_cases(intake.database, OFFICER, ListNearbyCases(grid="c01-g01"))
+        list_nearby_cases(intake.database, OFFICER, ListNearbyCases(grid="c01-g01"))
 
 
 def test_a_check_that_was_made_offline_counts_from_then(intake: Intake) -> None:

@@ -29,7 +29,7 @@ from contracts.intake.views.cases import CaseReceipt, CaseView, PageOrder
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case import queries, timers
 from services.intake.case.errors import PhoneWithheld
-from services.intake.case.lists.own_reports import own_reports
+from services.intake.case.lists.own_reports import list_own_reports
 from services.intake.case.states import STILL_OPEN, State
 from tests.integration.intake.district import (
     CLERK,
@@ -248,7 +248,7 @@ def test_added_words_are_stored_and_a_removed_photo_is_served_no_more(intake: In
     case = reported(intake)
     take(intake, AddText(command_id=uuid4(), case_id=case.case_id, text="旁边那盏也不亮"), RESIDENT)
     take(intake, RemoveEvidence(command_id=uuid4(), case_id=case.case_id, media=PHOTO.media_id), RESIDENT)
-    (own,) = own_reports(intake.database, RESIDENT, ListOwnReports()).items
+    (own,) = list_own_reports(intake.database, RESIDENT, ListOwnReports()).items
     assert [each.text for each in (*view(intake, case, OFFICER).additions, *own.additions)] == [
         "旁边那盏也不亮"
     ] * 2

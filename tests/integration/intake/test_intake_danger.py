@@ -13,7 +13,7 @@ from contracts.intake.views.danger import DangerRule
 from services.intake.case.danger_handlers import list_dangers
 from services.intake.case.danger_timers import confirm_all_overdue
 from services.intake.case.queries import list_cases
-from services.intake.danger.defaults import default_rules
+from services.intake.danger.defaults import load_default_rules
 from services.intake.danger.handlers import get_rules, try_rules
 from tests.integration.intake.district import (
     DISPATCHER,
@@ -42,7 +42,7 @@ def listed(intake: Intake):
 
 def rules(*lines: str, category: str = "0401"):
     rule = DangerRule(name="矿井", category=category, lines=lines)
-    return msgspec.structs.replace(default_rules(), rules=(rule,), category=None, examples=False)
+    return msgspec.structs.replace(load_default_rules(), rules=(rule,), category=None, examples=False)
 
 
 def saving(*lines: str, expected_version: int | None = None, **more: str) -> SaveDangerRules:
@@ -120,7 +120,7 @@ def test_saved_rules_apply_to_the_next_report_and_earlier_versions_are_kept(inta
     assert receipt(confirmed).state == "classified"
     assert intake.rows("SELECT category FROM cases WHERE rescue_of = :id", id=case.case_id) == [("0401",)]
     versions = [get_rules(intake.database, INSPECTOR, GetDangerRules(number=n)) for n in (1, 2, None)]
-    assert [each.rules for each in versions] == [default_rules(), rules("冒顶"), rules("透水")]
+    assert [each.rules for each in versions] == [load_default_rules(), rules("冒顶"), rules("透水")]
     with pytest.raises(NotFound):
         get_rules(intake.database, INSPECTOR, GetDangerRules(number=4))
 

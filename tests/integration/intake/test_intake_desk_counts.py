@@ -5,7 +5,7 @@ from datetime import timedelta
 from chassis.principal import Principal
 from contracts.desks import DeskCount
 from contracts.intake.queries import CountDesks
-from services.intake.desk_counts import desk_counts
+from services.intake.desk_counts import count_desks
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,
@@ -23,7 +23,7 @@ from tests.integration.intake.running import Intake
 
 
 def counted(intake: Intake, principal: Principal) -> dict[str, DeskCount]:
-    found = desk_counts(intake.database, principal, CountDesks())
+    found = count_desks(intake.database, principal, CountDesks())
     return {each.desk.value: each for each in found.items}
 
 

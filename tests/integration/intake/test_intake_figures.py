@@ -63,7 +63,7 @@ def found(intake: Intake, scope: str = "district") -> dict[tuple[str, str], tupl
     """What the figures say after everything was counted."""
     projection.project_all(intake.database)
     return as_pairs(
-        queries.figures(intake.database, asking(DISPATCHER), GetFigures(scope=scope, **PERIOD._asdict()))
+        queries.get_figures(intake.database, asking(DISPATCHER), GetFigures(scope=scope, **PERIOD._asdict()))
     )
 
 
@@ -80,14 +80,16 @@ def test_a_transaction_in_any_database_that_holds_up_the_figures_is_noticed(
 ) -> None:
     clock = iter(range(0, 1000, 100))
     oldest = OldestTransaction(lambda: next(clock))
-    assert oldest.held_s(intake.database) == 100  # the clock goes on by itself, a hundred at each look
+    assert (
+        oldest.measure_delay_s(intake.database) == 100
+    )  # the clock goes on by itself, a hundred at each look
     with psycopg.connect(postgres.url) as connection:
         connection.execute("SELECT pg_current_xact_id()")
         answered(intake, by=WORKER)
         assert found(intake)["*", "completion"] == (0, 0)
-        assert [oldest.held_s(intake.database) for _ in range(3)] == [100, 200, 300]
+        assert [oldest.measure_delay_s(intake.database) for _ in range(3)] == [100, 200, 300]
     assert found(intake)["*", "completion"] == (0, 1)
-    assert oldest.held_s(intake.database) == 100
+    assert oldest.measure_delay_s(intake.database) == 100
 
 
 def test_a_report_of_a_grid_worker_is_headline_and_closes(intake: Intake) -> None:
@@ -179,7 +181,7 @@ def test_a_limit_that_was_missed_before_a_recall_is_counted_listed_and_published
 ) -> None:
     def behind(scope: str, group: str) -> list[tuple[int, int]]:
         query = ListFigureCases(scope=scope, group=group, figure="on_time", **PERIOD._asdict())
-        items = queries.figure_cases(intake.database, DISPATCHER, query).items
+        items = queries.list_figure_cases(intake.database, DISPATCHER, query).items
         return sorted((each.numerator, each.denominator) for each in items)
 
     archived(intake)
@@ -215,8 +217,8 @@ def test_a_merge_keeps_a_missed_limit_in_a_way_that_released_verifiers_recompute
     # A completion that crosses the merge changes nothing.
     intake.tell("dispatch", a_completion(late, order, department="ZJJ"))
     assert found(intake)["*", "on_time"] == (1, 1)
-    merged_misses.carry_over(intake.database)
-    merged_misses.carry_over(intake.database)
+    merged_misses.carry_over_misses(intake.database)
+    merged_misses.carry_over_misses(intake.database)
     departments = found(intake, "department")
     assert (departments["ZJJ", "on_time"], departments["CGJ", "on_time"]) == ((0, 1), (1, 1))
     assert found(intake)["*", "on_time"] == (1, 2)
@@ -255,7 +257,7 @@ def test_whole_months_count_what_their_days_do(intake: Intake) -> None:
         return {
             name: [
                 as_pairs(
-                    queries.figures(
+                    queries.get_figures(
                         intake.database, asking(None), GetFigures(scope=scope, **period._asdict())
                     )
                 ).get((group, "completion"), (0, 0))
@@ -300,7 +302,7 @@ def test_figures_go_on_past_a_transaction_larger_than_a_batch(
 ) -> None:
     # One transaction, with more entries than are read at a time.
     intake.ask(*((a_report(), WORKER) for _ in range(4)))
-    monkeypatch.setattr(projection, "_BATCH", 2)
+    monkeypatch.setattr(projection, "_BATCH_SIZE", 2)
     assert found(intake)["*", "completion"] == (0, 4)
 
 
@@ -308,7 +310,7 @@ def test_behind_each_figure_stand_its_cases(intake: Intake) -> None:
     closed(intake)
     case = reported(intake, by=WORKER)
     projection.project_all(intake.database)
-    behind = queries.figure_cases(
+    behind = queries.list_figure_cases(
         intake.database,
         DISPATCHER,
         ListFigureCases(figure="completion", scope="community", group="c01", **PERIOD._asdict()),
@@ -317,14 +319,14 @@ def test_behind_each_figure_stand_its_cases(intake: Intake) -> None:
     assert numbers[case.number] == (0, 1)
     sums = [sum(pair) for pair in zip(*numbers.values(), strict=True)]
     assert tuple(sums) == found(intake, "community")["c01", "completion"]
-    everything = queries.figure_cases(
+    everything = queries.list_figure_cases(
         intake.database, DISPATCHER, ListFigureCases(figure="reported", **PERIOD._asdict())
     )
     assert {each.number for each in everything.items} > set(numbers)
-    first = queries.figure_cases(
+    first = queries.list_figure_cases(
         intake.database, DISPATCHER, ListFigureCases(figure="reporting", limit=1, **PERIOD._asdict())
     )
-    second = queries.figure_cases(
+    second = queries.list_figure_cases(
         intake.database,
         DISPATCHER,
         ListFigureCases(figure="reporting", limit=1, cursor=first.next_cursor, **PERIOD._asdict()),
@@ -338,7 +340,7 @@ def test_the_overdue_stand_behind_the_figure_too(intake: Intake) -> None:
     late = datetime.now(UTC) - timedelta(seconds=1)
     intake.tell("dispatch", an_order(WorkOrderOffered, case, uuid4(), due_at=late))
     projection.project_all(intake.database)
-    behind = queries.figure_cases(
+    behind = queries.list_figure_cases(
         intake.database, DISPATCHER, ListFigureCases(figure="on_time", **PERIOD._asdict())
     )
     assert [(each.number, each.numerator, each.denominator) for each in behind.items] == [(case.number, 0, 1)]
@@ -346,37 +348,37 @@ def test_the_overdue_stand_behind_the_figure_too(intake: Intake) -> None:
 
 def test_who_may_not_look_is_refused_and_what_makes_no_sense_too(intake: Intake) -> None:
     with pytest.raises(Forbidden):
-        queries.figures(intake.database, asking(None), GetFigures(scope="grid"))
+        queries.get_figures(intake.database, asking(None), GetFigures(scope="grid"))
     with pytest.raises(Forbidden):
-        queries.figure_cases(intake.database, RESIDENT, ListFigureCases(figure="completion"))
+        queries.list_figure_cases(intake.database, RESIDENT, ListFigureCases(figure="completion"))
     for wrong in ({"scope": "province"}, {"since": date(2020, 1, 2), "until": date(2020, 1, 1)}):
         with pytest.raises(Invalid):
-            queries.figures(intake.database, asking(None), GetFigures(**wrong))  # type: ignore[arg-type]
+            queries.get_figures(intake.database, asking(None), GetFigures(**wrong))  # type: ignore[arg-type]
     with pytest.raises(Invalid):
-        queries.ranking(intake.database, RankCommunities(figure="satisfaction"))
+        queries.get_ranking(intake.database, RankCommunities(figure="satisfaction"))
     with pytest.raises(MalformedCursor):
-        queries.figure_cases(
+        queries.list_figure_cases(
             intake.database, DISPATCHER, ListFigureCases(figure="completion", cursor="nonsense")
         )
 
 
 def test_the_log_grows_by_every_seal_once_and_its_head_is_signed(intake: Intake) -> None:
     with pytest.raises(NotFound):
-        archive.log_head(intake.database, KEY)
+        archive.get_log_head(intake.database, KEY)
     archived(intake)
     assert append_seals(intake.database, KEY) == 1
-    first = archive.log_head(intake.database, KEY)
+    first = archive.get_log_head(intake.database, KEY)
     archived(intake)
     archived(intake)
     append_all_seals(intake.database, KEY)
     assert append_seals(intake.database, KEY) == 0
     head, leaves = (
-        archive.log_head(intake.database, KEY),
-        archive.log_leaves(intake.database, ListLogLeaves()),
+        archive.get_log_head(intake.database, KEY),
+        archive.list_log_leaves(intake.database, ListLogLeaves()),
     )
     assert (first.size, head.size) == (1, 3)
     assert [leaf.index for leaf in leaves.items] == [0, 1, 2]
-    assert archive.log_leaves(intake.database, ListLogLeaves(limit=2)).next_index == 2
+    assert archive.list_log_leaves(intake.database, ListLogLeaves(limit=2)).next_index == 2
 
 
 def test_a_publication_is_recomputed_by_the_verifier(intake: Intake, tmp_path: Path) -> None:

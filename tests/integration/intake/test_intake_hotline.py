@@ -32,7 +32,7 @@ from services.intake.case.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.queries import get_case
 from services.intake.hotline import history, progress, questions, tickets
 from services.intake.hotline.ticket_results import find_ticket_results
-from services.intake.triage.nearby import nearby_cases
+from services.intake.triage.nearby import list_nearby_cases
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -97,7 +97,7 @@ def test_an_answered_question_is_found_by_its_desk_and_by_who_asked_and_makes_no
     assert [found(each, callers=(RESIDENT.account,)) for each in (COLLEAGUE, CLERK)] == [1, 0]
     assert [found(COLLEAGUE, q="医保"), found(COLLEAGUE), found(COLLEAGUE, callers=(uuid4(),))] == [0, 0, 0]
     own = (
-        questions.own_questions(intake.database, each, asks.ListOwnQuestions())
+        questions.list_own_questions(intake.database, each, asks.ListOwnQuestions())
         for each in (RESIDENT, NEIGHBOUR)
     )
     assert [len(each.items) for each in own] == [1, 0]
@@ -150,7 +150,7 @@ def test_a_question_that_asks_for_secrecy_is_not_shared(intake: Intake) -> None:
 def test_who_takes_calls_is_shown_unclassified_reports_that_they_may_read(intake: Intake) -> None:
     case = reported(intake, HOTLINE, category=None)
     query = ListNearbyCases(grid="c01-g01", text="街口的路灯不亮")
-    shown = [nearby_cases(intake.database, each, query).items for each in (COLLEAGUE, CLERK, NEXT_DOOR)]
+    shown = [list_nearby_cases(intake.database, each, query).items for each in (COLLEAGUE, CLERK, NEXT_DOOR)]
     assert [[each.case_id for each in items] for items in shown] == [[case.case_id], [case.case_id], []]
 
 
@@ -193,7 +193,7 @@ def test_a_merged_ticket_stays_open_with_its_main_case_and_a_confidential_one_sh
     main = reported(intake, category="0202")
     merging = msgspec.structs.replace(a_merging(main, main), case_id=merged.case_id)
     receipt(intake.ask((merging, DISPATCHER))[0])
-    secret, followed = tickets.open_tickets(intake.database, HOTLINE, asks.ListTickets()).items
+    secret, followed = tickets.list_open_tickets(intake.database, HOTLINE, asks.ListTickets()).items
     assert (secret.ticket, TEXT[:5] in secret.excerpt) == ("2", False)
     assert (secret.withheld, secret.text_digest, followed.withheld) == (True, None, False)
     assert (followed.handled_as, followed.state, followed.excerpt) == (main.case_id, "classified", TEXT)
@@ -242,7 +242,7 @@ def add_history(intake: Intake) -> UUID:
 
 
 def found_in_history(intake: Intake, by: Principal, q: str = "路灯") -> list[str]:
-    return [each.number for each in history.find(intake.database, by, asks.FindHistory(q=q)).items]
+    return [each.number for each in history.search_history(intake.database, by, asks.FindHistory(q=q)).items]
 
 
 def test_history_goes_in_once_touches_no_other_table_and_can_be_removed(intake: Intake) -> None:
@@ -252,11 +252,13 @@ def test_history_goes_in_once_touches_no_other_table_and_can_be_removed(intake: 
         name: rows - before[name] for name, rows in rows_by_table(intake).items() if rows != before[name]
     }
     assert grown == {"historical_case": 3, "history_import": 1, "command_log": 2}
-    assert history.find(intake.database, DISPATCHER, asks.FindHistory(q="道路照明")).items == PAST[:1]
+    assert (
+        history.search_history(intake.database, DISPATCHER, asks.FindHistory(q="道路照明")).items == PAST[:1]
+    )
     removal = RemoveHistory(command_id=uuid4(), import_id=first)
     assert code_of(intake.ask((removal, DISPATCHER))[0]) == "forbidden"
     intake.ask((removal, OPERATOR))
-    (listed,) = history.imports(intake.database, OPERATOR, asks.ListHistoryImports()).items
+    (listed,) = history.list_imports(intake.database, OPERATOR, asks.ListHistoryImports()).items
     assert (found_in_history(intake, DISPATCHER), listed.removed_at is not None) == ([], True)
 
 
@@ -295,7 +297,7 @@ def test_the_hotline_tells_the_progress_of_any_case_by_its_whole_number_unless_c
 
 def test_only_the_hotline_rings_a_tickets_caller_and_only_before_a_department_signs(intake: Intake) -> None:
     def caller_of(case, by=HOTLINE):
-        return tickets.ticket_caller(intake.database, by, asks.GetTicketCaller(case_id=case.case_id))
+        return tickets.get_ticket_caller(intake.database, by, asks.GetTicketCaller(case_id=case.case_id))
 
     caller = uuid4()
     given = a_ticket("A", caller=caller), a_ticket("B", caller=caller, confidential=True), a_ticket("C")
@@ -317,5 +319,5 @@ def test_only_the_hotline_rings_a_tickets_caller_and_only_before_a_department_si
 
 def test_a_danger_is_marked_among_the_open_tickets(intake: Intake) -> None:
     imported(intake, a_ticket("A"), msgspec.structs.replace(a_ticket("B"), text="燃气泄漏，有人晕倒"))
-    found = tickets.open_tickets(intake.database, HOTLINE, asks.ListTickets())
+    found = tickets.list_open_tickets(intake.database, HOTLINE, asks.ListTickets())
     assert [each.danger for each in found.items] == [False, True]

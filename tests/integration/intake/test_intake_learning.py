@@ -13,7 +13,7 @@ from contracts.intake.commands.hotline import AddHistory, RemoveHistory
 from contracts.intake.views.hotline import HistoricalCase
 from services.intake.suggestion import suggesting
 from services.intake.triage import examples
-from services.intake.triage.learning import training_job
+from services.intake.triage.learning import build_training_job
 from services.intake.triage.training_program import learn_all
 from tests.integration.intake.district import DISPATCHER, WORKER
 from tests.integration.intake.test_intake_hotline import OPERATOR
@@ -34,12 +34,14 @@ def _looks_each_time(monkeypatch):
 
 def learned(intake):
     with intake.database.reading() as connection:
-        return [code for _, code in examples.of_categories(connection, examples.samples(connection))]
+        return [
+            code for _, code in examples.load_category_examples(connection, examples.load_samples(connection))
+        ]
 
 
 def run_trainer(intake):
     """Return whether there was anything to learn."""
-    trainer, until = training_job(), time.monotonic() + 300
+    trainer, until = build_training_job(), time.monotonic() + 300
     trainer.tick(intake.database)
     has_started = trainer.is_running
     while trainer.is_running and time.monotonic() < until:
@@ -92,7 +94,7 @@ def test_departments_are_learned_from_history_and_forgotten_with_it(intake):
     report(intake, text="仓库的屋顶漏雨")
     learn_all(intake.database)
     assert triage(intake)[0].departments[0] == "ZJJ"
-    sure = suggesting.suggester_of(intake.database).sure_department
+    sure = suggesting.get_suggester(intake.database).sure_department
     assert [sure(each, precision_percent=97) for each in ("屋顶漏雨", UNUSUAL)] == ["ZJJ", None]
     intake.ask((RemoveHistory(command_id=uuid4(), import_id=added.import_id), OPERATOR))
     learn_all(intake.database)

@@ -24,9 +24,9 @@ from contracts.intake.queries import (
 from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.notes import NoteReceipt
 from services.intake.case import queries
-from services.intake.desk_counts import desk_counts
-from services.intake.note.queries import earlier_cases, notes_on_case
-from services.intake.reply.replies import ready_replies
+from services.intake.desk_counts import count_desks
+from services.intake.note.queries import list_case_notes, list_earlier_cases
+from services.intake.reply.replies import list_replies
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -63,8 +63,8 @@ def test_only_the_staff_of_a_case_write_and_read_its_notes(intake: Intake) -> No
     for who in (RESIDENT, NEIGHBOUR, OFFICER, NEXT_DOOR):
         assert code_of(intake.ask((a_note(case.case_id), who))[0]) == "not_found"
         with pytest.raises(NotFound):
-            notes_on_case(intake.database, who, ListNotes(case_id=case.case_id))
-    items = notes_on_case(intake.database, CLERK, ListNotes(case_id=case.case_id)).items
+            list_case_notes(intake.database, who, ListNotes(case_id=case.case_id))
+    items = list_case_notes(intake.database, CLERK, ListNotes(case_id=case.case_id)).items
     assert [each.by for each in items] == [who.account for who in reversed(staff)]
     assert {each.text for each in items} == {NOTE}
 
@@ -101,7 +101,7 @@ def test_an_unfit_note_is_refused(intake: Intake, fields: dict[str, str], code: 
 
 
 def earlier(intake: Intake, who: Principal, case_id: UUID) -> tuple[list[UUID], list[UUID] | None]:
-    found = earlier_cases(intake.database, who, ListEarlierCases(case_id=case_id))
+    found = list_earlier_cases(intake.database, who, ListEarlierCases(case_id=case_id))
     of_reporter = None if found.reporter is None else [each.case_id for each in found.reporter]
     return [each.case_id for each in found.place], of_reporter
 
@@ -124,7 +124,7 @@ def test_earlier_cases_are_those_of_the_same_place_and_for_who_may_know_of_the_s
 
 
 def replies_of(intake: Intake, who: Principal) -> list[tuple[str, bool, bool]]:
-    found = ready_replies(intake.database, who, ListReplies()).items
+    found = list_replies(intake.database, who, ListReplies()).items
     return [(each.text, each.shared, each.editable) for each in found]
 
 
@@ -167,7 +167,7 @@ def test_a_case_is_on_the_list_of_whoever_it_was_handed_over_to_last(intake: Int
     case, other = answered(intake), answered(intake)
     intake.ask((a_note(case.case_id, to=DISPATCHER.account), CLERK), (a_note(other.case_id), CLERK))
     assert handed_to(intake, DISPATCHER) == {case.case_id}
-    counted = desk_counts(intake.database, DISPATCHER, CountDesks()).items
+    counted = count_desks(intake.database, DISPATCHER, CountDesks()).items
     assert [each.waiting for each in counted if each.desk is Desk.HANDED_OVER] == [1]
     assert handed_to(intake, CLERK) == set()
     intake.ask((a_note(case.case_id, to=INSPECTOR.account), DISPATCHER))

@@ -13,9 +13,9 @@ from contracts.dispatch.events import WorkOrderOffered
 from contracts.intake.commands.cases import ArchiveCase
 from contracts.intake.queries import GetFigures, GetOverview, GetWorkload, ListCurrentCases
 from contracts.intake.views.figures import CurrentCase, GroupCount, Overview
-from services.intake.case.lists.workload import workload
-from services.intake.figures.queries import figures
-from services.intake.overview.queries import current_cases, overview
+from services.intake.case.lists.workload import get_workload
+from services.intake.figures.queries import get_figures
+from services.intake.overview.queries import get_overview, list_current_cases
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,
@@ -35,7 +35,7 @@ from tests.integration.intake.running import Intake
 
 
 def seen(intake: Intake) -> Overview:
-    return overview(intake.database, DISPATCHER, GetOverview())
+    return get_overview(intake.database, DISPATCHER, GetOverview())
 
 
 def steps(found: Overview) -> list[tuple[int, int, int]]:
@@ -90,7 +90,7 @@ def test_an_overview_agrees_with_the_figures_and_with_the_weekly_report(intake: 
     reported(intake)
     found = seen(intake)
 
-    public = figures(intake.database, Context(correlation_id="t"), GetFigures(scope="community"))
+    public = get_figures(intake.database, Context(correlation_id="t"), GetFigures(scope="community"))
     of_community = next(each for each in public.groups if each.group == "c01")
     completion = next(each for each in of_community.figures if each.figure == "completion")
     (ranked,) = found.completion
@@ -103,7 +103,7 @@ def test_an_overview_agrees_with_the_figures_and_with_the_weekly_report(intake: 
         assert (last.reported, last.headline, last.headline_closed) == (5, 4, 2)
         assert all(one.until == other.since for one, other in pairwise(periods))
 
-    week = workload(intake.database, DISPATCHER, GetWorkload())
+    week = get_workload(intake.database, DISPATCHER, GetWorkload())
     assert [(each.group, each.open, each.late) for each in found.communities] == [
         (each.group, each.open, each.late) for each in week.communities
     ]
@@ -140,7 +140,7 @@ def behind(intake: Intake, **asked: Any) -> list[CurrentCase]:
     cursor = None
     while True:
         query = ListCurrentCases(**asked, cursor=cursor, limit=2)
-        page = current_cases(intake.database, DISPATCHER, query)
+        page = list_current_cases(intake.database, DISPATCHER, query)
         items += page.items
         cursor = page.next_cursor
         if cursor is None:
@@ -151,11 +151,11 @@ def behind(intake: Intake, **asked: Any) -> list[CurrentCase]:
 def test_a_question_that_makes_no_sense_is_refused(intake: Intake) -> None:
     for asked in ({"due": "tomorrow"}, {"limit": 0}, {"limit": 101}):
         with pytest.raises(Invalid):
-            current_cases(intake.database, DISPATCHER, ListCurrentCases(**asked))
+            list_current_cases(intake.database, DISPATCHER, ListCurrentCases(**asked))
     with pytest.raises(Forbidden):
-        current_cases(intake.database, CLERK, ListCurrentCases())
+        list_current_cases(intake.database, CLERK, ListCurrentCases())
 
 
 def test_an_overview_is_for_those_who_work_for_the_district(intake: Intake) -> None:
     with pytest.raises(Forbidden):
-        overview(intake.database, CLERK, GetOverview())
+        get_overview(intake.database, CLERK, GetOverview())

@@ -299,8 +299,8 @@ def test_somebody_is_told_of_all_their_reports_and_of_those_that_they_joined(
     neighbours = reported(intake, NEIGHBOUR)
     intake.ask((SupportCase(command_id=uuid4(), case_id=neighbours.case_id), RESIDENT))
 
-    first = own_reports.own_reports(intake.database, RESIDENT, ListOwnReports())
-    rest = own_reports.own_reports(intake.database, RESIDENT, ListOwnReports(cursor=first.next_cursor))
+    first = own_reports.list_own_reports(intake.database, RESIDENT, ListOwnReports())
+    rest = own_reports.list_own_reports(intake.database, RESIDENT, ListOwnReports(cursor=first.next_cursor))
     told = (*first.items, *rest.items)
     assert {each.number for each in told} == {each.number for each in own}
     assert (len(first.items), rest.next_cursor) == (2, None)

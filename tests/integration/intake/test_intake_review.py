@@ -18,11 +18,11 @@ from contracts.intake.queries import (
     ReviewPeriod,
 )
 from contracts.intake.views.review import CaseTotals, Share
-from services.intake.archive.actors import step_actors
+from services.intake.archive.actors import list_step_actors
 from services.intake.figures.projection import project_all
-from services.intake.figures.queries import figure_cases, figures
+from services.intake.figures.queries import get_figures, list_figure_cases
 from services.intake.figures.review import review_period
-from services.intake.figures.rows import case_totals, figure_rows
+from services.intake.figures.rows import count_reported_cases, list_figure_rows
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,
@@ -90,7 +90,7 @@ def test_a_review_is_for_the_district_and_of_a_year_at_most(intake: Intake) -> N
 @pytest.mark.parametrize("scope", ["district", "community", "category", "department"])
 def test_the_public_rows_add_up_to_the_public_figures(intake: Intake, scope: str) -> None:
     period = a_mixed_week(intake)
-    table = figure_rows(intake.database, ListFigureRows(**period))
+    table = list_figure_rows(intake.database, ListFigureRows(**period))
     rows = [dict(zip(table.columns, row, strict=True)) for row in table.rows]
     assert len(rows) == 4
     assert not {"number", "case_id", "grid"} & set(table.columns)
@@ -99,7 +99,7 @@ def test_the_public_rows_add_up_to_the_public_figures(intake: Intake, scope: str
     assert not unclassified["category"]
     unclassified["community"] = "c01"
     asked = GetFigures(scope=scope, since=period["since"], until=period["until"])
-    for group in figures(intake.database, Context(principal=None, correlation_id="rows"), asked).groups:
+    for group in get_figures(intake.database, Context(principal=None, correlation_id="rows"), asked).groups:
         own = [row for row in rows if row.get(scope, "*") == group.group]
         lost = sum(group.group in str(row["missed_by"]).split() for row in rows if row not in own)
         for each in (each for each in group.figures if each.figure != "intensity"):
@@ -112,13 +112,13 @@ def test_the_public_rows_add_up_to_the_public_figures(intake: Intake, scope: str
 
 
 def test_the_headline_counts_the_cases_of_the_rates_whoever_reported_them(intake: Intake) -> None:
-    totals = case_totals(intake.database, CountReportedCases(**a_mixed_week(intake)))
+    totals = count_reported_cases(intake.database, CountReportedCases(**a_mixed_week(intake)))
     assert totals == CaseTotals(reported=4, closed=1, refused=1)
 
 
 def test_an_audit_names_the_staff_but_no_resident_and_no_confidential_reporter(intake: Intake) -> None:
     def actors(query: ListStepActors) -> set[object]:
-        return {each.account_id for each in step_actors(intake.database, ARCHIVIST, query).items}
+        return {each.account_id for each in list_step_actors(intake.database, ARCHIVIST, query).items}
 
     done = ListStepActors(case_id=closed(intake).case_id)
     assert WORKER.account in actors(done)
@@ -126,7 +126,7 @@ def test_an_audit_names_the_staff_but_no_resident_and_no_confidential_reporter(i
     assert actors(ListStepActors(case_id=reported(intake, WORKER).case_id)) == {WORKER.account}
     assert not actors(ListStepActors(case_id=reported(intake, WORKER, confidential=True).case_id))
     with pytest.raises(Forbidden):
-        step_actors(intake.database, DISPATCHER, done)
+        list_step_actors(intake.database, DISPATCHER, done)
 
 
 def test_unclassified_cases_are_a_category_of_the_review_and_can_be_listed(intake: Intake) -> None:
@@ -138,5 +138,5 @@ def test_unclassified_cases_are_a_category_of_the_review_and_can_be_listed(intak
     asked = ListFigureCases(
         figure="reported", scope="category", group="-", since=week["since"], until=week["until"]
     )
-    listed = [each.case_id for each in figure_cases(intake.database, DISPATCHER, asked).items]
+    listed = [each.case_id for each in list_figure_cases(intake.database, DISPATCHER, asked).items]
     assert (len(listed), waiting.case_id in listed) == (2, True)

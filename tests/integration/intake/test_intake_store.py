@@ -18,7 +18,7 @@ from contracts.registry.events import PlaceDefined, Tier
 from services.intake.case import queries
 from services.intake.case.models import XID8
 from services.intake.case.models import metadata as case_tables
-from services.intake.reference.queries import open_cases, reference_counts
+from services.intake.reference.queries import count_open_cases, count_references
 from services.intake.reference.repository import metadata as reference_tables
 from tests.integration.intake.district import (
     RESIDENT,
@@ -40,7 +40,7 @@ OPERATOR = somebody("operator")
 
 
 def test_the_mirror_keeps_what_registry_said_last(intake: Intake) -> None:
-    counts = reference_counts(intake.database, CountReferences())
+    counts = count_references(intake.database, CountReferences())
     assert (counts.places, counts.categories, counts.departments) == (6, 4, 2)
     closed_grid = PlaceDefined(
         code="c01-g01",
@@ -54,7 +54,7 @@ def test_the_mirror_keeps_what_registry_said_last(intake: Intake) -> None:
     )
     intake.tell("registry", ("place:c01-g01", closed_grid))
     assert code_of(intake.ask((a_report(), RESIDENT))[0]) == "unknown_grid"
-    assert reference_counts(intake.database, CountReferences()).places == 6
+    assert count_references(intake.database, CountReferences()).places == 6
 
 
 def test_the_mirror_keeps_the_days_that_are_worked(intake: Intake) -> None:
@@ -63,16 +63,16 @@ def test_the_mirror_keeps_the_days_that_are_worked(intake: Intake) -> None:
     with intake.database.reading() as connection:
         calendar = calendar_of(connection)
     assert calendar == Calendar.of([Year(year=2012, holidays=year.holidays)])
-    assert reference_counts(intake.database, CountReferences()).years == 1
+    assert count_references(intake.database, CountReferences()).years == 1
 
 
 def test_open_cases_are_counted_by_the_codes_that_they_name(intake: Intake) -> None:
     closed(intake)
     reported(intake)
-    counts = open_cases(intake.database, OPERATOR, CountOpenCases())
+    counts = count_open_cases(intake.database, OPERATOR, CountOpenCases())
     assert (counts.total, counts.grids) == (1, {"c01-g01": 1})
     with pytest.raises(Forbidden):
-        open_cases(intake.database, WORKER, CountOpenCases())
+        count_open_cases(intake.database, WORKER, CountOpenCases())
 
 
 def test_a_category_is_in_force_from_its_first_day(intake: Intake) -> None:

@@ -16,9 +16,9 @@ from contracts.intake.queries import GetOverview, GetWorkload
 from contracts.intake.table import GetTablePage, ListExportedCases, ListTableIds
 from contracts.intake.views.table import ExportedCase, TablePage
 from services.intake.case.disclosure import NOT_REDACTED_YET
-from services.intake.case.lists.workload import workload
-from services.intake.overview.queries import overview
-from services.intake.table.queries import exported_cases, table_ids, table_page
+from services.intake.case.lists.workload import get_workload
+from services.intake.overview.queries import get_overview
+from services.intake.table.queries import get_table_page, list_exported_cases, list_table_ids
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -42,15 +42,15 @@ PHONE = "13812345678"
 
 
 def page(intake: Intake, who: Principal = DISPATCHER, **view: Any) -> TablePage:
-    return table_page(intake.database, who, GetTablePage(**view))
+    return get_table_page(intake.database, who, GetTablePage(**view))
 
 
 def ids(intake: Intake, who: Principal = DISPATCHER, **view: Any) -> list[UUID]:
-    return list(table_ids(intake.database, who, ListTableIds(**view)).case_ids)
+    return list(list_table_ids(intake.database, who, ListTableIds(**view)).case_ids)
 
 
 def exported(intake: Intake, who: Principal, *case_ids: UUID) -> tuple[ExportedCase, ...]:
-    return exported_cases(intake.database, who, ListExportedCases(case_ids=case_ids)).items
+    return list_exported_cases(intake.database, who, ListExportedCases(case_ids=case_ids)).items
 
 
 def offered(intake: Intake, *, hours: int, **fields: Any) -> UUID:
@@ -88,7 +88,7 @@ def test_every_number_of_the_overview_is_the_total_of_its_view(intake: Intake) -
     offered(intake, hours=-1)
     offered(intake, hours=100)
     reported(intake, NEIGHBOUR, grid="c02-g01", category=None)
-    seen = overview(intake.database, DISPATCHER, GetOverview())
+    seen = get_overview(intake.database, DISPATCHER, GetOverview())
     for step in seen.steps:
         assert page(intake, step=step.step).total == step.cases
     for name, groups in (
@@ -122,7 +122,7 @@ def test_every_number_of_a_week_is_the_total_of_its_view(intake: Intake, days_la
     until = local_day(datetime.now(UTC)) + timedelta(days=2)
     move_clock(intake, timedelta(days=days_later))
     reported(intake)
-    week = workload(intake.database, DISPATCHER, GetWorkload(until=until))
+    week = get_workload(intake.database, DISPATCHER, GetWorkload(until=until))
     for name, groups in (("community", week.communities), ("lead", week.departments)):
         for each in groups:
             for work in ("reported", "closed", "open", "late"):

@@ -8,7 +8,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled
 from contracts.intake.queries import GetWorkload
 from contracts.intake.views.figures import GroupWork
-from services.intake.case.lists.workload import publish_weekly_summary, workload
+from services.intake.case.lists.workload import get_workload, publish_weekly_summary
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -34,7 +34,7 @@ def test_a_week_counts_what_came_in_what_was_closed_and_what_is_late_now(intake:
     intake.tell("dispatch", an_order(WorkOrderOffered, handled, uuid4(), due_at=due_at))
     reported(intake, NEIGHBOUR, grid="c02-g01", category=None)
 
-    week = workload(intake.database, DISPATCHER, GetWorkload())
+    week = get_workload(intake.database, DISPATCHER, GetWorkload())
     assert week.until - week.since == timedelta(days=7)
     assert week.communities == (
         GroupWork(group="c01", reported=3, closed=1, open=2, late=0),
@@ -44,7 +44,7 @@ def test_a_week_counts_what_came_in_what_was_closed_and_what_is_late_now(intake:
     assert (led.reported, led.closed, led.open, led.late) == (3, 1, 1, 0)
 
     move_clock(intake, timedelta(days=30))
-    later = workload(intake.database, DISPATCHER, GetWorkload())
+    later = get_workload(intake.database, DISPATCHER, GetWorkload())
     assert later.communities == (
         GroupWork(group="c01", reported=0, closed=0, open=2, late=2),
         GroupWork(group="c02", reported=0, closed=0, open=1, late=1),
@@ -67,7 +67,7 @@ def test_a_past_week_stays_as_it_was_at_its_end(intake: Intake) -> None:
         an_order(WorkOrderOffered, handled, uuid4(), department="ZJJ", due_at=due_at + timedelta(days=30)),
     )
 
-    week = workload(intake.database, DISPATCHER, GetWorkload(until=until))
+    week = get_workload(intake.database, DISPATCHER, GetWorkload(until=until))
     assert week.at == first_moment(until)
     assert week.communities == (GroupWork(group="c01", reported=2, closed=1, open=1, late=1),)
     assert week.departments == (GroupWork(group="CGJ", reported=2, closed=1, open=1, late=1),)
@@ -79,8 +79,8 @@ def test_a_past_week_stays_as_it_was_at_its_end(intake: Intake) -> None:
 def test_a_day_belongs_to_one_period_alone(intake: Intake) -> None:
     closed(intake)
     today = local_day(datetime.now(UTC))
-    ending = workload(intake.database, DISPATCHER, GetWorkload(until=today))
-    beginning = workload(intake.database, DISPATCHER, GetWorkload(since=today))
+    ending = get_workload(intake.database, DISPATCHER, GetWorkload(until=today))
+    beginning = get_workload(intake.database, DISPATCHER, GetWorkload(since=today))
     assert ending.communities == ()
     assert [(each.reported, each.closed) for each in beginning.communities] == [(1, 1)]
 
@@ -90,10 +90,10 @@ def test_a_workload_is_for_those_who_work_for_the_district_and_for_days_that_mak
 ) -> None:
     today = local_day(datetime.now(UTC))
     with pytest.raises(Forbidden):
-        workload(intake.database, CLERK, GetWorkload())
+        get_workload(intake.database, CLERK, GetWorkload())
     for since in (today, today - timedelta(days=400)):
         with pytest.raises(Invalid):
-            workload(intake.database, DISPATCHER, GetWorkload(since=since, until=today))
+            get_workload(intake.database, DISPATCHER, GetWorkload(since=since, until=today))
 
 
 def test_a_week_is_summed_up_once_and_an_empty_one_is_not(intake):

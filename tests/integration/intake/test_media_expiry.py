@@ -16,7 +16,7 @@ from gateway.app_services import app_services_of
 from gateway.background.expiry import MediaExpiry
 from gateway.media.repository import SqlUploads
 from gateway.media.storage import list_files_below
-from services.intake.erasure.expiry import expired_files
+from services.intake.erasure.expiry import list_expired_files
 from tests.component.gateway.cell import Cell
 from tests.component.gateway.pictures import PDF, a_photo
 from tests.component.gateway.test_links import held, listed, tell
@@ -40,7 +40,7 @@ def archive(intake, case):
 def expired(intake, *files, **in_orders):
     media_ids = tuple(each.media_id for each in files)
     query = FindExpiredFiles(media_ids=media_ids, days=365, in_orders=FilesInOrders(**in_orders))
-    found = expired_files(intake.database, SYSTEM, query)
+    found = list_expired_files(intake.database, SYSTEM, query)
     return [each for each in files if each.media_id in found]
 
 

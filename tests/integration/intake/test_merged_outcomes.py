@@ -11,10 +11,10 @@ from contracts.intake.commands.outcomes import AnswerOutcome, ShareResult
 from contracts.intake.outcome_queries import GetOutcome, ListCallBacks
 from contracts.intake.queries import ListCases, ListOwnReports
 from contracts.intake.views.cases import CaseReceipt, Channel
-from services.intake.case.lists.own_reports import own_reports
+from services.intake.case.lists.own_reports import list_own_reports
 from services.intake.case.queries import list_cases
 from services.intake.incident.answers import queries
-from services.intake.incident.answers.handlers import tick
+from services.intake.incident.answers.handlers import ask_all_reporters
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -82,8 +82,8 @@ def test_no_opens_her_own_case_even_after_a_yes(intake, no):
 
 def test_she_is_asked_once_and_reads_only_what_was_written_for_her(intake):
     main, hers = finished(intake)
-    tick(intake.database)
-    tick(intake.database)
+    ask_all_reporters(intake.database)
+    ask_all_reporters(intake.database)
     assert kinds(intake, hers).count("outcome_asked") == 1
     own = list_cases(intake.database, NEIGHBOUR, ListCases(mine=True)).items
     assert [each.case_id for each in own if each.asks_if_fixed] == [hers.case_id]
@@ -109,7 +109,7 @@ def test_a_danger_in_her_reason_raises_the_alarm(intake):
 
 def test_a_caller_stays_on_the_list_until_she_answers(intake):
     _, hers = finished(intake, HOTLINE, channel=Channel.HOTLINE)
-    tick(intake.database)
+    ask_all_reporters(intake.database)
     take(intake, saying(hers, fixed=None), HOTLINE)
     assert [len(to_ring(intake, by)[0].attempts) for by in (HOTLINE, CLERK, DISPATCHER)] == [1, 1, 1]
     assert not to_ring(intake, somebody("clerk", community="c02"))
@@ -126,7 +126,7 @@ def test_the_end_of_an_incident_asks_along_a_chain_of_merges(intake):
     complete(intake, main)
     assert code_of(intake.ask((saying(hers), NEIGHBOUR))[0]) == "illegal_transition"
     intake.ask((EndIncident(command_id=uuid4(), incident_id=main.case_id, text="已恢复。"), DISPATCHER))
-    tick(intake.database)
+    ask_all_reporters(intake.database)
     assert (kinds(intake, hers)[-1], outcome(intake, hers).result) == ("outcome_asked", "已恢复。")
     assert take(intake, saying(hers), NEIGHBOUR).state == "classified"
 
@@ -134,14 +134,14 @@ def test_the_end_of_an_incident_asks_along_a_chain_of_merges(intake):
 def test_her_rating_is_part_of_her_own_data(intake):
     _, hers = finished(intake)
     take(intake, saying(hers, fixed=True, score=4), NEIGHBOUR)
-    (own,) = own_reports(intake.database, NEIGHBOUR, ListOwnReports()).items
+    (own,) = list_own_reports(intake.database, NEIGHBOUR, ListOwnReports()).items
     assert (own.resolved, own.score) == (True, 4)
 
 
 def test_an_upgrade_asks_nobody_who_is_too_late_to_answer(intake):
     _, hers = finished(intake)
     move_clock(intake, timedelta(days=16))
-    tick(intake.database)
+    ask_all_reporters(intake.database)
     assert "outcome_asked" not in kinds(intake, hers)
 
 
@@ -152,7 +152,7 @@ def test_a_question_lapses_when_the_case_between_is_open_again(intake):
     take(intake, a_merging(between, main))
     complete(intake, main)
     take(intake, a_check(main), WORKER)
-    tick(intake.database)
+    ask_all_reporters(intake.database)
     assert to_ring(intake, HOTLINE)
     take(intake, saying(between), NEIGHBOUR)
     assert not to_ring(intake, HOTLINE)

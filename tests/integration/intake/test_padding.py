@@ -16,7 +16,7 @@ from contracts.intake.queries import GetCase, ListCases
 from contracts.intake.views.cases import CaseReceipt
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.queries import get_case, list_cases
-from services.intake.recurring.repository import reports
+from services.intake.recurring.repository import load_reports
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,
@@ -83,7 +83,7 @@ def test_repeats_that_stay_apart_count_once_towards_a_recurring_problem(intake: 
         reported(intake)
         reported(intake, anonymous=True)
     with intake.database.reading() as connection:
-        assert len(reports(connection)) == 2
+        assert len(load_reports(connection)) == 2
 
 
 def completed(intake: Intake, due_at: datetime | None = None, **result: Any) -> CaseReceipt:

@@ -26,9 +26,9 @@ from contracts.intake.views.petitions import Petition
 from contracts.intake.views.review import ProcedureCounts
 from contracts.procedures import Finding
 from contracts.vocabulary import Kind, Urgency
-from services.intake.figures.procedures import procedure_counts
+from services.intake.figures.procedures import get_procedure_counts
 from services.intake.proceedings.handlers import get_proceeding
-from services.intake.proceedings.petition.handlers import open_petitions
+from services.intake.proceedings.petition.handlers import list_open_petitions
 from services.intake.proceedings.petition.reminders import remind_of_notices
 from tests.integration.intake.district import (
     ARCHIVIST,
@@ -70,7 +70,7 @@ def day(ahead: int = 0) -> date:
 
 def counts(intake: Intake, by: Principal = DISPATCHER, community: str | None = None) -> ProcedureCounts:
     query = GetProcedureCounts(since=day(-1), until=day(2), community=community)
-    return procedure_counts(intake.database, by, query)
+    return get_procedure_counts(intake.database, by, query)
 
 
 def test_a_community_counts_only_its_own_matters_that_are_not_confidential(intake: Intake) -> None:
@@ -95,7 +95,9 @@ def record(intake: Intake, case: CaseReceipt, by: Principal = DISPATCHER) -> Pet
 
 
 def due_days(intake: Intake) -> list[date | None]:
-    return [each.due_on for each in open_petitions(intake.database, DISPATCHER, ListOpenPetitions()).items]
+    return [
+        each.due_on for each in list_open_petitions(intake.database, DISPATCHER, ListOpenPetitions()).items
+    ]
 
 
 def signed(intake: Intake, category: str = "0703") -> tuple[CaseReceipt, UUID]:

@@ -17,9 +17,9 @@ from contracts.intake.queries import GetCase, ListFigureRows, ListPublicMatters,
 from contracts.vocabulary import WRONGDOING, Kind
 from services.intake import migrations
 from services.intake.case.queries import get_case
-from services.intake.figures.rows import figure_rows
+from services.intake.figures.rows import list_figure_rows
 from services.intake.nearby.queries import list_matters
-from services.intake.publication.queries import published_cases
+from services.intake.publication.queries import list_published_cases
 from tests.integration.intake.district import (
     DISPATCHER,
     NEIGHBOUR,
@@ -69,16 +69,16 @@ def test_complaints_and_confidential_reports_count_for_no_place(intake: Intake) 
         assert [figures[group, each][1] for each in names] == [0, 3, 1]
         assert ("-", "petitions") not in figures
     assert ("ZJJ", "petitions") not in found(intake, "department")
-    rows = figure_rows(intake.database, ListFigureRows(**PERIOD._asdict())).rows
+    rows = list_figure_rows(intake.database, ListFigureRows(**PERIOD._asdict())).rows
     assert sorted(each[1] for each in rows) == [""] * 5 + ["c01"]
 
 
 def test_open311_lists_no_private_matter_and_gives_only_its_progress(
     intake: Intake, private: tuple[str, ...]
 ) -> None:
-    listed = published_cases(intake.database, ListPublishedCases()).items
+    listed = list_published_cases(intake.database, ListPublishedCases()).items
     assert [(each.category, each.grid) for each in listed] == [("0202", "c01-g01")]
-    named = published_cases(intake.database, ListPublishedCases(numbers=private)).items
+    named = list_published_cases(intake.database, ListPublishedCases(numbers=private)).items
     assert [(each.community, each.grid) for each in named] == [("", "")] * 5
     assert {each.category for each in named} == {None, DISPUTE, ALLOWANCE}
 

@@ -89,7 +89,7 @@ def test_only_accepted_cases_of_public_categories_that_are_not_confidential_are_
 
 
 def test_a_long_list_ends_at_its_limit_and_says_so(intake: Intake, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(queries, "MOST_OPEN", 1)
+    monkeypatch.setattr(queries, "MAX_OPEN", 1)
     _, newest = reported(intake), reported(intake)
     found = queries.list_matters(intake.database, ListPublicMatters())
     assert ([each.case_id for each in found.items], found.more) == ([newest.case_id], True)

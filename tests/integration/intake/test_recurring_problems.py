@@ -14,7 +14,7 @@ from contracts.intake.commands.recurring import DecideProblem, LinkProblemTopic,
 from contracts.intake.queries import CountDesks
 from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
 from contracts.vocabulary import WRONGDOING, Kind
-from services.intake.desk_counts import desk_counts
+from services.intake.desk_counts import count_desks
 from services.intake.recurring import grouping_program, repository
 from services.intake.recurring.feature import GROUPING
 from services.intake.recurring.grouping import regroup
@@ -198,7 +198,7 @@ def test_a_lamp_of_one_grid_that_was_closed_three_times_came_back_twice(intake):
 
 def test_a_referred_problem_waits_at_the_conference_desk_with_a_due_time(intake, problem):
     def at_desk():
-        counts = desk_counts(intake.database, DISPATCHER, CountDesks()).items
+        counts = count_desks(intake.database, DISPATCHER, CountDesks()).items
         return next((each.waiting, each.late) for each in counts if each.desk is Desk.CONFERENCE)
 
     do(intake, DecideProblem, problem, step="referred")

@@ -8,7 +8,7 @@ from contracts.intake.queries import FindCalls, ListCases
 from contracts.intake.table import GetTablePage, ListTableIds
 from services.intake.case import queries
 from services.intake.case.lists import related
-from services.intake.table.queries import table_ids, table_page
+from services.intake.table.queries import get_table_page, list_table_ids
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -39,14 +39,16 @@ def test_related_cases_follow_the_exact_ones_by_relevance_on_any_page(intake: In
     older, newer, *others, _ = (filed(intake, text, WORKER) for text in texts)
     assert found(intake, DISPATCHER, "路灯不亮", related=True, limit=limit) == [newer, older, *others]
     pages = [
-        table_page(intake.database, CLERK, GetTablePage(q="路灯不亮", related=True, offset=at, limit=limit))
+        get_table_page(
+            intake.database, CLERK, GetTablePage(q="路灯不亮", related=True, offset=at, limit=limit)
+        )
         for at in range(0, 5, limit)
     ]
     rows = [(row.case_id, row.related) for page in pages for row in page.items]
     assert rows == [(newer, False), (older, False), *((each, True) for each in others)]
     assert (pages[1 // limit].total, pages[1 // limit].related) == (2, 3)
     assert found(intake, DISPATCHER, "路灯不亮") == [newer, older]
-    assert table_ids(intake.database, CLERK, ListTableIds(q="路灯不亮")).case_ids == (newer, older)
+    assert list_table_ids(intake.database, CLERK, ListTableIds(q="路灯不亮")).case_ids == (newer, older)
 
 
 def test_a_search_that_names_two_matters_finds_either_but_not_all_of_a_road(
@@ -72,7 +74,7 @@ def test_filters_numbers_and_separate_words_narrow_related_cases(intake: Intake)
 def test_what_the_caller_may_not_read_neither_matches_nor_displaces_a_match(
     intake: Intake, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(related, "MOST_RELATED", 1)
+    monkeypatch.setattr(related, "MAX_RELATED", 1)
     plain = filed(intake, "没有照明，电话13912345678", address="赛鱼小区", category="0202")
     secret = filed(intake, "路灯已经三天不亮了", confidential=True)
     assert found(intake, RESIDENT, "路灯不亮", related=True) == [secret]

@@ -17,8 +17,8 @@ from contracts.intake.views.cases import CaseReceipt, CaseView
 from contracts.registry.events import CategoryDefined
 from contracts.vocabulary import WRONGDOING, Kind, Point, Urgency
 from services.intake.case.disclosure import NOT_REDACTED_YET
-from services.intake.case.lists.department_search import handled_cases
-from services.intake.case.lists.own_reports import own_reports
+from services.intake.case.lists.department_search import find_handled_cases
+from services.intake.case.lists.own_reports import list_own_reports
 from services.intake.case.queries import (
     case_excerpts,
     case_for_department,
@@ -29,10 +29,10 @@ from services.intake.case.queries import (
     list_cases,
     reporter_to_call,
 )
-from services.intake.note.queries import earlier_cases, notes_on_case
+from services.intake.note.queries import list_case_notes, list_earlier_cases
 from services.intake.overview.following import refresh_current_cases
-from services.intake.overview.queries import current_cases
-from services.intake.triage.nearby import nearby_cases
+from services.intake.overview.queries import list_current_cases
+from services.intake.triage.nearby import list_nearby_cases
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,
@@ -121,11 +121,11 @@ def read_by(intake: Intake, case: CaseReceipt, who: Principal) -> set[str]:
         (evidence_of, q.GetEvidence(**of, media_id=PHOTO.media_id)),
         (case_excerpts, q.ListExcerpts(case_ids=(case.case_id,))),
         (list_cases, q.ListCases()),
-        (nearby_cases, q.ListNearbyCases(grid="c01-g01")),
-        (own_reports, q.ListOwnReports()),
-        (notes_on_case, q.ListNotes(**of)),
-        (earlier_cases, q.ListEarlierCases(**of)),
-        (current_cases, q.ListCurrentCases()),
+        (list_nearby_cases, q.ListNearbyCases(grid="c01-g01")),
+        (list_own_reports, q.ListOwnReports()),
+        (list_case_notes, q.ListNotes(**of)),
+        (list_earlier_cases, q.ListEarlierCases(**of)),
+        (list_current_cases, q.ListCurrentCases()),
     ]
     answers = []
     for answer, query in questions:
@@ -142,7 +142,7 @@ def finds(intake: Intake, who: Principal, words: str) -> bool:
         each.case_id for each in list_cases(intake.database, who, q.ListCases(q=words)).items
     ]
     if who.has("department"):
-        found += handled_cases(intake.database, who, q.FindHandledCases(q=words)).case_ids
+        found += find_handled_cases(intake.database, who, q.FindHandledCases(q=words)).case_ids
     return bool(found)
 
 
@@ -177,7 +177,7 @@ def test_the_nearby_list_confirms_neither_a_guessed_name_nor_the_reporters_door(
 
     def distances(who: Principal, **asked: Any) -> list[int | None]:
         query = q.ListNearbyCases(**msgspec.structs.asdict(door), **asked)
-        return [each.distance_m for each in nearby_cases(intake.database, who, query).items]
+        return [each.distance_m for each in list_nearby_cases(intake.database, who, query).items]
 
     guess = f"{NAME}垃圾"
     assert (distances(NEIGHBOUR, text=guess), distances(WORKER, text=guess)) == ([], [0])
@@ -190,7 +190,9 @@ def test_the_nearby_list_tells_a_neighbour_of_public_matters_only(intake: Intake
 
     def listed(who: Principal) -> set[UUID]:
         queries = (q.ListNearbyCases(grid="c01-g01", category=each) for each in ("0202", "0104"))
-        return {each.case_id for query in queries for each in nearby_cases(intake.database, who, query).items}
+        return {
+            each.case_id for query in queries for each in list_nearby_cases(intake.database, who, query).items
+        }
 
     assert listed(NEIGHBOUR) == {lamp.case_id}
     assert listed(RESIDENT) == listed(WORKER) == {lamp.case_id, complaint.case_id}
@@ -221,7 +223,7 @@ def test_only_reporter_dispatcher_and_inspector_read_a_confidential_report(
         assert view(intake, case, who).text == TEXT
         assert finds(intake, who, NAME)
     assert code_of(do(intake, asks.SupportCase, case, NEIGHBOUR)) == "not_found"
-    listed = nearby_cases(intake.database, NEIGHBOUR, q.ListNearbyCases(grid="c01-g01")).items
+    listed = list_nearby_cases(intake.database, NEIGHBOUR, q.ListNearbyCases(grid="c01-g01")).items
     assert listed == ()
 
 
@@ -312,7 +314,7 @@ def test_a_merged_confidential_report_stays_so_and_its_reporters_file_says_it(in
     receipt(intake.ask((a_merging(case, main), DISPATCHER))[0])
     for who in (NEIGHBOUR, WORKER, OFFICER):
         assert read_by(intake, case, who) | read_by(intake, main, who) == set()
-    own = own_reports(intake.database, RESIDENT, q.ListOwnReports())
+    own = list_own_reports(intake.database, RESIDENT, q.ListOwnReports())
     assert [each.confidential for each in (*own.items, *own.joined)] == [True, True]  # type: ignore[attr-defined]
 
 

@@ -39,8 +39,8 @@ def test_messages_are_deleted_at_night_once_they_are_two_years_old(
 ) -> None:
     monkeypatch.setattr(retention, "cell_now", lambda _: now)
     # More rows than one transaction deletes.
-    monkeypatch.setattr(retention, "_AT_ONCE", 2)
-    retention.every_night(kept)
+    monkeypatch.setattr(retention, "_BATCH_SIZE", 2)
+    retention.delete_nightly(kept)
     assert {number for (number,) in rows(kept, "SELECT number FROM message")} == left
 
 

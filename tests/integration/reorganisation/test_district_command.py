@@ -17,7 +17,7 @@ from ops.cell import Cell
 from ops.cli import main
 from services.governance.reference.repository import read_district_code
 from services.intake.archive.keeping import append_all_seals
-from services.intake.archive.queries import log_head
+from services.intake.archive.queries import get_log_head
 from services.intake.figures.projection import project_all
 from services.intake.figures.reads import Period
 from services.intake.publication.writing import publish
@@ -114,7 +114,11 @@ def test_new_numbers_and_signatures_carry_the_new_code_and_earlier_ones_verify(t
     assert published(town, tmp_path / "before") == "140303"
     run(*NAMED)
     assert [number(town, each)[:7] for each in (earlier, town.report("east-1"))] == ["140303-", "330106-"]
-    assert published(town, tmp_path / "after") == log_head(town.databases["intake"], KEY).district == "330106"
+    assert (
+        published(town, tmp_path / "after")
+        == get_log_head(town.databases["intake"], KEY).district
+        == "330106"
+    )
     for each in ("before", "after"):
         assert list(verify(tmp_path / each, key=KEY.public).findings) == []
     with town.databases["governance"].reading() as connection:

@@ -11,7 +11,7 @@ from demo.plans.plan import Plan, plan_half_year
 from demo.plans.planned_case import Action, ActionKind, PlannedCase
 from demo.plans.slots import BEGIN, END
 from demo.plans.volumes import REFORMED, apply_scale, apportion
-from services.intake.danger.repository import default_recogniser
+from services.intake.danger.repository import compile_default_rules
 from tests.unit.demo.plans import DATA, SCALES, SEEDS, planned
 
 pytestmark = pytest.mark.whole
@@ -123,12 +123,12 @@ def test_no_report_that_waits_for_the_dispatcher_is_a_danger(plan: Plan) -> None
     reports = (each.actions[0] for each in plan.cases if each.actions[0].kind is ActionKind.REPORT)
     texts = {each.body["text"] for each in reports if "category" not in each.body}
     assert texts
-    assert [text for text in texts if default_recogniser().recognise(text)] == []
+    assert [text for text in texts if compile_default_rules().recognise(text)] == []
 
 
 def test_no_report_gets_a_rescue_as_a_second_case(plan: Plan) -> None:
     """It would count as one more report than the plan has."""
-    recogniser, bodies = default_recogniser(), (each.actions[0].body for each in plan.cases)
+    recogniser, bodies = compile_default_rules(), (each.actions[0].body for each in plan.cases)
     assert [
         text
         for text, category in {(each["text"], each.get("category")) for each in bodies}

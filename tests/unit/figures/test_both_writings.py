@@ -16,10 +16,18 @@ from services.intake.case.advancing import Entry
 from services.intake.case.case import CaseId
 from services.intake.case.lifecycle import Trigger
 from services.intake.case.states import By, State, Step
-from services.intake.figures.formulas import CAPACITY, OVERDUE, RANKED, Figure, Ratio, rank_groups, ratio
-from services.intake.figures.projection import deltas, update_tallies
+from services.intake.figures.formulas import (
+    CAPACITY,
+    OVERDUE,
+    RANKED,
+    Figure,
+    Ratio,
+    compute_ratio,
+    rank_groups,
+)
+from services.intake.figures.projection import compute_deltas, update_tallies
 from services.intake.figures.tally import WHOLE_DISTRICT, Attribution, Scope, Tally
-from services.intake.publication.lines import Origin, case_lines
+from services.intake.publication.lines import Origin, build_case_lines
 from tests.support.examples import examples
 
 NAMES = UUID("6ba7b811-9dad-11d1-80b4-00c04fd430c8")
@@ -144,7 +152,7 @@ def _projected(made: list[tuple[list[Entry], Origin]], cuts: list[int]) -> tuple
     for begin, end in zip([0, *cuts], [*cuts, len(entries)], strict=True):
         batch = sorted(entries[begin:end], key=lambda each: (str(each.case_id), each.position))
         after = update_tallies(batch, tallies, places)
-        for (scope, group, _), changes in deltas(tallies, after).items():
+        for (scope, group, _), changes in compute_deltas(tallies, after).items():
             for name, amount in changes.items():
                 sums[scope, group][name] += amount
         tallies |= after
@@ -256,11 +264,11 @@ def agreed_figures(made, cuts):
     for place in [*others, (Scope.DISTRICT, WHOLE_DISTRICT)]:
         sums[place][CAPACITY] = len(GRIDS) * WORKING_DAYS
 
-    lines = [line for life, origin in made for line in case_lines(life, origin)]
+    lines = [line for life, origin in made for line in build_case_lines(life, origin)]
     terms = Terms(CUT_OFF, WORKING_DAYS, 1, GRIDS)
     theirs = recomputed(read_cases(lines), terms)
     ours = {
-        (scope.value, group, figure.value): ratio(figure, counts)
+        (scope.value, group, figure.value): compute_ratio(figure, counts)
         for (scope, group), counts in sums.items()
         if any(counts[name] for name in counts if name != CAPACITY)
         or scope in (Scope.COMMUNITY, Scope.GRID, Scope.DISTRICT)
@@ -310,4 +318,4 @@ def test_a_day_is_the_district_s_own() -> None:
         state=State.REPORTED,
         detail={},
     )
-    assert Tally.begun(entry, community="c01", grid="c01-g01").day == date(2012, 6, 2)
+    assert Tally.start(entry, community="c01", grid="c01-g01").day == date(2012, 6, 2)

@@ -151,7 +151,7 @@ def _unfollow(case, who):
 
 
 def _confirm_outcome(case, command, who, *, now):
-    by = outcome.answering_role(case, a_case(), who, fixed=True)
+    by = outcome.authorize_answer(case, a_case(), who, fixed=True)
     return outcome.confirm(case, command, Actor(by, now, who.account))
 
 

@@ -2,7 +2,7 @@ import pytest
 
 from chassis.masking import find_numbers
 from contracts.intake.erasure import Wording
-from services.blackout import blacked_out
+from services.blackout import black_out
 
 
 @pytest.mark.parametrize(
@@ -11,7 +11,7 @@ from services.blackout import blacked_out
 def test_a_number_is_found_and_blacked_out_however_it_is_written(written: str) -> None:
     text = f"3号楼101，电话{written}。"
     assert find_numbers(text) == ["13912345678"]
-    assert blacked_out(text, Wording(numbers=("13912345678",))) == text.replace(written, "█" * len(written))
+    assert black_out(text, Wording(numbers=("13912345678",))) == text.replace(written, "█" * len(written))
 
 
 @pytest.mark.parametrize(
@@ -23,4 +23,4 @@ def test_a_number_is_found_and_blacked_out_however_it_is_written(written: str) -
     ],
 )
 def test_a_passage_is_blacked_out_and_nothing_else(passage: str, text: str, left: str) -> None:
-    assert blacked_out(text, Wording(passages=(passage,))) == left
+    assert black_out(text, Wording(passages=(passage,))) == left

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from chassis.refusal import Invalid
 from services.intake.case.case import Case
 from services.intake.case.search import terms
-from services.intake.case.search.tags import tags_of_time, time_ranges
+from services.intake.case.search.tags import list_time_tags, split_time_ranges
 from services.intake.case.states import State
 from tests.unit.intake.builders import NOW, NUMBER, RESIDENT, a_case
 
@@ -32,7 +32,7 @@ def findable(case: Case) -> terms.IndexEntry:
 
 
 def alike(one: Case, other: Case) -> bool:
-    return terms.same_index_entry(terms.indexed_fields(one), terms.indexed_fields(other))
+    return terms.has_same_index_entry(terms.indexed_fields(one), terms.indexed_fields(other))
 
 
 def leads_to(case: Case, typed: str) -> bool:
@@ -142,8 +142,8 @@ def test_an_address_is_under_keys_of_its_own() -> None:
     case = a_case_of("街口的路灯不亮了，晚上很黑。", address="桥头街 8 号路灯下")
     keys = set(findable(case).keys)
     assert not leads_to(case, "桥头")
-    assert {terms.place_key("桥头"), terms.place_key("头街")} <= keys
-    assert terms.place_key("路灯") not in keys
+    assert {terms.to_address_key("桥头"), terms.to_address_key("头街")} <= keys
+    assert terms.to_address_key("路灯") not in keys
 
 
 def test_a_case_is_tagged_with_all_that_lists_are_filtered_by_and_no_text_makes_a_tag() -> None:
@@ -218,8 +218,8 @@ INSTANTS = st.integers(0, 28 * 365 * 24).map(lambda hours: NOW.replace(year=2012
 def test_every_case_between_two_places_of_a_list_is_in_exactly_one_part_of_it(
     here: datetime, end: datetime, at: datetime, *, forth: bool
 ) -> None:
-    parts = time_ranges(here, end, forth=forth)
-    holding = [part for part in parts if set(part.tags) & set(tags_of_time(at))]
+    parts = split_time_ranges(here, end, forth=forth)
+    holding = [part for part in parts if set(part.tags) & set(list_time_tags(at))]
     assert len(holding) <= 1
     if (here <= at <= end) if forth else (end <= at <= here):
         assert len(holding) == 1
@@ -231,14 +231,16 @@ def test_what_lies_before_the_end_of_a_part_is_in_it_or_in_one_before(
 ) -> None:
     first, at, last = moments
     here, end = (first, last) if forth else (last, first)
-    parts = time_ranges(here, end, forth=forth)
+    parts = split_time_ranges(here, end, forth=forth)
     for number, part in enumerate(parts, 1):
         before = at < part.ends if forth else at >= part.ends
         tags = {tag for each in parts[:number] for tag in each.tags}
-        assert before == bool(tags & set(tags_of_time(at)))
+        assert before == bool(tags & set(list_time_tags(at)))
 
 
 def test_a_list_has_three_parts_at_most_however_long_it_is() -> None:
-    parts = time_ranges(datetime(2026, 11, 15, tzinfo=UTC), datetime(2012, 6, 1, tzinfo=UTC), forth=False)
+    parts = split_time_ranges(
+        datetime(2026, 11, 15, tzinfo=UTC), datetime(2012, 6, 1, tzinfo=UTC), forth=False
+    )
     assert [len(part.tags) for part in parts] == [2, 10, 13]
-    assert time_ranges(NOW, NOW, forth=True)[0].tags == ["month:24314", "month:24315"]
+    assert split_time_ranges(NOW, NOW, forth=True)[0].tags == ["month:24314", "month:24315"]

@@ -17,7 +17,7 @@ from services.intake.case.case import Case
 from services.intake.case.errors import HandlerMayNotCheck
 from services.intake.case.states import By, State
 from services.intake.proceedings.common.conclusion import conclude, follow_up
-from services.intake.proceedings.common.persons import persons_for
+from services.intake.proceedings.common.persons import list_visible_parties
 from services.intake.proceedings.mediation.rules import check_conclusion
 from tests.unit.intake.builders import (
     CLERK,
@@ -123,6 +123,6 @@ def test_a_correction_does_not_put_off_a_follow_up_that_is_due() -> None:
 def test_the_parties_of_a_former_dispute_are_not_shown_as_applicants() -> None:
     party = CasePerson(person_id=an_id("party"), part=PersonPart.PARTY)
     case = a_case(category="0804", proceeding=CaseProceeding(persons=(party,)))
-    assert persons_for(case, CLERK, department_name="", is_responsible=False).person_ids == (
+    assert list_visible_parties(case, CLERK, department_name="", is_responsible=False).person_ids == (
         case.reporter_id,
     )

@@ -6,13 +6,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.intake.danger import patterns
-from services.intake.danger.defaults import default_rules
-from services.intake.danger.patterns import fragments_of, normalised, parse_line, words_of
+from services.intake.danger.defaults import load_default_rules
+from services.intake.danger.patterns import list_fragments, normalise, parse_line, split_alternatives
 
-RULES = default_rules()
-LISTS = {normalised(each.name).strip(): words_of(each.words) for each in RULES.lists}
+RULES = load_default_rules()
+LISTS = {normalise(each.name).strip(): split_alternatives(each.words) for each in RULES.lists}
 LINES = [parse_line(text, LISTS) for rule in RULES.rules for text in rule.lines]
-EXAMPLES = normalised(Path(patterns.__file__).with_name("examples.txt").read_text("utf-8")).splitlines()
+EXAMPLES = normalise(Path(patterns.__file__).with_name("examples.txt").read_text("utf-8")).splitlines()
 
 words = st.text("燃气漏ab", min_size=1, max_size=3)
 pieces = st.lists(words | st.just("{人}"), min_size=1, max_size=3)
@@ -24,16 +24,16 @@ def test_a_text_that_matches_any_line_has_one_of_its_clues(parts, joint, listed,
     text = data.draw(st.sampled_from(["", "了"])).join(
         data.draw(st.sampled_from(listed)) if each == "{人}" else each for each in parts
     )
-    assert not line.event.search(text) or line.clues & fragments_of(text)
+    assert not line.event.search(text) or line.clues & list_fragments(text)
 
 
 def test_no_example_loses_a_match_of_the_built_in_rules():
     matches = [(line, text) for text in EXAMPLES[::5] for line in LINES if line.event.search(text)]
     assert len(matches) > 50
-    assert [text for line, text in matches if not line.clues & fragments_of(text)] == []
+    assert [text for line, text in matches if not line.clues & list_fragments(text)] == []
 
 
 def test_an_ordinary_report_is_searched_with_a_small_part_of_the_rules():
-    fragments = fragments_of("路灯不亮,夜间行走不便,请尽快维修。")
+    fragments = list_fragments("路灯不亮,夜间行走不便,请尽快维修。")
     searched = sum(len(line.event.pattern) for line in LINES if line.clues & fragments)
     assert searched < sum(len(line.event.pattern) for line in LINES) / 5

@@ -9,9 +9,9 @@ import pytest
 from contracts.intake.views.danger import DangerRule, WordList
 from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.danger import resemblance, training
-from services.intake.danger.defaults import default_rules
+from services.intake.danger.defaults import load_default_rules
 from services.intake.danger.recogniser import Recogniser, Recognition, UnreadableRule
-from services.intake.danger.repository import default_recogniser
+from services.intake.danger.repository import compile_default_rules
 from services.registry.places import reference_data
 
 DATA = Path(__file__).parent / "data"
@@ -44,12 +44,12 @@ def labelled(name: str, sign: str) -> list[str]:
 
 
 def alarms(texts) -> list[str]:
-    return [text for text in texts if default_recogniser().recognise(text)]
+    return [text for text in texts if compile_default_rules().recognise(text)]
 
 
 def own(*lines: str, **more) -> Recogniser:
     rule = DangerRule(name="矿井", category="0403", lines=lines)
-    return Recogniser(msgspec.structs.replace(default_rules(), rules=(rule,), examples=False, **more))
+    return Recogniser(msgspec.structs.replace(load_default_rules(), rules=(rule,), examples=False, **more))
 
 
 def test_nearly_all_dangers_that_were_written_without_sight_of_the_rules_are_recognised() -> None:
@@ -71,7 +71,7 @@ def test_nearly_all_dangers_that_were_written_without_sight_of_the_rules_are_rec
     ],
 )
 def test_a_long_letter_is_certain_only_with_a_call_for_help_and_its_memories_do_not_count(text, certain):
-    found = default_recogniser().recognise(text)
+    found = compile_default_rules().recognise(text)
     assert (found and found.certain) is certain
 
 
@@ -120,7 +120,9 @@ def test_an_outage_or_a_nuisance_is_told_from_a_danger_in_similar_words(address,
     ],
 )
 def test_a_fall_or_sparks_are_recognised_in_the_wording_of_a_hotline(event: str, rule: str | None) -> None:
-    found = default_recogniser().recognise(f"市民反映，青年路88号阳光家园东门{event}，请相关部门尽快处理。")
+    found = compile_default_rules().recognise(
+        f"市民反映，青年路88号阳光家园东门{event}，请相关部门尽快处理。"
+    )
     assert (found and (found.rule, found.certain)) == (rule and (rule, True))
 
 
@@ -179,7 +181,7 @@ def test_everyday_reports_and_answers_raise_hardly_any_alarm() -> None:
 def test_a_named_danger_is_recognised_wherever_it_stands(text: str, rule: str) -> None:
     longest = ADDRESS * 50 + text + CLOSING * 100
     for whole in (text, ADDRESS + text, text + CLOSING, longest):
-        assert default_recogniser().recognise(whole).rule == rule
+        assert compile_default_rules().recognise(whole).rule == rule
 
 
 @pytest.mark.parametrize(
@@ -199,7 +201,7 @@ def test_a_named_danger_is_recognised_wherever_it_stands(text: str, rule: str) -
     ],
 )
 def test_a_denial_a_past_event_or_a_worry_is_no_danger(text: str) -> None:
-    assert default_recogniser().recognise(text) is None
+    assert compile_default_rules().recognise(text) is None
 
 
 @pytest.mark.parametrize(
@@ -215,7 +217,7 @@ def test_a_denial_a_past_event_or_a_worry_is_no_danger(text: str) -> None:
     ],
 )
 def test_a_rule_still_applies_beside_a_denial_or_a_date(text: str) -> None:
-    assert default_recogniser().recognise(text).rule
+    assert compile_default_rules().recognise(text).rule
 
 
 @pytest.mark.parametrize(
@@ -239,8 +241,8 @@ def test_a_leak_or_a_dark_lamp_is_told_from_a_danger_in_similar_words(repair: st
 
 def test_a_danger_that_is_only_described_is_recognised_by_the_examples_unless_they_are_turned_off() -> None:
     text = "我爸歪在椅子上怎么摇都不睁眼"
-    assert default_recogniser().recognise(text) == Recognition(text, certain=False)
-    assert Recogniser(msgspec.structs.replace(default_rules(), examples=False)).recognise(text) is None
+    assert compile_default_rules().recognise(text) == Recognition(text, certain=False)
+    assert Recogniser(msgspec.structs.replace(load_default_rules(), examples=False)).recognise(text) is None
 
 
 @pytest.mark.parametrize(
@@ -290,7 +292,7 @@ def test_a_district_adds_its_own_misspellings() -> None:
 def test_the_time_grows_no_faster_than_the_text(piece: str) -> None:
     def took_s(length: int) -> float:
         began = time.process_time()
-        default_recogniser().recognise((piece * length)[:length])
+        compile_default_rules().recognise((piece * length)[:length])
         return time.process_time() - began
 
     # A core's speed changes within milliseconds, so each turn compares equal amounts of text.
@@ -303,7 +305,7 @@ def test_the_time_grows_no_faster_than_the_text(piece: str) -> None:
 
 def test_every_built_in_rule_leads_to_an_urgent_category() -> None:
     urgent = {each.code for each in reference_data.read().categories if each.urgency == "U"}
-    assert {default_rules().category, *(each.category for each in default_rules().rules)} <= urgent
+    assert {load_default_rules().category, *(each.category for each in load_default_rules().rules)} <= urgent
 
 
 def test_no_text_of_the_tests_is_among_the_examples() -> None:
@@ -318,7 +320,7 @@ def test_no_text_of_the_tests_is_among_the_examples() -> None:
 
 @pytest.mark.slow
 def test_the_weights_are_those_that_the_examples_give() -> None:
-    assert resemblance.WEIGHTS.read_text(encoding="utf-8") == training.table()
+    assert resemblance.WEIGHTS.read_text(encoding="utf-8") == training.build_weights_table()
 
 
 @pytest.mark.parametrize(
@@ -330,6 +332,6 @@ def test_the_weights_are_those_that_the_examples_give() -> None:
     ],
 )
 def test_a_saved_rule_that_does_not_say_who_reads_follows_the_built_in_one_of_its_name(changes, public):
-    (fire,) = (each for each in default_rules().rules if each.name == "火灾")
-    saved = msgspec.structs.replace(default_rules(), rules=(msgspec.structs.replace(fire, **changes),))
+    (fire,) = (each for each in load_default_rules().rules if each.name == "火灾")
+    saved = msgspec.structs.replace(load_default_rules(), rules=(msgspec.structs.replace(fire, **changes),))
     assert Recogniser(saved).recognise("楼道里着火了").public is public

@@ -3,9 +3,9 @@ from datetime import timedelta
 import pytest
 
 from contracts.vocabulary import Point
-from services.distance import distance_m, square
+from services.distance import compute_bounding_box, measure_distance_m
 from services.intake.case.case import Case
-from services.intake.case.search.similarity import LATELY, DraftReport, best_matches
+from services.intake.case.search.similarity import LATELY, DraftReport, find_best_matches
 from services.intake.case.search.wording import Rarity, TextComparer
 from tests.unit.intake.builders import LAMP_POST, NOW, a_case, an_id
 
@@ -21,7 +21,7 @@ def beside(metres: float) -> Point:
 def numbers(cases: list[Case], sketch: DraftReport) -> list[str]:
     return [
         each.case.number
-        for each in best_matches(cases, sketch, comparer=TextComparer(Rarity()), now=NOW, most=5)
+        for each in find_best_matches(cases, sketch, comparer=TextComparer(Rarity()), now=NOW, most=5)
     ]
 
 
@@ -59,7 +59,7 @@ def test_the_likeliest_comes_first_and_five_are_enough() -> None:
 
 
 def test_a_square_holds_every_point_so_near() -> None:
-    west, east, south, north = square(LAMP_POST, 300)
+    west, east, south, north = compute_bounding_box(LAMP_POST, 300)
     middle = {"longitude_deg": LAMP_POST.longitude_deg, "latitude_deg": LAMP_POST.latitude_deg}
     for edge in (
         {"longitude_deg": west},
@@ -67,7 +67,7 @@ def test_a_square_holds_every_point_so_near() -> None:
         {"latitude_deg": south},
         {"latitude_deg": north},
     ):
-        assert distance_m(LAMP_POST, Point(**(middle | edge))) == pytest.approx(300, rel=1e-3)
+        assert measure_distance_m(LAMP_POST, Point(**(middle | edge))) == pytest.approx(300, rel=1e-3)
 
 
 @pytest.mark.parametrize(
@@ -83,7 +83,7 @@ def test_a_square_holds_every_point_so_near() -> None:
     ],
 )
 def test_calls_are_alike_by_their_matter_in_an_empty_district(one: str, other: str, *, alike: bool) -> None:
-    assert bool(TextComparer(Rarity()).likeness(one, other)) is alike
+    assert bool(TextComparer(Rarity()).measure_likeness(one, other)) is alike
 
 
 def test_coordinates_outweigh_different_names_of_a_place() -> None:
@@ -92,13 +92,13 @@ def test_coordinates_outweigh_different_names_of_a_place() -> None:
 
 
 def test_the_same_building_is_the_better_match() -> None:
-    likeness = TextComparer(Rarity()).likeness
+    likeness = TextComparer(Rarity()).measure_likeness
     assert likeness("3号楼停水", "3号楼停水") > likeness("3号楼停水", "5号楼停水") > 0
 
 
 def test_everyday_words_count_for_little_but_those_of_one_flood_keep_their_weight() -> None:
     everyday = [["网格员巡查发现杂物"]] * 600
-    likeness = TextComparer(Rarity([*everyday, ["水管爆了"] * 400])).likeness
+    likeness = TextComparer(Rarity([*everyday, ["水管爆了"] * 400])).measure_likeness
     assert not likeness("网格员巡查发现井盖松动", "网格员巡查发现有人养鸡")
     assert likeness("水管爆了，满地是水", "自来水管爆了")
 
@@ -114,5 +114,5 @@ def test_letters_need_to_share_less_than_calls() -> None:
     )
     unrelated = "".join(map(chr, range(ord("一"), ord("一") + 3000)))
     letters = [unrelated[start : start + 150] for start in range(0, 3000, 150)]
-    assert TextComparer(Rarity([letters] * 30)).likeness(one, other)
-    assert not TextComparer(Rarity()).likeness(one, other)
+    assert TextComparer(Rarity([letters] * 30)).measure_likeness(one, other)
+    assert not TextComparer(Rarity()).measure_likeness(one, other)

@@ -1,7 +1,7 @@
 import pytest
 
-from services.intake.case.search.relevance import meaning_of, relevance
-from services.intake.suggestion.suggesting import sample_words
+from services.intake.case.search.relevance import interpret_search, score_relevance
+from services.intake.suggestion.suggesting import load_sample_words
 
 
 @pytest.mark.parametrize(
@@ -14,11 +14,11 @@ from services.intake.suggestion.suggesting import sample_words
     ],
 )
 def test_the_same_matter_ranks_above_a_shared_word(typed: str, closer: str, further: str) -> None:
-    meaning = meaning_of((typed,), sample_words())
-    assert relevance(meaning, closer, "", None) > relevance(meaning, further, "", None)
+    meaning = interpret_search((typed,), load_sample_words())
+    assert score_relevance(meaning, closer, "", None) > score_relevance(meaning, further, "", None)
 
 
 def test_one_stray_word_does_not_outweigh_another_category() -> None:
-    meaning = meaning_of(("路灯不亮",), sample_words())
-    assert relevance(meaning, "灯杆上贴满了纸", "", None) > 0
-    assert relevance(meaning, "灯杆上贴满了纸", "", "0102") == 0
+    meaning = interpret_search(("路灯不亮",), load_sample_words())
+    assert score_relevance(meaning, "灯杆上贴满了纸", "", None) > 0
+    assert score_relevance(meaning, "灯杆上贴满了纸", "", "0102") == 0

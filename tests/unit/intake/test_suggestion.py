@@ -4,29 +4,32 @@ import pytest
 from sklearn.feature_extraction.text import TfidfVectorizer
 from sklearn.svm import LinearSVC
 
-from services.intake.suggestion.linear import LinearModel, features_of, from_samples
-from services.intake.suggestion.suggesting import sample_words
+from services.intake.suggestion.linear import LinearModel, build_from_samples, extract_features
+from services.intake.suggestion.suggesting import load_sample_words
 from services.intake.suggestion.training import train
 from tests.support.learning import calls
 
 
 def best(model, text):
-    return model.guesses(text)[0].label
+    return model.guess_labels(text)[0].label
 
 
 def test_the_words_of_earlier_cases_speak_for_their_category():
     parrots, said = [("一只小鹦鹉飞走了", "0503"), ("树上有一只鹦鹉", "0503")], "来了一只鹦鹉"
-    assert best(from_samples(sample_words()), said) != "0503"
-    model = train(parrots, [], sample_words()).categories
+    assert best(build_from_samples(load_sample_words()), said) != "0503"
+    model = train(parrots, [], load_sample_words()).categories
     assert (best(model, said), best(model, "路灯不亮")) == ("0503", "0202")
 
 
 def test_a_stored_model_scores_as_the_library_does():
     texts, labels = zip(*calls(300), strict=True)
-    words, said = TfidfVectorizer(analyzer=features_of, sublinear_tf=True), "路灯路灯下面漏雨，没见过的词"
+    words, said = (
+        TfidfVectorizer(analyzer=extract_features, sublinear_tf=True),
+        "路灯路灯下面漏雨，没见过的词",
+    )
     machine = LinearSVC(C=0.7).fit(words.fit_transform(texts), labels)
     expected = dict(zip(machine.classes_, machine.decision_function(words.transform([said]))[0], strict=True))
-    guesses = train([], calls(300), {}).departments.guesses(said)
+    guesses = train([], calls(300), {}).departments.guess_labels(said)
     assert {each.label: each.score for each in guesses} == pytest.approx(expected, abs=0.005)
     assert sum(each.share for each in guesses) == pytest.approx(1)
 
@@ -36,15 +39,15 @@ def test_two_categories_are_told_apart_and_one_is_no_model():
     model = train([lamp, rubbish], [], {}).categories
     assert (best(model, "路灯"), best(model, "垃圾")) == ("0202", "0101")
     assert train([lamp], [], {}).categories == LinearModel()
-    assert LinearModel().guesses("路灯不亮") == []
+    assert LinearModel().guess_labels("路灯不亮") == []
 
 
 def test_sample_words_give_way_to_enough_cases():
     lamps = [(text, "0202") for text, lead in calls(300) if lead == "CGJ"]
     samples = {"0202": "鹦鹉", "0101": "垃圾"}
     few, many = (train(each, [], samples).categories for each in (lamps[:10], lamps))
-    assert few.guesses("鹦鹉") != few.guesses("")
-    assert many.guesses("鹦鹉") == many.guesses("")
+    assert few.guess_labels("鹦鹉") != few.guess_labels("")
+    assert many.guess_labels("鹦鹉") == many.guess_labels("")
 
 
 def test_a_threshold_is_earned_only_by_enough_distinct_cases_that_can_be_told_apart():
@@ -56,12 +59,12 @@ def test_a_threshold_is_earned_only_by_enough_distinct_cases_that_can_be_told_ap
 
 
 def test_digits_marks_and_the_end_of_a_long_letter_are_not_read():
-    assert features_of("3号楼, 13800000000 Wi") == features_of("号楼 wi")
-    assert features_of("灯" * 5_000) == features_of("灯" * 300)
+    assert extract_features("3号楼, 13800000000 Wi") == extract_features("号楼 wi")
+    assert extract_features("灯" * 5_000) == extract_features("灯" * 300)
 
 
 def test_a_district_without_cases_begins_with_names_and_sample_words():
-    model = from_samples(sample_words() | {"9999": "无人机低飞"})
+    model = build_from_samples(load_sample_words() | {"9999": "无人机低飞"})
     said = {
         "我家暖气片冰凉，屋里只有十二度": "0303",
         "下水道堵了，污水流得满院子都是": "0205",

@@ -47,7 +47,7 @@ from services.intake.case import repository as cases
 from services.intake.case.case import Case
 from services.intake.case.persistence import save
 from services.intake.case.time_limits import CurrentDeadline, current_deadline
-from services.intake.danger.repository import CurrentRecogniser, default_recogniser
+from services.intake.danger.repository import CurrentRecogniser, compile_default_rules
 from services.intake.reference import repository as mirror
 from services.intake.reference.values import Category, Department, Place
 from tests.support.memory import Line, MemoryService
@@ -245,7 +245,7 @@ def _intake() -> MemoryService:
         commands=(*intake_handlers.COMMANDS, *danger_handlers.COMMANDS),
         derived={
             cases.StoredTimelines: lives,
-            CurrentRecogniser: lambda _: {"current": default_recogniser()},
+            CurrentRecogniser: lambda _: {"current": compile_default_rules()},
         },
         methods=_MONDAY_TO_FRIDAY,
     )

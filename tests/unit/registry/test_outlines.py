@@ -10,7 +10,7 @@ import pytest
 from contracts.details import format_detail
 from contracts.registry.events import Tier
 from contracts.vocabulary import Point
-from services.distance import distance_m
+from services.distance import measure_distance_m
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.place import Place
 from services.registry.places.outlines.extent import check_near
@@ -295,8 +295,8 @@ def test_positions_of_chinese_maps_are_those_of_satellites(
     wgs84: tuple[float, float], gcj02: tuple[float, float]
 ) -> None:
     found = to_wgs84(*gcj02)
-    assert distance_m(point(found), point(wgs84)) < 0.01
-    assert distance_m(point(gcj02), point(wgs84)) > 400
+    assert measure_distance_m(point(found), point(wgs84)) < 0.01
+    assert measure_distance_m(point(gcj02), point(wgs84)) > 400
 
 
 def point(position: tuple[float, float]) -> Point:

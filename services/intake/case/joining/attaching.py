@@ -1,4 +1,4 @@
-"""A report joins an incident. Pure."""
+"""The step that merges a report into an incident. Pure."""
 
 from contracts.intake.views.incidents import IncidentState
 from services.intake.case.advancing import Actor, Outcome, advance, ending_detail

@@ -1,4 +1,4 @@
-"""What the handlers of reports and merges do about open incidents."""
+"""Attaches reports to open incidents, for the handlers of reports and merges."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -15,13 +15,13 @@ from services.intake.case.advancing import Actor, Entry, Outcome
 from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen
 from services.intake.case.joining.attaching import attach
-from services.intake.case.joining.matching import matching_incident, stands_alone
+from services.intake.case.joining.matching import match_incident, must_stay_separate
 from services.intake.case.joining.targets import JoinTarget, OpenIncidents
 from services.intake.case.permissions import actor_for
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import By, Step
-from services.intake.reference.repository import well_formed_codes
-from services.intake.suggestion.suggesting import current_suggester
+from services.intake.reference.repository import filter_valid_codes
+from services.intake.suggestion.suggesting import load_suggester
 
 _JOINED = """
 SELECT master_id, grid, reporter_id, case_id FROM cases
@@ -36,7 +36,7 @@ class JoinedReports(Store[_Key, _Reports]):
     """The reporters and ids of residents' joined reports, by incident and grid."""
 
     def load_many(self, keys: list[_Key]) -> dict[_Key, _Reports]:
-        """Read them without locking them."""
+        """Read the joined reports without locking them."""
         params = {"incidents": [each for each, _ in keys], "grids": [each for _, each in keys]}
         found = defaultdict(list)
         for incident_id, grid, reporter_id, case_id in direct.rows(self.connection, _JOINED, params):
@@ -47,34 +47,34 @@ class JoinedReports(Store[_Key, _Reports]):
         """Write nothing: each case stores its incident."""
 
 
-def likely_key(command: ReportCase) -> list[_Key]:
+def list_prefetch_keys(command: ReportCase) -> list[_Key]:
     """Return the key to prefetch for a report that names an incident."""
-    return [(command.incident, each) for each in well_formed_codes(command.grid_code) if command.incident]
+    return [(command.incident, each) for each in filter_valid_codes(command.grid_code) if command.incident]
 
 
-def incident_for(
+def find_incident_to_join(
     case: Case, timeline: Sequence[Entry], *, uow: UnitOfWork, chosen: UUID | None = None
 ) -> JoinTarget | None:
     """Return the open incident that a report joins, if any."""
     incidents = uow.store(OpenIncidents).all()
     if not any(each.covers(case) for each in incidents):
         return None
-    suggester = current_suggester(uow.connection, local_day(uow.now))
-    return matching_incident(case, timeline, incidents, suggester, chosen=chosen)
+    suggester = load_suggester(uow.connection, local_day(uow.now))
+    return match_incident(case, timeline, incidents, suggester, chosen=chosen)
 
 
 def join_by_rule(
     case: Case, timeline: Sequence[Entry], *, uow: UnitOfWork, chosen: UUID | None
 ) -> Outcome | None:
     """Attach a new report to the open incident that it matches, if any."""
-    incident = incident_for(case, timeline, uow=uow, chosen=chosen)
+    incident = find_incident_to_join(case, timeline, uow=uow, chosen=chosen)
     if incident is None:
         return None
     return attach(case, incident, Actor(By.RULE, uow.now), is_chosen=incident.incident_id == chosen)
 
 
-def repeated(new: Case, uow: UnitOfWork) -> Outcome | None:
-    """Return the joined report that an unsaved one repeats word for word; staff's entries repeat nothing."""
+def find_repeated_report(new: Case, uow: UnitOfWork) -> Outcome | None:
+    """Return the joined report that a resident's new, unsaved report repeats word for word, if any."""
     is_own = new.reported_by is By.RESIDENT and uow.principal.window_reports is None
     if new.incident_id is None or not is_own or new.anonymous or new.documents:
         return None
@@ -94,6 +94,6 @@ def merge(case: Case, command: MergeCase, uow: UnitOfWork) -> Outcome:
     if command.master_id not in incidents:
         raise MasterNotOpen
     outcome = attach(case, incidents[command.master_id], actor)
-    if stands_alone(case):
+    if must_stay_separate(case):
         raise Invalid("this report is private or has an unheard recording; handle it apart from the incident")
     return outcome

@@ -12,12 +12,12 @@ from services.intake.suggestion.suggesting import Suggester
 _LIKELY_SHARE = 0.2
 
 
-def stands_alone(case: Case) -> bool:
-    """Return whether a report must not disappear in a crowd, whoever asks for that."""
+def must_stay_separate(case: Case) -> bool:
+    """Return whether a report must not be merged into an incident, even if a dispatcher asks for it."""
     return case.holds_danger or case.danger.rescue_of is not None or case.unheard or case.is_private_matter
 
 
-def matching_incident(
+def match_incident(
     case: Case,
     timeline: Sequence[Entry],
     incidents: Sequence[JoinTarget],
@@ -27,18 +27,18 @@ def matching_incident(
 ) -> JoinTarget | None:
     """Return the one incident that a report joins: the `chosen` one, or else that of its category."""
     covering = [each for each in incidents if each.covers(case)]
-    needs_person = case.danger.is_active or case.may_accuse_unread or stands_alone(case)
+    needs_person = case.danger.is_active or case.may_accuse_unread or must_stay_separate(case)
     if not covering or case.state not in UNRESOLVED or needs_person:
         return None
     found = [each for each in covering if each.incident_id == chosen]
-    if not found and not _is_kept_apart(case, timeline):
-        category = case.category or _likely_category(case.text, suggester)
+    if not found and not _needs_manual_merge(case, timeline):
+        category = case.category or _guess_category(case.text, suggester)
         found = [each for each in covering if each.category == category and case.case_id not in each.excluded]
     return found[0] if len(found) == 1 and not suggester.suspects_wrongdoing(case.text) else None
 
 
-def _is_kept_apart(case: Case, timeline: Sequence[Entry]) -> bool:
-    """Return whether only a person may attach the report."""
+def _needs_manual_merge(case: Case, timeline: Sequence[Entry]) -> bool:
+    """Return whether a report may be attached only by a person, and not by the rule."""
     is_marked = any(
         each.step is Step.UNMERGE or "separate" in each.detail or "place_in_doubt" in each.detail
         for each in timeline
@@ -46,5 +46,7 @@ def _is_kept_apart(case: Case, timeline: Sequence[Entry]) -> bool:
     return is_marked or case.cycle > 1 or case.reported_by in {By.GOVERNANCE, By.SYSTEM}
 
 
-def _likely_category(text: str, suggester: Suggester) -> str | None:
-    return next((each.category for each in suggester.suggestions(text) if each.share >= _LIKELY_SHARE), None)
+def _guess_category(text: str, suggester: Suggester) -> str | None:
+    return next(
+        (each.category for each in suggester.suggest_categories(text) if each.share >= _LIKELY_SHARE), None
+    )

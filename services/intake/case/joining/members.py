@@ -43,8 +43,11 @@ WHERE case_id IN (
 _COUNT = sa.select(sa.func.count()).select_from(MEMBERS)
 
 
-def latest_members(connection: Connection, main_id: UUID, *, for_department: bool) -> list[Case]:
-    """Return the latest reports; a department gets none of a guest that no dispatcher has handled."""
+def list_latest_members(connection: Connection, main_id: UUID, *, for_department: bool) -> list[Case]:
+    """Return the latest reports of a main case.
+
+    A department does not get a guest's report until a dispatcher has handled it.
+    """
     return CaseStore.read(connection, _LATEST, {"main_id": main_id, "for_department": for_department})
 
 

@@ -27,7 +27,7 @@ from chassis.principal import COMMUNITY_WORK
 from contracts.intake.views.cases import PageOrder
 from contracts.procedures import AUDIENCES, PROCEDURES, STAFF, CaseAudience
 from contracts.vocabulary import EMERGENCY, VIOLENCE, Role
-from services.danger_order import rank_at_cursor
+from services.danger_order import get_cursor_rank
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_cases_only
 from services.intake.case.lists.expressions import (
@@ -382,7 +382,7 @@ def follows_cursor(table: sa.Table, order: PageOrder, behind: Cursor) -> Conditi
 def build_cursor_key(behind: Cursor) -> tuple[Expression, Expression, Expression, Expression]:
     """Return a cursor's danger rank, due time, report time and id, as parameters that match `BY_DUE`."""
     return (
-        sa.literal(rank_at_cursor(behind.rank, danger=behind.danger), sa.Integer),
+        sa.literal(get_cursor_rank(behind.rank, danger=behind.danger), sa.Integer),
         sa.func.coalesce(sa.literal(behind.due_at, c.due_at.type), _NEVER),
         sa.literal(behind.reported_at, c.reported_at.type),
         sa.literal(behind.case_id, c.case_id.type),

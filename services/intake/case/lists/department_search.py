@@ -19,10 +19,10 @@ from services.intake.case.lists.filters import Filters
 from services.intake.case.models import cases
 from services.intake.case.search import terms
 
-MOST = 1_000
+MAX_RESULTS = 1_000
 
 
-def handled_cases(database: Database, principal: Principal, query: FindHandledCases) -> HandledCases:
+def find_handled_cases(database: Database, principal: Principal, query: FindHandledCases) -> HandledCases:
     """Return the newest matching cases that the caller's department leads or co-handles.
 
     Raises: Forbidden unless the caller is a department; Invalid for a malformed search.
@@ -37,18 +37,18 @@ def handled_cases(database: Database, principal: Principal, query: FindHandledCa
     # Who handles a case may know its address.
     lead_listing = Listing(visibility=own, places=own, filters=filters, order=PageOrder.NEWEST)
     with database.reading() as connection:
-        lines = reads.read_page(connection, lead_listing, behind=None, limit=MOST)
-        co_handled = _co_handled_ids(connection, lead_listing, department)
+        lines = reads.read_page(connection, lead_listing, behind=None, limit=MAX_RESULTS)
+        co_handled = _find_co_handled_ids(connection, lead_listing, department)
     return HandledCases(case_ids=(*(line.summary.case_id for line in lines), *co_handled))
 
 
-def _co_handled_ids(connection: Connection, lead_listing: Listing, department: str) -> list[UUID]:
+def _find_co_handled_ids(connection: Connection, lead_listing: Listing, department: str) -> list[UUID]:
     everywhere = msgspec.structs.replace(lead_listing.places, district=True, department=None)
     listing = msgspec.structs.replace(lead_listing, places=everywhere)
     query = (
         reads.filter_cases(sa.select(cases.c.case_id), listing)
         .where(conditions.is_co_handled_by(department))
         .order_by(cases.c.reported_at.desc(), cases.c.case_id.desc())
-        .limit(MOST)
+        .limit(MAX_RESULTS)
     )
     return list(execute_unprepared(connection, query).scalars())

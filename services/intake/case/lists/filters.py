@@ -13,14 +13,14 @@ from chassis.refusal import Invalid
 from contracts.intake.commands.exports import ExportFilters
 from contracts.intake.queries import ListCases
 from contracts.intake.views.cases import CaseSummary, PageOrder
-from services.danger_order import DangerRank, rank_of
+from services.danger_order import DangerRank, rank_danger
 from services.intake.case.search import terms
 from services.intake.case.search.terms import SearchTerms
 from services.intake.case.states import State
 from services.intake.reference.values import is_code
-from services.wording import is_words
+from services.wording import is_printable_line
 
-_LONGEST_STREET = 120
+_MAX_STREET_LENGTH = 120
 
 
 class Filters(msgspec.Struct, frozen=True, kw_only=True):
@@ -112,7 +112,7 @@ def _parse_state(value: str | None) -> State | None:
 
 
 def _parse_street(name: str | None) -> str | None:
-    if name is not None and not is_words(name, _LONGEST_STREET):
+    if name is not None and not is_printable_line(name, _MAX_STREET_LENGTH):
         raise Invalid("not one of the choices", field="street")
     return name
 
@@ -142,7 +142,7 @@ class Cursor(NamedTuple):
     def of(cls, last: CaseSummary, order: PageOrder) -> "Cursor":
         """Return the cursor that points at the last case of a page."""
         if order is PageOrder.DUE:
-            rank = rank_of(danger=last.danger, certain=last.certain, denied=last.danger_denied)
+            rank = rank_danger(danger=last.danger, certain=last.certain, denied=last.danger_denied)
             return cls(last.reported_at, last.case_id, order, last.danger, last.due_at, rank=rank)
         return cls(last.reported_at, last.case_id, order)
 

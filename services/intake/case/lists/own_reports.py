@@ -69,13 +69,13 @@ class _Cursor(NamedTuple):
 _CURSORS = Cursors(_Cursor)
 
 
-def own_reports(database: Database, principal: Principal, query: ListOwnReports) -> OwnReports:
+def list_own_reports(database: Database, principal: Principal, query: ListOwnReports) -> OwnReports:
     """Return a page of the caller's reports. Raises: Forbidden, MalformedCursor."""
     account, behind = own_account(principal), _CURSORS.decode(query.cursor)
     reported_at, case_id = behind or (None, None)
     params = {"account": account, "reported_at": reported_at, "case_id": case_id, "limit": _PAGE + 1}
     with database.reading() as connection:
-        found = _with_ratings(connection, CaseStore.read(connection, _REPORTED, params))
+        found = _add_ratings(connection, CaseStore.read(connection, _REPORTED, params))
         joined = (
             fetch_values(connection, JoinedReport, _JOINED, {"account": account, "accounts": [account]})
             if behind is None
@@ -84,31 +84,31 @@ def own_reports(database: Database, principal: Principal, query: ListOwnReports)
         hidden = find_joined_in_secret(connection, principal)
     page, further = _CURSORS.page(found, _PAGE, lambda last: _Cursor(last.reported_at, last.case_id))
     return OwnReports(
-        items=tuple(_own_report_view(each) for each in page if not is_kept_from_session(principal, each)),
+        items=tuple(_build_view(each) for each in page if not is_kept_from_session(principal, each)),
         joined=tuple(each for each in joined if each.case_id not in hidden),
         next_cursor=further,
     )
 
 
 def find_joined_in_secret(connection: Connection, principal: Principal) -> set[UUID]:
-    """Return the main cases of the reports that are kept from the caller's unconfirmed number."""
+    """Return the main cases of the reports that are hidden until the caller confirms their phone number."""
     if principal.unconfirmed_since is None:
         return set()
     return set(connection.scalars(select_joined_in_secret(principal.account, principal.unconfirmed_since)))
 
 
-def _own_report_view(case: Case) -> OwnReport:
+def _build_view(case: Case) -> OwnReport:
     shown = copy_fields(case, OwnReport)
     files = (each.media_id for each in case.documents if each.stage is Stage.REPORT)
     return OwnReport(**shown, files=tuple(files))
 
 
-def _with_ratings(connection: Connection, reports: Sequence[Case]) -> list[Case]:
-    """Return the cases, each merged one with its reporter's latest answer as its rating."""
+def _add_ratings(connection: Connection, reports: Sequence[Case]) -> list[Case]:
+    """Return the reports, with the reporter's latest answer as the rating of each merged one."""
     ids = [each.case_id for each in reports if each.master_id]
     rows = connection.execute(_RATINGS, {"ids": ids}).all() if ids else []
     said = {case_id: {"resolved": fixed, "score": score} for case_id, fixed, score in rows}
     return [msgspec.structs.replace(each, **said.get(each.case_id, {})) for each in reports]
 
 
-QUERIES = (answer(ListOwnReports, own_reports),)
+QUERIES = (answer(ListOwnReports, list_own_reports),)

@@ -1,4 +1,4 @@
-"""Where cases stood at an earlier moment, according to their timelines."""
+"""Reconstructs from their timelines the state that cases had at an earlier moment."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -31,7 +31,7 @@ _WITH_A_DEPARTMENT = _RUNNING | {State.SUSPENDED}
 
 
 class Change(msgspec.Struct, frozen=True, array_like=True, gc=False):
-    """What a timeline's entry says of where its case stands."""
+    """The fields of a timeline entry that affect a case's standing."""
 
     at: datetime
     step: Step
@@ -50,14 +50,14 @@ class Standing(msgspec.Struct, frozen=True, gc=False):
     due_at: datetime | None = None
     closed_at: datetime | None = None
 
-    def after(self, entry: Change) -> "Standing":
+    def apply(self, entry: Change) -> "Standing":
         """Return the standing after the next entry of the timeline."""
         named = "department" if entry.step is Step.ORDER_OFFERED else "lead"
         closed_at = None if entry.state in STILL_OPEN else self.closed_at
         return Standing(
             state=entry.state,
             lead=entry.detail.get(named) or self.lead,
-            due_at=self._due_after(entry),
+            due_at=self._compute_due_at(entry),
             closed_at=closed_at or (entry.at if entry.state is State.CLOSED else None),
         )
 
@@ -65,7 +65,8 @@ class Standing(msgspec.Struct, frozen=True, gc=False):
         """Return whether the case is open and past its due time."""
         return self.state in STILL_OPEN and self.due_at is not None and self.due_at < at
 
-    def _due_after(self, entry: Change) -> datetime | None:
+    def _compute_due_at(self, entry: Change) -> datetime | None:
+        """Return the due time that is running after an entry, if any."""
         # While a case counts for a department, only the department's own due time makes it late.
         is_foreign = entry.step is Step.REMIND and entry.state in _WITH_A_DEPARTMENT
         if "due_at" in entry.detail and not is_foreign:
@@ -85,22 +86,22 @@ class PastCase(NamedTuple):
     standing: Standing
 
 
-def standing_at(life: Iterable[Change], at: datetime) -> Standing:
+def compute_standing(life: Iterable[Change], at: datetime) -> Standing:
     """Return where a case stood just before `at`. Pure.
 
     The due time of a waiting state is known from its reminders, which may have been sent later.
     """
     standing = Standing()
     for entry in takewhile(lambda each: each.at < at or each.step is Step.REMIND, life):
-        standing = standing.after(entry)
+        standing = standing.apply(entry)
     return standing
 
 
-def cases_of_period(connection: Connection, *, since: datetime, until: datetime) -> list[PastCase]:
+def load_cases_of_period(connection: Connection, *, since: datetime, until: datetime) -> list[PastCase]:
     """Return the cases that were open at some time of a period, as they stood at its end."""
     rows = execute_unprepared(connection, _CONCERNED, {"since": since, "until": until})
     return [
-        PastCase._make((*case, standing_at(changes, until)))
+        PastCase._make((*case, compute_standing(changes, until)))
         for *case, life in rows
         if (changes := _CHANGES.decode(life))
     ]

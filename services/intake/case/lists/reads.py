@@ -25,7 +25,7 @@ from services.intake.case.lists.expressions import IS_CURRENT_WAIT
 from services.intake.case.lists.filters import Cursor
 from services.intake.case.lists.search_conditions import IS_INDEX_ROW, contains_words, has_search_keys
 from services.intake.case.models import cases, waits, words
-from services.intake.case.search.tags import TimeRange, time_ranges
+from services.intake.case.search.tags import TimeRange, split_time_ranges
 from services.intake.case.states import SIX_STEPS, State
 from services.intake.case.time_limits import Wait, current_deadline
 
@@ -219,7 +219,7 @@ class _PageReader:
         here, end = (first, last) if self._ascending else (last, first)
         if self._cursor is not None:
             here = self._cursor.reported_at
-        return time_ranges(here, end, forth=self._ascending)
+        return split_time_ranges(here, end, forth=self._ascending)
 
     def _run(self, query: Query) -> _Rows:
         return execute_unprepared(self._connection, query).all()

@@ -25,12 +25,19 @@ from services.intake.case.lists.search_conditions import (
     may_be_visible,
 )
 from services.intake.case.models import cases, words
-from services.intake.case.search.relevance import Meaning, Pairs, matches, meaning_of, passage, relevance
-from services.intake.case.search.tags import tag
-from services.intake.case.search.terms import keys_of, place_key
-from services.intake.suggestion.suggesting import categories_in_force, samples_of
+from services.intake.case.search.relevance import (
+    Meaning,
+    Pairs,
+    cut_excerpt,
+    find_matches,
+    interpret_search,
+    score_relevance,
+)
+from services.intake.case.search.tags import build_tag
+from services.intake.case.search.terms import list_index_keys, to_address_key
+from services.intake.suggestion.suggesting import build_samples, load_categories_in_force
 
-MOST_RELATED = 300
+MAX_RELATED = 300
 
 # `OFFSET 0` keeps PostgreSQL from merging a subquery into the outer query, and so fixes the order of the
 # work: texts are read last, and only until the limit is reached.
@@ -67,8 +74,8 @@ class _Clause(NamedTuple):
 
 def read_meaning(connection: Connection, listing: Listing) -> Meaning:
     """Interpret a list's search by the categories that are in force."""
-    categories = categories_in_force(connection, local_day(cell_now(connection)))
-    return meaning_of(listing.sought.words, samples_of(categories.values()))
+    categories = load_categories_in_force(connection, local_day(cell_now(connection)))
+    return interpret_search(listing.sought.words, build_samples(categories.values()))
 
 
 def build_scope(listing: Listing) -> Scope:
@@ -76,8 +83,10 @@ def build_scope(listing: Listing) -> Scope:
     return Scope(sa.and_(conditions.is_visible(listing), conditions.passes_filters(listing)))
 
 
-def related_cases(connection: Connection, listing: Listing, meaning: Meaning, scope: Scope) -> list[UUID]:
-    """Return up to `MOST_RELATED` cases, the most relevant first, and of equal ones the newest.
+def find_related_cases(
+    connection: Connection, listing: Listing, meaning: Meaning, scope: Scope
+) -> list[UUID]:
+    """Return up to `MAX_RELATED` cases, the most relevant first, and of equal ones the newest.
 
     Call it in a transaction.
     """
@@ -89,15 +98,15 @@ def related_cases(connection: Connection, listing: Listing, meaning: Meaning, sc
     for clauses in search.list_alternatives(meaning):
         candidates = execute_unprepared(connection, search.select_candidates(clauses))
         for case_id, reported_at, text, address, category in candidates:
-            if score := relevance(meaning, text, address, category):
+            if score := score_relevance(meaning, text, address, category):
                 ranks[case_id] = (score, reported_at, case_id)
-    return sorted(ranks, key=ranks.__getitem__, reverse=True)[:MOST_RELATED]
+    return sorted(ranks, key=ranks.__getitem__, reverse=True)[:MAX_RELATED]
 
 
-def with_matches(summary: S, meaning: Meaning, readable: str, *, related: bool) -> S:
-    """Return a list's entry with the words that were found in the text that the caller may read."""
-    found = matches(meaning, readable)
-    return replace(summary, related=related, matches=found, excerpt=passage(readable, found))
+def add_matches(summary: S, meaning: Meaning, readable: str, *, related: bool) -> S:
+    """Return a list's entry with an excerpt and the words to highlight in the text that is `readable`."""
+    found = find_matches(meaning, readable)
+    return replace(summary, related=related, matches=found, excerpt=cut_excerpt(readable, found))
 
 
 class _WiderSearch:
@@ -128,7 +137,7 @@ class _WiderSearch:
             .select_from(tables)
             .where(self._scope.condition, sa.case((self._is_exact_match, sa.false()), else_=is_related))
             .order_by(keyed.c.reported_at.desc(), keyed.c.case_id.desc())
-            .limit(MOST_RELATED)
+            .limit(MAX_RELATED)
         )
 
     def list_alternatives(self, meaning: Meaning) -> Iterator[list[_Clause]]:
@@ -146,7 +155,7 @@ class _WiderSearch:
                 yield [*required, *map(self._match_any_pair, meaning.particulars)]
 
     def _match_word(self, word: str) -> _Clause:
-        on_keys = sa.and_(sa.true(), *(_has_any_key([key]) for key in keys_of(word)))
+        on_keys = sa.and_(sa.true(), *(_has_any_key([key]) for key in list_index_keys(word)))
         return _Clause(on_keys, self._contains_any_word([word]))
 
     def _match_any_pair(self, pairs: Pairs) -> _Clause:
@@ -154,9 +163,9 @@ class _WiderSearch:
 
     def _match_matter(self, meaning: Meaning) -> _Clause:
         """Match the cases of the search's categories, and those with an everyday word for one of them."""
-        tags = [tag("category", code) for code in meaning.categories]
+        tags = [build_tag("category", code) for code in meaning.categories]
         return _Clause(
-            sa.or_(KEYS.overlap(tags), *(KEYS.contains(keys_of(each)) for each in meaning.everyday)),
+            sa.or_(KEYS.overlap(tags), *(KEYS.contains(list_index_keys(each)) for each in meaning.everyday)),
             sa.or_(_TEXTS.c["keys"].overlap(tags), _contains_any(self._text, meaning.everyday)),
         )
 
@@ -166,7 +175,7 @@ class _WiderSearch:
 
 def _has_any_key(keys: Iterable[str]) -> Condition:
     """Return the condition that a case has one of the keys, in its text or its address."""
-    found: Condition = KEYS.overlap([each for key in keys for each in (key, place_key(key))])
+    found: Condition = KEYS.overlap([each for key in keys for each in (key, to_address_key(key))])
     return found
 
 

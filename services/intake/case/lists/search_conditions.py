@@ -19,13 +19,13 @@ from services.intake.case.lists.conditions import (
 from services.intake.case.lists.expressions import IS_CALL
 from services.intake.case.lists.filters import Filters
 from services.intake.case.models import cases, words
-from services.intake.case.search.tags import TimeRange, tag
-from services.intake.case.search.terms import CONFIDENTIAL, SET_ASIDE, may_be_case_number, place_key
+from services.intake.case.search.tags import TimeRange, build_tag
+from services.intake.case.search.terms import CONFIDENTIAL, SET_ASIDE, may_be_case_number, to_address_key
 
 KEYS = words.c["keys"]
 IS_INDEX_ROW = words.c.case_id == cases.c.case_id
 _NOTHING = inline("")
-_CONFIDENTIAL_TAGS = [CONFIDENTIAL, tag("category", WRONGDOING)]
+_CONFIDENTIAL_TAGS = [CONFIDENTIAL, build_tag("category", WRONGDOING)]
 
 
 class IndexRow(NamedTuple):
@@ -106,7 +106,7 @@ def has_search_keys(listing: Listing, within: TimeRange | None = None) -> Condit
     in_text = sa.and_(*always, KEYS.contains(list(listing.sought.keys)))
     in_address = sa.and_(
         *always,
-        *(KEYS.overlap([key, place_key(key)]) for key in listing.sought.keys),
+        *(KEYS.overlap([key, to_address_key(key)]) for key in listing.sought.keys),
         _covers(listing.places, _ROW, _list_tags(listing.places)),
     )
     return sa.or_(in_address, *(sa.and_(in_text, each) for each in _list_text_only_conditions(listing)))
@@ -137,10 +137,14 @@ def may_be_visible(listing: Listing) -> Condition:
 
 def _list_tags(visibility: Visibility, *columns: str) -> list[str]:
     """Return the index keys of a visibility's rules: of all, or only of those on the given columns."""
-    return [tag(*rule) for rule in list_visibility_rules(visibility) if not columns or rule.column in columns]
+    return [
+        build_tag(*rule)
+        for rule in list_visibility_rules(visibility)
+        if not columns or rule.column in columns
+    ]
 
 
 def _list_filter_tags(filters: Filters) -> list[str]:
     """Return the index keys of the filters. Of the states, only those that are set aside have a key."""
     found = collect_column_filters(filters).items()
-    return [tag(name, value) for name, value in found if name != "state" or value in SET_ASIDE]
+    return [build_tag(name, value) for name, value in found if name != "state" or value in SET_ASIDE]

@@ -23,12 +23,12 @@ from contracts.intake.views.figures import GroupWork, LateCase, Workload
 from services.intake.case import models
 from services.intake.case.authority import visibility_of
 from services.intake.case.lists.expressions import IS_OPEN
-from services.intake.case.lists.past_cases import PastCase, cases_of_period
+from services.intake.case.lists.past_cases import PastCase, load_cases_of_period
 from services.intake.case.states import STILL_OPEN, State
 
 A_WEEK = timedelta(days=7)
-MOST_LATE = 100
-LONGEST = timedelta(days=366)
+MAX_LATE = 100
+MAX_PERIOD = timedelta(days=366)
 WITH_A_DEPARTMENT = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
 
 # Each of the three kinds of cases has an index of its own.
@@ -70,22 +70,22 @@ class _CaseCounts(NamedTuple):
     late: int
 
 
-def workload(database: Database, principal: Principal, query: GetWorkload) -> Workload:
+def get_workload(database: Database, principal: Principal, query: GetWorkload) -> Workload:
     """Return the workload of every community and department. Raises: Forbidden, Invalid."""
     if not visibility_of(principal).district:
         raise Forbidden
     with database.reading() as connection:
         now = cell_now(connection)
-        since, until = _requested_period(query, today=local_day(now))
+        since, until = _parse_period(query, today=local_day(now))
         if until <= local_day(now):
-            return _past_workload(connection, since=since, until=until)
-        return workload_in(connection, since=since, until=until, now=now)
+            return _compute_past_workload(connection, since=since, until=until)
+        return compute_workload(connection, since=since, until=until, now=now)
 
 
-def _past_workload(connection: Connection, *, since: date, until: date) -> Workload:
+def _compute_past_workload(connection: Connection, *, since: date, until: date) -> Workload:
     """Return the workload of a period that is over, as it was at its end."""
     begin, end = first_moment(since), first_moment(until)
-    cases = cases_of_period(connection, since=begin, until=end)
+    cases = load_cases_of_period(connection, since=begin, until=end)
     late = sorted(
         (
             LateCase(
@@ -103,12 +103,12 @@ def _past_workload(connection: Connection, *, since: date, until: date) -> Workl
         ),
         key=lambda each: (each.due_at, each.number),
     )
-    counts = [_past_counts(each, begin=begin, end=end) for each in cases]
+    counts = [_count_past_case(each, begin=begin, end=end) for each in cases]
     found = [each for each in counts if each.reported or each.closed or each.open]
-    return replace(_to_workload(found, since=since, until=until, at=end), late_cases=tuple(late[:MOST_LATE]))
+    return replace(_to_workload(found, since=since, until=until, at=end), late_cases=tuple(late[:MAX_LATE]))
 
 
-def _past_counts(case: PastCase, *, begin: datetime, end: datetime) -> _CaseCounts:
+def _count_past_case(case: PastCase, *, begin: datetime, end: datetime) -> _CaseCounts:
     stood = case.standing
     return _CaseCounts(
         community=case.community,
@@ -121,7 +121,7 @@ def _past_counts(case: PastCase, *, begin: datetime, end: datetime) -> _CaseCoun
     )
 
 
-def workload_in(connection: Connection, *, since: date, until: date, now: datetime) -> Workload:
+def compute_workload(connection: Connection, *, since: date, until: date, now: datetime) -> Workload:
     """Return the workload of the days from `since` up to, not including, `until`, and what is open now."""
     params = {
         "since": first_moment(since),
@@ -142,13 +142,13 @@ def build_count_condition(
     """
     if count not in _COUNTS:
         raise Invalid("not one of the choices", field="work")
-    since, until = _requested_period(query, today=local_day(now))
+    since, until = _parse_period(query, today=local_day(now))
     begin, end = first_moment(since), first_moment(until)
     if until <= local_day(now):
-        cases = cases_of_period(connection, since=begin, until=end)
-        counted = {each.case_id: _past_counts(each, begin=begin, end=end) for each in cases}
+        cases = load_cases_of_period(connection, since=begin, until=end)
+        counted = {each.case_id: _count_past_case(each, begin=begin, end=end) for each in cases}
         if lead is not None:
-            counted = {key: _department_counts(each) for key, each in counted.items() if each.lead == lead}
+            counted = {key: _count_for_department(each) for key, each in counted.items() if each.lead == lead}
         ids = [key for key, each in counted.items() if getattr(each, count)]
         return equals_any(models.cases.c.case_id, ids)
     return _build_current_condition(count, lead=lead, begin=begin, end=end, now=now)
@@ -179,21 +179,21 @@ def _to_workload(found: list[_CaseCounts], *, since: date, until: date, at: date
         at=at,
         communities=_sum_by_group((each.community, each) for each in found),
         departments=_sum_by_group(
-            (each.lead, _department_counts(each)) for each in found if each.lead is not None
+            (each.lead, _count_for_department(each)) for each in found if each.lead is not None
         ),
     )
 
 
-def _requested_period(query: GetWorkload, *, today: date) -> tuple[date, date]:
+def _parse_period(query: GetWorkload, *, today: date) -> tuple[date, date]:
     """Return the query's start and end day; the default is the past week. Raises: Invalid."""
     until = query.until or today + timedelta(days=1)
     since = query.since or until - A_WEEK
-    if not timedelta() < until - since <= LONGEST:
-        raise Invalid(f"the period must end after it begins, within {LONGEST.days} days", field="until")
+    if not timedelta() < until - since <= MAX_PERIOD:
+        raise Invalid(f"the period must end after it begins, within {MAX_PERIOD.days} days", field="until")
     return since, until
 
 
-def _department_counts(counts: _CaseCounts) -> _CaseCounts:
+def _count_for_department(counts: _CaseCounts) -> _CaseCounts:
     """Return the counts for the lead department, for which answered cases no longer count as open."""
     return counts if counts.handled else counts._replace(open=0, late=0)
 
@@ -214,7 +214,7 @@ def _sum_by_group(counts: Iterable[tuple[str, _CaseCounts]]) -> tuple[GroupWork,
     )
 
 
-QUERIES = (answer(GetWorkload, workload),)
+QUERIES = (answer(GetWorkload, get_workload),)
 
 
 def publish_weekly_summary(database: Database) -> None:
@@ -224,7 +224,7 @@ def publish_weekly_summary(database: Database) -> None:
         monday = day - timedelta(days=day.weekday()) - A_WEEK
         if uow.connection.scalar(_FIRST, {"monday": monday}) is None:
             return
-        communities = workload_in(
+        communities = compute_workload(
             uow.connection, since=monday, until=monday + A_WEEK, now=uow.now
         ).communities
         week = WeekSummed(

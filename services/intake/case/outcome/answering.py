@@ -1,4 +1,4 @@
-"""Records whether a merged report's matter is fixed; No makes it an open case of its own."""
+"""Records whether a merged report's problem is fixed. If it is not, the report becomes an open case again."""
 
 from collections.abc import Callable
 from typing import Any
@@ -27,8 +27,8 @@ from services.intake.case.states import By, Step
 from services.intake.case.steps import corrections, restoring
 from services.intake.case.steps.classification import classify_by_rule
 from services.intake.case.steps.inheritance import inherit
-from services.intake.danger.repository import recogniser_of
-from services.intake.reference.repository import unknown_departments
+from services.intake.danger.repository import get_recogniser
+from services.intake.reference.repository import find_unknown_departments
 
 NOT_FIXED = "我这里还没有解决。 It is not fixed for me."
 _KEPT_ATTEMPTS = 20
@@ -42,7 +42,7 @@ def answer(command: AnswerOutcome, uow: UnitOfWork) -> CaseReceipt:
         raise NotFound
     if (finish := uow.store(Finishes).of(case)) is None:
         raise IllegalTransition(case.state, Step.CONFIRM_OUTCOME)
-    by = steps.answering_role(case, finish.main, uow.principal, fixed=command.fixed)
+    by = steps.authorize_answer(case, finish.main, uow.principal, fixed=command.fixed)
     if command.fixed and by is not By.REPORTER and _has_own_rating(case, uow):
         raise Forbidden("the reporter has already answered; only the reporter can change that rating")
     check_version(case, command.expected_version)
@@ -69,8 +69,11 @@ def answer(command: AnswerOutcome, uow: UnitOfWork) -> CaseReceipt:
     return load_for_command(uow, case.case_id).receipt_with_danger()
 
 
-def or_answer(handler: _Handler) -> _Handler:
-    """Return a handler that takes a return visit or a reopening of a finished merged case as its answer."""
+def redirect_to_answer(handler: _Handler) -> _Handler:
+    """Wrap the handler of a return visit or a reopening.
+
+    For a merged case whose main case is finished, the command is recorded as the reporter's answer instead.
+    """
 
     def handle(said: Any, uow: UnitOfWork) -> CaseReceipt:
         if uow.store(Finishes).of(load_for_command(uow, said.case_id)) is None:
@@ -105,7 +108,7 @@ def _separate(case: Case, command: AnswerOutcome, actor: Actor, uow: UnitOfWork)
     save(restoring.not_fixed(case, actor, master_number=number, ended=ended), uow)
 
     def add(said: AddText, uow: UnitOfWork) -> CaseReceipt:
-        found = recogniser_of(uow).recognise(said.text[:MAX_TEXT_LENGTH])
+        found = get_recogniser(uow).recognise(said.text[:MAX_TEXT_LENGTH])
         return save(
             corrections.apply_addition(load_for_command(uow, case.case_id), said, actor, recognised=found),
             uow,
@@ -128,7 +131,7 @@ def _dispatch(case: Case, main: Case, uow: UnitOfWork) -> None:
     if any("guest" in each.detail for each in uow.store(Timeline).timeline_of(case)):
         return
     category = remits.category_for(case, main.category or "", uow)
-    if category is None or main.lead is None or unknown_departments(uow, [main.lead]):
+    if category is None or main.lead is None or find_unknown_departments(uow, [main.lead]):
         return
     # A local body's remit may not cover this home.
     lead = None if remits.is_local(main.lead, uow) else main.lead

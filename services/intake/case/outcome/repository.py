@@ -57,7 +57,7 @@ class Answer(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SharedResult(msgspec.Struct, frozen=True, kw_only=True):
-    """A result in words meant for every reporter; `actor` is the account that wrote it."""
+    """A result text that is meant for every reporter; `actor` is the account that wrote it."""
 
     text: str
     at: datetime
@@ -78,15 +78,15 @@ class Finishes(Store[UUID, Finish]):
     def load_many(self, keys: list[UUID]) -> dict[UUID, Finish]:
         """Read the finishes of those reports that have one."""
         cases = reads.cases_of(self.connection, keys)
-        return {key: finish for key, case in cases.items() if (finish := finish_of(self.connection, case))}
+        return {key: finish for key, case in cases.items() if (finish := find_finish(self.connection, case))}
 
     def of(self, case: Case) -> Finish | None:
         """Return the finish of a case, if it is merged and has one."""
         return None if case.master_id is None else self.get(case.case_id)
 
 
-def awaiting_answer(connection: Connection, cases: Iterable[Case], account: UUID | None) -> set[UUID]:
-    """Return which of the cases ask this account, as their reporter, whether the matter is fixed."""
+def find_awaiting_answer(connection: Connection, cases: Iterable[Case], account: UUID | None) -> set[UUID]:
+    """Return the ids of the cases in which this account, as the reporter, has an open question."""
     ids = [each.case_id for each in cases if each.master_id and each.is_reported_by(account)]
     if not ids:
         return set()
@@ -94,14 +94,14 @@ def awaiting_answer(connection: Connection, cases: Iterable[Case], account: UUID
     return set(connection.scalars(_ASKED, params))
 
 
-def shared_text(connection: Connection, main: Case) -> str:
+def load_shared_result(connection: Connection, main: Case) -> str:
     """Return the result that was written for the reports merged into a case, if any."""
     key = (main.case_id, main.cycle)
     found = SharedResults.find(connection, [key]).get(key)
     return "" if found is None else found.text
 
 
-def finish_of(connection: Connection, case: Case) -> Finish | None:
+def find_finish(connection: Connection, case: Case) -> Finish | None:
     """Return how the work on a merged report ended, if it has. The main case is not locked."""
     main_id = None if case.danger.rescue_of else reads.main_of(connection, case)
     if main_id is None or (main := reads.case_of(connection, main_id)) is None:
@@ -111,4 +111,4 @@ def finish_of(connection: Connection, case: Case) -> Finish | None:
         return None if ended_at is None or text is None else Finish(main, INCIDENT_CYCLE, ended_at, text)
     if main.state not in FINISHED:
         return None
-    return Finish(main, main.cycle, main.closed_at or main.state_since, shared_text(connection, main))
+    return Finish(main, main.cycle, main.closed_at or main.state_since, load_shared_result(connection, main))

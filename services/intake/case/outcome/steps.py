@@ -37,15 +37,15 @@ class Finish(NamedTuple):
 
 
 def has_caller(case: Case) -> bool:
-    """Return whether staff took a report for somebody who is known."""
+    """Return whether staff entered the report for a caller whose identity is known."""
     return case.is_relayed and not (case.anonymous or case.interests.reporter_roles)
 
 
-def answering_role(case: Case, main: Case, principal: Principal, *, fixed: bool | None) -> By:
-    """Return the role in which the caller gives an answer.
+def authorize_answer(case: Case, main: Case, principal: Principal, *, fixed: bool | None) -> By:
+    """Return the role in which the caller may give an answer. Raises: NotFound, Forbidden, OwnMatter.
 
-    Staff can pass on anybody's No. They enter the rest only for a caller, and not about their own work.
-    Raises: NotFound, Forbidden, OwnMatter.
+    Staff may record a No for any reporter. They may record other answers only for a report that was phoned
+    in, and not about their own work.
     """
     if (disclosure := disclosure_for(principal, case)) is None:
         raise NotFound
@@ -63,7 +63,7 @@ def answering_role(case: Case, main: Case, principal: Principal, *, fixed: bool 
 
 
 def may_share(main: Case, principal: Principal) -> bool:
-    """Return whether the caller may write the result for the reports merged into a case that they see."""
+    """Return whether the caller may write the result for the reports that are merged into a case."""
     if main.is_incident or main.is_private_matter or main.state not in {State.ANSWERED, *FINISHED}:
         return False
     is_verifier = principal.has(Role.GRID_WORKER) and main.grid in principal.grids
@@ -77,7 +77,10 @@ def ask(case: Case, *, now: datetime) -> Outcome:
 
 
 def confirm(case: Case, command: AnswerOutcome, actor: Actor) -> Outcome:
-    """Record that it is fixed. This is no return visit in the figures, where the matter counts once."""
+    """Record that a merged report's problem is fixed.
+
+    The figures do not count this as a return visit, because they count the matter only once.
+    """
     rating = {} if command.score is None else {"resolved": "true", "score": str(command.score)}
     row = check_step(case, Step.CONFIRM_OUTCOME, actor)
     return advance(case, row, actor, detail={"channel": command.channel.value} | rating)

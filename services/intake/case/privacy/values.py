@@ -1,4 +1,4 @@
-"""What keeps a case from local staff besides its procedure and its confidential mark. Pure."""
+"""The facts, besides its procedure and confidential mark, that hide a case from local staff. Pure."""
 
 from datetime import datetime
 from uuid import UUID
@@ -10,10 +10,11 @@ from contracts.vocabulary import Role
 
 
 class HeldWords(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """What the reporter's side has added `since` a time: words, `files`, and perhaps the latest `answer`.
+    """Additions from the reporter's side that are withheld: texts `since` a time, and `files`.
 
-    If they `name_post`, they wait for a dispatcher. Otherwise they tell of a danger to a person, and only
-    local staff go without them. `taken_by` is the one member of staff who took all of them down.
+    `answer` is true if they include the latest answer. If `name_post` is true, they name a post, and wait for
+    a dispatcher. Otherwise they describe a danger to a person, and are withheld only from local staff.
+    `taken_by` is the member of staff who entered them, if one person entered all of them.
     """
 
     since: datetime

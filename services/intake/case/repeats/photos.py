@@ -20,29 +20,29 @@ class UsedPhotos(Store[str, bool]):
     """The fingerprints of the photos that cases have had."""
 
     def load_many(self, keys: list[str]) -> dict[str, bool]:
-        """Read which of them are known."""
+        """Read which of the fingerprints are known."""
         return dict(direct.rows(self.connection, _KNOWN, {"keys": keys}))
 
     def save_many(self, changes: list[Change[str, bool]]) -> None:
-        """Insert them in order, so that two transactions never wait for each other."""
+        """Insert the fingerprints in sorted order, so that two transactions cannot deadlock."""
         direct.execute(self.connection, _ADD, {"keys": sorted(each.key for each in changes)})
 
 
-def fingerprints(files: Iterable[Evidence]) -> list[str]:
+def list_fingerprints(files: Iterable[Evidence]) -> list[str]:
     """Return the fingerprints of the photos among some files."""
     return [each.sha256[:_HEX_DIGITS] for each in files if each.kind is MediaKind.PHOTO]
 
 
 def note_photos(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Outcome:
-    """Remember the photos that a step adds, and mark its entry if one of a result is known already."""
+    """Record the photos that a step adds, and flag its entry if a result's photo was used before."""
     case, held = outcome.case, () if before is None else before.documents
     if case.documents is held or not outcome.entries:
         return outcome
     used, own = uow.store(UsedPhotos), {(each.sha256, each.stage, each.cycle) for each in held}
     added = [each for each in case.documents if (each.sha256, each.stage, each.cycle) not in own]
-    is_reused = any(map(used.get, fingerprints(each for each in added if each.stage is Stage.RESULT)))
+    is_reused = any(map(used.get, list_fingerprints(each for each in added if each.stage is Stage.RESULT)))
     # Otherwise a department could try out whether somebody's photo is in a confidential report.
-    for key in fingerprints(
+    for key in list_fingerprints(
         each for each in added if each.stage is not Stage.REPORT or not case.confidential
     ):
         used.put(key, value=True)

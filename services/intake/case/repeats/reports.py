@@ -1,4 +1,4 @@
-"""Joins a report to the open case in which the same person has said the same of the same place."""
+"""Joins a repeated report to the open case with the same reporter, text and place."""
 
 from hashlib import md5
 from uuid import UUID
@@ -9,7 +9,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from contracts.intake.commands.cases import AddEvidence, ReportCase
 from contracts.procedures import PROCEDURES
 from contracts.vocabulary import Evidence, MediaKind
-from services.distance import distance_m
+from services.distance import measure_distance_m
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
 from services.intake.case.guards import MAX_FILES
@@ -35,7 +35,7 @@ class SameWords(Store[str, _Reports]):
     """The reporters and ids of open cases, by a hash of their grid and text."""
 
     def load_many(self, keys: list[str]) -> dict[str, _Reports]:
-        """Read the latest ones, without locking them."""
+        """Read the latest matching cases, without locking them."""
         found: dict[str, _Reports] = {}
         for key, reporter_id, case_id in direct.rows(self.connection, _SAME_WORDS, {"keys": keys}):
             found[key] = (*found.get(key, ()), (reporter_id, case_id))
@@ -45,20 +45,21 @@ class SameWords(Store[str, _Reports]):
         """Write nothing: an index of the cases has the hash."""
 
 
-def likely_key(command: ReportCase) -> list[str]:
+def list_prefetch_keys(command: ReportCase) -> list[str]:
     """Return the key to prefetch for a report whose text is not cleaned yet."""
-    return [_key(command.grid_code or "", command.text.strip())]
+    return [_hash_report(command.grid_code or "", command.text.strip())]
 
 
 def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
-    """Return the open case that an unsaved one repeats, with any new files; None if it stands alone.
+    """Return the open case that an unsaved report repeats, with any new files added; otherwise None.
 
-    A danger always does. So does what staff enter for somebody, or they could test guesses at her reports.
+    A danger is never joined. Nor is a report that staff enter for somebody, because they could otherwise test
+    guesses about that person's reports.
     """
     is_own = new.reported_by in {By.RESIDENT, By.GRID_WORKER} and uow.principal.window_reports is None
     if not is_own or new.anonymous or new.danger.is_active or command.separate is True:
         return None
-    store, key = uow.store(SameWords), _key(new.grid, new.text)
+    store, key = uow.store(SameWords), _hash_report(new.grid, new.text)
     known = store.get(key) or ()
     for case in (uow.store(CaseStore).get(each) for by, each in known if by == new.reporter_id):
         if case is None or case.state not in _JOINABLE or not _is_same_matter(new, case):
@@ -74,13 +75,13 @@ def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
     return None
 
 
-def _key(grid: str, text: str) -> str:
+def _hash_report(grid: str, text: str) -> str:
     return md5((grid + text).encode(errors="replace"), usedforsecurity=False).hexdigest()
 
 
 def _is_same_matter(new: Case, case: Case) -> bool:
     is_near = new.point is None or (
-        case.point is not None and distance_m(new.point, case.point) <= SAME_SPOT_M
+        case.point is not None and measure_distance_m(new.point, case.point) <= SAME_SPOT_M
     )
     is_alike = all(
         getattr(new, name) == getattr(case, name)
@@ -92,9 +93,10 @@ def _is_same_matter(new: Case, case: Case) -> bool:
 
 
 def _can_take(case: Case, files: tuple[Evidence, ...]) -> bool:
-    """Return whether new files only illustrate the same words.
+    """Return whether new files may be added to a case as illustrations of the same text.
 
-    A recording may say anything, and a grid worker uses the same words for every heap of rubbish.
+    A recording may not, because it could say anything. Nor may a grid worker's files, because a grid worker
+    uses the same text for every heap of rubbish.
     """
     is_illustration = bool(case.text) and all(each.kind is not MediaKind.SOUND for each in files)
     return (

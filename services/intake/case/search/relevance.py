@@ -16,20 +16,24 @@ _CHINESE = re.compile("[\u3400-\u9fff]{2,}")
 # 3号楼 is not 3单元, so a number keeps its unit.
 _LITERAL = re.compile("[^\u3400-\u9fff]+(?:号楼|单元|[号栋幢楼层路])?")
 _PARTICLES = re.compile("[的了吗呢啊]")
-_MOST_CATEGORIES = 2
+_MAX_CATEGORIES = 2
 _BEFORE_MATCH = 12
 
 Pairs = tuple[str, ...]
 
 
 class Meaning(NamedTuple):
-    """A search, read loosely.
+    """The interpretation of a search, by which related cases are found.
 
-    `required` are numbers and separate words that name no matter: a related case contains them as typed.
-    `characters` has, for each other character, the pairs that it forms with its neighbours; `particulars` are
-    those that the `categories` do not explain, such as a road's name. `everyday` are the categories' words,
-    and `vocabulary` finds the words of any category. The particulars are a `second_matter` if they make up
-    half the search and belong to one other category; a case that has them is related without the rest.
+    `required` are the numbers and separate words that name no matter; a related case must contain them as
+    typed. `characters` has, for each other character, the pairs that it forms with its neighbours.
+
+    `categories` are those that the search seems to mean, and `everyday` are their sample words. `vocabulary`
+    matches the sample words of any category. `particulars` are the characters that the categories do not
+    explain, such as a road's name.
+
+    `second_matter` is true if the particulars make up half the search and belong to one other category. A
+    case that contains them is then related even without the rest.
     """
 
     typed: tuple[str, ...]
@@ -42,17 +46,17 @@ class Meaning(NamedTuple):
     second_matter: bool
 
 
-def meaning_of(words: tuple[str, ...], samples: Mapping[str, str]) -> Meaning:
+def interpret_search(words: tuple[str, ...], samples: Mapping[str, str]) -> Meaning:
     """Interpret the words of a search; `samples` are the name and sample words of each category, by code."""
-    fits = {code: max(_fit(word, sample) for word in words) for code, sample in samples.items()}
+    fits = {code: max(_score_fit(word, sample) for word in words) for code, sample in samples.items()}
     best = max(fits.values(), default=0)
-    categories = tuple(code for code, fit in fits.items() if fit == best > 0)[:_MOST_CATEGORIES]
+    categories = tuple(code for code, fit in fits.items() if fit == best > 0)[:_MAX_CATEGORIES]
     sample = normalise(" ".join(samples[code] for code in categories))
-    loose = [word for word in words if len(words) == 1 or _fit(word, sample)]
+    loose = [word for word in words if len(words) == 1 or _score_fit(word, sample)]
     required = [part for word in words for part in (_LITERAL.findall(word) if word in loose else [word])]
-    characters = tuple(each for word in loose for each in _characters(word))
-    particulars = tuple(each for each in characters if not _found([each], sample))
-    explaining = sum(_found(particulars, each) == len(particulars) for each in samples.values())
+    characters = tuple(each for word in loose for each in _list_character_pairs(word))
+    particulars = tuple(each for each in characters if not _count_found([each], sample))
+    explaining = sum(_count_found(particulars, each) == len(particulars) for each in samples.values())
     return Meaning(
         typed=words,
         required=tuple(required),
@@ -60,18 +64,18 @@ def meaning_of(words: tuple[str, ...], samples: Mapping[str, str]) -> Meaning:
         particulars=particulars,
         categories=categories,
         everyday=tuple(dict.fromkeys(word for word in sample.split() if len(word) > 1)),
-        vocabulary=_vocabulary(" ".join(samples.values())),
+        vocabulary=_compile_vocabulary(" ".join(samples.values())),
         second_matter=explaining == 1 and 2 * len(particulars) >= len(characters),
     )
 
 
-def relevance(meaning: Meaning, text: str, address: str, category: str | None) -> float:
+def score_relevance(meaning: Meaning, text: str, address: str, category: str | None) -> float:
     """Return how well a case fits a search, or 0 if it is unrelated. The texts are normalised."""
-    share = _found(meaning.characters, f"{text} {address}") / len(meaning.characters)
+    share = _count_found(meaning.characters, f"{text} {address}") / len(meaning.characters)
     known = set(meaning.vocabulary.findall(text))
     words = known.intersection(meaning.everyday)
     is_of_category = category in meaning.categories
-    has_second = meaning.second_matter and _found(meaning.particulars, text) == len(meaning.particulars)
+    has_second = meaning.second_matter and _count_found(meaning.particulars, text) == len(meaning.particulars)
     # Somebody has read it and found another matter, which one stray word does not outweigh.
     if category is not None and not (is_of_category or has_second) and share < 1 and len(words) <= 1:
         return 0
@@ -81,7 +85,7 @@ def relevance(meaning: Meaning, text: str, address: str, category: str | None) -
     return share**2 + (2 * len(words) - parts) / (len(known) + 1) + is_of_category / 2
 
 
-def matches(meaning: Meaning, text: str) -> tuple[str, ...]:
+def find_matches(meaning: Meaning, text: str) -> tuple[str, ...]:
     """Return the words to highlight in a text: the typed ones if it has them all, else also related ones."""
     plain = normalise(text)
     if all(word in plain for word in meaning.typed):
@@ -91,20 +95,21 @@ def matches(meaning: Meaning, text: str) -> tuple[str, ...]:
     return tuple(word for word in words if word in plain)
 
 
-def passage(text: str, words: Collection[str]) -> str:
-    """Return an excerpt that begins early enough for one line of a list to show the first of the words."""
+def cut_excerpt(text: str, words: Collection[str]) -> str:
+    """Return an excerpt that starts just before the first of the words, so that one line shows it."""
     first = min((at for word in words if (at := text.lower().find(word)) >= 0), default=0)
     shown = text if first <= 2 * _BEFORE_MATCH else f"…{text[first - _BEFORE_MATCH :]}"
     return shown[:EXCERPT_CHARACTERS]
 
 
 @lru_cache(maxsize=1)
-def _vocabulary(samples: str) -> re.Pattern[str]:
+def _compile_vocabulary(samples: str) -> re.Pattern[str]:
     """Return a pattern for any of the words, longest first, so that 乱停车 is read as one word."""
     return re.compile("|".join(sorted(set(normalise(samples).split()), key=len, reverse=True)))
 
 
-def _characters(word: str) -> list[Pairs]:
+def _list_character_pairs(word: str) -> list[Pairs]:
+    """Return, for each Chinese character of a word, the pairs that it forms with its neighbours."""
     runs = _CHINESE.findall(_PARTICLES.sub(" ", _LITERAL.sub(" ", word)))
     return [
         tuple(run[start : start + 2] for start in (at - 1, at) if 0 <= start < len(run) - 1)
@@ -113,14 +118,17 @@ def _characters(word: str) -> list[Pairs]:
     ]
 
 
-def _found(characters: Iterable[Pairs], text: str) -> int:
-    """Return how many characters stand in a text beside one of their neighbours."""
+def _count_found(characters: Iterable[Pairs], text: str) -> int:
+    """Count the characters that occur in a text next to one of their neighbours from the search."""
     return sum(any(pair in text for pair in pairs) for pairs in characters)
 
 
-def _fit(word: str, sample: str) -> int:
-    """Return how well sample words explain a typed word: 0 unless they cover most of it, or it has one."""
-    characters = _characters(word)
-    found = _found(characters, sample)
+def _score_fit(word: str, sample: str) -> int:
+    """Score how well a category's sample words explain a typed word.
+
+    The score is 0 unless they cover most of the word, or the word contains one of them.
+    """
+    characters = _list_character_pairs(word)
+    found = _count_found(characters, sample)
     whole = max((len(each) for each in sample.split() if each in word), default=0)
     return found + whole if whole or 2 * found > len(characters) else 0

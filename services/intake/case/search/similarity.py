@@ -5,8 +5,8 @@ from datetime import datetime, timedelta
 from typing import Generic, NamedTuple, Protocol, TypeVar
 
 from contracts.vocabulary import Point
-from services.distance import distance_m
-from services.intake.case.search.terms import pairs_of
+from services.distance import measure_distance_m
+from services.intake.case.search.terms import list_pairs
 from services.intake.case.search.wording import TextComparer
 
 NEAR_M = 300.0
@@ -57,18 +57,18 @@ class DraftReport(NamedTuple):
 
 
 class Match(NamedTuple, Generic[C]):
-    """A possible duplicate with its score; `distance_m` is None if either position is unknown."""
+    """A possible duplicate with its score; `measure_distance_m` is None if either position is unknown."""
 
     case: C
     likeness: float
     distance_m: float | None
 
 
-def best_matches(
+def find_best_matches(
     cases: Iterable[C], draft: DraftReport, *, comparer: TextComparer, now: datetime, most: int
 ) -> list[Match[C]]:
     """Return the possible duplicates of a draft report, best match first."""
-    if not pairs_of(draft.text):
+    if not list_pairs(draft.text):
         draft = draft._replace(text="")
     found = [each for case in cases if (each := _score_match(case, draft, comparer, now)) is not None]
     return sorted(found, key=lambda each: each.likeness, reverse=True)[:most]
@@ -76,14 +76,16 @@ def best_matches(
 
 def _score_match(case: C, draft: DraftReport, comparer: TextComparer, now: datetime) -> Match[C] | None:
     """Score a case by place, category, text and age; None if it is too far away or unrelated."""
-    away = None if case.point is None or draft.point is None else distance_m(case.point, draft.point)
+    away = None if case.point is None or draft.point is None else measure_distance_m(case.point, draft.point)
     is_near = case.grid == draft.grid if away is None else away <= NEAR_M
     if not is_near:
         return None
-    words = comparer.likeness(draft.text, case.text, same_place=away is not None) if draft.text else 0.0
+    words = (
+        comparer.measure_likeness(draft.text, case.text, same_place=away is not None) if draft.text else 0.0
+    )
     if draft.unfinished and draft.text:
-        words = max(words, comparer.containment(draft.text, case.text))
-    same_category = _same_category(case, draft)
+        words = max(words, comparer.measure_containment(draft.text, case.text))
+    same_category = _has_same_category(case, draft)
     if case.category in draft.suggested:
         words = max(words, _SUGGESTED)
     if (draft.category is not None or draft.text) and not same_category and not words:
@@ -94,5 +96,5 @@ def _score_match(case: C, draft: DraftReport, comparer: TextComparer, now: datet
     return Match(case, same_category + words + closeness - age, away)
 
 
-def _same_category(case: Comparable, draft: DraftReport) -> bool:
+def _has_same_category(case: Comparable, draft: DraftReport) -> bool:
     return draft.category is not None and case.category == draft.category

@@ -5,16 +5,16 @@ from datetime import UTC, datetime
 from typing import NamedTuple
 
 
-def tag(name: str, code: object) -> str:
+def build_tag(name: str, code: object) -> str:
     """Return the search key for a field's value; the colon distinguishes it from keys of the text."""
     return f"{name}:{code}"
 
 
-def tags_of_time(at: datetime) -> Iterator[str]:
+def list_time_tags(at: datetime) -> Iterator[str]:
     """Yield the keys of the month and of the year in which a case was reported, in UTC."""
-    month = _month_index(at)
-    yield tag("month", month)
-    yield tag("year", month // 12)
+    month = _to_month_index(at)
+    yield build_tag("month", month)
+    yield build_tag("year", month // 12)
 
 
 class TimeRange(NamedTuple):
@@ -28,7 +28,7 @@ class TimeRange(NamedTuple):
     ends: datetime
 
 
-def time_ranges(here: datetime, end: datetime, *, forth: bool) -> list[TimeRange]:
+def split_time_ranges(here: datetime, end: datetime, *, forth: bool) -> list[TimeRange]:
     """Split the report times from `here` to `end` into up to three ranges, nearest first.
 
     The first range is two months. The second is the rest of that year and the following year. The third is
@@ -38,27 +38,30 @@ def time_ranges(here: datetime, end: datetime, *, forth: bool) -> list[TimeRange
     from the first range; a word too rare for the first two ranges matches few cases in the third.
     """
     way = 1 if forth else -1
-    first, last = _month_index(here), _month_index(end)
+    first, last = _to_month_index(here), _to_month_index(end)
     if (last - first) * way < 0:
         return []
     second, third = first + 2 * way, (first + way) // 12 + 2 * way
     begins, closes = (0, 11) if forth else (11, 0)
     same_year = range(second, (third - 2 * way) * 12 + closes + way, way)
     parts = [
-        ([tag("month", month) for month in range(first, second, way)], second),
-        ([*(tag("month", month) for month in same_year), tag("year", third - way)], third * 12 + begins),
-        ([tag("year", year) for year in range(third, last // 12 + way, way)], last + way),
+        ([build_tag("month", month) for month in range(first, second, way)], second),
+        (
+            [*(build_tag("month", month) for month in same_year), build_tag("year", third - way)],
+            third * 12 + begins,
+        ),
+        ([build_tag("year", year) for year in range(third, last // 12 + way, way)], last + way),
     ]
-    return [TimeRange(tags, _month_boundary(beyond, forth=forth)) for tags, beyond in parts if tags]
+    return [TimeRange(tags, _find_month_boundary(beyond, forth=forth)) for tags, beyond in parts if tags]
 
 
-def _month_index(at: datetime) -> int:
+def _to_month_index(at: datetime) -> int:
     """Return the number of months since year 0, in UTC."""
     utc = at.astimezone(UTC)
     return utc.year * 12 + utc.month - 1
 
 
-def _month_boundary(beyond: int, *, forth: bool) -> datetime:
+def _find_month_boundary(beyond: int, *, forth: bool) -> datetime:
     """Return the start of the month with index `beyond`, or its end if the list is descending."""
     begins = beyond if forth else beyond + 1
     return datetime(begins // 12, begins % 12 + 1, 1, tzinfo=UTC)

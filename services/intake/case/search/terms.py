@@ -16,19 +16,19 @@ from uuid import UUID
 import msgspec
 
 from chassis.refusal import Invalid
-from services.intake.case.search.tags import tag, tags_of_time
+from services.intake.case.search.tags import build_tag, list_time_tags
 from services.intake.case.states import State
 
-LONGEST = 40
+MAX_SEARCH_LENGTH = 40
 # Normalising can make a text eighteen times as long; nobody types this much.
-_LONGEST_TYPED = 400
+_MAX_TYPED_LENGTH = 400
 # Messages name a case by the end of its number: 尾号0007.
 _END_OF_NUMBER = re.compile("尾号(?=[0-9]{4})")
 _RUN = pattern(r"[^\W_]+")
 _DIGITS = pattern(r"[0-9]{3,}")
 _PAIR, _TRIPLE = 2, 3
 _OF_THE_PLACE = "@"
-CONFIDENTIAL = tag("report", "confidential")
+CONFIDENTIAL = build_tag("report", "confidential")
 SET_ASIDE = frozenset({State.MERGED, State.REFUSED, State.CANCELLED})
 
 
@@ -86,16 +86,16 @@ def indexed_fields(case: object) -> IndexedFields:
 def index_entry(case: IndexedFields) -> IndexEntry:
     """Build the search index entry of a case."""
     text, address = normalise(case.text), normalise(case.address)
-    text_keys = {*_bigrams(text), *_digit_trigrams(text), *_digit_trigrams(case.number)}
-    address_keys = {*_bigrams(address), *_digit_trigrams(address)} - text_keys
-    keys = sorted({*text_keys, *map(place_key, address_keys), *_field_tags(case)})
+    text_keys = {*_list_bigrams(text), *_list_digit_trigrams(text), *_list_digit_trigrams(case.number)}
+    address_keys = {*_list_bigrams(address), *_list_digit_trigrams(address)} - text_keys
+    keys = sorted({*text_keys, *map(to_address_key, address_keys), *_list_field_tags(case)})
     return IndexEntry(keys=tuple(keys), text=text, number=case.number, address=address)
 
 
-def as_confidential(entry: IndexEntry, redaction: str) -> IndexEntry:
+def mark_confidential(entry: IndexEntry, redaction: str) -> IndexEntry:
     """Mark an index entry as confidential, and add the keys of its redaction."""
     redacted = normalise(redaction)
-    keys = sorted({*entry.keys, *_bigrams(redacted), *_digit_trigrams(redacted), CONFIDENTIAL})
+    keys = sorted({*entry.keys, *_list_bigrams(redacted), *_list_digit_trigrams(redacted), CONFIDENTIAL})
     return msgspec.structs.replace(entry, keys=tuple(keys), redacted=redacted)
 
 
@@ -104,31 +104,31 @@ def parse_search(typed: str) -> SearchTerms:
 
     Punctuation separates words. A single character is accepted only together with a longer word.
     """
-    text = normalise(_END_OF_NUMBER.sub(" ", typed[: _LONGEST_TYPED + 1]))
-    if len(typed) > _LONGEST_TYPED or len(text) > LONGEST:
-        raise _invalid_search("too_long")
+    text = normalise(_END_OF_NUMBER.sub(" ", typed[: _MAX_TYPED_LENGTH + 1]))
+    if len(typed) > _MAX_TYPED_LENGTH or len(text) > MAX_SEARCH_LENGTH:
+        raise _build_search_error("too_long")
     words = tuple(dict.fromkeys(text.split()))
-    keys = tuple(dict.fromkeys(key for word in words for key in _covering_keys(word)))
+    keys = tuple(dict.fromkeys(key for word in words for key in _list_covering_keys(word)))
     if not keys:
-        raise _invalid_search("too_short" if words else "no_word")
+        raise _build_search_error("too_short" if words else "no_word")
     return SearchTerms(words=words, keys=keys)
 
 
-def _invalid_search(reason: str) -> Invalid:
+def _build_search_error(reason: str) -> Invalid:
     return Invalid("search for 2 to 40 letters, digits or characters", field="q", reason=reason)
 
 
-def pairs_of(text: str) -> frozenset[str]:
+def list_pairs(text: str) -> frozenset[str]:
     """Return the bigrams of a text: all pairs of adjacent characters."""
-    return frozenset(_bigrams(normalise(text)))
+    return frozenset(_list_bigrams(normalise(text)))
 
 
-def keys_of(normalised: str) -> list[str]:
+def list_index_keys(normalised: str) -> list[str]:
     """Return the index keys by which a search finds a normalised text."""
-    return sorted({*_bigrams(normalised), *_digit_trigrams(normalised)})
+    return sorted({*_list_bigrams(normalised), *_list_digit_trigrams(normalised)})
 
 
-def place_key(key: str) -> str:
+def to_address_key(key: str) -> str:
     """Return an index key with the prefix that marks it as occurring only in the address."""
     return _OF_THE_PLACE + key
 
@@ -138,47 +138,51 @@ def may_be_case_number(word: str) -> bool:
     return _DIGITS.fullmatch(word) is not None
 
 
-def same_index_entry(one: IndexedFields, other: IndexedFields) -> bool:
+def has_same_index_entry(one: IndexedFields, other: IndexedFields) -> bool:
     """Return whether two versions of a case have the same index entry."""
-    return (one.text, one.address, *_field_tags(one)) == (other.text, other.address, *_field_tags(other))
+    return (one.text, one.address, *_list_field_tags(one)) == (
+        other.text,
+        other.address,
+        *_list_field_tags(other),
+    )
 
 
-def _field_tags(case: IndexedFields) -> Iterator[str]:
-    yield from tags_of_time(case.reported_at)
-    yield tag("community", case.community)
-    yield tag("grid", case.grid)
+def _list_field_tags(case: IndexedFields) -> Iterator[str]:
+    yield from list_time_tags(case.reported_at)
+    yield build_tag("community", case.community)
+    yield build_tag("grid", case.grid)
     for name in ("category", "lead", "reporter_id"):
         if (code := getattr(case, name)) is not None:
-            yield tag(name, code)
+            yield build_tag(name, code)
     # Only final states are indexed, so that most steps leave the index as it is.
     if case.state in SET_ASIDE:
-        yield tag("state", case.state)
+        yield build_tag("state", case.state)
 
 
-def _bigrams(text: str) -> Iterator[str]:
-    return (part for run in text.split() for part in _ngrams(run, _PAIR))
+def _list_bigrams(text: str) -> Iterator[str]:
+    return (part for run in text.split() for part in _list_ngrams(run, _PAIR))
 
 
-def _digit_trigrams(text: str) -> Iterator[str]:
+def _list_digit_trigrams(text: str) -> Iterator[str]:
     # Of two digits in a row there are a hundred, and every case number has a dozen of them.
-    return (part for digits in _DIGITS.findall(text) for part in _ngrams(digits, _TRIPLE))
+    return (part for digits in _DIGITS.findall(text) for part in _list_ngrams(digits, _TRIPLE))
 
 
-def _ngrams(run: str, length: int) -> Iterator[str]:
+def _list_ngrams(run: str, length: int) -> Iterator[str]:
     return (run[start : start + length] for start in range(len(run) - length + 1))
 
 
-def _covering_keys(word: str) -> Iterator[str]:
+def _list_covering_keys(word: str) -> Iterator[str]:
     """Yield the fewest keys that cover a word: trigrams for digits, every second bigram otherwise."""
     end = 0
     for digits in _DIGITS.finditer(word):
-        yield from _covering_ngrams(word[max(0, end - 1) : digits.start() + 1], _PAIR)
-        yield from _covering_ngrams(digits[0], _TRIPLE)
+        yield from _list_covering_ngrams(word[max(0, end - 1) : digits.start() + 1], _PAIR)
+        yield from _list_covering_ngrams(digits[0], _TRIPLE)
         end = digits.end()
-    yield from _covering_ngrams(word[max(0, end - 1) :], _PAIR)
+    yield from _list_covering_ngrams(word[max(0, end - 1) :], _PAIR)
 
 
-def _covering_ngrams(run: str, length: int) -> Iterable[str]:
+def _list_covering_ngrams(run: str, length: int) -> Iterable[str]:
     """Yield the fewest n-grams that together contain every character of `run`."""
     if len(run) < length:
         return

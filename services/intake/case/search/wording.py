@@ -10,7 +10,7 @@ from functools import cache, partial
 from math import exp, hypot, log, sqrt
 from typing import NamedTuple
 
-from services.intake.case.search.terms import normalise, pairs_of
+from services.intake.case.search.terms import list_pairs, normalise
 
 # A letter names its matter early, and the limit bounds the time of a comparison.
 COMPARED_CHARACTERS = 300
@@ -29,7 +29,7 @@ _FILLER = re.compile(
     "|问题|情况|严重|影响|我们|已经|现在|一直|没有|坏了|[0-9]+[年月日点时分]"
 )
 # Words are counted once in each batch of reports, which leaves everyday words almost no weight.
-_BATCH_REPORTS = 20
+_BATCH_SIZE = 20
 # As if so many other batches had been counted: among a few reports, all words weigh about the same.
 _PRIOR_BATCHES = 5
 # About 750 letters. Calls alone never show all the everyday words of letters.
@@ -42,9 +42,9 @@ _CALL_WORDS, _LETTER_WORDS = 15, 70
 _CALLS_ALIKE, _LETTERS_ALIKE, _UNWEIGHTED_LETTERS_ALIKE = 0.3, 0.03, 0.1
 _SAME_PLACE, _OTHER_PLACE_FACTOR = 0.3, 3
 # A common place supports two letters, but by no more than a multiple of what their matters share.
-_PLACE_WEIGHT, _MOST_PLACE_MULTIPLE = 0.2, 4
+_PLACE_WEIGHT, _MAX_PLACE_MULTIPLE = 0.2, 4
 _SPOT_WEIGHT = 0.1
-_LEAST_CONTAINED = 0.4
+_MIN_CONTAINED = 0.4
 
 
 class Wording(NamedTuple):
@@ -64,7 +64,7 @@ class Rarity:
     def __init__(self, groups: Iterable[Sequence[str]] = ()) -> None:
         """Count the words of groups of texts; no group, however large, can make its own words common."""
         counts, batches = Counter[str](), 0
-        for words in _batches(groups):
+        for words in _split_batches(groups):
             counts.update(words)
             batches += 1
         total = batches + _PRIOR_BATCHES
@@ -72,7 +72,7 @@ class Rarity:
         self._rarest = log(total / _RAREST_COUNT)
         self._weights = {word: log(total / count) for word, count in counts.items() if count > _RAREST_COUNT}
 
-    def vector(self, words: Iterable[str]) -> dict[str, float]:
+    def weigh(self, words: Iterable[str]) -> dict[str, float]:
         """Return the weights of words, scaled to a vector of length 1."""
         weights = {word: self._weights.get(word, self._rarest) for word in words}
         length = hypot(*weights.values())
@@ -83,53 +83,55 @@ class TextComparer:
     """Compares the texts of one request, and reads each only once."""
 
     def __init__(self, rarity: Rarity) -> None:
-        self._wording = cache(partial(_wording_of, rarity))
-        self._letters_alike = _between(_UNWEIGHTED_LETTERS_ALIKE, _LETTERS_ALIKE, rarity.maturity)
+        self._wording = cache(partial(_parse_wording, rarity))
+        self._letters_alike = _interpolate(_UNWEIGHTED_LETTERS_ALIKE, _LETTERS_ALIKE, rarity.maturity)
 
-    def likeness(self, text: str, other_text: str, *, same_place: bool = False) -> float:
+    def measure_likeness(self, text: str, other_text: str, *, same_place: bool = False) -> float:
         """Return how alike two texts are, up to about 1; 0 unless they seem to concern one matter.
 
         With `same_place`, coordinates have shown that different names mean one place.
         """
         one, other = self._wording(text), self._wording(other_text)
-        if not (matter := _cosine(one.matter, other.matter)):
+        if not (matter := _compute_cosine(one.matter, other.matter)):
             return 0.0
-        place, size = _cosine(one.place, other.place), sqrt(len(one.matter) * len(other.matter))
+        place, size = _compute_cosine(one.place, other.place), sqrt(len(one.matter) * len(other.matter))
         length = min(1.0, max(0.0, (size - _CALL_WORDS) / (_LETTER_WORDS - _CALL_WORDS)))
-        needed = _between(_CALLS_ALIKE, self._letters_alike, length)
+        needed = _interpolate(_CALLS_ALIKE, self._letters_alike, length)
         if one.place and other.place and not same_place and place < _SAME_PLACE * (1 - length):
             needed *= _OTHER_PLACE_FACTOR
-        if matter + min(_PLACE_WEIGHT * place, _MOST_PLACE_MULTIPLE * length * matter) < needed:
+        if matter + min(_PLACE_WEIGHT * place, _MAX_PLACE_MULTIPLE * length * matter) < needed:
             return 0.0
         return matter * (1 + _SPOT_WEIGHT * len(one.spots & other.spots)) + _PLACE_WEIGHT * place
 
-    def containment(self, beginning: str, text: str) -> float:
+    def measure_containment(self, beginning: str, text: str) -> float:
         """Return the share of an unfinished text's matter that another text contains; 0 if it is small."""
         typed, whole = self._wording(beginning).matter, self._wording(text).matter
         share = sum(weight * weight for word, weight in typed.items() if word in whole)
-        return share if share >= _LEAST_CONTAINED else 0.0
+        return share if share >= _MIN_CONTAINED else 0.0
 
 
-def _batches(groups: Iterable[Sequence[str]]) -> Iterator[frozenset[str]]:
+def _split_batches(groups: Iterable[Sequence[str]]) -> Iterator[frozenset[str]]:
+    """Yield the distinct words of each batch of reports; a group of reports is never split."""
     texts: list[str] = []
     for group in groups:
         texts += (text[:COMPARED_CHARACTERS] for text in group)
-        if len(texts) >= _BATCH_REPORTS:
-            yield pairs_of(" ".join(texts))
+        if len(texts) >= _BATCH_SIZE:
+            yield list_pairs(" ".join(texts))
             texts = []
 
 
-def _wording_of(rarity: Rarity, text: str) -> Wording:
+def _parse_wording(rarity: Rarity, text: str) -> Wording:
+    """Split a text into its matter, its named places and its spots, and weigh their words."""
     parts = _PLACE.split(_FILLER.sub(" ", normalise(text[:COMPARED_CHARACTERS])))
     matter, spots, names = (" ".join(filter(None, parts[start::3])) for start in range(3))
-    place = pairs_of(_KIND_OF_ESTATE.sub(" ", names))
-    return Wording(rarity.vector(pairs_of(matter) or place), rarity.vector(place), frozenset(spots.split()))
+    place = list_pairs(_KIND_OF_ESTATE.sub(" ", names))
+    return Wording(rarity.weigh(list_pairs(matter) or place), rarity.weigh(place), frozenset(spots.split()))
 
 
-def _cosine(one: dict[str, float], other: dict[str, float]) -> float:
+def _compute_cosine(one: dict[str, float], other: dict[str, float]) -> float:
     return sum(one[word] * other[word] for word in one.keys() & other.keys())
 
 
-def _between(start: float, end: float, share: float) -> float:
+def _interpolate(start: float, end: float, share: float) -> float:
     """Interpolate geometrically."""
     return start * exp(share * log(end / start))

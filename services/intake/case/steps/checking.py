@@ -7,7 +7,7 @@ from chassis.principal import Principal, own_account
 from contracts.intake.commands.cases import FailCheck, PassCheck
 from contracts.intake.events import Closure
 from contracts.vocabulary import Evidence
-from services.distance import distance_m
+from services.distance import measure_distance_m
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance, next_cycle
 from services.intake.case.case import Case, Stage, new_evidence, with_documents
@@ -74,7 +74,7 @@ def _validate_check(
     row = transition(case.state, step, facts)
     detail = {}
     if case.point is not None and own_point is not None:
-        detail["distance_m"] = str(round(distance_m(case.point, own_point)))
+        detail["distance_m"] = str(round(measure_distance_m(case.point, own_point)))
     if is_from_afar(facts):
         detail |= {"afar": "true", "afar_reason": afar_reason}
     return ValidatedCheck(row, actor, evidence, detail)

@@ -18,7 +18,7 @@ from services.intake.case.case import Accusation, Case
 from services.intake.case.permissions import actor_for, check_step
 from services.intake.case.states import UNRESOLVED, By, Step
 from services.refusals import DepartmentAccused
-from services.restrictions import acting_on
+from services.restrictions import adjust_roles
 
 # The report form suggests a complaint by the same words.
 _WORDS = json.loads(files("services.intake.suggestion").joinpath("accusations.json").read_bytes())
@@ -63,7 +63,7 @@ def name_accused(case: Case, command: NameAccused, principal: Principal, *, now:
     actor = actor_for(case, Step.NAME_ACCUSED, principal, command.expected_version, now=now)
     row = check_step(case, Step.NAME_ACCUSED, actor)
     role, department = command.accused_role, command.accused_department
-    if role is Role.INSPECTOR and not acting_on(case.restriction, principal).has(role):
+    if role is Role.INSPECTOR and not adjust_roles(case.restriction, principal).has(role):
         raise Forbidden("only the reporter or an inspector can keep a complaint from the inspectors")
     if department in case.departments and case.state in UNRESOLVED:
         raise DepartmentAccused

@@ -9,7 +9,7 @@ from contracts.intake.commands.cases import AddEvidence, CorrectPlace
 from contracts.intake.commands.corrections import AddText, CorrectResult, RemoveEvidence
 from contracts.intake.views.cases import Addition
 from contracts.vocabulary import MediaKind, Point
-from services.distance import distance_m
+from services.distance import measure_distance_m
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case, Document, Stage, new_evidence, with_documents
@@ -39,7 +39,7 @@ def correct_place(
         changes["community"] = grid.community
         detail["grid"] = grid.code
     if point is not None and case.point is not None:
-        detail["moved_m"] = str(round(distance_m(case.point, point)))
+        detail["moved_m"] = str(round(measure_distance_m(case.point, point)))
     from_grid = case.grid if "grid" in changes else None
     return advance(case, row, actor, changes=changes, detail=detail, event_fields={"from_grid": from_grid})
 

@@ -5,7 +5,7 @@ import re
 from contracts.intake.guessed_place import GUESSED
 from contracts.limits import MAX_PLACE_LENGTH
 from contracts.vocabulary import ChosenPlace, Point
-from services.distance import distance_m
+from services.distance import measure_distance_m
 
 # A position further from the chosen building is where the phone was, not where the matter is.
 FARTHEST_M = 300.0
@@ -20,7 +20,11 @@ def placed(chosen: ChosenPlace | None, address: str, point: Point | None) -> dic
     """
     if chosen is None:
         return {"building": None, "household": None, "address": address, "point": point}
-    is_far = point is not None and chosen.point is not None and distance_m(point, chosen.point) > FARTHEST_M
+    is_far = (
+        point is not None
+        and chosen.point is not None
+        and measure_distance_m(point, chosen.point) > FARTHEST_M
+    )
     return {
         "building": chosen.building,
         "household": chosen.household,

@@ -1,4 +1,4 @@
-"""Each reporter of a merged case gets a result, and is asked whether it is fixed."""
+"""Gives each reporter of a merged case the result, and asks whether their problem is fixed."""
 
 from datetime import timedelta
 from operator import attrgetter
@@ -23,10 +23,10 @@ from services.intake.case.queries import load_visible
 from services.intake.case.repository import CaseStore
 from services.intake.incident.answers import queries
 
-_BATCH = 100
+_BATCH_SIZE = 100
 # An upgrade must not send messages about matters that ended long before it.
 _ASK_WITHIN = timedelta(days=2)
-# Whoever said No and was merged again is asked again.
+# A reporter who answered No, and whose case was then merged again, is asked again.
 _UNASKED = sa.text("""
 WITH RECURSIVE finished AS (
     SELECT incident_id AS main_id, CAST(:cycle AS int) AS cycle FROM incident
@@ -62,21 +62,22 @@ def share_result(command: ShareResult, uow: UnitOfWork) -> CaseReceipt:
     return main.receipt()
 
 
-def tick(database: Database) -> None:
+def ask_all_reporters(database: Database) -> None:
     """Ask every reporter whose main case or incident has ended, in batches."""
     while True:
         with database.writing(Context.for_system()) as uow:
             asked = _ask_batch(uow)
-        if asked < _BATCH:
+        if asked < _BATCH_SIZE:
             return
 
 
 def _ask_batch(uow: UnitOfWork) -> int:
+    """Ask the next batch of reporters, and return the number of cases that were locked for it."""
     params = {
         "since": uow.now - _ASK_WITHIN,
         "answerable": uow.now - guards.REOPENING_PERIOD,
         "cycle": steps.INCIDENT_CYCLE,
-        "limit": _BATCH,
+        "limit": _BATCH_SIZE,
     }
     unasked = {
         (case_id, version): (case_id, main_id, cycle)
@@ -98,6 +99,6 @@ COMMANDS = (
 )
 QUERIES = (
     answer(GetOutcome, queries.get_outcome),
-    answer(GetOutcomeCaller, queries.outcome_caller),
+    answer(GetOutcomeCaller, queries.get_outcome_caller),
     answer(ListCallBacks, queries.list_call_backs),
 )

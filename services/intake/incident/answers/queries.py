@@ -1,4 +1,4 @@
-"""The result that a merged report's reporter reads, and the list of callers to ask."""
+"""Queries for the result that the reporter of a merged case sees, and for the callers to ring."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -26,7 +26,7 @@ from services.intake.case.lists.conditions import is_taken_by
 from services.intake.case.lists.expressions import IS_CALL, IS_RELAYED
 from services.intake.case.outcome import steps
 from services.intake.case.outcome.models import merged_answer
-from services.intake.case.outcome.repository import OPEN_QUESTIONS, Answers, finish_of, shared_text
+from services.intake.case.outcome.repository import OPEN_QUESTIONS, Answers, find_finish, load_shared_result
 from services.intake.case.queries import load_visible
 from services.intake.case.views import excerpt_of
 
@@ -43,12 +43,12 @@ _TO_ASK = (
 
 
 def get_outcome(database: Database, principal: Principal, query: GetOutcome) -> MergedOutcome:
-    """Return what a merged case's reporter is told, and what the caller may do. Raises: NotFound."""
+    """Return the result for a merged case's reporter, and the caller's actions. Raises: NotFound."""
     with database.reading() as connection:
         case, disclosure = load_visible(connection, principal, query.case_id, to_departments=True)
         if steps.may_share(case, principal):
-            return MergedOutcome(result=shared_text(connection, case), actions=("share_result",))
-        if disclosure.access is not Access.ORIGINAL or (finish := finish_of(connection, case)) is None:
+            return MergedOutcome(result=load_shared_result(connection, case), actions=("share_result",))
+        if disclosure.access is not Access.ORIGINAL or (finish := find_finish(connection, case)) is None:
             return MergedOutcome()
         main = finish.main
         key = (case.case_id, main.case_id, finish.cycle)
@@ -58,22 +58,26 @@ def get_outcome(database: Database, principal: Principal, query: GetOutcome) -> 
         until=finish.until,
         fixed=said.fixed if said else None,
         score=said.score if said else None,
-        actions=tuple(_actions(case, main, principal)) if now <= finish.until else (),
+        actions=tuple(_list_actions(case, main, principal)) if now <= finish.until else (),
     )
     if main.is_private_matter:
         return outcome
     return replace(outcome, result=finish.result, category=main.category, department=main.lead)
 
 
-def _actions(case: Case, main: Case, principal: Principal) -> Iterator[str]:
+def _list_actions(case: Case, main: Case, principal: Principal) -> Iterator[str]:
+    """Yield the answers that the caller may record for a merged case."""
     for action, fixed in _ANSWERS.items() if principal.may_alter(case.case_id) else ():
         with suppress(Refusal):
-            steps.answering_role(case, main, principal, fixed=fixed)
+            steps.authorize_answer(case, main, principal, fixed=fixed)
             yield action
 
 
-def outcome_caller(database: Database, principal: Principal, query: GetOutcomeCaller) -> ReporterToCall:
-    """Return a caller's account to those who may ask them. Raises: NotFound, Forbidden, ReporterUnknown."""
+def get_outcome_caller(database: Database, principal: Principal, query: GetOutcomeCaller) -> ReporterToCall:
+    """Return the account of a case's reporter, to staff who may ring them about the result.
+
+    Raises: NotFound, Forbidden, ReporterUnknown.
+    """
     if "call" not in get_outcome(database, principal, GetOutcome(case_id=query.case_id)).actions:
         raise Forbidden
     with database.reading() as connection:
@@ -93,7 +97,7 @@ def list_call_backs(database: Database, principal: Principal, query: ListCallBac
     with database.reading() as connection:
         rows = connection.execute(to_ask, {"since": cell_now(connection) - REOPENING_PERIOD}).all()
         cases = reads.cases_of(connection, (case_id for case_id, _, _ in rows))
-    found = (_caller(cases[case_id], attempts, principal) for case_id, attempts, _ in rows)
+    found = (_build_caller_view(cases[case_id], attempts, principal) for case_id, attempts, _ in rows)
     items = tuple(filter(None, found))
     return CallersToAsk(items=items, total=rows[0][-1] - len(rows) + len(items) if rows else 0)
 
@@ -110,7 +114,10 @@ def _may_call(principal: Principal) -> Condition:
     return sa.and_(c.confidential_by.is_(None), sa.or_(is_local, IS_CALL) if visibility.calls else is_local)
 
 
-def _caller(case: Case, attempts: list[dict[str, str]], principal: Principal) -> CallerToAsk | None:
+def _build_caller_view(
+    case: Case, attempts: list[dict[str, str]], principal: Principal
+) -> CallerToAsk | None:
+    """Return an entry of the call-back list, or None if the caller may not read the original report."""
     disclosure = disclosure_for(principal, case)
     if disclosure is None or disclosure.access is not Access.ORIGINAL:
         return None

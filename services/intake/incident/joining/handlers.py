@@ -1,4 +1,4 @@
-"""Earlier reports join an incident, and those that do not belong leave it."""
+"""Attaches earlier reports to an incident, and detaches those that do not belong to it."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -20,8 +20,8 @@ from services.intake.case.advancing import Actor, Outcome
 from services.intake.case.case import Case
 from services.intake.case.correction_handlers import leave_master
 from services.intake.case.joining.attaching import attach
-from services.intake.case.joining.joining import incident_for
-from services.intake.case.joining.matching import stands_alone
+from services.intake.case.joining.joining import find_incident_to_join
+from services.intake.case.joining.matching import must_stay_separate
 from services.intake.case.lists.expressions import IS_OPEN
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
@@ -31,7 +31,7 @@ from services.intake.incident.incident import Incident
 from services.intake.incident.models import incident_log
 from services.intake.incident.repository import IncidentStore
 
-_BATCH = 100
+_BATCH_SIZE = 100
 _AT_WORK = """
 WHERE state = 'open'
 OR (state = 'dismissed' AND EXISTS (SELECT FROM cases WHERE master_id = incident.incident_id))
@@ -49,23 +49,23 @@ def leave(command: LeaveIncident, uow: UnitOfWork) -> CaseReceipt:
     return save(restoring.leave_incident(case, uow.principal, master_number=number, now=uow.now), uow)
 
 
-def tick(database: Database) -> None:
+def update_members(database: Database) -> None:
     """Attach the reports that match an open incident, and release those that do not belong."""
     with database.reading() as connection:
         incidents = IncidentStore.read(connection, _AT_WORK, {})
     for incident in incidents:
-        _apply(database, incident, _select_doubtful(incident), _released)
+        _apply(database, incident, _select_doubtful(incident), _release_if_misplaced)
         if incident.state is IncidentState.OPEN:
-            _apply(database, incident, _select_candidates(incident), _attached)
+            _apply(database, incident, _select_candidates(incident), _attach_if_matching)
 
 
 def _apply(database: Database, incident: Incident, query: Query, decide: _Decision) -> None:
     """Take the step that `decide` returns, if any, for each case whose id the query selects."""
     with database.reading() as connection:
         ids = list(connection.scalars(query))
-    for start in range(0, len(ids), _BATCH):
+    for start in range(0, len(ids), _BATCH_SIZE):
         with database.writing(Context.for_system()) as uow:
-            cases = uow.store(CaseStore).lock_unlocked(ids[start : start + _BATCH])
+            cases = uow.store(CaseStore).lock_unlocked(ids[start : start + _BATCH_SIZE])
             uow.store(StoredTimelines).prefetch(case.case_id for case in cases)
             for case in cases:
                 if outcome := decide(case, incident, uow):
@@ -116,20 +116,22 @@ def _is_in_area(incident: Incident) -> Condition:
     )
 
 
-def _attached(case: Case, incident: Incident, uow: UnitOfWork) -> Outcome | None:
-    found = incident_for(case, uow.store(Timeline).timeline_of(case), uow=uow)
+def _attach_if_matching(case: Case, incident: Incident, uow: UnitOfWork) -> Outcome | None:
+    """Return the step that attaches a case, or None if the rules do not assign it to this incident."""
+    found = find_incident_to_join(case, uow.store(Timeline).timeline_of(case), uow=uow)
     if found is None or found.incident_id != incident.incident_id:
         return None
     return attach(case, found, Actor(By.RULE, uow.now))
 
 
-def _released(case: Case, incident: Incident, uow: UnitOfWork) -> Outcome | None:
+def _release_if_misplaced(case: Case, incident: Incident, uow: UnitOfWork) -> Outcome | None:
+    """Return the step that takes a case out of the incident, or None if it belongs there."""
     if case.master_id != incident.incident_id:
         return None
     *_, merge = (each for each in uow.store(Timeline).timeline_of(case) if each.step is Step.MERGE)
     if incident.state is IncidentState.DISMISSED:
         reason = restoring.MASTER_CANCELLED
-    elif stands_alone(case) or (merge.role is By.RULE and not incident.covers(case)):
+    elif must_stay_separate(case) or (merge.role is By.RULE and not incident.covers(case)):
         reason = restoring.APART_FROM_INCIDENT
     else:
         return None

@@ -29,13 +29,13 @@ from services.intake.case.disclosure import (
     disclosure_for,
     visible_copy,
 )
-from services.intake.case.joining.matching import stands_alone
+from services.intake.case.joining.matching import must_stay_separate
 from services.intake.case.reads import case_of
 from services.intake.case.states import UNRESOLVED
 from services.intake.case.views import excerpt_of
 from services.intake.incident.incident import Incident
 from services.intake.incident.overview import reads
-from services.intake.incident.repository import IncidentStore, find_incident, record
+from services.intake.incident.repository import IncidentStore, find_incident, save_with_log_entry
 
 _PAGE = 50
 _LATEST = "WHERE latest ? 'at' ORDER BY ended_at IS NOT NULL, starts_at DESC LIMIT 500"
@@ -46,27 +46,27 @@ def list_incidents(database: Database, principal: Principal, _query: ListInciden
     """Return the incidents whose page the caller may read."""
     with database.reading() as connection:
         found, now = IncidentStore.read(connection, _LATEST, {}), cell_now(connection)
-    return IncidentList(items=tuple(each.public(now) for each in found if _may_read(principal, each)))
+    return IncidentList(items=tuple(each.to_public_view(now) for each in found if _may_read(principal, each)))
 
 
 def get_incident(database: Database, principal: Principal, query: GetIncident) -> IncidentView:
     """Return an incident's page. Raises: NotFound."""
     with database.reading() as connection:
         incident, main_id = _load(connection, principal, query), query.incident_id
-        counts, buildings = reads.counts(
+        counts, buildings = reads.count_households(
             connection, main_id, confidential=visibility_of(principal).confidential
         )
         main, is_staff = case_of(connection, main_id), _is_staff(principal, incident)
         return IncidentView(
-            incident=incident.public(cell_now(connection)),
+            incident=incident.to_public_view(cell_now(connection)),
             counts=counts,
             buildings=buildings,
-            main=None if main is None else _progress(main),
-            recalled=reads.recalled_orders(connection, main_id),
-            dangers=_visible(reads.dangers(connection, incident), principal),
-            follow_ups=_visible(reads.follow_ups(connection, main_id), principal),
+            main=None if main is None else _build_progress_view(main),
+            recalled=reads.count_recalled_orders(connection, main_id),
+            dangers=_list_visible_cases(reads.list_dangers(connection, incident), principal),
+            follow_ups=_list_visible_cases(reads.list_follow_ups(connection, main_id), principal),
             log=tuple(
-                each for each in reads.log(connection, main_id) if is_staff or each.kind not in _INTERNAL
+                each for each in reads.load_log(connection, main_id) if is_staff or each.kind not in _INTERNAL
             ),
             may_note=is_staff,
         )
@@ -76,12 +76,13 @@ def list_reports(database: Database, principal: Principal, query: ListIncidentRe
     """Return a page of the reports that have joined, or that could. Raises: NotFound."""
     with database.reading() as connection:
         incident, visibility = _load(connection, principal, query), visibility_of(principal)
-        found = reads.reports(
+        found = reads.list_reports(
             connection, incident, visibility, unjoined=query.unjoined, offset=query.offset, limit=_PAGE + 1
         )
-    listed = (each for each in found[:_PAGE] if not (query.unjoined and stands_alone(each)))
+    listed = (each for each in found[:_PAGE] if not (query.unjoined and must_stay_separate(each)))
     return IncidentReports(
-        items=_visible(listed, principal), next_offset=query.offset + _PAGE if len(found) > _PAGE else None
+        items=_list_visible_cases(listed, principal),
+        next_offset=query.offset + _PAGE if len(found) > _PAGE else None,
     )
 
 
@@ -93,7 +94,7 @@ def add_note(message: NoteOnIncident, uow: UnitOfWork) -> IncidentReceipt:
     if not (text := validation.cleaned(message.text, "text")):
         raise Invalid("write a few words", field="text")
     role = min(uow.principal.roles - {Role.RESIDENT})
-    return record(incident, IncidentLogKind.NOTE, uow, role=role, text=text).receipt()
+    return save_with_log_entry(incident, IncidentLogKind.NOTE, uow, role=role, text=text).receipt()
 
 
 def _load(connection: Connection, principal: Principal, query: GetIncident | ListIncidentReports) -> Incident:
@@ -116,26 +117,30 @@ def _is_staff(principal: Principal, incident: Incident) -> bool:
     return sees.district or sees.calls or not places.isdisjoint((*incident.communities, *incident.grids))
 
 
-def _visible(cases: Iterable[Case], principal: Principal) -> tuple[IncidentCase, ...]:
-    seen = ((each, _disclosure_on_page(each, principal)) for each in cases)
-    return tuple(_with_words(case, disclosure) for case, disclosure in seen if disclosure is not None)
+def _list_visible_cases(cases: Iterable[Case], principal: Principal) -> tuple[IncidentCase, ...]:
+    """Return the views of those cases that the caller may see on the page."""
+    seen = ((each, _decide_disclosure(each, principal)) for each in cases)
+    return tuple(_build_case_view(case, disclosure) for case, disclosure in seen if disclosure is not None)
 
 
-def _disclosure_on_page(case: Case, principal: Principal) -> Disclosure | None:
-    """Return how much of a case the page shows; of a danger to a person, only the centre gets a link."""
+def _decide_disclosure(case: Case, principal: Principal) -> Disclosure | None:
+    """Return how much of a case the page shows. Only the centre gets a link to a danger to a person."""
     found = disclosure_for(principal, case) or department_disclosure(principal, case)
     if case.is_personal_danger:
         return OF_OTHER_RESIDENTS if found is not None and principal.has(*CENTRE) else None
     return found
 
 
-def _with_words(case: Case, disclosure: Disclosure) -> IncidentCase:
+def _build_case_view(case: Case, disclosure: Disclosure) -> IncidentCase:
+    """Return a case's progress, with as much of its place and text as the disclosure allows."""
     shown, excerpt = visible_copy(case, disclosure), excerpt_of(case, disclosure)
     building = shown.building.code if shown.building and disclosure.exactly else None
-    return replace(_progress(shown), building=building, address=excerpt.address, excerpt=excerpt.excerpt)
+    return replace(
+        _build_progress_view(shown), building=building, address=excerpt.address, excerpt=excerpt.excerpt
+    )
 
 
-def _progress(case: Case) -> IncidentCase:
+def _build_progress_view(case: Case) -> IncidentCase:
     return IncidentCase(
         case_id=case.case_id,
         number=case.number,

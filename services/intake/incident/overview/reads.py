@@ -93,27 +93,27 @@ _DANGERS = (
 )
 
 
-def counts(
+def count_households(
     connection: Connection, main_id: UUID, *, confidential: bool
 ) -> tuple[IncidentCounts, tuple[IncidentBuilding, ...]]:
-    """Return the counts of the whole incident, and of each building."""
+    """Return the counts of households and reports, for the whole incident and for each building."""
     places: dict[tuple[str, str | None], Counter[str]] = defaultdict(Counter)
     rows = connection.execute(_COUNTS, {"main_id": main_id, "confidential": confidential})
     for grid, building, answer, households, reports in rows:
         places[grid, building].update({answer: households, "households": households, "reports": reports})
-    return _as_counts(sum(places.values(), Counter())), tuple(
-        IncidentBuilding(code=code, grid=grid, counts=_as_counts(found))
+    return _to_counts(sum(places.values(), Counter())), tuple(
+        IncidentBuilding(code=code, grid=grid, counts=_to_counts(found))
         for (grid, code), found in places.items()
     )
 
 
-def recalled_orders(connection: Connection, main_id: UUID) -> tuple[RecalledOrders, ...]:
+def count_recalled_orders(connection: Connection, main_id: UUID) -> tuple[RecalledOrders, ...]:
     """Return the orders that the joined reports had, by department."""
     rows = connection.execute(_RECALLED, {"main_id": main_id})
     return tuple(RecalledOrders(lead=lead, orders=orders, overdue=overdue) for lead, orders, overdue in rows)
 
 
-def log(connection: Connection, main_id: UUID) -> list[IncidentLogEntry]:
+def load_log(connection: Connection, main_id: UUID) -> list[IncidentLogEntry]:
     """Return the log, the latest entry first."""
     return [
         IncidentLogEntry(
@@ -131,17 +131,17 @@ def log(connection: Connection, main_id: UUID) -> list[IncidentLogEntry]:
     ]
 
 
-def dangers(connection: Connection, incident: Incident) -> list[Case]:
+def list_dangers(connection: Connection, incident: Incident) -> list[Case]:
     """Return the dangers of the incident's grids and period, each with its repair until that is done."""
     return CaseStore.fetch(connection, _DANGERS.where(_is_in_area_and_period(incident)))
 
 
-def follow_ups(connection: Connection, main_id: UUID) -> list[Case]:
-    """Return the cases of those who said that theirs is not fixed."""
+def list_follow_ups(connection: Connection, main_id: UUID) -> list[Case]:
+    """Return the cases whose reporters said that their problem is not fixed."""
     return CaseStore.fetch(connection, _FOLLOW_UPS, {"main_id": main_id})
 
 
-def reports(
+def list_reports(
     connection: Connection,
     incident: Incident,
     visibility: Visibility,
@@ -176,5 +176,5 @@ def _is_in_area_and_period(incident: Incident) -> Condition:
     )
 
 
-def _as_counts(found: Counter[str]) -> IncidentCounts:
+def _to_counts(found: Counter[str]) -> IncidentCounts:
     return IncidentCounts(**{name: found[name] for name in IncidentCounts.__struct_fields__})

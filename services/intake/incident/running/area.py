@@ -10,8 +10,8 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import Invalid
 from contracts.registry.events import Tier
 from services.intake.incident.incident import Incident
-from services.intake.reference.changes import GridChange, community_on
-from services.intake.reference.repository import PlaceStore, all_grids, well_formed_codes
+from services.intake.reference.changes import GridChange, find_community_on
+from services.intake.reference.repository import PlaceStore, filter_valid_codes, list_grids
 
 
 class Area(NamedTuple):
@@ -22,9 +22,9 @@ class Area(NamedTuple):
     communities: tuple[str, ...]
 
 
-def area_of(codes: Iterable[str], uow: UnitOfWork) -> Area:
+def load_area(codes: Iterable[str], uow: UnitOfWork) -> Area:
     """Return the area of those communities, grids and buildings that exist today."""
-    chosen, store, grids = well_formed_codes(*sorted(set(codes))), uow.store(PlaceStore), all_grids(uow)
+    chosen, store, grids = filter_valid_codes(*sorted(set(codes))), uow.store(PlaceStore), list_grids(uow)
     store.prefetch(chosen)
     touched = {}
     for place in filter(None, map(store.get, chosen)):
@@ -39,31 +39,34 @@ def area_of(codes: Iterable[str], uow: UnitOfWork) -> Area:
     )
 
 
-def checked_area(codes: tuple[str, ...], uow: UnitOfWork) -> Area:
+def require_area(codes: tuple[str, ...], uow: UnitOfWork) -> Area:
     """Return the area of places that must all exist. Raises: Invalid."""
-    area = area_of(codes, uow)
+    area = load_area(codes, uow)
     if not codes or set(codes) != set(area.places):
         raise Invalid("not one of the choices", field="places")
     return area
 
 
-def overlap(one: Incident, other: Incident, uow: UnitOfWork) -> bool:
+def areas_overlap(one: Incident, other: Incident, uow: UnitOfWork) -> bool:
     """Return whether some building lies in both incidents."""
     if not set(one.places).isdisjoint(other.places):
         return True
     shared, chosen = set(one.grids) & set(other.grids), {*one.places, *other.places}
-    return any(chosen & {grid.code, grid.community} for grid in all_grids(uow) if grid.code in shared)
+    return any(chosen & {grid.code, grid.community} for grid in list_grids(uow) if grid.code in shared)
 
 
-def reorganised(incident: Incident, changes: Sequence[GridChange], uow: UnitOfWork) -> Incident:
-    """Return an incident whose area has followed its grids; unchanged until their successors are known."""
+def apply_grid_changes(incident: Incident, changes: Sequence[GridChange], uow: UnitOfWork) -> Incident:
+    """Return an incident with its area updated after a reorganisation.
+
+    It is unchanged until the successors of its grids are known.
+    """
     moved = (
         each.grid
         for each in changes
         if each.grid in incident.grids and each.community_before in incident.places
     )
-    successors = {code: community_on(code, date.max, changes)[0] for code in (*incident.places, *moved)}
-    area = area_of(successors.values(), uow)
+    successors = {code: find_community_on(code, date.max, changes)[0] for code in (*incident.places, *moved)}
+    area = load_area(successors.values(), uow)
     is_complete = all(
         new in area.places for old, new in successors.items() if old not in incident.communities
     )

@@ -30,12 +30,12 @@ from services.intake.case.repository import CaseStore
 from services.intake.case.states import UNRESOLVED
 from services.intake.case.steps import triage
 from services.intake.incident.incident import Incident
-from services.intake.incident.repository import IncidentStore, record
+from services.intake.incident.repository import IncidentStore, save_with_log_entry
 from services.intake.incident.running import proposals, queries, steps
-from services.intake.incident.running.area import checked_area, overlap
+from services.intake.incident.running.area import areas_overlap, require_area
+from services.intake.incident.running.notifications import announce, notify_staff
 from services.intake.incident.running.steps import CurrentIncidents
-from services.intake.incident.running.telling import announce, tell_staff
-from services.intake.reference.repository import DepartmentStore, category_of
+from services.intake.reference.repository import DepartmentStore, find_category
 from services.refusals import UnknownCategory, UnknownDepartment
 
 # An earlier start would let an incident swallow old, overdue cases.
@@ -48,29 +48,31 @@ def open_incident(command: OpenIncident, uow: UnitOfWork) -> IncidentReceipt:
     _check_dispatcher(uow)
     if uow.store(CaseStore).get(command.incident_id) or uow.store(IncidentStore).get(command.incident_id):
         raise Conflict
-    current, incident = uow.store(CurrentIncidents), _drafted(command, uow)
+    current, incident = uow.store(CurrentIncidents), _draft_incident(command, uow)
     proposal = next(
         (each for each in current.all() if each.incident_id == command.proposal and not each.is_public), None
     )
-    starts_at = _checked_start(command.starts_at, uow.now) or (
-        proposal.starts_at if proposal else proposals.first_report_at(incident, uow)
+    starts_at = _parse_start(command.starts_at, uow.now) or (
+        proposal.starts_at if proposal else proposals.find_first_report_time(incident, uow)
     )
-    estimate = _checked_estimate(command.estimate, after=max(starts_at, uow.now))
-    first = IncidentUpdate(at=uow.now, text=_words(command.text, "text"), estimate=estimate)
+    estimate = _parse_estimate(command.estimate, after=max(starts_at, uow.now))
+    first = IncidentUpdate(at=uow.now, text=_require_text(command.text, "text"), estimate=estimate)
     incident = replace(incident, starts_at=starts_at, latest=first)
     kind, news = IncidentLogKind.UPDATE, IncidentNews.PLANNED
     if starts_at <= uow.now:
         _check_no_overlap(incident, uow)
         incident, kind, news = (
-            steps.with_main_case(incident, uow),
+            steps.open_with_main_case(incident, uow),
             IncidentLogKind.OPENED,
             IncidentNews.OPENED,
         )
     if proposal is not None:
         steps.dismiss(proposal, uow, role=Role.DISPATCHER)
-    incident = record(incident, kind, uow, role=Role.DISPATCHER, text=first.text, estimate=estimate)
+    incident = save_with_log_entry(
+        incident, kind, uow, role=Role.DISPATCHER, text=first.text, estimate=estimate
+    )
     current.add(incident)
-    tell_staff(incident, news, uow)
+    notify_staff(incident, news, uow)
     announce(incident, uow)
     return incident.receipt()
 
@@ -83,16 +85,18 @@ def change(command: ChangeIncident, uow: UnitOfWork) -> IncidentReceipt:
     _check_state(incident, "change", *_ANNOUNCED)
     if command.expected_version not in {None, incident.version}:
         raise StaleVersion(expected=command.expected_version, actual=incident.version)
-    area = checked_area(command.places, uow)
-    changed = replace(incident, title=_words(command.title, "title"), **area._asdict())
+    area = require_area(command.places, uow)
+    changed = replace(incident, title=_require_text(command.title, "title"), **area._asdict())
     if changed == incident:
         return incident.receipt()
-    changed = record(changed, IncidentLogKind.CHANGED, uow, role=Role.DISPATCHER, text=changed.title)
+    changed = save_with_log_entry(
+        changed, IncidentLogKind.CHANGED, uow, role=Role.DISPATCHER, text=changed.title
+    )
     if not set(changed.places) <= set(incident.places):
         _check_lead(changed, uow)
         if changed.state is IncidentState.OPEN:
             _check_no_overlap(changed, uow)
-        tell_staff(changed, IncidentNews.UPDATED, uow)
+        notify_staff(changed, IncidentNews.UPDATED, uow)
         announce(changed, uow)
     return changed.receipt()
 
@@ -100,15 +104,15 @@ def change(command: ChangeIncident, uow: UnitOfWork) -> IncidentReceipt:
 def post_update(command: PostIncidentUpdate, uow: UnitOfWork) -> IncidentReceipt:
     """Replace the latest update; only a new estimate is announced. Raises: Forbidden, Invalid."""
     incident, main = _load(command.incident_id, uow)
-    role, department = _speaker(incident, main, uow)
+    role, department = _authorize_update(incident, main, uow)
     _check_state(incident, "update", *_ANNOUNCED)
-    estimate = _checked_estimate(command.estimate, after=max(incident.starts_at, uow.now))
-    text = _words(command.text, "text")
+    estimate = _parse_estimate(command.estimate, after=max(incident.starts_at, uow.now))
+    text = _require_text(command.text, "text")
     latest = IncidentUpdate(at=uow.now, text=text, estimate=estimate, department=department)
-    updated = record(
+    updated = save_with_log_entry(
         replace(incident, latest=latest), IncidentLogKind.UPDATE, uow, role=role, text=text, estimate=estimate
     )
-    tell_staff(updated, IncidentNews.UPDATED, uow)
+    notify_staff(updated, IncidentNews.UPDATED, uow)
     if estimate != incident.estimate:
         announce(updated, uow)
     return updated.receipt()
@@ -117,12 +121,14 @@ def post_update(command: PostIncidentUpdate, uow: UnitOfWork) -> IncidentReceipt
 def end(command: EndIncident, uow: UnitOfWork) -> IncidentReceipt:
     """End an incident, or correct its result. Raises: Forbidden, IllegalTransition, Invalid."""
     incident, main = _load(command.incident_id, uow)
-    role, department = _speaker(incident, main, uow)
+    role, department = _authorize_update(incident, main, uow)
     _check_state(incident, "end", IncidentState.OPEN, IncidentState.ENDED)
-    result = IncidentUpdate(at=uow.now, text=_words(command.text, "text"), department=department)
+    result = IncidentUpdate(at=uow.now, text=_require_text(command.text, "text"), department=department)
     if incident.state is IncidentState.ENDED:
         corrected = replace(incident, latest=result)
-        return record(corrected, IncidentLogKind.UPDATE, uow, role=role, text=result.text).receipt()
+        return save_with_log_entry(
+            corrected, IncidentLogKind.UPDATE, uow, role=role, text=result.text
+        ).receipt()
     if main is None or main.state in UNRESOLVED:
         raise Invalid("the lead has not completed its order; end the incident after that")
     return steps.end(incident, result, uow, role=role).receipt()
@@ -140,27 +146,27 @@ def dismiss(command: DismissIncident, uow: UnitOfWork) -> IncidentReceipt:
             raise Invalid("the lead has completed its order; end the incident instead")
         save(cancelled, uow)
     return steps.dismiss(
-        incident, uow, role=Role.DISPATCHER, reason=_words(command.reason, "reason")
+        incident, uow, role=Role.DISPATCHER, reason=_require_text(command.reason, "reason")
     ).receipt()
 
 
-def _drafted(command: OpenIncident, uow: UnitOfWork) -> Incident:
-    """Return an incident with checked terms, which has neither its start nor an update yet."""
+def _draft_incident(command: OpenIncident, uow: UnitOfWork) -> Incident:
+    """Check the terms of a command, and return an incident that has no start or update yet."""
     terms = command.terms
-    if (category := category_of(uow, terms.category)) is None:
+    if (category := find_category(uow, terms.category)) is None:
         raise UnknownCategory
     if not category.may_be_incident:
         raise PrivateCategory(field="category")
     incident = Incident(
         incident_id=command.incident_id,
         state=IncidentState.PLANNED,
-        title=_words(terms.title, "title"),
+        title=_require_text(terms.title, "title"),
         category=terms.category,
         lead=terms.lead,
         excluded=command.excluded,
         urgent=command.urgent,
         starts_at=uow.now,
-        **checked_area(terms.places, uow)._asdict(),
+        **require_area(terms.places, uow)._asdict(),
     )
     _check_lead(incident, uow)
     return incident
@@ -174,8 +180,11 @@ def _load(incident_id: UUID, uow: UnitOfWork) -> tuple[Incident, Case | None]:
     return incident, main
 
 
-def _speaker(incident: Incident, main: Case | None, uow: UnitOfWork) -> tuple[Role, str | None]:
-    """Return the caller's role and department; the order decides who leads. Raises: Forbidden."""
+def _authorize_update(incident: Incident, main: Case | None, uow: UnitOfWork) -> tuple[Role, str | None]:
+    """Return the role and department in which the caller may post an update. Raises: Forbidden.
+
+    The lead is the department that has the main case's order.
+    """
     if uow.principal.has(Role.DISPATCHER):
         return Role.DISPATCHER, None
     lead, community = (
@@ -197,7 +206,7 @@ def _check_state(incident: Incident, step: str, *allowed: IncidentState) -> None
 
 
 def _check_lead(incident: Incident, uow: UnitOfWork) -> None:
-    """The lead reads the reports of the whole area, so it must not be a body of one part."""
+    """Check that the lead works for the whole district, because it reads the reports of the whole area."""
     lead = uow.store(DepartmentStore).get(incident.lead)
     if lead is None or lead.removed:
         raise UnknownDepartment(department=incident.lead)
@@ -210,14 +219,14 @@ def _check_lead(incident: Incident, uow: UnitOfWork) -> None:
 def _check_no_overlap(incident: Incident, uow: UnitOfWork) -> None:
     for other in uow.store(CurrentIncidents).all():
         is_rival = other.state is IncidentState.OPEN and other.incident_id != incident.incident_id
-        if is_rival and other.category == incident.category and overlap(incident, other, uow):
+        if is_rival and other.category == incident.category and areas_overlap(incident, other, uow):
             raise Invalid(
                 "an open incident of this category covers some of these places; change its area instead",
                 field="places",
             )
 
 
-def _checked_start(starts_at: datetime | None, now: datetime) -> datetime | None:
+def _parse_start(starts_at: datetime | None, now: datetime) -> datetime | None:
     if starts_at is None:
         return None
     checked = validation.checked_instant(starts_at, "starts_at", now=now)
@@ -226,7 +235,7 @@ def _checked_start(starts_at: datetime | None, now: datetime) -> datetime | None
     return checked
 
 
-def _checked_estimate(estimate: datetime | None, *, after: datetime) -> datetime | None:
+def _parse_estimate(estimate: datetime | None, *, after: datetime) -> datetime | None:
     if estimate is not None and (estimate.tzinfo is None or not after < estimate <= after + _LATEST):
         raise Invalid(
             "choose a future time within 90 days after the start, or leave it empty", field="estimate"
@@ -234,7 +243,7 @@ def _checked_estimate(estimate: datetime | None, *, after: datetime) -> datetime
     return estimate
 
 
-def _words(text: str, field: str) -> str:
+def _require_text(text: str, field: str) -> str:
     if not (found := validation.cleaned(text, field)):
         raise Invalid("write a few words", field=field)
     return found

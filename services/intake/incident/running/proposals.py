@@ -32,15 +32,15 @@ from services.intake.case.lists.expressions import IS_OPEN
 from services.intake.case.models import cases
 from services.intake.case.states import UNRESOLVED, By
 from services.intake.incident.incident import Incident
-from services.intake.incident.repository import current_incidents, record
+from services.intake.incident.repository import list_current_incidents, save_with_log_entry
 from services.intake.incident.running import steps
-from services.intake.incident.running.area import area_of
-from services.intake.incident.running.telling import tell_staff
-from services.intake.reference.repository import category_of
-from services.intake.suggestion.suggesting import Suggester, categories_in_force, suggester_of
+from services.intake.incident.running.area import load_area
+from services.intake.incident.running.notifications import notify_staff
+from services.intake.reference.repository import find_category
+from services.intake.suggestion.suggesting import Suggester, get_suggester, load_categories_in_force
 
 _WINDOW, _LAPSES_AFTER = timedelta(hours=2), timedelta(days=1)
-# Households of one community: so many make a burst, and so many more extend it to theirs.
+# A burst needs `_BURST` households in one community. It extends to each community with `_SPREAD` of them.
 _BURST, _SPREAD = 5, 2
 # A suggestion below this share is a guess.
 _LIKELY = 0.2
@@ -70,11 +70,11 @@ class _Report(ProposedReport, frozen=True, kw_only=True):
 
 
 def propose_all(database: Database) -> None:
-    """Propose each new burst once, and drop the proposals that are a day old or were dealt with."""
+    """Propose each new burst once, and dismiss the proposals that are a day old or were dealt with."""
     with database.reading() as connection:
-        now, current = cell_now(connection), current_incidents(connection)
-        bursts = _bursts(connection, suggester_of(database), current, now=now)
-    proposed = _proposals(current)
+        now, current = cell_now(connection), list_current_incidents(connection)
+        bursts = _find_bursts(connection, get_suggester(database), current, now=now)
+    proposed = _index_proposals(current)
     lapsed = {
         each.incident_id
         for code, each in proposed.items()
@@ -101,12 +101,14 @@ def list_proposals(
     if not principal.has(Role.DISPATCHER):
         raise Forbidden
     with database.reading() as connection:
-        current = current_incidents(connection)
-        if not (proposed := _proposals(current)):
+        current = list_current_incidents(connection)
+        if not (proposed := _index_proposals(current)):
             return IncidentProposals(items=())
         now = cell_now(connection)
-        bursts = _bursts(connection, suggester_of(database), current, now=now)
-    running = {each.category: each.public(now) for each in current if each.state is IncidentState.OPEN}
+        bursts = _find_bursts(connection, get_suggester(database), current, now=now)
+    running = {
+        each.category: each.to_public_view(now) for each in current if each.state is IncidentState.OPEN
+    }
     items = (
         IncidentProposal(
             incident_id=each.incident_id,
@@ -122,19 +124,19 @@ def list_proposals(
     return IncidentProposals(items=tuple(sorted(items, key=lambda each: -len(each.reports))))
 
 
-def first_report_at(incident: Incident, uow: UnitOfWork) -> datetime:
+def find_first_report_time(incident: Incident, uow: UnitOfWork) -> datetime:
     """Return when an incident's category was first reported in its area in the last two hours, or now."""
-    found = _recent(uow.connection, uow.now - _WINDOW)
+    found = _load_recent_reports(uow.connection, uow.now - _WINDOW)
     return min(
         (each.reported_at for each in found if _is_part_of(incident, each, each.category)), default=uow.now
     )
 
 
-def _proposals(current: Iterable[Incident]) -> dict[str, Incident]:
+def _index_proposals(current: Iterable[Incident]) -> dict[str, Incident]:
     return {each.category: each for each in current if each.state is IncidentState.PROPOSED}
 
 
-def _recent(connection: Connection, since: datetime) -> list[_Report]:
+def _load_recent_reports(connection: Connection, since: datetime) -> list[_Report]:
     return fetch_values(connection, _Report, _RECENT, {"since": since})[::-1]
 
 
@@ -144,35 +146,41 @@ def _is_part_of(incident: Incident, report: _Report, category: str | None) -> bo
     )
 
 
-def _bursts(
+def _find_bursts(
     connection: Connection, suggester: Suggester, current: Sequence[Incident], *, now: datetime
 ) -> dict[str, list[_Report]]:
-    """Return each burst's reports by category, the earliest first; after a dismissal only newer ones."""
+    """Return the reports of each burst by category, the earliest first.
+
+    After a proposal was dismissed, only newer reports count.
+    """
     recently = now - _WINDOW
-    since = {code: each.starts_at for code, each in _proposals(current).items()}
-    reports = _recent(connection, min([recently, *since.values()]))
+    since = {code: each.starts_at for code, each in _index_proposals(current).items()}
+    reports = _load_recent_reports(connection, min([recently, *since.values()]))
     if len(reports) < _BURST:
         return {}
     since = {row[0]: row[1] for row in connection.execute(_SETTLED, {"since": recently})} | since
     suggester.refresh(connection, local_day(now))
     eligible = {
-        code for code, each in categories_in_force(connection, local_day(now)).items() if each.may_be_incident
+        code
+        for code, each in load_categories_in_force(connection, local_day(now)).items()
+        if each.may_be_incident
     }
     running = [each for each in current if each.state is IncidentState.OPEN]
     alike = defaultdict(list)
     for report in reports:
-        code = report.category or _likely_category(report.excerpt, suggester)
+        code = report.category or _guess_category(report.excerpt, suggester)
         is_new = code in eligible and report.reported_at >= since.get(code, recently)
         if is_new and not any(_is_part_of(each, report, code) for each in running):
             alike[code].append(report)
-    return {code: burst for code, found in alike.items() if (burst := _burst_among(found))}
+    return {code: burst for code, found in alike.items() if (burst := _select_burst(found))}
 
 
-def _likely_category(text: str, suggester: Suggester) -> str:
-    return next((each.category for each in suggester.suggestions(text) if each.share >= _LIKELY), "")
+def _guess_category(text: str, suggester: Suggester) -> str:
+    return next((each.category for each in suggester.suggest_categories(text) if each.share >= _LIKELY), "")
 
 
-def _burst_among(reports: Sequence[_Report]) -> list[_Report]:
+def _select_burst(reports: Sequence[_Report]) -> list[_Report]:
+    """Return the reports that form a burst, or none if no community has enough reporting households."""
     sources = defaultdict(set)
     for each in reports:
         sources[each.community].add(each.source)
@@ -182,7 +190,7 @@ def _burst_among(reports: Sequence[_Report]) -> list[_Report]:
 
 
 def _propose(code: str, reports: Sequence[_Report], uow: UnitOfWork) -> None:
-    if (category := category_of(uow, code)) is None:
+    if (category := find_category(uow, code)) is None:
         return
     proposal = Incident(
         incident_id=uuid7(),
@@ -191,6 +199,8 @@ def _propose(code: str, reports: Sequence[_Report], uow: UnitOfWork) -> None:
         category=code,
         lead=category.department,
         starts_at=reports[0].reported_at,
-        **area_of((each.grid for each in reports), uow)._asdict(),
+        **load_area((each.grid for each in reports), uow)._asdict(),
     )
-    tell_staff(record(proposal, IncidentLogKind.PROPOSED, uow, role=SYSTEM), IncidentNews.PROPOSED, uow)
+    notify_staff(
+        save_with_log_entry(proposal, IncidentLogKind.PROPOSED, uow, role=SYSTEM), IncidentNews.PROPOSED, uow
+    )

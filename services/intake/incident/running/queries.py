@@ -1,4 +1,4 @@
-"""What anybody may read of incidents."""
+"""The public queries for incidents."""
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
@@ -6,14 +6,14 @@ from chassis.refusal import NotFound
 from contracts.intake.incident_queries import GetPublicIncident, ListPublicIncidents
 from contracts.intake.views.incidents import PublicIncident, PublicIncidents
 from contracts.registry.events import Tier
-from services.intake.incident.repository import current_incidents, find_incident
+from services.intake.incident.repository import find_incident, list_current_incidents
 from services.intake.reference.repository import PlaceStore
 
 
 def list_public(database: Database, query: ListPublicIncidents) -> PublicIncidents:
     """Return the open and planned incidents of the district, or of one place."""
     with database.reading() as connection:
-        found = [each for each in current_incidents(connection) if each.is_public]
+        found = [each for each in list_current_incidents(connection) if each.is_public]
         if found and (code := query.place) is not None:
             place = PlaceStore.find(connection, [code]).get(code)
             if place is not None and place.tier is Tier.BUILDING and place.parent is not None:
@@ -23,7 +23,7 @@ def list_public(database: Database, query: ListPublicIncidents) -> PublicInciden
             else:
                 found = [each for each in found if code in {*each.grids, *each.communities}]
         now = cell_now(connection)
-    return PublicIncidents(items=tuple(each.public(now) for each in found))
+    return PublicIncidents(items=tuple(each.to_public_view(now) for each in found))
 
 
 def get_public(database: Database, query: GetPublicIncident) -> PublicIncident:
@@ -32,4 +32,4 @@ def get_public(database: Database, query: GetPublicIncident) -> PublicIncident:
         incident = find_incident(connection, query.incident_id)
         if incident is None or not incident.is_public:
             raise NotFound
-        return incident.public(cell_now(connection))
+        return incident.to_public_view(cell_now(connection))

@@ -13,8 +13,8 @@ from services.intake.case.handlers import report_context
 from services.intake.case.persistence import save
 from services.intake.case.steps import reporting
 from services.intake.incident.incident import Incident
-from services.intake.incident.repository import IncidentStore, current_incidents, record
-from services.intake.incident.running.telling import announce, tell_staff
+from services.intake.incident.repository import IncidentStore, list_current_incidents, save_with_log_entry
+from services.intake.incident.running.notifications import announce, notify_staff
 
 _CALLED_OFF = (
     "此事件已撤销，已有的上报将分别办理。 This incident was called off. Its reports are handled one by one."
@@ -22,14 +22,19 @@ _CALLED_OFF = (
 
 
 class CurrentIncidents(Store[str, tuple[UUID, ...]]):
-    """All incidents that have not ended, locked against new ones: two dispatchers must not open the same."""
+    """All incidents that have not ended.
+
+    Loading them takes a lock, so that two dispatchers cannot open the same incident at once.
+    """
 
     _KEY = "current"
 
     def load_many(self, keys: list[str]) -> dict[str, tuple[UUID, ...]]:
         """Wait for other writers, then read the ids."""
         direct.execute(self.connection, "SELECT pg_advisory_xact_lock(hashtext('incidents'))", {})
-        return dict.fromkeys(keys, tuple(each.incident_id for each in current_incidents(self.connection)))
+        return dict.fromkeys(
+            keys, tuple(each.incident_id for each in list_current_incidents(self.connection))
+        )
 
     def save_many(self, changes: list[Change[str, tuple[UUID, ...]]]) -> None:
         """Write nothing: `IncidentStore` saves the incidents."""
@@ -45,8 +50,8 @@ class CurrentIncidents(Store[str, tuple[UUID, ...]]):
         self.put(self._KEY, (*(self.get(self._KEY) or ()), incident.incident_id))
 
 
-def with_main_case(incident: Incident, uow: UnitOfWork) -> Incident:
-    """Save the main case, whose order goes to the lead, and return the incident as an open one."""
+def open_with_main_case(incident: Incident, uow: UnitOfWork) -> Incident:
+    """Save the incident's main case, whose order goes to the lead, and return the incident as open."""
     context = report_context(uow, incident.grids[0], incident.category)
     save(
         reporting.for_incident(
@@ -58,20 +63,20 @@ def with_main_case(incident: Incident, uow: UnitOfWork) -> Incident:
 
 
 def end(incident: Incident, result: IncidentUpdate, uow: UnitOfWork, *, role: str) -> Incident:
-    """End an incident with the result for its households, and tell everybody."""
+    """End an incident with the result for its households, and notify everybody."""
     ended = replace(incident, state=IncidentState.ENDED, ended_at=uow.now, latest=result)
-    ended = record(ended, IncidentLogKind.ENDED, uow, role=role, text=result.text)
-    tell_staff(ended, IncidentNews.ENDED, uow)
+    ended = save_with_log_entry(ended, IncidentLogKind.ENDED, uow, role=role, text=result.text)
+    notify_staff(ended, IncidentNews.ENDED, uow)
     announce(ended, uow)
     return ended
 
 
 def dismiss(incident: Incident, uow: UnitOfWork, *, role: str, reason: str = "") -> Incident:
-    """Dismiss an incident, and tell everybody if it was announced. The reason stays in the log."""
+    """Dismiss an incident, and notify everybody if it was announced. The reason is only logged."""
     latest = IncidentUpdate(at=uow.now, text=_CALLED_OFF) if incident.is_public else None
     dismissed = replace(incident, state=IncidentState.DISMISSED, ended_at=uow.now, latest=latest)
-    dismissed = record(dismissed, IncidentLogKind.DISMISSED, uow, role=role, text=reason)
+    dismissed = save_with_log_entry(dismissed, IncidentLogKind.DISMISSED, uow, role=role, text=reason)
     if dismissed.is_public:
-        tell_staff(dismissed, IncidentNews.DISMISSED, uow)
+        notify_staff(dismissed, IncidentNews.DISMISSED, uow)
         announce(dismissed, uow)
     return dismissed

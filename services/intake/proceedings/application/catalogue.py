@@ -46,7 +46,7 @@ class CatalogueItems(TableStore[str, CatalogueItem], table=catalogue_items, upse
 
 
 @cache
-def _examples() -> dict[str, CatalogueItem]:
+def _load_examples() -> dict[str, CatalogueItem]:
     entries = tomllib.loads(Path(__file__).with_name("examples.toml").read_text("utf-8"))
     return {
         code: msgspec.convert({**entry, "code": code, "is_example": True}, CatalogueItem)
@@ -54,22 +54,22 @@ def _examples() -> dict[str, CatalogueItem]:
     }
 
 
-def catalogue_on(connection: Connection, day: date) -> Catalogue:
+def load_catalogue(connection: Connection, day: date) -> Catalogue:
     """Return every service, and whether it is offered on a day."""
     found = CategoryStore.find(connection, set(APPLICATIONS) - {ENQUIRY})
     leads = {code: each.department for code, each in found.items() if each.in_force(day)}
-    departments = _deciding_departments(connection)
+    departments = _list_district_departments(connection)
     own = {each.code: each for each in CatalogueItems.read(connection, "ORDER BY category, name", {})}
     items = []
-    for item in (_examples() | own).values():
+    for item in (_load_examples() | own).values():
         department = item.department or leads.get(item.category, "")
         offered = not item.withdrawn and item.category in leads and department in departments
         items.append(replace(item, department=department, offered=offered))
     return Catalogue(items=tuple(items), categories=tuple(sorted(leads)))
 
 
-def _deciding_departments(connection: Connection) -> set[str]:
-    """Return the departments that work for the whole district, which no property company does."""
+def _list_district_departments(connection: Connection) -> set[str]:
+    """Return the departments that work for the whole district; this excludes property companies."""
     return {
         each.code for each in DepartmentStore.read(connection, "", {}) if not (each.removed or each.remit)
     }
@@ -78,19 +78,19 @@ def _deciding_departments(connection: Connection) -> set[str]:
 def get_catalogue(database: Database, _query: GetCatalogue) -> Catalogue:
     """Return the catalogue to anybody."""
     with database.reading() as connection:
-        return catalogue_on(connection, local_day(connection.execute(_NOW).scalar_one()))
+        return load_catalogue(connection, local_day(connection.execute(_NOW).scalar_one()))
 
 
 def save_item(command: SaveCatalogueItem, uow: UnitOfWork) -> CatalogueReceipt:
     """Add or change a service. Raises: Forbidden, NotFound, Invalid."""
     if not uow.principal.has(Role.OPERATOR):
         raise Forbidden
-    known, item = catalogue_on(uow.connection, local_day(uow.now)), _item_of(command)
+    known, item = load_catalogue(uow.connection, local_day(uow.now)), _build_item(command)
     if command.code not in {None, *(each.code for each in known.items)}:
         raise NotFound
     if item.category not in known.categories:
         raise Invalid("not one of the choices", field="category")
-    if item.department not in _deciding_departments(uow.connection):
+    if item.department not in _list_district_departments(uow.connection):
         raise Invalid("not one of the choices", field="department")
     if item.certificate_text and item.department != COMMUNITY_WORK:
         raise Invalid("only the community issues a certificate at the window", field="department")
@@ -98,12 +98,12 @@ def save_item(command: SaveCatalogueItem, uow: UnitOfWork) -> CatalogueReceipt:
     return CatalogueReceipt(code=item.code)
 
 
-def _item_of(command: SaveCatalogueItem) -> CatalogueItem:
+def _build_item(command: SaveCatalogueItem) -> CatalogueItem:
     return CatalogueItem(
         code=command.code or command.command_id.hex,
-        name=_required(command.name, "name"),
-        eligibility=_required(command.eligibility, "eligibility"),
-        papers=tuple(dict.fromkeys(_required(each, "papers") for each in command.papers)),
+        name=_require_text(command.name, "name"),
+        eligibility=_require_text(command.eligibility, "eligibility"),
+        papers=tuple(dict.fromkeys(_require_text(each, "papers") for each in command.papers)),
         category=command.category,
         department=command.department,
         working_days=command.working_days,
@@ -112,7 +112,7 @@ def _item_of(command: SaveCatalogueItem) -> CatalogueItem:
     )
 
 
-def _required(text: str, field: str) -> str:
+def _require_text(text: str, field: str) -> str:
     if not (found := cleaned(text, field)):
         raise Invalid("write a few words", field=field)
     return found

@@ -32,9 +32,9 @@ from services.intake.case.persistence import load_for_command, save
 from services.intake.case.records import get_application
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import UNRESOLVED
-from services.intake.danger.repository import recogniser_of
+from services.intake.danger.repository import get_recogniser
 from services.intake.proceedings.application import catalogue, steps
-from services.intake.reference.repository import category_of, unknown_departments
+from services.intake.reference.repository import find_category, find_unknown_departments
 
 c = models.cases.c
 _LISTED = CaseStore.select().where(c.proceeding.is_not(None)).order_by(c.reported_at.desc()).limit(500)
@@ -43,12 +43,12 @@ _LISTED = CaseStore.select().where(c.proceeding.is_not(None)).order_by(c.reporte
 def take(command: TakeApplication, uow: UnitOfWork) -> CaseReceipt:
     """一口受理: create the case of an application, checking its remark for a danger to life."""
     check_id_unused(uow, command.case_id)
-    items = catalogue.catalogue_on(uow.connection, local_day(uow.now)).items
+    items = catalogue.load_catalogue(uow.connection, local_day(uow.now)).items
     item = next((each for each in items if each.code == command.item and each.offered), None)
     if item is None:
         raise Invalid("not one of the choices", field="item")
     context = report_context(uow, command.grid or command.found_grid or None, item.category)
-    context = context._replace(recognised=recogniser_of(uow).recognise(command.text))
+    context = context._replace(recognised=get_recogniser(uow).recognise(command.text))
     outcome = steps.take(command, uow.principal, item, context, uow.store(WorkingYears).calendar, now=uow.now)
     save(outcome, uow)
     return outcome.case.receipt_with_danger()
@@ -58,8 +58,8 @@ def supply(command: SupplyPapers, uow: UnitOfWork) -> CaseReceipt:
     """补交材料: record papers; if the service's department is gone by now, a dispatcher chooses another."""
     case = load_for_command(uow, command.case_id)
     application = get_application(case)
-    is_routable = application is not None and not unknown_departments(uow, [application.item.department])
-    category = category_of(uow, case.category) if is_routable else None
+    is_routable = application is not None and not find_unknown_departments(uow, [application.item.department])
+    category = find_category(uow, case.category) if is_routable else None
     destination = steps.Destination(category, uow.store(WorkingYears).calendar)
     return save(steps.supply(case, command, uow.principal, destination, now=uow.now), uow)
 
@@ -82,14 +82,15 @@ def list_applications(database: Database, principal: Principal, query: ListAppli
         cases = CaseStore.fetch(connection, listed)
     return ApplicationList(
         items=tuple(
-            _summary(case, application, principal)
+            _build_summary(case, application, principal)
             for case in cases
             if (application := get_application(case)) and not case.confidential
         )
     )
 
 
-def _summary(case: Case, application: Application, principal: Principal) -> ApplicationSummary:
+def _build_summary(case: Case, application: Application, principal: Principal) -> ApplicationSummary:
+    """Return an application's progress, with its details only if the caller works at its window."""
     needs_papers = case.state in UNRESOLVED and (bool(application.missing) or case.question_open)
     progress = ApplicationSummary(
         case_id=case.case_id, number=case.number, state=case.state, needs_papers=needs_papers

@@ -19,7 +19,7 @@ from services.intake.case.permissions import actor_for, check_step, find_role, f
 from services.intake.case.records import get_record
 from services.intake.case.states import By, State, Step
 from services.intake.case.steps import checking, return_visit
-from services.intake.proceedings.common.workers import with_worker
+from services.intake.proceedings.common.workers import add_worker
 
 FOLLOW_UP = "follow_up"
 _UNSETTLED = "纠纷尚未解决。 The dispute is not settled."
@@ -31,12 +31,12 @@ def conclude(case: Case, command: ConcludeCase, principal: Principal, *, now: da
     actor = actor_for(case, Step.CONCLUDE, principal, command.expected_version, now=now)
     is_copied = actor.by is not By.DEPARTMENT
     return record_conclusion(
-        case if is_copied else with_worker(case, principal), command, actor, copied=is_copied
+        case if is_copied else add_worker(case, principal), command, actor, copied=is_copied
     )
 
 
 def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied: bool = False) -> Outcome:
-    """Record a conclusion by somebody who may. Raises: Invalid, TextTooShort, TextTooLong."""
+    """Record a conclusion; the actor is already authorized. Raises: Invalid, TextTooShort, TextTooLong."""
     text = validation.cleaned(command.text, "text")
     reference = validation.cleaned(command.reference, "reference")
     evidence = validation.checked_evidence(command.evidence)
@@ -57,7 +57,7 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
     record = replace(
         get_record(case),
         conclusion=conclusion,
-        waits_until=_follow_up_day(case, command, local_day(actor.now)),
+        waits_until=_compute_follow_up_day(case, command, local_day(actor.now)),
     )
     if record.mediation is not None and command.finding in AGREEMENTS:
         record = replace(record, mediation=replace(record.mediation, kept=None), broken_agreement=None)
@@ -72,7 +72,7 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
     )
 
 
-def _follow_up_day(case: Case, command: ConcludeCase, today: date) -> date | None:
+def _compute_follow_up_day(case: Case, command: ConcludeCase, today: date) -> date | None:
     if command.finding not in AGREEMENTS:
         return None
     # A correction must not put off a follow-up that is due.

@@ -23,12 +23,12 @@ from services.intake.reference.repository import CategoryStore
 _WITH_PERSONS = frozenset({Procedure.APPLICATION, Procedure.DISPUTE, Procedure.PETITION})
 
 
-def persons_for(
+def list_visible_parties(
     case: Case, principal: Principal, *, department_name: str, is_responsible: bool
 ) -> PersonsOfCase:
-    """Return whom the caller may have named, which may be nobody. Raises: NotFound.
+    """Return the parties whose names the caller may see. Raises: NotFound.
 
-    A department has them until the case closes, since it prints its answer after giving it.
+    A department may see them until the case closes, because it prints its answer after giving it.
     """
     disclosure = disclosure_for(principal, case) or department_disclosure(principal, case)
     if disclosure is None:
@@ -40,7 +40,7 @@ def persons_for(
         return nobody
     everybody = replace(
         nobody,
-        person_ids=_person_ids(case),
+        person_ids=_list_person_ids(case),
         with_contact=True,
         with_identity=case.procedure is Procedure.APPLICATION
         and case.category != ENQUIRY
@@ -60,7 +60,7 @@ def persons_for(
     )
 
 
-def _person_ids(case: Case) -> tuple[UUID, ...]:
+def _list_person_ids(case: Case) -> tuple[UUID, ...]:
     named = () if case.proceeding is None else case.proceeding.persons
     if case.procedure is Procedure.APPLICATION:
         # The parties of a former dispute have applied for nothing.
@@ -68,15 +68,17 @@ def _person_ids(case: Case) -> tuple[UUID, ...]:
     return tuple(dict.fromkeys(each.person_id for each in named)) or tuple(filter(None, [case.reporter_id]))
 
 
-def case_persons(database: Database, principal: Principal, query: GetCasePersons) -> PersonsOfCase:
-    """Return the persons of a case whom the caller may have named. Raises: NotFound."""
+def get_case_persons(database: Database, principal: Principal, query: GetCasePersons) -> PersonsOfCase:
+    """Return the persons of a case whose names the caller may see. Raises: NotFound."""
     with database.reading() as connection:
         case = reads.case_of(connection, query.case_id)
         if case is None:
             raise NotFound
         categories = CategoryStore.find(connection, [case.category or ""]).values()
     is_responsible = any(each.department == principal.department for each in categories)
-    return persons_for(case, principal, department_name=query.department_name, is_responsible=is_responsible)
+    return list_visible_parties(
+        case, principal, department_name=query.department_name, is_responsible=is_responsible
+    )
 
 
-QUERIES = (answer(GetCasePersons, case_persons),)
+QUERIES = (answer(GetCasePersons, get_case_persons),)

@@ -23,21 +23,21 @@ from services.intake.case.repository import CaseStore
 from services.intake.case.steps.splitting import SecondCase
 from services.intake.case.validation import cleaned
 from services.intake.danger.recogniser import Recognition
-from services.intake.danger.repository import recogniser_of
+from services.intake.danger.repository import get_recogniser
 from services.intake.proceedings.common.loading import load_for_caller
 from services.intake.proceedings.mediation import steps, violence
-from services.intake.reference.repository import category_of
+from services.intake.reference.repository import find_category
 
 
 def record_dispute(command: RecordDispute, uow: UnitOfWork) -> CaseReceipt:
-    """登记纠纷: create a dispute, checking its words for a danger to life."""
+    """登记纠纷: create a dispute, checking its text for a danger to life."""
     check_id_unused(uow, command.case_id)
     context = report_context(uow, command.grid or command.found_grid or None, command.category)
-    found = recogniser_of(uow).recognise(command.text[:MAX_TEXT_LENGTH], command.terms[:MAX_TEXT_LENGTH])
+    found = get_recogniser(uow).recognise(command.text[:MAX_TEXT_LENGTH], command.terms[:MAX_TEXT_LENGTH])
     outcome = steps.record_dispute(command, uow.principal, context._replace(recognised=found), now=uow.now)
     save(outcome, uow)
     if command.violence:
-        _report_apart(outcome.case, uow)
+        _report_separately(outcome.case, uow)
     return outcome.case.receipt_with_danger()
 
 
@@ -48,7 +48,7 @@ def open_mediation(command: OpenMediation, uow: UnitOfWork) -> CaseReceipt:
     signature = {"department": case.lead, "signed_by": uow.principal.account or UNSET}
     receipt = save(outcome._replace(events=tuple(replace(each, **signature) for each in outcome.events)), uow)
     if command.violence and not get_mediation(case).violence:
-        _report_apart(case, uow)
+        _report_separately(case, uow)
     return receipt
 
 
@@ -56,9 +56,9 @@ def record_meeting(command: RecordMediationMeeting, uow: UnitOfWork) -> CaseRece
     """调解记录: record a meeting, and report any violence or danger that came up in it."""
     case = load_for_caller(uow, command.case_id)
     receipt = save(steps.record_meeting(case, command, uow.principal, now=uow.now), uow)
-    found = recogniser_of(uow).recognise(command.text)
+    found = get_recogniser(uow).recognise(command.text)
     if command.violence or found is not None:
-        _report_apart(case, uow, text=command.text, found=found, to_police=command.violence)
+        _report_separately(case, uow, text=command.text, found=found, to_police=command.violence)
     return receipt
 
 
@@ -66,11 +66,11 @@ def report_violence(step: Outcome, text: str, uow: UnitOfWork) -> Outcome:
     """Report the violence that came up in a dispute's step, which is still to be saved. Raises: Invalid."""
     if step.case.procedure is not Procedure.DISPUTE:
         raise Invalid("not one of the choices", field="violence")
-    _report_apart(step.case, uow, text=text, found=recogniser_of(uow).recognise(text[:MAX_TEXT_LENGTH]))
+    _report_separately(step.case, uow, text=text, found=get_recogniser(uow).recognise(text[:MAX_TEXT_LENGTH]))
     return step._replace(case=steps.with_violence(step.case))
 
 
-def _report_apart(
+def _report_separately(
     dispute: Case,
     uow: UnitOfWork,
     *,
@@ -78,8 +78,9 @@ def _report_apart(
     found: Recognition | None = None,
     to_police: bool = True,
 ) -> None:
+    """Report violence or a danger from a dispute as a separate case."""
     grid = current_grid(uow, dispute)
-    category = category_of(uow, VIOLENCE) if to_police else None
+    category = find_category(uow, VIOLENCE) if to_police else None
     # Without the category, nothing else would tell the dispatcher why there is a second case.
     reason = violence.FOR_POLICE if to_police and category is None else ""
     words = f"{cleaned(text, 'text')}\n{reason}".strip()

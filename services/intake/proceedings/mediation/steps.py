@@ -33,7 +33,7 @@ from services.intake.case.steps import reporting
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.proceedings.common.conclusion import record_conclusion
-from services.intake.proceedings.common.workers import with_worker
+from services.intake.proceedings.common.workers import add_worker
 from services.refusals import OccurredInFuture
 
 
@@ -62,7 +62,7 @@ def record_dispute(
         talk = RecordMediationMeeting(
             command_id=command.command_id, case_id=command.case_id, on=local_day(now), text=terms
         )
-        outcome = followed_by(outcome, lambda case: _with_meeting(with_worker(case, principal), talk, actor))
+        outcome = followed_by(outcome, lambda case: _with_meeting(add_worker(case, principal), talk, actor))
     if is_held:
         return outcome
     return followed_by(
@@ -109,7 +109,7 @@ def mediate_at_door(case: Case, principal: Principal, *, now: datetime) -> Outco
         consents=consents if len(consents) >= MIN_PARTIES else (), mediator_id=principal.account
     )
     return advance(
-        with_worker(case, principal),
+        add_worker(case, principal),
         row,
         actor,
         changes={"lead": COMMUNITY_WORK, "proceeding": replace(record, mediation=mediation)},
@@ -129,7 +129,7 @@ def open_mediation(case: Case, command: OpenMediation, principal: Principal, *, 
         )
     if lay is None:
         colleague = Principal(subject=str(mediator), roles=frozenset(command.mediator_roles))
-        case = with_worker(case, principal if mediator == principal.account else colleague)
+        case = add_worker(case, principal if mediator == principal.account else colleague)
     before = get_mediation(case)
     record = replace(
         get_record(case),
@@ -161,7 +161,7 @@ def record_meeting(
 ) -> Outcome:
     """调解记录: record a meeting of parties who have all consented."""
     actor = actor_for(case, Step.RECORD_MEDIATION_MEETING, principal, command.expected_version, now=now)
-    return _with_meeting(with_worker(case, principal), command, actor)
+    return _with_meeting(add_worker(case, principal), command, actor)
 
 
 def _with_meeting(case: Case, command: RecordMediationMeeting, actor: Actor) -> Outcome:

@@ -30,7 +30,7 @@ from services.intake.case.records import get_petition
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import State, Step
 from services.intake.case.steps import danger, splitting
-from services.intake.danger.repository import recogniser_of
+from services.intake.danger.repository import get_recogniser
 from services.intake.proceedings.petition import rules, steps
 from services.wording import fit_text
 
@@ -64,15 +64,15 @@ def request_review(command: commands.RequestPetitionReview, uow: UnitOfWork) -> 
         raise Conflict("a review has been requested already; add your words to that case")
     grid = current_grid(uow, case)
     request = splitting.SecondCase(review_id, next_case_number(uow, grid.district), grid, text)
-    review = steps.review_case(case, actor, request, answer=_written_answer(case, uow))
-    review = danger.flag_report(review, recogniser_of(uow).recognise(text), now=uow.now)
+    review = steps.review_case(case, actor, request, answer=_load_written_answer(case, uow))
+    review = danger.flag_report(review, get_recogniser(uow).recognise(text), now=uow.now)
     if case.state is not State.ARCHIVED:
         save(steps.note_review(case, row, actor, review), uow)
     save(splitting.record_second(review, case, grid, splitting.report_evidence(case), now=uow.now), uow)
     return load_for_command(uow, review_id).receipt_with_danger()
 
 
-def open_petitions(database: Database, principal: Principal, _query: ListOpenPetitions) -> OpenPetitions:
+def list_open_petitions(database: Database, principal: Principal, _query: ListOpenPetitions) -> OpenPetitions:
     """Return the open petitions, the one that is due first at the top. Raises: Forbidden."""
     if not principal.has(*CENTRE):
         raise Forbidden
@@ -103,7 +103,7 @@ def _load(command: CaseCommand, uow: UnitOfWork) -> tuple[Case, Row, Actor]:
     return case, check_step(case, step, actor), actor
 
 
-def _written_answer(case: Case, uow: UnitOfWork) -> str:
+def _load_written_answer(case: Case, uow: UnitOfWork) -> str:
     position = case.conclusion and case.conclusion.position
     entries = reads.timeline_of(uow.connection, case.case_id)
     return next((each.detail.get("text", "") for each in entries if each.position == position), "")
@@ -116,4 +116,4 @@ COMMANDS = (
     command(commands.LinkPetition, link, loads=_OF_CASE),
     command(commands.RequestPetitionReview, request_review, loads=_OF_CASE),
 )
-QUERIES = (answer(ListOpenPetitions, open_petitions),)
+QUERIES = (answer(ListOpenPetitions, list_open_petitions),)

@@ -15,19 +15,19 @@ from chassis.local_time import local_day
 from contracts.intake.views.automatic import AutomaticSetting
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
-from services.intake.case.joining.joining import incident_for
+from services.intake.case.joining.joining import find_incident_to_join
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
 from services.intake.case.steps.classification import classify_automatically
-from services.intake.note.repository import notes_on
-from services.intake.reference.repository import DepartmentStore, category_of
-from services.intake.suggestion.suggesting import Suggester, suggester_of
+from services.intake.note.repository import load_notes
+from services.intake.reference.repository import DepartmentStore, find_category
+from services.intake.suggestion.suggesting import Suggester, get_suggester
 from services.intake.triage.automatic import repository, rules
 from services.intake.triage.automatic.repository import Settings
 from services.intake.triage.duplicates import find_duplicates
 
 log = structlog.get_logger()
-_BATCH = 20
+_BATCH_SIZE = 20
 # Older reports stay at the desk, so that a run never reads all open cases.
 _NEW = timedelta(hours=1)
 
@@ -35,28 +35,31 @@ _NEW = timedelta(hours=1)
 def dispatch_all(database: Database) -> None:
     """Judge each new report once, in batches. While the switch is off, this reads one row."""
     with database.reading() as connection:
-        latest = repository.latest_settings(connection, limit=1)
-        if not (latest and latest[0].enabled and _new_reports(connection, latest[0], cell_now(connection))):
+        latest = repository.list_latest_settings(connection, limit=1)
+        if not (
+            latest and latest[0].enabled and _list_new_reports(connection, latest[0], cell_now(connection))
+        ):
             return
-    while _judge_batch(database) == _BATCH:
+    while _judge_batch(database) == _BATCH_SIZE:
         pass
 
 
-def _new_reports(connection: Connection, setting: AutomaticSetting, now: datetime) -> list[UUID]:
-    return repository.undecided(connection, since=max(setting.saved_at, now - _NEW), limit=_BATCH)
+def _list_new_reports(connection: Connection, setting: AutomaticSetting, now: datetime) -> list[UUID]:
+    return repository.list_undecided(connection, since=max(setting.saved_at, now - _NEW), limit=_BATCH_SIZE)
 
 
 def _judge_batch(database: Database) -> int:
+    """Dispatch or skip the next batch of new reports, and return how many there were."""
     with database.writing(Context.for_system()) as uow:
         setting = uow.store(Settings).lock_latest()
         if setting is None or not setting.enabled:
             return 0
-        if _has_dropped(uow.connection, setting):
-            _fall_back(uow, setting)
+        if _has_precision_dropped(uow.connection, setting):
+            _switch_off(uow, setting)
             return 0
-        suggester = suggester_of(database)
+        suggester = get_suggester(database)
         suggester.refresh(uow.connection, local_day(uow.now))
-        cases = uow.store(CaseStore).lock_unlocked(_new_reports(uow.connection, setting, uow.now))
+        cases = uow.store(CaseStore).lock_unlocked(_list_new_reports(uow.connection, setting, uow.now))
         uow.store(StoredTimelines).prefetch(case.case_id for case in cases)
         for case in cases:
             if outcome := _decide(case, uow, suggester=suggester, percent=setting.precision_percent):
@@ -68,17 +71,18 @@ def _judge_batch(database: Database) -> int:
 
 
 def _decide(case: Case, uow: UnitOfWork, *, suggester: Suggester, percent: int) -> Outcome | None:
+    """Return the step that dispatches a report, or None if a dispatcher has to handle it."""
     timeline = uow.store(Timeline).timeline_of(case)
-    if rules.needs_dispatcher(case, timeline) or incident_for(case, timeline, uow=uow):
+    if rules.needs_dispatcher(case, timeline) or find_incident_to_join(case, timeline, uow=uow):
         return None
-    if notes_on(uow.connection, case.case_id):
+    if load_notes(uow.connection, case.case_id):
         return None
-    lead = suggester.sure_department(case.text, precision_percent=percent)
+    lead = suggester.find_sure_department(case.text, precision_percent=percent)
     if lead is None or suggester.suspects_wrongdoing(case.text):
         return None
     # The suggester's reference data can be some seconds old.
     department = uow.store(DepartmentStore).get(lead)
-    category = category_of(uow, suggester.fitting_category(case.text, lead=lead))
+    category = find_category(uow, suggester.find_fitting_category(case.text, lead=lead))
     if category is None or department is None or department.removed or department.remit:
         return None
     if find_duplicates(uow.connection, [case], now=uow.now)[case.case_id]:
@@ -86,13 +90,13 @@ def _decide(case: Case, uow: UnitOfWork, *, suggester: Suggester, percent: int) 
     return classify_automatically(case, category, lead=lead, now=uow.now)
 
 
-def _has_dropped(connection: Connection, setting: AutomaticSetting) -> bool:
-    recent = repository.dispatched(connection, limit=rules.LONG_WINDOW)
+def _has_precision_dropped(connection: Connection, setting: AutomaticSetting) -> bool:
+    recent = repository.list_dispatched(connection, limit=rules.LONG_WINDOW)
     mistakes = [each.misdirected for each in recent if each.at >= setting.saved_at]
-    return rules.has_dropped(mistakes, precision_percent=setting.precision_percent)
+    return rules.has_precision_dropped(mistakes, precision_percent=setting.precision_percent)
 
 
-def _fall_back(uow: UnitOfWork, setting: AutomaticSetting) -> None:
+def _switch_off(uow: UnitOfWork, setting: AutomaticSetting) -> None:
     off = msgspec.structs.replace(
         setting, version=setting.version + 1, enabled=False, saved_at=uow.now, saved_by=None
     )

@@ -19,12 +19,12 @@ from contracts.intake.views.automatic import (
     AutomaticSetting,
 )
 from contracts.vocabulary import Role
-from services.intake.suggestion.repository import FEWEST_FOR_DEPARTMENTS, PRECISIONS
-from services.intake.suggestion.suggesting import suggester_of
+from services.intake.suggestion.repository import MIN_CASES_FOR_DEPARTMENTS, PRECISIONS
+from services.intake.suggestion.suggesting import get_suggester
 from services.intake.triage.automatic import repository, rules
 from services.intake.triage.automatic.repository import Settings
 
-_MOST_CHANGES = 10
+_MAX_CHANGES = 10
 
 
 def set_switch(change: SetAutomaticDispatch, uow: UnitOfWork) -> AutomaticReceipt:
@@ -46,19 +46,19 @@ def set_switch(change: SetAutomaticDispatch, uow: UnitOfWork) -> AutomaticReceip
 
 
 def get_switch(database: Database, principal: Principal, _query: GetAutomaticDispatch) -> AutomaticDispatch:
-    """Return the switch, and the share of reports that each precision would take. Raises: Forbidden."""
+    """Return the switch, and the share of reports that each precision would dispatch. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER):
         raise Forbidden
-    suggester = suggester_of(database)
+    suggester = get_suggester(database)
     with database.reading() as connection:
         suggester.refresh(connection, local_day(cell_now(connection)))
-        changes = repository.latest_settings(connection, limit=_MOST_CHANGES)
+        changes = repository.list_latest_settings(connection, limit=_MAX_CHANGES)
     return AutomaticDispatch(
         enabled=bool(changes) and changes[0].enabled,
         precision_percent=changes[0].precision_percent if changes else DEFAULT_PRECISION_PERCENT,
         fell_back=bool(changes) and changes[0].saved_by is None,
         learned_cases=suggester.models.department_cases,
-        needed_cases=FEWEST_FOR_DEPARTMENTS,
+        needed_cases=MIN_CASES_FOR_DEPARTMENTS,
         reach=tuple(
             AutomaticReach(precision_percent=percent, share=round(each.share, 3))
             for percent, each in sorted(suggester.models.thresholds.items())
@@ -72,7 +72,7 @@ def list_cases(database: Database, principal: Principal, _query: ListAutomaticCa
     if not principal.has(Role.DISPATCHER):
         raise Forbidden
     with database.reading() as connection:
-        return AutomaticCases(items=tuple(repository.dispatched(connection, limit=rules.LONG_WINDOW)))
+        return AutomaticCases(items=tuple(repository.list_dispatched(connection, limit=rules.LONG_WINDOW)))
 
 
 COMMANDS = (command(SetAutomaticDispatch, set_switch),)

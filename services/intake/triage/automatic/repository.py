@@ -53,19 +53,19 @@ class Settings(TableStore[int, AutomaticSetting], table=settings):
     def lock_latest(self) -> AutomaticSetting | None:
         """Return the setting in force, and block other changes and dispatches until the transaction ends."""
         self.connection.execute(_LOCK)
-        latest = next(iter(latest_settings(self.connection, limit=1)), None)
+        latest = next(iter(list_latest_settings(self.connection, limit=1)), None)
         # Earlier commands of this batch are not in the table yet.
         while newer := self.get(latest.version + 1 if latest else 1):
             latest = newer
         return latest
 
 
-def latest_settings(connection: Connection, *, limit: int) -> list[AutomaticSetting]:
+def list_latest_settings(connection: Connection, *, limit: int) -> list[AutomaticSetting]:
     """Return versions of the switch, newest first."""
     return Settings.read(connection, "ORDER BY version DESC LIMIT %(limit)s", {"limit": limit})
 
 
-def undecided(connection: Connection, *, since: datetime, limit: int) -> list[UUID]:
+def list_undecided(connection: Connection, *, since: datetime, limit: int) -> list[UUID]:
     """Return the waiting reports that have not been judged, oldest first."""
     return list(connection.scalars(_UNDECIDED, {"since": since, "limit": limit}))
 
@@ -75,7 +75,7 @@ def record(connection: Connection, case: Case, *, lead: str | None, at: datetime
     connection.execute(_RECORD, {"case_id": case.case_id, "at": at, "lead": lead, "category": case.category})
 
 
-def dispatched(connection: Connection, *, limit: int) -> list[AutomaticCase]:
+def list_dispatched(connection: Connection, *, limit: int) -> list[AutomaticCase]:
     """Return automatic dispatches with what became of them, newest first."""
     rows = connection.execute(_DISPATCHED, {"limit": limit}).mappings()
     return [msgspec.convert(dict(row), AutomaticCase) for row in rows]

@@ -20,13 +20,16 @@ def needs_dispatcher(case: Case, timeline: Sequence[Entry]) -> bool:
     return is_delicate or is_unverified or is_touched or bool(case.split_with) or not case.text
 
 
-def has_dropped(mistakes: Sequence[bool], *, precision_percent: int) -> bool:
-    """Return whether dispatches, newest first, have more mistakes than chance explains at a precision."""
+def has_precision_dropped(mistakes: Sequence[bool], *, precision_percent: int) -> bool:
+    """Return whether the latest dispatches have more mistakes than chance explains at a precision.
+
+    `mistakes` says for each dispatch, newest first, whether it went to the wrong department.
+    """
     windows = (mistakes[:SHORT_WINDOW], mistakes[:LONG_WINDOW])
-    return any(_chance_of(each, precision_percent / 100) < _CHANCE for each in windows)
+    return any(_compute_chance(each, precision_percent / 100) < _CHANCE for each in windows)
 
 
-def _chance_of(mistakes: Sequence[bool], precision: float) -> float:
+def _compute_chance(mistakes: Sequence[bool], precision: float) -> float:
     """Return the binomial probability of at least so many mistakes."""
     total = len(mistakes)
     return 1 - sum(

@@ -22,7 +22,7 @@ from services.registry.accounts.staffing.posts import (
     parse_roles_without_unit,
 )
 from services.registry.residents.imports.presence import NOTES
-from services.wording import is_words
+from services.wording import is_printable_line
 
 LAYOUT = Layout(
     {
@@ -111,7 +111,7 @@ def _validate_name(name: str) -> str:
         raise RowError("character_lost")
     if _BETWEEN.search(name):
         raise RowError("several_names")
-    if not is_words(name, MAX_NAME_LENGTH):
+    if not is_printable_line(name, MAX_NAME_LENGTH):
         raise RowError("unfit_name")
     return name
 

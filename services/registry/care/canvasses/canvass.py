@@ -20,7 +20,7 @@ from contracts.registry.views.canvasses import (
 )
 from contracts.registry.views.canvasses import CanvassResult as Result
 from contracts.registry.views.facts import BuildingPremises
-from services.offline import LONGEST_AGO, counted_at
+from services.offline import MAX_AGE, resolve_offline_time
 from services.registry.care.rounds.commitment import validate_due_date
 from services.registry.care.rounds.entry import Entry
 from services.wording import fit_text
@@ -148,7 +148,7 @@ def build_answer(canvass: Canvass, command: AnswerCanvass, *, by: UUID, now: dat
         raise Invalid("tick the questions that failed, or choose another result", field="failed")
     return Answer(
         answer_id=command.answer_id,
-        at=counted_at(command.done_at, after=now - LONGEST_AGO, now=now) or now,
+        at=resolve_offline_time(command.done_at, after=now - MAX_AGE, now=now) or now,
         by=by,
         result=command.result,
         failed=tuple(sorted(failed)),

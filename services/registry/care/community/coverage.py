@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from contracts.registry.views.community import Coverage, Facility, FacilityKind
 from contracts.vocabulary import Point
-from services.distance import distance_m
+from services.distance import measure_distance_m
 
 # Ten minutes are 500 m (GB 50180-2018, 3.0.4); a way is taken to be 1.3 times the straight line.
 REACH_M = 500 / 1.3
@@ -27,7 +27,7 @@ def compute_coverage(buildings: Sequence[Building], facilities: Sequence[Facilit
         far = [
             each
             for each in buildings
-            if each.point is None or all(distance_m(each.point, point) > REACH_M for point in points)
+            if each.point is None or all(measure_distance_m(each.point, point) > REACH_M for point in points)
         ]
         yield Coverage(
             kind=kind,

@@ -28,7 +28,7 @@ from contracts.registry.commands.rounds import (
 from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentReceipt, CommitmentState, DiaryReceipt, Met
 from contracts.registry.views.watches import WatchEnding
-from services.offline import LONGEST_AGO, counted_at
+from services.offline import MAX_AGE, resolve_offline_time
 from services.registry.care.rounds import commitment as decisions
 from services.registry.care.rounds import entry as diary
 from services.registry.care.rounds import repository, residents
@@ -88,7 +88,7 @@ def take_errand(command: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
         and residents.find_person_home(uow.connection, command.person_id) != home
     ):
         raise Invalid("this person does not live in this household", field="person_id")
-    at = counted_at(command.done_at, after=uow.now - LONGEST_AGO, now=uow.now) or uow.now
+    at = resolve_offline_time(command.done_at, after=uow.now - MAX_AGE, now=uow.now) or uow.now
     return save(decisions.take_errand(command, home, by=by, now=at), uow)
 
 
@@ -128,7 +128,7 @@ def finish_errand(command: FinishErrand, uow: UnitOfWork) -> CommitmentReceipt:
     Raises: Forbidden, UnknownCommitment, IllegalTransition, EvidenceMissing.
     """
     found, by = load_commitment_for_carer(command.commitment_id, uow)
-    at = counted_at(command.done_at, after=found.made_at, now=uow.now) or uow.now
+    at = resolve_offline_time(command.done_at, after=found.made_at, now=uow.now) or uow.now
     return save(decisions.finish(found, signed=command.signed, by=by.role, at=at), uow)
 
 
@@ -162,7 +162,7 @@ def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
     )
     _check_speaker(command.person_id or None, home.household, uow)
     kept = None if command.keeps is None else load_commitment_for_carer(command.keeps, uow)[0]
-    at = counted_at(command.done_at, after=uow.now - LONGEST_AGO, now=uow.now) or uow.now
+    at = resolve_offline_time(command.done_at, after=uow.now - MAX_AGE, now=uow.now) or uow.now
     entry = Entry(
         entry_id=command.entry_id,
         at=at,

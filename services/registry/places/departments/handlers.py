@@ -49,7 +49,7 @@ from services.registry.places.organisation.version_repository import (
 )
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import InvalidReference
-from services.wording import is_words
+from services.wording import is_printable_line
 
 # The guidance centre and the communities get orders that no category gives them.
 NEEDED = frozenset({"DDC", "COM"})
@@ -62,7 +62,7 @@ def add(command: asks.AddDepartment, uow: UnitOfWork) -> DepartmentView:
     name, known = command.name_zh.strip(), uow.store(DepartmentStore).load_all()
     names = {"name_zh": name, "name_en": (command.name_en or "").strip() or name}
     for field, text in names.items():
-        if not is_words(text, MAX_NAME_LENGTH):
+        if not is_printable_line(text, MAX_NAME_LENGTH):
             raise Invalid(field=field, reason="length")
     for each in known.values():
         if compact(each.name_zh) == compact(name):

@@ -12,7 +12,7 @@ from contracts.registry.events import Tier
 from contracts.registry.views import district as limits
 from contracts.registry.views.district import DistrictPhone, DistrictView, Imprint
 from services.registry.places.organisation.place import Place
-from services.wording import is_words
+from services.wording import is_printable_line
 
 # Communities and residents may be older than the installation, but no place is older than its district.
 _FOUNDED = date(1900, 1, 1)
@@ -36,7 +36,7 @@ def build_district_place(command: NameDistrict) -> Place:
         ("name_zh", name_zh, limits.MAX_NAME_ZH_LENGTH),
         ("name_en", name_en, limits.MAX_NAME_EN_LENGTH),
     ):
-        if not is_words(name, longest):
+        if not is_printable_line(name, longest):
             raise Invalid("write the district's name in one short line", field=field)
     return Place(
         code=code,
@@ -56,7 +56,7 @@ def validate_phones(entries: Iterable[PhoneEntry]) -> tuple[DistrictPhone, ...]:
         for each in entries
     )
     for each in phones:
-        if not is_words(each.label, limits.MAX_LABEL_LENGTH):
+        if not is_printable_line(each.label, limits.MAX_LABEL_LENGTH):
             raise Invalid("say in a few words what each number is for", field="phones")
     return phones
 

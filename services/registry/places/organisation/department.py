@@ -8,7 +8,7 @@ import msgspec
 from contracts.registry.events import DepartmentDefined
 from contracts.registry.remits import Remit
 from services.registry.places.organisation.errors import InvalidDepartmentError
-from services.wording import is_words
+from services.wording import is_printable_line
 
 # The code is part of a queue, a broker user, a routing key and a login, so it must be valid in all of them.
 _CODE = re.compile(r"[A-Z]{3,8}")
@@ -56,6 +56,6 @@ def check_departments(departments: Iterable[Department], *, known: Collection[st
         if department.code in seen:
             raise InvalidDepartmentError(department.code, "department_exists")
         for name in (department.name_zh, department.name_en):
-            if not is_words(name, MAX_NAME_LENGTH):
+            if not is_printable_line(name, MAX_NAME_LENGTH):
                 raise InvalidDepartmentError(department.code, "unfit_name", longest=MAX_NAME_LENGTH)
         seen.add(department.code)

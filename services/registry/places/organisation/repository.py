@@ -18,7 +18,7 @@ from chassis.data.store import Journal
 from contracts.registry.events import Tier
 from contracts.registry.views.people import BodyView, CommunityView, GroupView
 from contracts.vocabulary import Point
-from services.distance import square
+from services.distance import compute_bounding_box
 from services.registry.definitions import DefinitionStore
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.community import Body, Group
@@ -143,7 +143,7 @@ def list_places_on(
 
 def list_places_near(connection: Connection, point: Point, metres: float) -> list[Place]:
     """Return the current places whose position is in a square around a point."""
-    west, east, south, north = square(point, metres)
+    west, east, south, north = compute_bounding_box(point, metres)
     query = PlaceStore.select().where(
         places.c.latitude_deg.between(south, north),
         places.c.longitude_deg.between(west, east),

@@ -5,7 +5,7 @@ from itertools import product
 
 from contracts.registry.views.outlines import Position
 from contracts.vocabulary import Point
-from services.distance import distance_m
+from services.distance import measure_distance_m
 from services.registry.places.organisation.errors import ReferenceDataError
 
 _WEST, _EAST, _SOUTH, _NORTH = 73, 136, 3, 54
@@ -57,7 +57,9 @@ def check_near(labelled: Sequence[tuple[str, Position]], known: Collection[Posit
         reached += beside
     for subject, position in labelled:
         if _find_square(position) in far:
-            km = round(min(distance_m(_to_point(position), _to_point(each)) for each in anchors) / 1000)
+            km = round(
+                min(measure_distance_m(_to_point(position), _to_point(each)) for each in anchors) / 1000
+            )
             if known:
                 raise ReferenceDataError(subject, "far_from_district", km=km)
             raise ReferenceDataError(subject, "far_from_the_rest", km=km)

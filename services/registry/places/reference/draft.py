@@ -33,7 +33,7 @@ from services.registry.places.reference import change as changing
 from services.registry.places.reference.errors import InvalidReference
 from services.registry.places.reference.progress import Progress, iter_without_progress
 from services.registry.places.reference.publishing import publish_versions
-from services.wording import is_words
+from services.wording import is_printable_line
 
 _MAX_NAME_LENGTH = 120
 D = TypeVar("D", bound=Definition)
@@ -149,7 +149,7 @@ class Draft:
         """Check that the names are printable and of valid length. Raises: InvalidReference."""
         names = [getattr(new, name, "-") for name in ("name_zh", "name_en")]
         names.append(getattr(new, "street", None) or "-")
-        if not all(is_words(each, _MAX_NAME_LENGTH) for each in names):
+        if not all(is_printable_line(each, _MAX_NAME_LENGTH) for each in names):
             raise InvalidReference.from_error(
                 ReferenceDataError(new.code, "unfit_name", longest=_MAX_NAME_LENGTH)
             )

@@ -9,7 +9,7 @@ from chassis.tables.reader import Line
 from chassis.tables.values import is_phone, normalise_phone
 from contracts.registry.views.facts import MAX_CONTACT_NAME_LENGTH, HomeTenure, Hukou, PersonFacts, Sex
 from services.registry.residents.people.facts import CARE_NEEDS
-from services.wording import is_words
+from services.wording import is_printable_line
 
 _HEADINGS = {
     "sex": "性别 gender",
@@ -121,7 +121,7 @@ def _parse_contact(line: Line, *, demo: bool) -> tuple[dict[str, Any], list[str]
         name, phone = name.replace(number[0], "").strip(" ,，:：/"), number[0]
     contact: dict[str, Any] = {}
     if name := " ".join(name.split()):
-        is_name = is_words(name, MAX_CONTACT_NAME_LENGTH) and not name.startswith("#")
+        is_name = is_printable_line(name, MAX_CONTACT_NAME_LENGTH) and not name.startswith("#")
         contact["emergency_name"] = name if is_name else None
     if phone:
         contact["emergency_phone"] = _parse_phone(phone, demo=demo)

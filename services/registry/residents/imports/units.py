@@ -13,7 +13,7 @@ from services.registry.residents.imports.columns import Faults, parse_use
 from services.registry.residents.people import documents
 from services.registry.residents.people.person import MAX_NAME_LENGTH
 from services.registry.residents.property.unit import Ownership, Unit, derive_organisation_id, parse_area
-from services.wording import is_words
+from services.wording import is_printable_line
 
 _OF_UNIT = ("area_m2", "place", "since", "use")
 
@@ -118,7 +118,7 @@ def _parse_name(line: Line, column: str) -> str | None:
 
 
 def _check_name(line: Line, column: str, name: str, faults: Faults) -> None:
-    if not faults.has_fault(line.number) and not is_words(name, MAX_NAME_LENGTH):
+    if not faults.has_fault(line.number) and not is_printable_line(name, MAX_NAME_LENGTH):
         faults.add(line.number, column, "length")
 
 

@@ -10,7 +10,7 @@ from chassis.tables.errors import Unreadable
 from chassis.tables.values import is_phone, normalise_name, normalise_phone
 from contracts.retention import get_period
 from services.registry.residents.people.person import MAX_NAME_LENGTH
-from services.wording import is_words
+from services.wording import is_printable_line
 
 KEPT_FOR = get_period("registry", "noted_caller")
 # In `noted_by` once a guest has shown that the phone is theirs.
@@ -48,6 +48,6 @@ def build_caller(
     """Return a new caller. Raises: Invalid for a malformed phone number or name."""
     digits = "" if phone is None and name else parse_phone(phone or "", demo=demo)
     normalised = None if name is None else normalise_name(name)
-    if normalised is not None and not is_words(normalised, MAX_NAME_LENGTH):
+    if normalised is not None and not is_printable_line(normalised, MAX_NAME_LENGTH):
         raise Invalid(field="name", reason="length")
     return Caller(caller_id=caller_id, phone=digits, name=normalised, noted_by=by, expires_at=now + KEPT_FOR)

@@ -26,7 +26,7 @@ from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import Corrections, PersonStore, ResidenceStore, log_reveal
 from services.registry.residents.people.settings import get_person_settings
-from services.wording import is_words
+from services.wording import is_printable_line
 
 # Reasons are stored in plain text and the district reads them, so a typed one could give a need away.
 _REASON = "社区服务 community services"
@@ -84,7 +84,7 @@ def _load_person(person_id: UUID, uow: UnitOfWork) -> Person:
 def _apply_changes(facts: PersonFacts, message: CorrectPersonFacts) -> PersonFacts:
     changes = {field: getattr(message, field) for field in PersonFacts.__struct_fields__}
     if isinstance(name := message.emergency_name, str):
-        if not is_words(name, MAX_CONTACT_NAME_LENGTH):
+        if not is_printable_line(name, MAX_CONTACT_NAME_LENGTH):
             raise InvalidPerson({"emergency_name": "length"})
         changes["emergency_name"] = name.strip()
     if isinstance(phone := message.emergency_phone, str):

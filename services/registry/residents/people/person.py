@@ -13,7 +13,7 @@ from services.registry.residents.people import documents
 from services.registry.residents.people import id_number as numbers
 from services.registry.residents.people.errors import InvalidPerson, MovedBefore, ReasonMissing
 from services.registry.residents.people.facts import FACTS, NO_FACTS, get_known_facts
-from services.wording import is_words
+from services.wording import is_printable_line
 
 MAX_NAME_LENGTH, MAX_ADDRESS_LENGTH = 64, 200
 MIN_REASON_LENGTH, MAX_REASON_LENGTH = 5, 200
@@ -97,13 +97,13 @@ def find_faults(person: Person, *, demo: bool, today: date) -> dict[str, str]:
     """Return a code word for each invalid field, for clients to translate."""
     number, kind = person.id_number, person.id_kind
     found = {
-        "name": None if is_words(person.name, MAX_NAME_LENGTH) else "length",
+        "name": None if is_printable_line(person.name, MAX_NAME_LENGTH) else "length",
         "birthday": _find_birthday_fault(person, today=today),
         "died_on": _find_death_fault(person, today=today),
         "id_number": None if number is None else documents.find_fault(kind, number, demo=demo, today=today),
         "phone": None if person.phone is None or is_phone(person.phone, demo=demo) else "not_a_phone",
         "address": None
-        if person.address is None or is_words(person.address, MAX_ADDRESS_LENGTH)
+        if person.address is None or is_printable_line(person.address, MAX_ADDRESS_LENGTH)
         else "length",
     }
     return {field: fault for field, fault in found.items() if fault is not None}
@@ -147,6 +147,6 @@ def move(resident: Resident, *, to: str | None, relation: Relation, on: date, to
 def validate_reason(text: str) -> str:
     """Validate and return the stated reason for seeing personal data. Raises: ReasonMissing."""
     reason = text.strip()
-    if len(reason) < MIN_REASON_LENGTH or not is_words(reason, MAX_REASON_LENGTH):
+    if len(reason) < MIN_REASON_LENGTH or not is_printable_line(reason, MAX_REASON_LENGTH):
         raise ReasonMissing
     return reason

@@ -16,7 +16,7 @@ from chassis.yielding import iter_yielding
 from services.registry.residents.imports.addresses.areas import Areas
 from services.registry.residents.imports.addresses.directory import Directory, Site
 from services.registry.residents.imports.columns import Faults
-from services.wording import is_words
+from services.wording import is_printable_line
 
 COMMUNITY, GRID, HOME = "community", "grid", "home"
 _NAMES_ITS_FLOOR = re.compile("[-－层楼]|[0-9]{3}")
@@ -141,7 +141,7 @@ def _parse_address(written: Written, areas: Areas) -> tuple[list[str], Address]:
 def _join_cells(*cells: str) -> str:
     """Join cells into a text that can name a place. Raises: Unreadable."""
     text = join_address(*cells)
-    if text and not is_words(text, MAX_ADDRESS_CHARS):
+    if text and not is_printable_line(text, MAX_ADDRESS_CHARS):
         raise Unreadable("length")
     return text
 

@@ -1,4 +1,4 @@
-"""The events by which staff, residents and reporters hear of an incident."""
+"""Emits the events that notify staff, residents and reporters of an incident."""
 
 import sqlalchemy as sa
 from msgspec.structs import replace
@@ -12,7 +12,7 @@ from services.intake.case.models import supporters
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import IncidentStore
 
-AT_ONCE = 1000
+BATCH_SIZE = 1000
 # The reporters and supporters of an incident's reports, but not staff who have reported something.
 _REPORTERS = sa.union(
     sa.select(MEMBERS.c.reporter_id).where(
@@ -23,8 +23,8 @@ _REPORTERS = sa.union(
 )
 
 
-def tell_staff(incident: Incident, news: IncidentNews, uow: UnitOfWork) -> None:
-    """Have notify tell those whom the news concerns."""
+def notify_staff(incident: Incident, news: IncidentNews, uow: UnitOfWork) -> None:
+    """Emit the event from which notify informs the staff whom the news concerns."""
     event = IncidentChanged(
         incident_id=incident.incident_id,
         news=news,
@@ -38,10 +38,10 @@ def tell_staff(incident: Incident, news: IncidentNews, uow: UnitOfWork) -> None:
 
 
 def announce(incident: Incident, uow: UnitOfWork) -> None:
-    """Have registry announce the state and estimate of an incident that was just recorded."""
+    """Emit the events from which registry announces the state and estimate of a just-saved incident."""
     reporters = uow.connection.scalars(_REPORTERS, {"main_id": incident.incident_id}).all()
     subject, emitted = f"incident:{incident.incident_id}", incident.emitted
-    for first in range(0, len(reporters) or 1, AT_ONCE):
+    for first in range(0, len(reporters) or 1, BATCH_SIZE):
         event = IncidentTold(
             incident_id=incident.incident_id,
             position=incident.version,
@@ -49,9 +49,9 @@ def announce(incident: Incident, uow: UnitOfWork) -> None:
             category=incident.category,
             places=incident.places,
             starts_at=incident.starts_at,
-            estimate=None if incident.estimate_passed(uow.now) else incident.estimate,
+            estimate=None if incident.is_past_estimate(uow.now) else incident.estimate,
             urgent=incident.urgent,
-            reporters=tuple(reporters[first : first + AT_ONCE]),
+            reporters=tuple(reporters[first : first + BATCH_SIZE]),
             at=uow.now,
         )
         emitted += 1
