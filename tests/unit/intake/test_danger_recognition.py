@@ -335,3 +335,8 @@ def test_a_saved_rule_that_does_not_say_who_reads_follows_the_built_in_one_of_it
     (fire,) = (each for each in load_default_rules().rules if each.name == "火灾")
     saved = msgspec.structs.replace(load_default_rules(), rules=(msgspec.structs.replace(fire, **changes),))
     assert Recogniser(saved).recognise("楼道里着火了").public is public
+
+
+@pytest.mark.parametrize("text", ["我老公又打我了，救命", "他喝了酒就家暴，救救我"])
+def test_a_cry_for_help_from_a_beating_goes_to_the_police(text: str) -> None:
+    assert default_recogniser().recognise(text).category == "0590"
