@@ -71,7 +71,7 @@ def test_a_danger_is_sent_without_words(phone: Handset) -> None:
         send(page)
     assert sent.value.status == 201
     phone.open(f"/cases/{sent.value.json()['case_id']}")
-    page.get_by_text("没有文字说明").wait_for()
+    page.get_by_text("一件未分类的上报").wait_for()
     # The dispatcher's desk is shared with other tests, and a danger would stay first on it.
     page.on("dialog", lambda dialog: dialog.accept())
     with page.expect_response(lambda answer: answer.url.endswith("/withdrawal")) as withdrawn:

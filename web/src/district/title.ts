@@ -18,6 +18,6 @@ export function inOneLanguage(text: string, sentences = fixedSentences.value): s
   return inChinese() ? sentence.slice(0, chineseLength) : sentence.slice(chineseLength + 1)
 }
 
-/** Return what a case is called in lists and headings: its words, else its category. A report may have neither. */
+/** Return what a case is called in lists and headings: its words, else its category. An unread report shows neither. */
 export const caseTitle = (text: string | null | undefined, category: string | null | undefined): string =>
-  inOneLanguage(text ?? '') || nameOf(categories.value.find(({ code }) => code === category)) || words.noWords
+  inOneLanguage(text ?? '') || nameOf(categories.value.find(({ code }) => code === category)) || words.unclassified

@@ -137,6 +137,7 @@ export const en: typeof zh = {
   needsWords: 'Please write a few words about it.',
   needsWordsOrCategory: 'Please write a few words, or take a photo and choose a category.',
   noWords: 'No description',
+  unclassified: 'An unclassified report',
   needsPicture: 'This category needs a photo. If you cannot take one, choose “Not sure” under “Category”.',
   needsPhotos: 'Take a photo from before and one from after.',
   settled: 'Settled on the spot',

@@ -105,6 +105,7 @@ export const zh = {
   needsWords: '请写几个字说明情况。',
   needsWordsOrCategory: '请写几个字，或拍照并选择类别。',
   noWords: '没有文字说明',
+  unclassified: '一件未分类的上报',
   needsPicture: '这类问题请拍一张现场照片。拍不了的，在“类别”里选“说不准”。',
   needsPhotos: '请各拍一张处理前、处理后的照片。',
   settled: '已当场解决',
