@@ -14,7 +14,7 @@ from services.intake.case.advancing import Entry
 from services.intake.case.case import Case, Stage
 from services.intake.case.seal import SALT_BYTES, Seal, compute_seal
 from services.intake.case.states import By, State, Step
-from services.intake.case.time_limits import Wait, wait_of
+from services.intake.case.time_limits import Wait, start_wait
 
 # The steps in their order, each with who takes it, what causes it and the state afterwards.
 _STEPS = (
@@ -136,7 +136,7 @@ def _build_details(case: Case) -> dict[Step, dict[str, str]]:
 
 def _build_time_limit(case: Case, calendar: Calendar, now: datetime) -> Wait | None:
     """Return the time limit of a case's state, with all reminders marked as sent."""
-    wait = None if case.aside_at or case.closed_at else wait_of(case, calendar)
+    wait = None if case.aside_at or case.closed_at else start_wait(case, calendar)
     if wait is None or now < wait.yellow_at:
         return wait
     return msgspec.structs.replace(wait, card=Card.RED if wait.due_at < now else Card.YELLOW)

@@ -16,7 +16,7 @@ from contracts.desks import Desk, DeskCount, DeskCounts
 from contracts.intake.queries import CountDesks
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
-from services.intake.case.authority import Visibility, visibility_of
+from services.intake.case.authority import Visibility, get_visibility
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.expressions import IS_CURRENT_WAIT
@@ -82,7 +82,7 @@ def _add_problems(count: DeskCount, connection: Connection, principal: Principal
 
 def _list_desks(principal: Principal) -> dict[Desk, Listing]:
     """Return the caller's desks, each with the list of its cases."""
-    visibility = visibility_of(principal)
+    visibility = get_visibility(principal)
     desks = {}
     for desk, (role, filters) in _DESKS.items():
         if principal.has(role):

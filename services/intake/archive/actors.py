@@ -19,8 +19,8 @@ def list_step_actors(database: Database, principal: Principal, query: ListStepAc
     if not principal.has(Role.ARCHIVIST, Role.INSPECTOR):
         raise Forbidden
     with database.reading() as connection:
-        case = reads.case_of(connection, query.case_id)
-        entries = reads.timeline_of(connection, query.case_id)
+        case = reads.find_case(connection, query.case_id)
+        entries = reads.load_timeline(connection, query.case_id)
     if case is None or not is_staff_for(principal, case.access_scope):
         raise NotFound
     # A grid worker can report in confidence too.

@@ -10,7 +10,7 @@ from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen
 from services.intake.case.guard_input import UNRELATED, GuardInput, Related
 from services.intake.case.lifecycle import CASE, PROCEDURES
-from services.intake.case.permissions import actor_for
+from services.intake.case.permissions import authorize_actor
 from services.intake.case.states import Step
 from services.refusals import EvidenceMissing, OccurredInFuture, TextTooShort, UnknownCategory
 
@@ -45,7 +45,7 @@ def _list_allowed(
     actions = []
     for step in steps:
         try:
-            actor = actor_for(case, step, principal, None, now=now, related=related)
+            actor = authorize_actor(case, step, principal, None, now=now, related=related)
         except Refusal:
             continue
         facts = GuardInput(actor, case, related=related)

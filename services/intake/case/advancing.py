@@ -129,10 +129,10 @@ def advance(
     for effect in row.effects:
         updated = effect(case, updated)
     step = RECORDED_AS.get(row.step, row.step)
-    entry = _timeline_entry(updated, actor, kind=row.kind, step=step, detail=dict(detail))
+    entry = _build_entry(updated, actor, kind=row.kind, step=step, detail=dict(detail))
     # Other services learn of a step taken offline when it arrives, and their time limits start then.
     event_time = actor.received_at or actor.now
-    events = () if row.emits is None else (event_of(row.emits, updated, event_time, event_fields),)
+    events = () if row.emits is None else (build_event(row.emits, updated, event_time, event_fields),)
     return Outcome(updated, events, (entry,), (actor.now - case.state_since).total_seconds())
 
 
@@ -143,11 +143,11 @@ def record_late_fact(
     actor = actor.after(case)
     updated = msgspec.structs.replace(case, updated_at=actor.now, version=case.version + 1)
     return Outcome(
-        updated, (), (_timeline_entry(updated, actor, kind=kind, step=step, detail=detail, late=True),)
+        updated, (), (_build_entry(updated, actor, kind=kind, step=step, detail=detail, late=True),)
     )
 
 
-def followed_by(first: Outcome, then: Callable[[Case], Outcome]) -> Outcome:
+def chain_step(first: Outcome, then: Callable[[Case], Outcome]) -> Outcome:
     """Apply a second step to the outcome of the first, and combine both outcomes."""
     second = then(first.case)
     return second._replace(
@@ -157,12 +157,12 @@ def followed_by(first: Outcome, then: Callable[[Case], Outcome]) -> Outcome:
     )
 
 
-def ending_detail(case: Case, now: datetime) -> dict[str, str]:
-    """Return the timeline detail by which a step that ends a department's running limit says when."""
+def describe_limit_end(case: Case, now: datetime) -> dict[str, str]:
+    """Return a timeline detail with the time at which a department's limit ends, if one is running."""
     return {} if case.due_at is None else {"ended_at": now.isoformat()}
 
 
-def next_cycle(case: Case) -> dict[str, object]:
+def start_next_cycle(case: Case) -> dict[str, object]:
     """Return the field changes that start the case's next cycle."""
     return {
         "cycle": case.cycle + 1,
@@ -175,7 +175,7 @@ def next_cycle(case: Case) -> dict[str, object]:
     }
 
 
-def _timeline_entry(
+def _build_entry(
     case: Case, actor: Actor, *, kind: Trigger, step: Step, detail: dict[str, str], late: bool = False
 ) -> Entry:
     """Build the timeline entry for a step; an offline step also records both of its times."""
@@ -197,7 +197,7 @@ def _timeline_entry(
     )
 
 
-def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Values) -> CaseEvent:
+def build_event(emits: type[Payload], case: Case, at: datetime, event_fields: Values) -> CaseEvent:
     """Build an event from the fields common to all case events and its own `event_fields`."""
     make = cast("Callable[..., CaseEvent]", emits)
     if hasattr(emits, "confidential"):

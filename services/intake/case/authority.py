@@ -46,7 +46,7 @@ def authorize(principal: Principal, roles: frozenset[By], at: AccessScope) -> By
     for role in held:
         if _role_covers_place(principal, role, at):
             return role
-    if at.restriction.is_hidden and not visibility_of(own).sees(at):
+    if at.restriction.is_hidden and not get_visibility(own).sees(at):
         raise NotFound
     if held:
         raise ForeignGrid(grid=at.grid)
@@ -112,14 +112,14 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
         )
 
 
-def visibility_of(principal: Principal) -> Visibility:
+def get_visibility(principal: Principal) -> Visibility:
     """Return the cases that the caller may see."""
     return Visibility(
         district=principal.has(*_SEES_DISTRICT),
         community=principal.scope.get(COMMUNITY) if principal.has(*_SEES_COMMUNITY) else None,
         grids=principal.grids if principal.has(Role.GRID_WORKER) else (),
         reporter_id=principal.account,
-        department=department_of(principal),
+        department=get_department(principal),
         inherited=principal.communities[1:] if principal.has(*_SEES_COMMUNITY) else (),
         confidential=principal.has(*CENTRE),
         roles=principal.roles,
@@ -129,22 +129,22 @@ def visibility_of(principal: Principal) -> Visibility:
 
 def is_staff_for(principal: Principal, at: AccessScope) -> bool:
     """Return whether the caller sees a case as a member of staff, rather than as or for its reporter."""
-    return msgspec.structs.replace(visibility_of(principal), reporter_id=None, calls=False).sees(at)
+    return msgspec.structs.replace(get_visibility(principal), reporter_id=None, calls=False).sees(at)
 
 
-def own_cases_only(visibility: Visibility) -> Visibility:
+def restrict_to_own_cases(visibility: Visibility) -> Visibility:
     """Narrow a visibility to the cases that the caller has reported or supports."""
     return msgspec.structs.replace(
         visibility, district=False, community=None, grids=(), department=None, inherited=(), calls=False
     )
 
 
-def department_of(principal: Principal) -> str | None:
+def get_department(principal: Principal) -> str | None:
     """Return the caller's department, or None if the caller has no department role."""
     return principal.scope.get(DEPARTMENT) if principal.has(Role.DEPARTMENT) else None
 
 
-def location_visibility(principal: Principal) -> Visibility:
+def get_location_visibility(principal: Principal) -> Visibility:
     """Return the cases whose address and coordinates the caller may see."""
     return Visibility(
         district=principal.has(Role.DISPATCHER),
@@ -161,9 +161,9 @@ def location_visibility(principal: Principal) -> Visibility:
 def may_see_location(principal: Principal, at: AccessScope) -> bool:
     """Return whether the caller may see the address and coordinates of a case."""
     is_verifier = at.restriction.is_hidden and adjust_roles(at.restriction, principal).has(Role.INSPECTOR)
-    return is_verifier or location_visibility(principal).sees(at)
+    return is_verifier or get_location_visibility(principal).sees(at)
 
 
-def as_reader(principal: Principal, restriction: Restriction = UNRESTRICTED) -> Principal:
+def keep_reading_roles(principal: Principal, restriction: Restriction = UNRESTRICTED) -> Principal:
     """Return the caller with only those roles that read the words of a case, by default of a repair."""
     return msgspec.structs.replace(principal, roles=principal.roles & restriction.rules.reads)

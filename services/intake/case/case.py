@@ -312,7 +312,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def lasting_audience(self) -> CaseAudience:
-        """The audience that remains once the centre has read the report."""
+        """Who may read the case once the centre has read the report."""
         own = PROCEDURES[self.procedure].audience
         if self.is_personal_danger:
             own = pick_narrowest(own, CaseAudience.HIDDEN if self.privacy.names_post else CaseAudience.CENTRE)
@@ -320,7 +320,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def audience(self) -> CaseAudience | None:
-        """The audience, if it is narrower than that of the procedure."""
+        """Who may read the case now, or None if those are the usual readers of its procedure."""
         is_waiting = self.privacy.unread and not self.is_pressing
         found = pick_narrowest(
             self.lasting_audience, CaseAudience.CENTRE if is_waiting else CaseAudience.COMMUNITY
@@ -329,7 +329,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def kept_for(self) -> KeptFor | UnsetType:
-        """Why the community reads less than the procedure allows, if it does."""
+        """Why the community may read less than usual; UNSET if nothing is withheld."""
         if self.privacy.held is not None and not self.privacy.unread:
             return KeptFor.LATER_WORDS
         if self.audience is None:
@@ -340,7 +340,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def may_accuse_unread(self) -> bool:
-        """Whether words that name a post still wait for a dispatcher, so that no rule may move the case."""
+        """Whether text that names a post is still unread, in which case no rule may move the case."""
         held = self.privacy.held
         return (self.privacy.unread and self.privacy.names_post) or (held is not None and held.name_post)
 
@@ -370,7 +370,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return msgspec.structs.replace(self, danger=msgspec.structs.replace(self.danger, **changes))
 
     def restriction_for(self, account: UUID | None) -> Restriction:
-        """Return what limits access for one account: nothing is held back from the clerk who took it down."""
+        """Return the access limits for one account. The clerk who took the report down may always read it."""
         restriction = self.restriction
         if account is None or account != self.privacy.taken_by or restriction.is_hidden:
             return restriction
@@ -383,12 +383,12 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             return msgspec.structs.replace(
                 self, privacy=msgspec.structs.replace(self.privacy, unread=False)
             ).verifiers
-        return four_eyes.verifiers(self.restriction, self.urgency, self.interests)
+        return four_eyes.list_verifiers(self.restriction, self.urgency, self.interests)
 
     @property
     def callers(self) -> tuple[By, ...]:
         """The roles that may make the return visit."""
-        return four_eyes.callers(self.restriction, self.interests)
+        return four_eyes.list_callers(self.restriction, self.interests)
 
     @property
     def next_roles(self) -> tuple[By, ...]:
@@ -435,7 +435,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return self.co_handlers if self.lead is None else (self.lead, *self.co_handlers)
 
     def acting(self, role: By) -> By:
-        """Return the role that does the work of `role`, which differs if that is accused."""
+        """Return the role that acts in place of `role` if that one is accused, and otherwise `role`."""
         is_accused = self.accusation or self.privacy.inherited.accused_role
         return By(self.restriction.acting(Role(role))) if is_accused and role.value in CENTRE else role
 
@@ -469,16 +469,16 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         )
 
 
-def with_documents(case: Case, evidence: Iterable[Evidence], stage: Stage) -> tuple[Document, ...]:
+def add_documents(case: Case, evidence: Iterable[Evidence], stage: Stage) -> tuple[Document, ...]:
     """Return the case's documents plus new evidence, without duplicates."""
-    new = {each.media_id: each for each in new_evidence(case, evidence)}
+    new = {each.media_id: each for each in filter_new_evidence(case, evidence)}
     return case.documents + tuple(
         Document(media_id=each.media_id, sha256=each.sha256, kind=each.kind, stage=stage, cycle=case.cycle)
         for each in new.values()
     )
 
 
-def new_evidence(case: Case, evidence: Iterable[Evidence]) -> tuple[Evidence, ...]:
+def filter_new_evidence(case: Case, evidence: Iterable[Evidence]) -> tuple[Evidence, ...]:
     """Return the files that the case does not have yet."""
     existing = {each.media_id for each in case.documents}
     return tuple(each for each in evidence if each.media_id not in existing)

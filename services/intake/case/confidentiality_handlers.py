@@ -32,13 +32,13 @@ def mark_for_caller(case_id: UUID, uow: UnitOfWork) -> CaseReceipt:
     return save(confidentiality.apply_mark(load_for_command(uow, case_id), actor), uow)
 
 
-def honouring_secrecy(handler: _Handler) -> _Handler:
+def wrap_with_secrecy_check(handler: _Handler) -> _Handler:
     """Return a handler that also marks the case if a caller asks for that, or the words accuse staff."""
 
     def handle(said: Any, uow: UnitOfWork) -> CaseReceipt:
         receipt = handler(said, uow)
         is_relayed = uow.principal.has(Role.HOTLINE, Role.CLERK) and not said.text.startswith(_ENDINGS)
-        if not ((is_relayed and asks_for_secrecy(said.text)) or complaints.accusation_in(said.text)):
+        if not ((is_relayed and asks_for_secrecy(said.text)) or complaints.find_accusation(said.text)):
             return receipt
         marked = mark_for_caller(said.case_id, uow)
         return msgspec.structs.replace(receipt, version=marked.version, confidential=True)

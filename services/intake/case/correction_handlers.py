@@ -38,7 +38,7 @@ def correct_category(command: commands.CorrectCategory, uow: UnitOfWork) -> Case
         now=uow.now,
     )
     remits.check_named(outcome.case, command.lead, command.co_handlers or (), uow)
-    return save(rescues.with_rescuer(outcome, uow, is_chosen=True), uow)
+    return save(rescues.send_rescuer(outcome, uow, is_chosen=True), uow)
 
 
 def unmerge(command: commands.UnmergeCase, uow: UnitOfWork) -> CaseReceipt:
@@ -76,7 +76,7 @@ def _recount_supporters(master: Case, uow: UnitOfWork) -> tuple[EndedSupport, ..
     supporters.prefetch(ids)
     before = supporters.get(master.case_id) or ()
     merged = [SupportedCase(load_for_command(uow, each), supporters.get(each) or ()) for each in ids]
-    after = merging.remaining_supporters(SupportedCase(master, before), merged, now=uow.now)
+    after = merging.list_remaining_supporters(SupportedCase(master, before), merged, now=uow.now)
     supporters.put(master.case_id, after)
     gone = {each.account_id for each in before} - {each.account_id for each in after}
     return tuple(EndedSupport(case_id=master.case_id, account_id=each) for each in sorted(gone))

@@ -26,16 +26,16 @@ from services.intake.case.case import Case
 from services.intake.case.lists.expressions import DANGER_RANK, IS_OPEN
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
-from services.intake.case.rescues import danger_in, save_or_merge_back, with_rescuer
+from services.intake.case.rescues import recognise_danger, save_or_merge_back, send_rescuer
 from services.intake.case.states import UNRESOLVED
 from services.intake.case.steps import danger, window_code
-from services.intake.case.steps.rescue import plan_for
+from services.intake.case.steps.rescue import plan_rescue
 from services.intake.danger.recogniser import Recogniser
 from services.intake.danger.repository import get_recogniser, load_recogniser
 from services.intake.reference.repository import CategoryStore, find_category
 from services.intake.reference.values import Category
 
-_MOST_LISTED = 100
+_MAX_LISTED = 100
 c = models.cases.c
 _UNANSWERED = (
     CaseStore.select()
@@ -43,14 +43,14 @@ _UNANSWERED = (
     .where(is_one_of(c.danger_status, ("alerted", "suspected")), IS_OPEN)
     .where(equals_any(c.state, UNRESOLVED))
     .order_by(c.beyond_limit, DANGER_RANK, c.danger_due_at.nulls_last(), c.reported_at.desc(), c.case_id)
-    .limit(_MOST_LISTED)
+    .limit(_MAX_LISTED)
 )
 
 
 def confirm(confirmation: ConfirmDanger, uow: UnitOfWork) -> CaseReceipt:
     """确认危险: confirm a danger and send a rescuer."""
     case = load_for_command(uow, confirmation.case_id)
-    return save(with_rescuer(danger.confirm(case, confirmation, uow.principal, now=uow.now), uow), uow)
+    return save(send_rescuer(danger.confirm(case, confirmation, uow.principal, now=uow.now), uow), uow)
 
 
 def dismiss(dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
@@ -70,10 +70,12 @@ def dismiss(dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
     return receipt
 
 
-def state(statement: StateDanger, uow: UnitOfWork) -> CaseReceipt:
+def state_danger(statement: StateDanger, uow: UnitOfWork) -> CaseReceipt:
     """答复有无危险: record the reporter's yes or no."""
     window_code.check_statement(statement, uow.principal)
-    outcome = danger.state(load_for_command(uow, statement.case_id), statement, uow.principal, now=uow.now)
+    outcome = danger.state_danger(
+        load_for_command(uow, statement.case_id), statement, uow.principal, now=uow.now
+    )
     save(outcome, uow)
     return outcome.case.receipt_with_danger()
 
@@ -94,7 +96,7 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
         rescues = CaseStore.find(
             connection, [each.danger.rescue_id for each in cases if each.danger.rescue_id]
         )
-    return OpenDangers(items=tuple(_danger_view(case, recogniser, in_force, rescues) for case in cases))
+    return OpenDangers(items=tuple(_build_danger_view(case, recogniser, in_force, rescues) for case in cases))
 
 
 def _dismiss(case: Case, dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
@@ -106,13 +108,13 @@ def _dismiss(case: Case, dismissal: DismissDanger, uow: UnitOfWork) -> CaseRecei
     return save_or_merge_back(outcome, uow)
 
 
-def _danger_view(
+def _build_danger_view(
     case: Case, recogniser: Recogniser, categories: dict[str, Category], rescues: dict[UUID, Case]
 ) -> OpenDanger:
     assert case.danger.status is not None, "only cases with a danger are listed"
-    found = danger_in(case, recogniser)
+    found = recognise_danger(case, recogniser)
     rescue = rescues[case.danger.rescue_id] if case.danger.rescue_id else case
-    plan = plan_for(rescue, found, recogniser, categories.get)
+    plan = plan_rescue(rescue, found, recogniser, categories.get)
     destination = plan.rescuer or plan.named
     return OpenDanger(
         case_id=case.case_id,
@@ -143,6 +145,6 @@ _OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
     command(ConfirmDanger, confirm, loads=_OF_CASE),
     command(DismissDanger, dismiss, loads=_OF_CASE),
-    command(StateDanger, state, loads=_OF_CASE),
+    command(StateDanger, state_danger, loads=_OF_CASE),
 )
 QUERIES = (answer(ListDangers, list_dangers),)

@@ -10,11 +10,11 @@ from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore
-from services.intake.case.rescues import with_rescuer
+from services.intake.case.rescues import send_rescuer
 from services.intake.case.steps import danger, escalation
 from services.intake.danger.duty_list import load_duty_list
 
-_BATCH = 100
+_BATCH_SIZE = 100
 _UNCONFIRMED = "WHERE danger_due_at < %(now)s ORDER BY danger_due_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
 _UNHEARD = "WHERE listen_by < %(now)s ORDER BY listen_by LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
 # The first line is the condition of the index `cases_danger_open`.
@@ -26,21 +26,21 @@ AND rescue_id IS NULL AND state = ANY(%(states)s) AND (alarm -> 'in_flood' = 'tr
 
 def confirm_all_overdue(database: Database) -> None:
     """Confirm the dangers that no dispatcher has answered in time, and send their rescuers."""
-    _for_overdue(database, _UNCONFIRMED, confirm_overdue)
+    _process_overdue(database, _UNCONFIRMED, confirm_overdue)
 
 
 def confirm_overdue(case: Case, uow: UnitOfWork) -> Outcome:
-    """Return the step that confirms one such danger."""
-    return with_rescuer(danger.time_out(case, now=uow.now), uow)
+    """Confirm one overdue danger and send its rescuer; the caller saves the outcome."""
+    return send_rescuer(danger.time_out(case, now=uow.now), uow)
 
 
-def call_all_listeners(database: Database) -> None:
+def alert_for_all_unheard(database: Database) -> None:
     """Wake the dispatchers for the recordings that have waited too long."""
-    _for_overdue(database, _UNHEARD, lambda case, uow: escalation.call_listener(case, now=uow.now))
+    _process_overdue(database, _UNHEARD, lambda case, uow: escalation.alert_if_unheard(case, now=uow.now))
 
 
 def escalate_all(database: Database) -> None:
-    """Take the dangers for which no rescuer has signed up the duty list."""
+    """Alert the next level of the duty list for each danger that no rescuer has signed for."""
     with database.reading() as connection:
         waiting = CaseStore.read(
             connection, _UNSIGNED, {"states": [each.value for each in escalation.UNSIGNED]}
@@ -48,18 +48,18 @@ def escalate_all(database: Database) -> None:
         if not waiting:
             return
         levels, now = load_duty_list(connection).levels, cell_now(connection)
-    if due := [case.case_id for case in waiting if escalation.climb(case, levels, now=now)]:
+    if due := [case.case_id for case in waiting if escalation.escalate(case, levels, now=now)]:
         with database.writing(Context.for_system()) as uow:
             for case in uow.store(CaseStore).lock_unlocked(list(due)):
-                if outcome := escalation.climb(case, levels, now=uow.now):
+                if outcome := escalation.escalate(case, levels, now=uow.now):
                     save(outcome, uow)
 
 
-def _for_overdue(database: Database, clause: str, step: Callable[[Case, UnitOfWork], Outcome]) -> None:
+def _process_overdue(database: Database, clause: str, step: Callable[[Case, UnitOfWork], Outcome]) -> None:
     while True:
         with database.writing(Context.for_system()) as uow:
-            cases = uow.store(CaseStore).lock_where(clause, {"now": uow.now, "limit": _BATCH})
+            cases = uow.store(CaseStore).lock_where(clause, {"now": uow.now, "limit": _BATCH_SIZE})
             for case in cases:
                 save(step(case, uow), uow)
-        if len(cases) < _BATCH:
+        if len(cases) < _BATCH_SIZE:
             return

@@ -11,7 +11,7 @@ from chassis.principal import COMMUNITY_WORK, Principal
 from contracts.intake.views.danger import DangerStatus
 from contracts.procedures import CENTRE
 from contracts.vocabulary import MediaKind, Role, Urgency
-from services.intake.case.authority import as_reader, may_see_location, visibility_of
+from services.intake.case.authority import get_visibility, keep_reading_roles, may_see_location
 from services.intake.case.case import Case, Stage
 from services.intake.case.states import UNRESOLVED, By
 from services.restrictions import adjust_roles
@@ -66,26 +66,26 @@ def may_read(principal: Principal, case: Case) -> bool:
     return is_trusted and _is_reader(principal, case)
 
 
-def disclosure_for(principal: Principal, case: Case) -> Disclosure | None:
+def find_disclosure(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case its reporter or the staff may see; None for any other caller."""
-    if not visibility_of(principal).sees(case.access_scope) or is_kept_from_session(principal, case):
+    if not get_visibility(principal).sees(case.access_scope) or is_kept_from_session(principal, case):
         return None
     if not _is_reader(principal, case):
         called_out = Disclosure(exactly=True, access=Access.REDACTED, results=False)
-        return department_disclosure(principal, case) or (
+        return find_department_disclosure(principal, case) or (
             called_out if _is_called_out(principal, case) else OF_OTHER_RESIDENTS
         )
     exactly = may_see_location(principal, case.access_scope)
     if may_read(principal, case):
-        return Disclosure(exactly, held_words=_reads_held_words(principal, case))
+        return Disclosure(exactly, held_words=_may_read_held_text(principal, case))
     is_shared = _is_called_out(principal, case) or (case.redaction is not None and case.redaction.place)
     at_centre = case.restriction.keeps_result_at_centre(case.urgency) and not principal.has(Role.HOTLINE)
-    return department_disclosure(principal, case) or Disclosure(
+    return find_department_disclosure(principal, case) or Disclosure(
         exactly and is_shared, Access.REDACTED, not at_centre
     )
 
 
-def department_disclosure(principal: Principal, case: Case) -> Disclosure | None:
+def find_department_disclosure(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case a department may see; None unless it handles the case."""
     department = principal.department_at(case.community)
     if department is None or not case.handled_by(department):
@@ -105,40 +105,40 @@ def department_disclosure(principal: Principal, case: Case) -> Disclosure | None
     )
 
 
-def merged_disclosure(principal: Principal, merged: Case, main: Case) -> Disclosure | None:
+def find_merged_disclosure(principal: Principal, merged: Case, main: Case) -> Disclosure | None:
     """Return how much of a merged report the reader of its main case may see; None for nothing.
 
     The main case's departments read it as they read the main report, unless either is confidential or the
     merged one may be about more than the main one.
     """
-    if (own := disclosure_for(principal, merged)) is not None:
+    if (own := find_disclosure(principal, merged)) is not None:
         return own
     is_apart = merged.is_personal_danger and not main.is_personal_danger
     if merged.confidential or main.confidential or is_apart or merged.may_accuse_unread:
         return None
-    found = department_disclosure(principal, main)
+    found = find_department_disclosure(principal, main)
     return found and found._replace(held_words=merged.privacy.held is None)
 
 
-def with_merged_files(principal: Principal, main: Case, merged: Iterable[Case]) -> Case:
+def add_merged_files(principal: Principal, main: Case, merged: Iterable[Case]) -> Case:
     """Return a copy of a main case whose files are followed by the visible ones of its merged reports."""
     own = {each.media_id for each in main.documents}
     more = {
         file.media_id: file
         for report in merged
-        if (disclosure := merged_disclosure(principal, report, main)) is not None
-        for file in visible_copy(report, disclosure).report_files
+        if (disclosure := find_merged_disclosure(principal, report, main)) is not None
+        for file in hide_unreadable(report, disclosure).report_files
         if file.media_id not in own
     }
     return msgspec.structs.replace(main, documents=(*main.documents, *more.values()))
 
 
-def visible_copy(case: Case, disclosure: Disclosure) -> Case:
+def hide_unreadable(case: Case, disclosure: Disclosure) -> Case:
     """Return a copy of a case without the fields that the caller may not read."""
     if not disclosure.exactly:
         case = msgspec.structs.replace(case, address="", point=None, building=None, household=None)
     if not disclosure.held_words:
-        case = _without_held_words(case)
+        case = _hide_held_text(case)
     match disclosure.access:
         case Access.ORIGINAL:
             return case
@@ -157,14 +157,14 @@ def visible_copy(case: Case, disclosure: Disclosure) -> Case:
                 ),
             )
         case Access.REDACTED:
-            return _redacted_copy(
+            return _apply_redaction(
                 case if disclosure.results else msgspec.structs.replace(case, documents=case.report_files)
             )
         case Access.PROGRESS:
-            return msgspec.structs.replace(_without_text(case), documents=(), score=None, resolved=None)
+            return msgspec.structs.replace(_hide_text(case), documents=(), score=None, resolved=None)
 
 
-def _redacted_copy(case: Case) -> Case:
+def _apply_redaction(case: Case) -> Case:
     """Return a copy of a case whose report text and files are those of the dispatcher's redaction.
 
     A voice tells who speaks, so the only recordings in it are those of a department's own result.
@@ -172,8 +172,8 @@ def _redacted_copy(case: Case) -> Case:
     redaction = case.redaction
     files = () if redaction is None else redaction.files
     return msgspec.structs.replace(
-        _without_text(case),
-        text=_until_redacted(case) if redaction is None else redaction.text,
+        _hide_text(case),
+        text=_build_placeholder(case) if redaction is None else redaction.text,
         address=masked(case.address),
         documents=tuple(
             each
@@ -184,14 +184,14 @@ def _redacted_copy(case: Case) -> Case:
     )
 
 
-def _until_redacted(case: Case) -> str:
-    """Return what stands in for a redaction: the kind of any danger, and who has the words."""
+def _build_placeholder(case: Case) -> str:
+    """Return the text shown until there is a redaction: the kind of any danger, and whom to ask."""
     kind = case.current_alarm.kind if case.danger.is_active else None
     note = NOT_REDACTED_YET if case.confidential else FOR_THE_RESCUER
     return f"【{kind}】{note}" if kind else note
 
 
-def _without_held_words(case: Case) -> Case:
+def _hide_held_text(case: Case) -> Case:
     if (held := case.privacy.held) is None:
         return case
     return msgspec.structs.replace(
@@ -207,7 +207,7 @@ def _without_held_words(case: Case) -> Case:
     )
 
 
-def _without_text(case: Case) -> Case:
+def _hide_text(case: Case) -> Case:
     return msgspec.structs.replace(
         case, text="", question=None, answer=None, additions=(), redaction=None, split_with=()
     )
@@ -215,17 +215,17 @@ def _without_text(case: Case) -> Case:
 
 def _is_reader(principal: Principal, case: Case) -> bool:
     """Return whether the caller is in a case's audience, and so reads it or its redaction."""
-    reader = as_reader(principal, case.restriction_for(principal.account))
-    return visibility_of(reader).sees(case.access_scope)
+    reader = keep_reading_roles(principal, case.restriction_for(principal.account))
+    return get_visibility(reader).sees(case.access_scope)
 
 
 def _is_own_session(principal: Principal, case: Case) -> bool:
-    """Return whether no member of staff can hold the session, as far as a case is concerned."""
+    """Return whether the session surely belongs to the reporter, and not to staff who gave out a code."""
     return principal.may_alter(case.case_id) and principal.may_read_secrets_of(case.reported_at)
 
 
-def _reads_held_words(principal: Principal, case: Case) -> bool:
-    """Return whether a reader of a report also reads what is held of its later words."""
+def _may_read_held_text(principal: Principal, case: Case) -> bool:
+    """Return whether the caller may read later text that is being held for the centre."""
     if (held := case.privacy.held) is None or principal.has(*CENTRE):
         return True
     if case.is_reported_by(principal.account):

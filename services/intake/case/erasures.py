@@ -59,7 +59,7 @@ class ErasureStore(TableStore[UUID, Erasure], table=erasures, lock="UPDATE"):
     """Erasures by id."""
 
 
-def copies_of(connection: Connection, case: Case) -> list[Case]:
+def find_copies(connection: Connection, case: Case) -> list[Case]:
     """Return the other cases that come from the same report, by any chain of splits and rescues."""
     found: dict[UUID, Case] = {case.case_id: case}
     while missing := {other for each in found.values() for other in each.split_with} - found.keys():
@@ -91,7 +91,7 @@ def queue_removed_files(before: Case, case: Case, uow: UnitOfWork) -> None:
         )
         # Staff must not destroy the evidence of an accusation through the repair that it was split from.
         is_own = case.is_reported_by(uow.principal.account)
-        copies = copies_of(uow.connection, case)
+        copies = find_copies(uow.connection, case)
         queue(erasure, (each for each in copies if is_own or not may_accuse(each)), uow)
 
 
@@ -100,12 +100,12 @@ def may_accuse(case: Case) -> bool:
     return case.confidential or case.procedure in {Procedure.COMPLAINT, Procedure.PETITION}
 
 
-def blacked_out_files(connection: Connection, case_id: UUID) -> tuple[UUID, ...]:
+def list_blacked_out_files(connection: Connection, case_id: UUID) -> tuple[UUID, ...]:
     """Return the files that two people have erased from a case."""
     return tuple(connection.scalars(_FILES, {"case_id": case_id}))
 
 
-def erased_documents(connection: Connection, case_id: UUID) -> tuple[ErasedDocument, ...]:
+def list_erased_documents(connection: Connection, case_id: UUID) -> tuple[ErasedDocument, ...]:
     """Return the documents of a seal that were erased after sealing."""
     rows = connection.execute(_DOCUMENTS, {"case_id": case_id}).mappings()
     return tuple(ErasedDocument(**row) for row in rows)

@@ -21,12 +21,12 @@ OPEN_CASES = metrics.OpenCases()
 def _escalate(database: Database) -> None:
     """Wake the duty list for unsigned dangers, and the dispatchers for unheard recordings."""
     danger_timers.escalate_all(database)
-    danger_timers.call_all_listeners(database)
+    danger_timers.alert_for_all_unheard(database)
 
 
 def _show_open_cases(database: Database) -> None:
     """Refresh the gauge of open cases."""
-    OPEN_CASES.show(queries.open_by_state(database))
+    OPEN_CASES.show(queries.count_open_by_state(database))
 
 
 CASES = Feature(

@@ -22,24 +22,30 @@ class Interests(msgspec.Struct, frozen=True, kw_only=True):
     reporter_roles: tuple[Role, ...] = ()
 
 
-def verifiers(restriction: Restriction, urgency: Urgency | None, interests: Interests) -> tuple[By, ...]:
+def list_verifiers(restriction: Restriction, urgency: Urgency | None, interests: Interests) -> tuple[By, ...]:
     """Return the roles that may check the result; the last one answers for the time limit."""
-    usual = _usual(restriction.rules.verifier, at_centre=restriction.keeps_result_at_centre(urgency))
-    return _with_stand_ins(usual, restriction, interests.worker_roles)
+    usual = _choose_usual_role(
+        restriction.rules.verifier, at_centre=restriction.keeps_result_at_centre(urgency)
+    )
+    return _add_stand_ins(usual, restriction, interests.worker_roles)
 
 
-def callers(restriction: Restriction, interests: Interests) -> tuple[By, ...]:
+def list_callers(restriction: Restriction, interests: Interests) -> tuple[By, ...]:
     """Return the roles that may make the return visit; the last one answers for the time limit."""
-    usual = _usual(restriction.rules.caller, at_centre=restriction.confidential)
-    return _with_stand_ins(usual, restriction, (*interests.worker_roles, *interests.reporter_roles))
+    usual = _choose_usual_role(restriction.rules.caller, at_centre=restriction.confidential)
+    return _add_stand_ins(usual, restriction, (*interests.worker_roles, *interests.reporter_roles))
 
 
-def _usual(role: Role, *, at_centre: bool) -> Role:
+def _choose_usual_role(role: Role, *, at_centre: bool) -> Role:
     return Role.DISPATCHER if at_centre and role not in CENTRE else role
 
 
-def _with_stand_ins(usual: Role, restriction: Restriction, interested: tuple[Role, ...]) -> tuple[By, ...]:
-    """Add the centre to a role of which somebody has an interest, since they may have no colleague."""
+def _add_stand_ins(usual: Role, restriction: Restriction, interested: tuple[Role, ...]) -> tuple[By, ...]:
+    """Return the usual role, followed by the centre's roles that may stand in for it.
+
+    A stand-in is added if somebody in the role did the work or made the report, because that person may have
+    no colleague.
+    """
     roles = []
     for role in dict.fromkeys(map(restriction.acting, (usual, Role.DISPATCHER, Role.INSPECTOR))):
         roles.append(By(role))

@@ -13,7 +13,7 @@ from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import CENTRE
 from contracts.vocabulary import Evidence, Kind, MediaKind, Role, Urgency
 from services.distance import measure_distance_m
-from services.intake.case.case import new_evidence
+from services.intake.case.case import filter_new_evidence
 from services.intake.case.errors import (
     DangerWouldBeLost,
     HandlerMayNotCheck,
@@ -363,7 +363,7 @@ def photo_if_on_site(facts: GuardInput) -> None:
 
 def within_file_limit(facts: GuardInput) -> None:
     """A case has at most 100 files. Raises: Invalid."""
-    if len(facts.case.documents) + len(new_evidence(facts.case, facts.evidence)) > MAX_FILES:
+    if len(facts.case.documents) + len(filter_new_evidence(facts.case, facts.evidence)) > MAX_FILES:
         raise Invalid(field="evidence", reason="too_many")
 
 

@@ -30,17 +30,17 @@ from services.intake.case import (
     rescues,
     steps,
 )
-from services.intake.case.advancing import Outcome, followed_by
+from services.intake.case.advancing import Outcome, chain_step
 from services.intake.case.errors import UnknownPlaceError
 from services.intake.case.joining import joining
 from services.intake.case.joining.targets import OpenIncidents
 from services.intake.case.outcome.answering import redirect_to_answer
 from services.intake.case.persistence import (
-    current_grid,
+    get_current_grid,
     load_for_command,
     load_for_event,
-    next_case_number,
     save,
+    take_case_number,
 )
 from services.intake.case.repeats import photos, reports
 from services.intake.case.repository import (
@@ -84,7 +84,7 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
     check_id_unused(uow, command.case_id)
     if command.complaint:
         command = msgspec.structs.replace(command, category=WRONGDOING)
-    context = report_context(uow, command.grid_code, command.category)
+    context = load_report_context(uow, command.grid_code, command.category)
     recogniser = get_recogniser(uow)
     found = recogniser.recognise(command.text[:MAX_TEXT_LENGTH], command.address[:MAX_TEXT_LENGTH])
     context = context._replace(
@@ -95,8 +95,8 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
     outcome = reporting.report(command, uow.principal, context, now=uow.now)
     if outcome.case.is_complaint and outcome.case.certain and not uow.principal.is_guest:
         # The grid worker is not told of a complaint, and the dispatchers may not be.
-        outcome = followed_by(
-            outcome, lambda case: rescues.with_rescuer(danger.confirm_at_once(case, now=uow.now), uow)
+        outcome = chain_step(
+            outcome, lambda case: rescues.send_rescuer(danger.confirm_at_once(case, now=uow.now), uow)
         )
     new = outcome.case
     joined = joining.find_repeated_report(new, uow) if new.incident_id else reports.join(new, command, uow)
@@ -110,7 +110,7 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
 def settle_on_spot(command: commands.SettleOnSpot, uow: UnitOfWork) -> CaseReceipt:
     """当场解决: create and close a case that a grid worker has settled on the spot."""
     check_id_unused(uow, command.case_id)
-    context = report_context(uow, command.grid_code, command.category)
+    context = load_report_context(uow, command.grid_code, command.category)
     return save(reporting.settle_on_spot(command, uow.principal, context, now=uow.now), uow)
 
 
@@ -127,10 +127,10 @@ def correct_place(command: commands.CorrectPlace, uow: UnitOfWork) -> CaseReceip
     grid = None if command.grid_code is None else find_grid(uow, command.grid_code)
     correct = partial(corrections.correct_place, principal=uow.principal, grid=grid, now=uow.now)
     receipt = save(correct(case, command), uow)
-    rescues.pass_on(
+    rescues.repeat_on_rescue(
         case, partial(correct, command=msgspec.structs.replace(command, expected_version=None)), uow
     )
-    return remits.after_move(receipt, uow)
+    return remits.reassign_if_moved(receipt, uow)
 
 
 def support(command: commands.SupportCase, uow: UnitOfWork) -> CaseReceipt:
@@ -161,16 +161,18 @@ def merge(command: commands.MergeCase, uow: UnitOfWork) -> CaseReceipt:
     supporters.put(command.master_id, outcome.supporters)
     merged = uow.store(MergedStore)
     merged.put(command.master_id, (*(merged.get(command.master_id) or ()), command.case_id))
-    return remits.after_words(save(outcome.decided, uow), "\n".join((case.text, *case.later_words)), uow)
+    return remits.reassign_if_blamed(
+        save(outcome.decided, uow), "\n".join((case.text, *case.later_words)), uow
+    )
 
 
 def split(command: commands.SplitCase, uow: UnitOfWork) -> CaseReceipt:
     """分件: split off a second case; it inherits the time limit if the original is still unclassified."""
     check_id_unused(uow, command.second_id)
     case, waits = load_for_command(uow, command.case_id), uow.store(WaitStore)
-    grid = current_grid(uow, case)
+    grid = get_current_grid(uow, case)
     recognised = get_recogniser(uow).recognise(command.text[:MAX_TEXT_LENGTH])
-    number = next_case_number(uow, grid.district)
+    number = take_case_number(uow, grid.district)
     outcome = splitting.split(case, command, uow.principal, grid, number, recognised=recognised, now=uow.now)
     save(outcome.first, uow)
     receipt = save(outcome.second, uow)
@@ -187,13 +189,13 @@ def classify(command: commands.ClassifyCase, uow: UnitOfWork) -> CaseReceipt:
         case,
         command,
         uow.principal,
-        remits.category_for(case, command.category, uow),
-        unknown_departments=find_unknown_departments(uow, _department_codes(command)),
+        remits.find_category_for(case, command.category, uow),
+        unknown_departments=find_unknown_departments(uow, _list_department_codes(command)),
         is_rescue=case.danger.is_active and get_recogniser(uow).is_rescue(command.category, None),
         now=uow.now,
     )
     remits.check_named(outcome.case, command.lead, command.co_handlers, uow)
-    return save(rescues.with_rescuer(outcome, uow, is_chosen=True), uow)
+    return save(rescues.send_rescuer(outcome, uow, is_chosen=True), uow)
 
 
 def archive(command: commands.ArchiveCase, uow: UnitOfWork) -> CaseReceipt:
@@ -210,26 +212,26 @@ def archive(command: commands.ArchiveCase, uow: UnitOfWork) -> CaseReceipt:
     return save(outcome, uow)
 
 
-def resolution_certified(fact: ResolutionCertified, uow: UnitOfWork) -> None:
+def create_from_resolution(fact: ResolutionCertified, uow: UnitOfWork) -> None:
     """Create a case from a meeting's resolution. Raises: UnknownPlaceError, which parks the event."""
     case = uow.store(CaseStore).get(fact.case_id)
     if case is not None:
-        save(external_events.certified_again(case, fact, now=uow.now), uow)
+        save(external_events.record_repeated_resolution(case, fact, now=uow.now), uow)
         return
-    context = report_context(uow, fact.grid, fact.category)
+    context = load_report_context(uow, fact.grid, fact.category)
     if context.grid is None or context.category is None:
         raise UnknownPlaceError(f"{fact.grid}, {fact.category}")
-    save(reporting.from_resolution(fact, context, now=uow.now), uow)
+    save(reporting.create_from_resolution(fact, context, now=uow.now), uow)
 
 
-def watch_escalated(fact: WatchEscalated, uow: UnitOfWork) -> None:
+def create_from_watch(fact: WatchEscalated, uow: UnitOfWork) -> None:
     """Create a case from an escalated neighbour watch. Raises: UnknownGrid, which parks the event."""
     if uow.store(CaseStore).get(fact.case_id) is None:
-        context = report_context(uow, fact.grid, WATCH)
-        save(reporting.from_watch(fact, context, now=uow.now), uow)
+        context = load_report_context(uow, fact.grid, WATCH)
+        save(reporting.create_from_watch(fact, context, now=uow.now), uow)
 
 
-def _command_handler(decision: Callable[..., Outcome]) -> Callable[[Any, UnitOfWork], CaseReceipt]:
+def _make_command_handler(decision: Callable[..., Outcome]) -> Callable[[Any, UnitOfWork], CaseReceipt]:
     """Return a handler for a step that needs only the case, the command and the caller."""
 
     def handle(command: Any, uow: UnitOfWork) -> CaseReceipt:
@@ -246,7 +248,7 @@ def _collect_decisions() -> dict[type[commands.CaseCommand], Callable[..., Outco
     return {kind: step for module in modules for kind, step in getattr(module, "DECISIONS", {}).items()}
 
 
-def _event_handler(effect: Callable[..., Outcome]) -> Callable[[Any, UnitOfWork], None]:
+def _make_event_handler(effect: Callable[..., Outcome]) -> Callable[[Any, UnitOfWork], None]:
     """Return a handler that applies an event to its case."""
 
     def handle(fact: Any, uow: UnitOfWork) -> None:
@@ -261,14 +263,14 @@ def check_id_unused(uow: UnitOfWork, case_id: UUID) -> None:
         raise Conflict(case_id=str(case_id))
 
 
-def report_context(uow: UnitOfWork, grid_code: str | None, category_code: str | None) -> ReportContext:
+def load_report_context(uow: UnitOfWork, grid_code: str | None, category_code: str | None) -> ReportContext:
     """Look up the grid and the category of a new case, and take its number."""
     grid = None if grid_code is None else find_grid(uow, grid_code)
-    number = "" if grid is None else next_case_number(uow, grid.district)
+    number = "" if grid is None else take_case_number(uow, grid.district)
     return ReportContext(number=number, grid=grid, category=find_category(uow, category_code))
 
 
-def _department_codes(command: commands.ClassifyCase) -> list[str]:
+def _list_department_codes(command: commands.ClassifyCase) -> list[str]:
     """Return the codes of the lead and the co-handlers that a command names."""
     return [*([] if command.lead is None else [command.lead]), *command.co_handlers]
 
@@ -317,7 +319,7 @@ COMMANDS = (
         loads=(
             _OF_CASE,
             _CATEGORY,
-            (DepartmentStore, lambda command: filter_valid_codes(*_department_codes(command))),
+            (DepartmentStore, lambda command: filter_valid_codes(*_list_department_codes(command))),
         ),
     ),
     *confidentiality_handlers.COMMANDS,
@@ -325,22 +327,22 @@ COMMANDS = (
     *later_word_handlers.COMMANDS,
     command(
         commands.RecordSatisfied,
-        redirect_to_answer(_command_handler(return_visit.record_satisfied)),
+        redirect_to_answer(_make_command_handler(return_visit.record_satisfied)),
         loads=(_OF_CASE,),
     ),
     command(commands.ArchiveCase, archive, loads=(_OF_CASE, (StoredTimelines, attrgetter("case_id")))),
     *(
-        command(command_type, _command_handler(decision), loads=(_OF_CASE,))
+        command(command_type, _make_command_handler(decision), loads=(_OF_CASE,))
         for command_type, decision in _collect_decisions().items()
     ),
 )
 EVENTS = (
     *(
-        on(fact, _event_handler(external_events.apply_order_event), loads=(_OF_CASE, _PHOTOS))
+        on(fact, _make_event_handler(external_events.apply_order_event), loads=(_OF_CASE, _PHOTOS))
         for fact in external_events.ORDER_STEPS
     ),
-    on(ResolutionAdopted, _event_handler(external_events.resolution_adopted), loads=(_OF_CASE,)),
-    on(ResolutionDeclined, _event_handler(external_events.resolution_declined), loads=(_OF_CASE,)),
-    on(WatchEscalated, watch_escalated),
-    on(ResolutionCertified, resolution_certified, loads=_NEW),
+    on(ResolutionAdopted, _make_event_handler(external_events.apply_resolution), loads=(_OF_CASE,)),
+    on(ResolutionDeclined, _make_event_handler(external_events.close_by_conference), loads=(_OF_CASE,)),
+    on(WatchEscalated, create_from_watch),
+    on(ResolutionCertified, create_from_resolution, loads=_NEW),
 )

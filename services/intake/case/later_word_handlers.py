@@ -15,9 +15,9 @@ from contracts.vocabulary import Evidence
 from services.intake.case import remits, rescues
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
-from services.intake.case.confidentiality_handlers import honouring_secrecy
+from services.intake.case.confidentiality_handlers import wrap_with_secrecy_check
 from services.intake.case.outcome.answering import redirect_to_answer
-from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
+from services.intake.case.persistence import get_current_grid, load_for_command, save, take_case_number
 from services.intake.case.repository import CaseStore
 from services.intake.case.steps import corrections, later_danger, return_visit, screening, triage
 from services.intake.case.steps.splitting import SecondCase
@@ -28,18 +28,18 @@ from services.intake.danger.repository import get_recogniser
 def add_text(command: AddText, uow: UnitOfWork) -> CaseReceipt:
     """补充说明: add words to a report."""
     case = load_for_command(uow, command.case_id)
-    found = _danger_in(command.text, uow, is_disputed=later_danger.is_disputed(case, uow.principal))
+    found = _recognise_danger(command.text, uow, is_disputed=later_danger.is_disputed(case, uow.principal))
     step = corrections.add_text(case, command, uow.principal, recognised=found, now=uow.now)
-    _tell_rescuer(case, command, found, uow)
-    return _save_words(step, found, step.case.additions[-1].text, command.evidence, uow)
+    _notify_rescuer(case, command, found, uow)
+    return _save_text(step, found, step.case.additions[-1].text, command.evidence, uow)
 
 
 def answer_question(command: AnswerQuestion, uow: UnitOfWork) -> CaseReceipt:
     """上报人补充: record the reporter's answer."""
-    case, found = load_for_command(uow, command.case_id), _danger_in(command.text, uow)
+    case, found = load_for_command(uow, command.case_id), _recognise_danger(command.text, uow)
     step = triage.answer_question(case, command, uow.principal, recognised=found, now=uow.now)
-    _tell_rescuer(case, command, found, uow)
-    return _save_words(step, found, command.text, command.evidence, uow)
+    _notify_rescuer(case, command, found, uow)
+    return _save_text(step, found, command.text, command.evidence, uow)
 
 
 def record_dissatisfied(command: RecordDissatisfied, uow: UnitOfWork) -> CaseReceipt:
@@ -54,13 +54,13 @@ def reopen(command: ReopenCase, uow: UnitOfWork) -> CaseReceipt:
     return save_objection(return_visit.reopen(case, command, uow.principal, now=uow.now), uow)
 
 
-def _danger_in(text: str, uow: UnitOfWork, *, is_disputed: bool = False) -> Recognition | None:
-    """Return the danger in a text; whatever disputes the result of a rescue is a certain one."""
+def _recognise_danger(text: str, uow: UnitOfWork, *, is_disputed: bool = False) -> Recognition | None:
+    """Return the danger found in a text. An objection to the result of a rescue is always a certain one."""
     found = get_recogniser(uow).recognise(text[:MAX_TEXT_LENGTH])
     return (found or Recognition(""))._replace(certain=True) if is_disputed else found
 
 
-def _tell_rescuer(
+def _notify_rescuer(
     case: Case, said: AddText | AnswerQuestion, found: Recognition | None, uow: UnitOfWork
 ) -> None:
     if case.is_complaint:
@@ -70,13 +70,15 @@ def _tell_rescuer(
     )
 
     def add(rescue: Case) -> Outcome:
-        return _screened(corrections.add_text(rescue, addition, uow.principal, now=uow.now), found, uow)
+        return _hold_personal_danger(
+            corrections.add_text(rescue, addition, uow.principal, now=uow.now), found, uow
+        )
 
-    rescues.pass_on(case, add, uow)
+    rescues.repeat_on_rescue(case, add, uow)
 
 
-def _screened(step: Outcome, found: Recognition | None, uow: UnitOfWork) -> Outcome:
-    """Hold a step's words if they tell of a danger to a person, and their case is none."""
+def _hold_personal_danger(step: Outcome, found: Recognition | None, uow: UnitOfWork) -> Outcome:
+    """Hold a step's text for the centre if it reports a danger to a person in an ordinary case."""
     if found is None or not found.words or found.public or step.case.is_personal_danger:
         return step
     before = load_for_command(uow, step.case.case_id)
@@ -86,15 +88,15 @@ def _screened(step: Outcome, found: Recognition | None, uow: UnitOfWork) -> Outc
 def save_objection(step: Outcome, uow: UnitOfWork) -> CaseReceipt:
     """Save a step that sends a case back, and report any danger in its reason."""
     reason = step.entries[-1].detail["reason"]
-    found = _danger_in(reason, uow, is_disputed=step.case.holds_danger)
-    return _save_words(step, found, reason, (), uow)
+    found = _recognise_danger(reason, uow, is_disputed=step.case.holds_danger)
+    return _save_text(step, found, reason, (), uow)
 
 
-def _save_words(
+def _save_text(
     step: Outcome, found: Recognition | None, text: str, evidence: tuple[Evidence, ...], uow: UnitOfWork
 ) -> CaseReceipt:
     receipt = save(step, uow) if found is None else _save_danger(step, found, text, evidence, uow)
-    return remits.after_words(receipt, text, uow)
+    return remits.reassign_if_blamed(receipt, text, uow)
 
 
 def _save_danger(
@@ -105,22 +107,22 @@ def _save_danger(
     def covers(case: Case) -> bool:
         return later_danger.is_live(case) and not case.danger_denied
 
-    step = _screened(step, found, uow)
+    step = _hold_personal_danger(step, found, uow)
     siblings = (load_for_command(uow, each) for each in step.case.split_with)
-    if covers(_main_case(step.case, uow)):
+    if covers(_load_main_case(step.case, uow)):
         receipt = save(step, uow)
     elif live := next(filter(covers, siblings), None):
-        receipt = save(later_danger.with_link(step, live), uow)
+        receipt = save(later_danger.add_link(step, live), uow)
     else:
-        grid = current_grid(uow, step.case)
-        second = SecondCase(uuid7(), next_case_number(uow, grid.district), grid, text)
+        grid = get_current_grid(uow, step.case)
+        second = SecondCase(uuid7(), take_case_number(uow, grid.district), grid, text)
         outcome = later_danger.report(step, second, found, evidence, now=uow.now)
         receipt = save(outcome.first, uow)
         save(outcome.second, uow)
     return msgspec.structs.replace(receipt, danger=True, certain=found.certain or step.case.certain)
 
 
-def _main_case(case: Case, uow: UnitOfWork) -> Case:
+def _load_main_case(case: Case, uow: UnitOfWork) -> Case:
     while case.master_id is not None and case.current_incident is None:
         case = load_for_command(uow, case.master_id)
     return case
@@ -128,8 +130,8 @@ def _main_case(case: Case, uow: UnitOfWork) -> Case:
 
 _OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
-    command(AnswerQuestion, honouring_secrecy(answer_question), loads=_OF_CASE),
-    command(AddText, honouring_secrecy(add_text), loads=_OF_CASE),
+    command(AnswerQuestion, wrap_with_secrecy_check(answer_question), loads=_OF_CASE),
+    command(AddText, wrap_with_secrecy_check(add_text), loads=_OF_CASE),
     command(RecordDissatisfied, redirect_to_answer(record_dissatisfied), loads=_OF_CASE),
     command(ReopenCase, redirect_to_answer(reopen), loads=_OF_CASE),
 )

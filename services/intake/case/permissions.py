@@ -71,7 +71,7 @@ def find_role(case: Case, principal: Principal, step: Step, related: Related = U
     return by
 
 
-def actor_for(
+def authorize_actor(
     case: Case,
     step: Step,
     principal: Principal,

@@ -27,8 +27,8 @@ from services.intake.case.repository import (
 )
 from services.intake.case.states import By
 from services.intake.case.steps import confidentiality, inheritance, readers, window_code
-from services.intake.case.steps.escalation import with_listening_time
-from services.intake.case.time_limits import has_time_limit, reassigned, wait_of
+from services.intake.case.steps.escalation import start_listening_clock
+from services.intake.case.time_limits import has_time_limit, reassign_wait, start_wait
 from services.intake.reference.repository import find_district_code, find_grid
 from services.intake.reference.values import Grid
 
@@ -58,7 +58,7 @@ def is_followed(uow: UnitOfWork, case_id: UUID) -> bool:
     return bool(uow.store(MergedStore).get(case_id)) or any(each.affected for each in supporters)
 
 
-def current_grid(uow: UnitOfWork, case: Case) -> Grid:
+def get_current_grid(uow: UnitOfWork, case: Case) -> Grid:
     """Return the grid in which a case lies, even if that is no longer in force."""
     if (grid := find_grid(uow, case.grid)) is not None:
         return grid
@@ -66,7 +66,7 @@ def current_grid(uow: UnitOfWork, case: Case) -> Grid:
     return Grid(code=case.grid, community=case.community, district=district)
 
 
-def next_case_number(uow: UnitOfWork, district: str) -> str:
+def take_case_number(uow: UnitOfWork, district: str) -> str:
     """Take the day's next case number."""
     day = local_day(uow.now)
     return f"{district}-{day:%Y%m%d}-{uow.store(NumberStore).next_on(day):06d}"
@@ -85,9 +85,10 @@ def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
 
 
 def _pass_on_privacy(case: Case, before: Case, uow: UnitOfWork) -> None:
-    """Make other cases as private as one has just become.
+    """Apply a case's new privacy to the cases linked to it.
 
-    Its audience goes to the cases made from it. Its mark also goes back, since split cases share their files.
+    Cases made from it inherit its audience. A confidential mark reaches the case that it was split from too,
+    because they share their files.
     """
     is_marked = case.confidential and (
         case.confidential_by != before.confidential_by or not before.confidential
@@ -117,16 +118,16 @@ def _pass_on_privacy(case: Case, before: Case, uow: UnitOfWork) -> None:
 
 def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
     if before is not None:
-        outcome = readers.after_step(outcome, before, now=uow.now)
+        outcome = readers.update_readers(outcome, before, now=uow.now)
     outcome = note_photos(outcome, before, uow)
-    case = with_listening_time(outcome.case, before, now=uow.now)
+    case = start_listening_clock(outcome.case, before, now=uow.now)
     _update_time_limit(case, before, uow)
     if before is not None and before.documents is not case.documents:
         queue_removed_files(before, case, uow)
     uow.store(CaseStore).put(case.case_id, case)
     timeline = uow.store(Timeline)
     for entry in outcome.entries:
-        timeline.append(window_code.marked(entry, uow.context.principal))
+        timeline.append(window_code.flag_window_code(entry, uow.context.principal))
         if entry.late:
             uow.after_commit(partial(metrics.count_late, entry.step))
     if outcome.seal is not None:
@@ -147,10 +148,10 @@ def _update_time_limit(case: Case, before: Case | None, uow: UnitOfWork) -> None
             case.restriction.accused_role,
         )
         if has_new_owner and (wait := uow.store(WaitStore).get(case.case_id)):
-            uow.store(WaitStore).put(case.case_id, reassigned(wait, case))
+            uow.store(WaitStore).put(case.case_id, reassign_wait(wait, case))
         return
     if has_time_limit(case):
         calendar = uow.store(WorkingYears).calendar
-        uow.store(WaitStore).put(case.case_id, wait_of(case, calendar, known_at=uow.now))
+        uow.store(WaitStore).put(case.case_id, start_wait(case, calendar, known_at=uow.now))
     elif before is not None and has_time_limit(before):
         uow.store(WaitStore).put(case.case_id, None)

@@ -44,20 +44,20 @@ from contracts.intake.views.cases import Timeline as TimelineView
 from contracts.vocabulary import Evidence, Role
 from services.intake.case import reads
 from services.intake.case.actions import list_actions
-from services.intake.case.authority import location_visibility, visibility_of
+from services.intake.case.authority import get_location_visibility, get_visibility
 from services.intake.case.case import Case
 from services.intake.case.disclosure import (
     OF_OTHER_RESIDENTS,
     Access,
     Disclosure,
-    department_disclosure,
-    disclosure_for,
+    add_merged_files,
+    find_department_disclosure,
+    find_disclosure,
+    find_merged_disclosure,
+    hide_unreadable,
     is_kept_from_session,
-    merged_disclosure,
-    visible_copy,
-    with_merged_files,
 )
-from services.intake.case.erasures import blacked_out_files, erased_documents
+from services.intake.case.erasures import list_blacked_out_files, list_erased_documents
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.guard_input import Related
 from services.intake.case.joining.members import count_members, list_latest_members
@@ -73,26 +73,26 @@ from services.intake.case.permissions import find_role
 from services.intake.case.states import UNRESOLVED, Step
 from services.intake.case.steps import publicity, urging, window_code
 from services.intake.case.steps.reaching import (
-    caller_with_question,
-    reporter_in_danger,
-    reporter_to_ring,
-    stated_phone,
+    find_stated_phone,
+    get_caller_with_question,
+    get_reporter_in_danger,
+    get_reporter_to_ring,
 )
 from services.intake.case.views import (
-    excerpt_of,
-    merged_report_view,
-    timeline_view,
-    view_of,
-    visible_evidence,
-    visible_evidence_with_stages,
+    build_excerpt,
+    build_merged_report_view,
+    build_timeline_view,
+    build_view,
+    list_visible_evidence,
+    list_visible_evidence_with_stages,
 )
 from services.intake.reference.public_categories import list_public_codes
 from services.intake.reference.repository import CategoryStore
 
 WAIT_S = 2.0
 _LOOK_AGAIN_S = 0.03
-LIMIT_MAX = 100
-MOST_CALLS = 50
+MAX_PAGE_SIZE = 100
+MAX_CALLS = 50
 
 
 class VisibleCase(NamedTuple):
@@ -110,14 +110,19 @@ def get_case(database: Database, principal: Principal, query: GetCase) -> CaseVi
     wait_for_version(database, query.case_id, query.min_version)
     with database.reading() as connection:
         found = load_visible(connection, principal, query.case_id, to_departments=True)
-        view, ticket = _case_view(connection, found, principal), reads.city_ticket_of(connection, found.case)
-    view = window_code.with_allowed_actions(view, principal)
+        view, ticket = (
+            _build_case_view(connection, found, principal),
+            reads.find_city_ticket(connection, found.case),
+        )
+    view = window_code.filter_actions(view, principal)
     # With the city's number, another resident could ask the city who has called.
-    is_shown = disclosure_for(principal, found.case) or department_disclosure(principal, found.case)
+    is_shown = find_disclosure(principal, found.case) or find_department_disclosure(principal, found.case)
     return view if ticket is None or not is_shown else msgspec.structs.replace(view, city_ticket=ticket)
 
 
-def reporter_to_call(database: Database, principal: Principal, query: GetReporterToCall) -> ReporterToCall:
+def get_reporter_to_call(
+    database: Database, principal: Principal, query: GetReporterToCall
+) -> ReporterToCall:
     """Return the reporter's account to a caller who may make the return visit now.
 
     Raises: NotFound, Forbidden, ForeignGrid, IllegalTransition, ReporterUnknown.
@@ -132,7 +137,7 @@ def reporter_to_call(database: Database, principal: Principal, query: GetReporte
     return ReporterToCall(account_id=case.reporter_id, number=case.number, confidential=case.confidential)
 
 
-def reporter_of_danger(
+def get_reporter_of_danger(
     database: Database, principal: Principal, query: GetReporterInDanger
 ) -> ReporterToCall:
     """Return the reporter's account to those who send or bring help.
@@ -141,22 +146,24 @@ def reporter_of_danger(
     """
     with database.reading() as connection:
         case = load_visible(connection, principal, query.case_id).case
-    account = reporter_in_danger(case, principal)
+    account = get_reporter_in_danger(case, principal)
     return ReporterToCall(account_id=account, number=case.number, confidential=case.confidential)
 
 
-def caller_to_ask(database: Database, principal: Principal, query: GetCallerWithQuestion) -> ReporterToCall:
+def get_caller_to_ask(
+    database: Database, principal: Principal, query: GetCallerWithQuestion
+) -> ReporterToCall:
     """Return a caller's account to those who may enter the answer to an open question.
 
     Raises: NotFound, Forbidden, ForeignGrid, PhoneWithheld, ReporterUnknown.
     """
     with database.reading() as connection:
         case = load_visible(connection, principal, query.case_id).case
-    account = caller_with_question(case, principal)
+    account = get_caller_with_question(case, principal)
     return ReporterToCall(account_id=account, number=case.number, confidential=case.confidential)
 
 
-def reporter_for_department(
+def get_reporter_for_department(
     database: Database, principal: Principal, query: GetReporterForDepartment
 ) -> ReporterToCall:
     """Return the reporter's account to a department that may ring them.
@@ -164,50 +171,54 @@ def reporter_for_department(
     Raises: NotFound, ReporterUnknown, PhoneWithheld.
     """
     with database.reading() as connection:
-        case = reads.case_of(connection, query.case_id)
-        if case is None or department_disclosure(principal, case) is None:
+        case = reads.find_case(connection, query.case_id)
+        if case is None or find_department_disclosure(principal, case) is None:
             raise NotFound
         categories = CategoryStore.find(connection, [case.category or ""]).values()
-        timeline = reads.timeline_of(connection, case.case_id)
+        timeline = reads.load_timeline(connection, case.case_id)
     is_responsible = any(each.department == principal.department for each in categories)
-    account = reporter_to_ring(case, department_name=query.department_name, is_responsible=is_responsible)
-    return ReporterToCall(account_id=account, number=case.number, stated_phone=stated_phone(case, timeline))
+    account = get_reporter_to_ring(case, department_name=query.department_name, is_responsible=is_responsible)
+    return ReporterToCall(
+        account_id=account, number=case.number, stated_phone=find_stated_phone(case, timeline)
+    )
 
 
-def case_for_department(database: Database, principal: Principal, query: GetCaseForDepartment) -> CaseView:
+def get_case_for_department(
+    database: Database, principal: Principal, query: GetCaseForDepartment
+) -> CaseView:
     """Return a case to its lead or a co-handler, without the reporter. Raises: NotFound."""
     with database.reading() as connection:
-        case = reads.case_of(connection, query.case_id)
-        if case is None or (disclosure := department_disclosure(principal, case)) is None:
+        case = reads.find_case(connection, query.case_id)
+        if case is None or (disclosure := find_department_disclosure(principal, case)) is None:
             raise NotFound
-        view = _case_view(connection, VisibleCase(case, disclosure), principal)
-        ticket = reads.city_ticket_of(connection, case)
+        view = _build_case_view(connection, VisibleCase(case, disclosure), principal)
+        ticket = reads.find_city_ticket(connection, case)
     return view if ticket is None else msgspec.structs.replace(view, city_ticket=ticket)
 
 
-def evidence_of(database: Database, principal: Principal, query: GetEvidence) -> Evidence:
+def get_evidence(database: Database, principal: Principal, query: GetEvidence) -> Evidence:
     """Return the reference to one evidence file, if the caller may see it. Raises: NotFound."""
     case, disclosure = _load_for_evidence(database, principal, query.case_id)
     found = next(
-        (each for each in visible_evidence(case, disclosure) if each.media_id == query.media_id), None
+        (each for each in list_visible_evidence(case, disclosure) if each.media_id == query.media_id), None
     )
     if found is None:
         raise NotFound
     return found
 
 
-def evidence_listing(database: Database, principal: Principal, query: ListEvidence) -> EvidenceListing:
+def list_evidence(database: Database, principal: Principal, query: ListEvidence) -> EvidenceListing:
     """Return the evidence that the caller may see; departments do not learn where it was taken.
 
     Raises: NotFound.
     """
     case, disclosure = _load_for_evidence(database, principal, query.case_id)
     with database.reading() as connection:
-        corrections = reads.result_corrections(connection, [case.case_id])
-        erased = blacked_out_files(connection, case.case_id)
+        corrections = reads.list_result_corrections(connection, [case.case_id])
+        erased = list_blacked_out_files(connection, case.case_id)
     return EvidenceListing(
         case_id=query.case_id,
-        items=visible_evidence_with_stages(case, disclosure),
+        items=list_visible_evidence_with_stages(case, disclosure),
         exactly=disclosure.exactly,
         removed=(
             *(UUID(each.detail["removed"]) for each in corrections if "removed" in each.detail),
@@ -216,31 +227,31 @@ def evidence_listing(database: Database, principal: Principal, query: ListEviden
     )
 
 
-def case_timeline(database: Database, principal: Principal, query: GetTimeline) -> TimelineView:
+def get_timeline(database: Database, principal: Principal, query: GetTimeline) -> TimelineView:
     """Return a case's whole timeline. Raises: NotFound."""
     with database.reading() as connection:
         case, disclosure = load_visible(connection, principal, query.case_id, to_departments=True)
-        entries = reads.timeline_of(connection, query.case_id)
-    return TimelineView(case_id=query.case_id, entries=timeline_view(case, entries, disclosure))
+        entries = reads.load_timeline(connection, query.case_id)
+    return TimelineView(case_id=query.case_id, entries=build_timeline_view(case, entries, disclosure))
 
 
-def case_seal(database: Database, principal: Principal, query: GetSeal) -> SealView:
+def get_seal(database: Database, principal: Principal, query: GetSeal) -> SealView:
     """Return the seal of an archived case. Raises: NotFound."""
     with database.reading() as connection:
         access = load_visible(connection, principal, query.case_id).depth.access
-        seal = reads.seal_of(connection, query.case_id)
+        seal = reads.find_seal(connection, query.case_id)
         # The time of an erasure would tie a confidential report to the person who was deleted then.
-        erased = erased_documents(connection, query.case_id) if access is Access.ORIGINAL else ()
+        erased = list_erased_documents(connection, query.case_id) if access is Access.ORIGINAL else ()
     if seal is None:
         raise NotFound
     return msgspec.structs.replace(seal, erased=erased or msgspec.UNSET)
 
 
-def supporters(database: Database, principal: Principal, query: CountSupporters) -> Supporters:
+def count_supporters(database: Database, principal: Principal, query: CountSupporters) -> Supporters:
     """Return the number of supporters of a case. Raises: NotFound."""
     with database.reading() as connection:
         load_visible(connection, principal, query.case_id)
-        support = reads.support_of(connection, query.case_id, None)
+        support = reads.load_support(connection, query.case_id, None)
     return Supporters(case_id=query.case_id, number=support.number, since=support.since)
 
 
@@ -250,11 +261,13 @@ def list_cases(database: Database, principal: Principal, query: ListCases) -> Ca
     Raises: Invalid for a bad filter, order or limit; MalformedCursor.
     """
     limit = query.limit
-    if not 1 <= limit <= LIMIT_MAX:
-        raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
+    if not 1 <= limit <= MAX_PAGE_SIZE:
+        raise Invalid(f"from 1 to {MAX_PAGE_SIZE}", field="limit")
     filters = parse_filters(principal, query, mine=query.mine)
     cursor = CURSORS.decode(query.cursor)
-    return _page(database, principal, filters, _page_order(query.order, cursor), cursor=cursor, limit=limit)
+    return _read_page(
+        database, principal, filters, _choose_page_order(query.order, cursor), cursor=cursor, limit=limit
+    )
 
 
 def find_calls(database: Database, principal: Principal, query: FindCalls) -> CasePage:
@@ -269,16 +282,17 @@ def find_calls(database: Database, principal: Principal, query: FindCalls) -> Ca
         # Who has made a confidential report is part of what it keeps secret.
         searches.append(Filters(callers=query.callers, confidential=False))
     pages = (
-        _page(database, principal, each, PageOrder.NEWEST, cursor=None, limit=MOST_CALLS) for each in searches
+        _read_page(database, principal, each, PageOrder.NEWEST, cursor=None, limit=MAX_CALLS)
+        for each in searches
     )
     found = {each.case_id: each for page in pages for each in page.items}
     exact = (each for each in found.values() if not each.related)
     newest = sorted(exact, key=lambda each: each.reported_at, reverse=True)
     related = (each for each in found.values() if each.related)
-    return CasePage(items=(*newest, *related)[:MOST_CALLS], next_cursor=None)
+    return CasePage(items=(*newest, *related)[:MAX_CALLS], next_cursor=None)
 
 
-def _page(
+def _read_page(
     database: Database,
     principal: Principal,
     filters: Filters,
@@ -288,19 +302,19 @@ def _page(
     limit: int,
 ) -> CasePage:
     listing = Listing(
-        visibility=visibility_of(principal),
-        places=location_visibility(principal),
+        visibility=get_visibility(principal),
+        places=get_location_visibility(principal),
         filters=filters,
         order=order,
     )
     if filters.related:
         with database.snapshot() as connection:
-            return _wider_page(connection, principal, listing, cursor=cursor, limit=limit)
+            return _read_page_with_related(connection, principal, listing, cursor=cursor, limit=limit)
     with database.reading() as connection:
         found = list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
-        cases = reads.cases_of(connection, (line.summary.case_id for line in found))
+        cases = reads.find_cases(connection, (line.summary.case_id for line in found))
         asked = find_awaiting_answer(connection, cases.values(), principal.account)
-    summaries = [_with_excerpt(line.summary, cases[line.summary.case_id], principal) for line in found]
+    summaries = [_add_excerpt(line.summary, cases[line.summary.case_id], principal) for line in found]
     summaries = [
         msgspec.structs.replace(each, asks_if_fixed=True) if each.case_id in asked else each
         for each in summaries
@@ -309,7 +323,7 @@ def _page(
     return CasePage(items=items, next_cursor=next_cursor)
 
 
-def _wider_page(
+def _read_page_with_related(
     connection: Connection, principal: Principal, listing: Listing, *, cursor: Cursor | None, limit: int
 ) -> CasePage:
     """Return a page of a search in which related cases follow the exact matches."""
@@ -321,12 +335,12 @@ def _wider_page(
         related = find_related_cases(connection, listing, meaning, build_scope(listing))
         ranks = {case_id: rank for rank, case_id in enumerate(related, 1)}
         found += list_reads.read_cases(connection, related[listed : listed + room])
-    cases = reads.cases_of(connection, (line.summary.case_id for line in found))
+    cases = reads.find_cases(connection, (line.summary.case_id for line in found))
     summaries = []
     for line in found:
         case = cases[line.summary.case_id]
-        readable = visible_copy(case, _disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS).text
-        summary = _with_excerpt(line.summary, case, principal)
+        readable = hide_unreadable(case, _find_disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS).text
+        summary = _add_excerpt(line.summary, case, principal)
         summaries.append(add_matches(summary, meaning, readable, related=case.case_id in ranks))
     items, next_cursor = CURSORS.page(
         summaries,
@@ -336,19 +350,19 @@ def _wider_page(
     return CasePage(items=items, next_cursor=next_cursor)
 
 
-def case_excerpts(database: Database, principal: Principal, query: ListExcerpts) -> CaseExcerpts:
+def list_excerpts(database: Database, principal: Principal, query: ListExcerpts) -> CaseExcerpts:
     """Return excerpts of the given cases that the caller may see. Raises: Invalid for too many ids."""
-    if len(query.case_ids) > LIMIT_MAX:
-        raise Invalid(f"at most {LIMIT_MAX} at a time", field="case_ids")
+    if len(query.case_ids) > MAX_PAGE_SIZE:
+        raise Invalid(f"at most {MAX_PAGE_SIZE} at a time", field="case_ids")
     with database.reading() as connection:
-        cases = reads.cases_of(connection, query.case_ids).values()
-        supported = reads.supported_by(connection, principal.account, query.case_ids)
-        due = reads.redirect_due_times(connection, cases)
-    seen = ((case, _disclosure_by_role(principal, case)) for case in cases)
+        cases = reads.find_cases(connection, query.case_ids).values()
+        supported = reads.filter_supported(connection, principal.account, query.case_ids)
+        due = reads.load_redirect_due_times(connection, cases)
+    seen = ((case, _find_disclosure_by_role(principal, case)) for case in cases)
     return CaseExcerpts(
         items=tuple(
             msgspec.structs.replace(
-                excerpt_of(case, disclosure or OF_OTHER_RESIDENTS), redirect_by=due.get(case.case_id)
+                build_excerpt(case, disclosure or OF_OTHER_RESIDENTS), redirect_by=due.get(case.case_id)
             )
             for case, disclosure in seen
             if disclosure is not None or case.case_id in supported
@@ -356,10 +370,10 @@ def case_excerpts(database: Database, principal: Principal, query: ListExcerpts)
     )
 
 
-def open_by_state(database: Database) -> list[tuple[str, str, int]]:
+def count_open_by_state(database: Database) -> list[tuple[str, str, int]]:
     """Return how many cases are open, by state and community."""
     with database.reading() as connection:
-        return reads.open_by_state(connection)
+        return reads.count_open_by_state(connection)
 
 
 def wait_for_version(database: Database, case_id: UUID, min_version: int | None) -> None:
@@ -367,7 +381,7 @@ def wait_for_version(database: Database, case_id: UUID, min_version: int | None)
     until = time.monotonic() + WAIT_S
     while min_version is not None:
         with database.reading() as connection:
-            version = reads.version_of(connection, case_id)
+            version = reads.find_version(connection, case_id)
         if (version is not None and version >= min_version) or time.monotonic() >= until:
             return
         time.sleep(_LOOK_AGAIN_S)
@@ -380,25 +394,27 @@ def load_visible(
 
     A department role grants access only if `to_departments` is true. Raises: NotFound.
     """
-    case = reads.case_of(connection, case_id)
+    case = reads.find_case(connection, case_id)
     if case is None or is_kept_from_session(principal, case):
         raise NotFound
-    disclosure = _disclosure_by_role(principal, case) if to_departments else disclosure_for(principal, case)
+    disclosure = (
+        _find_disclosure_by_role(principal, case) if to_departments else find_disclosure(principal, case)
+    )
     if disclosure is not None:
         return VisibleCase(case, disclosure)
-    supports = reads.support_of(connection, case_id, principal.account).own
+    supports = reads.load_support(connection, case_id, principal.account).own
     if supports and case_id not in find_joined_in_secret(connection, principal):
         return VisibleCase(case, OF_OTHER_RESIDENTS)
     raise NotFound
 
 
-def _disclosure_by_role(principal: Principal, case: Case) -> Disclosure | None:
+def _find_disclosure_by_role(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case the caller's roles disclose, or None if they give no access."""
-    return disclosure_for(principal, case) or department_disclosure(principal, case)
+    return find_disclosure(principal, case) or find_department_disclosure(principal, case)
 
 
-def _with_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> CaseSummary:
-    excerpt = excerpt_of(case, _disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS)
+def _add_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> CaseSummary:
+    excerpt = build_excerpt(case, _find_disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS)
     return msgspec.structs.replace(
         summary,
         excerpt=excerpt.excerpt,
@@ -416,23 +432,23 @@ def _load_for_evidence(database: Database, principal: Principal, case_id: UUID) 
         case, disclosure = load_visible(connection, principal, case_id, to_departments=True)
         # Other staff open a merged report itself, which a department cannot.
         if disclosure.access is Access.MASKED:
-            case = with_merged_files(principal, case, _merged_reports(connection, case, principal))
-    return VisibleCase(case, disclosure_for(principal, case) or disclosure._replace(exactly=False))
+            case = add_merged_files(principal, case, _load_merged_reports(connection, case, principal))
+    return VisibleCase(case, find_disclosure(principal, case) or disclosure._replace(exactly=False))
 
 
-def _merged_reports(connection: Connection, main: Case, principal: Principal) -> list[Case]:
+def _load_merged_reports(connection: Connection, main: Case, principal: Principal) -> list[Case]:
     if main.is_incident:
         return list_latest_members(connection, main.case_id, for_department=principal.has(Role.DEPARTMENT))
-    return reads.merged_into(connection, main.case_id)
+    return reads.list_merged(connection, main.case_id)
 
 
-def _case_view(connection: Connection, found: VisibleCase, principal: Principal) -> CaseView:
-    extras = reads.extras_of(connection, found.case.case_id, principal.account)
-    view = view_of(found.case, principal, found.depth, extras)
+def _build_case_view(connection: Connection, found: VisibleCase, principal: Principal) -> CaseView:
+    extras = reads.load_extras(connection, found.case.case_id, principal.account)
+    view = build_view(found.case, principal, found.depth, extras)
     follows, now = view.mine or extras.supported, cell_now(connection)
-    merged = _merged_reports(connection, found.case, principal)
+    merged = _load_merged_reports(connection, found.case, principal)
     followed = bool(merged or extras.supporters)
-    seen = [(each, merged_disclosure(principal, each, found.case)) for each in merged]
+    seen = [(each, find_merged_disclosure(principal, each, found.case)) for each in merged]
     listed = sum(bool(disclosure) or not each.confidential for each, disclosure in seen)
     # Most readers cannot release a photo, and are spared reading the list.
     is_releaser = bool(found.case.documents) and principal.has(*RELEASERS)
@@ -442,13 +458,13 @@ def _case_view(connection: Connection, found: VisibleCase, principal: Principal)
     return msgspec.structs.replace(
         view,
         actions=tuple(list_actions(found.case, principal, related, now=now)),
-        main_id=reads.main_of(connection, found.case),
+        main_id=reads.find_main_id(connection, found.case),
         merged_count=count_members(connection, found.case.case_id) if found.case.is_incident else listed,
-        merged=tuple(merged_report_view(each, disclosure) for each, disclosure in seen if disclosure),
+        merged=tuple(build_merged_report_view(each, disclosure) for each, disclosure in seen if disclosure),
     )
 
 
-def _page_order(requested: PageOrder | None, cursor: Cursor | None) -> PageOrder:
+def _choose_page_order(requested: PageOrder | None, cursor: Cursor | None) -> PageOrder:
     """Return the sort order of a page, which must match the cursor's sort order. Raises: Invalid."""
     if cursor is None:
         return requested or PageOrder.NEWEST
@@ -461,16 +477,16 @@ QUERIES = (
     answer(GetCase, get_case),
     answer(ListCases, list_cases),
     answer(FindCalls, find_calls),
-    answer(ListExcerpts, case_excerpts),
-    answer(GetTimeline, case_timeline),
-    answer(GetSeal, case_seal),
-    answer(CountSupporters, supporters),
-    answer(GetReporterToCall, reporter_to_call),
-    answer(GetReporterInDanger, reporter_of_danger),
-    answer(GetCallerWithQuestion, caller_to_ask),
-    answer(GetReporterForDepartment, reporter_for_department),
-    answer(GetCaseForDepartment, case_for_department),
+    answer(ListExcerpts, list_excerpts),
+    answer(GetTimeline, get_timeline),
+    answer(GetSeal, get_seal),
+    answer(CountSupporters, count_supporters),
+    answer(GetReporterToCall, get_reporter_to_call),
+    answer(GetReporterInDanger, get_reporter_of_danger),
+    answer(GetCallerWithQuestion, get_caller_to_ask),
+    answer(GetReporterForDepartment, get_reporter_for_department),
+    answer(GetCaseForDepartment, get_case_for_department),
     answer(FindHandledCases, find_handled_cases),
-    answer(GetEvidence, evidence_of),
-    answer(ListEvidence, evidence_listing),
+    answer(GetEvidence, get_evidence),
+    answer(ListEvidence, list_evidence),
 )

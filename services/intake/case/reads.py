@@ -71,32 +71,32 @@ class Support(NamedTuple):
     own: bool
 
 
-def case_of(connection: Connection, case_id: UUID) -> Case | None:
+def find_case(connection: Connection, case_id: UUID) -> Case | None:
     """Return a case, or None."""
     return CaseStore.find(connection, [case_id]).get(case_id)
 
 
-def cases_of(connection: Connection, case_ids: Iterable[UUID]) -> dict[UUID, Case]:
+def find_cases(connection: Connection, case_ids: Iterable[UUID]) -> dict[UUID, Case]:
     """Return cases by id, omitting those that do not exist."""
     return CaseStore.find(connection, case_ids)
 
 
-def version_of(connection: Connection, case_id: UUID) -> int | None:
+def find_version(connection: Connection, case_id: UUID) -> int | None:
     """Return the version of a case, or None if it does not exist."""
     version: int | None = connection.scalar(_VERSION, {"case_id": case_id})
     return version
 
 
-def extras_of(connection: Connection, case_id: UUID, account_id: UUID | None) -> CaseExtras:
+def load_extras(connection: Connection, case_id: UUID, account_id: UUID | None) -> CaseExtras:
     """Return the time limit and the supporter count of a case."""
     wait, support = (
         WaitStore.find(connection, [case_id]).get(case_id),
-        support_of(connection, case_id, account_id),
+        load_support(connection, case_id, account_id),
     )
     return CaseExtras(wait=wait, supporters=support.number, supported=support.own)
 
 
-def merged_into(connection: Connection, case_id: UUID) -> list[Case]:
+def list_merged(connection: Connection, case_id: UUID) -> list[Case]:
     """Return the cases that were merged into a case, then those merged into them; earliest merge first."""
     found: list[Case] = []
     ids = [case_id]
@@ -107,7 +107,7 @@ def merged_into(connection: Connection, case_id: UUID) -> list[Case]:
     return found
 
 
-def city_ticket_of(connection: Connection, case: Case) -> CityTicket | None:
+def find_city_ticket(connection: Connection, case: Case) -> CityTicket | None:
     """Return the ticket of the city's 12345 platform from which a case was made."""
     if case.channel is not Channel.HOTLINE:
         return None
@@ -115,7 +115,7 @@ def city_ticket_of(connection: Connection, case: Case) -> CityTicket | None:
     return None if row is None else msgspec.convert(dict(row), CityTicket)
 
 
-def main_of(connection: Connection, case: Case) -> UUID | None:
+def find_main_id(connection: Connection, case: Case) -> UUID | None:
     """Return the case at the end of a merged case's chain of merges; None if it is not merged."""
     main_id, above = None, case.master_id
     while above is not None:
@@ -123,25 +123,25 @@ def main_of(connection: Connection, case: Case) -> UUID | None:
     return main_id
 
 
-def redirect_due_times(connection: Connection, cases: Iterable[Case]) -> dict[UUID, datetime]:
+def load_redirect_due_times(connection: Connection, cases: Iterable[Case]) -> dict[UUID, datetime]:
     """Return the dispatcher's due time for each of the cases whose order is returned or recalled."""
     ids = [case.case_id for case in cases if case.returned]
     waits = WaitStore.find(connection, ids) if ids else {}
     return {case_id: wait.due_at for case_id, wait in waits.items() if wait is not None}
 
 
-def supported_by(connection: Connection, account_id: UUID | None, case_ids: Iterable[UUID]) -> set[UUID]:
+def filter_supported(connection: Connection, account_id: UUID | None, case_ids: Iterable[UUID]) -> set[UUID]:
     """Return which of the cases an account supports."""
     params = {"account_id": account_id, "ids": list(case_ids)}
     return set(connection.execute(_SUPPORTED, params).scalars())
 
 
-def support_of(connection: Connection, case_id: UUID, account_id: UUID | None) -> Support:
+def load_support(connection: Connection, case_id: UUID, account_id: UUID | None) -> Support:
     """Return the summary of a case's supporters, including whether the account is among them."""
     return Support(*connection.execute(_SUPPORTERS, {"case_id": case_id, "account_id": account_id}).one())
 
 
-def support_of_each(
+def load_support_by_case(
     connection: Connection, case_ids: Sequence[UUID], account_id: UUID | None
 ) -> dict[UUID, Support]:
     """Return the summary of each case's supporters, by case id."""
@@ -150,7 +150,7 @@ def support_of_each(
     return dict.fromkeys(case_ids, Support(0, None, own=False)) | found
 
 
-def open_near(
+def list_open_near(
     connection: Connection, sketch: DraftReport, *, since: datetime, of_any_kind: bool = False
 ) -> list[Case]:
     """Return the open cases in the grid or near the point of a draft report.
@@ -173,18 +173,18 @@ def open_near(
     return CaseStore.read(connection, _NEARBY, params)
 
 
-def timeline_of(connection: Connection, case_id: UUID) -> tuple[Entry, ...]:
+def load_timeline(connection: Connection, case_id: UUID) -> tuple[Entry, ...]:
     """Return a case's timeline, oldest first."""
     return tuple(Timeline.read(connection, "WHERE case_id = %(id)s ORDER BY position", {"id": case_id}))
 
 
-def result_corrections(connection: Connection, case_ids: Iterable[UUID]) -> list[Entry]:
+def list_result_corrections(connection: Connection, case_ids: Iterable[UUID]) -> list[Entry]:
     """Return the entries in which departments corrected the results of these cases, oldest first."""
     where = "WHERE case_id = ANY(%(ids)s::uuid[]) AND step = 'correct_result' ORDER BY position"
     return list(Timeline.read(connection, where, {"ids": list(case_ids)}))
 
 
-def seal_of(connection: Connection, case_id: UUID) -> SealView | None:
+def find_seal(connection: Connection, case_id: UUID) -> SealView | None:
     """Return the seal of a case, or None if it is not archived."""
     row = connection.execute(_SEAL, {"case_id": case_id}).one_or_none()
     if row is None:
@@ -192,6 +192,6 @@ def seal_of(connection: Connection, case_id: UUID) -> SealView | None:
     return SealView(case_id=row[0], number=row[1], sealed_at=row[2], commitments=tuple(row[3]), seal=row[4])
 
 
-def open_by_state(connection: Connection) -> list[tuple[str, str, int]]:
+def count_open_by_state(connection: Connection) -> list[tuple[str, str, int]]:
     """Return the number of open cases by state and community."""
     return [(row[0], row[1], row[2]) for row in connection.execute(_OPEN)]

@@ -14,19 +14,19 @@ from services.intake.case.repository import MergedStore
 from services.intake.case.states import UNRESOLVED, By, State
 from services.intake.case.steps import confidentiality
 from services.intake.case.steps.classification import correct_by_rule
-from services.intake.case.steps.local_leads import covers, is_blamed, lead_for, may_lead
+from services.intake.case.steps.local_leads import choose_lead, covers, is_blamed, may_lead
 from services.intake.reference.repository import DepartmentStore, find_category
 from services.intake.reference.values import Category, LocalLead
 
 _WITH_A_LEAD = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
 
 
-def category_for(case: Case, code: str, uow: UnitOfWork) -> Category | None:
+def find_category_for(case: Case, code: str, uow: UnitOfWork) -> Category | None:
     """Return a category in force, without the local bodies that a report merged into the case blames."""
     category = find_category(uow, code)
     if category is None or not category.local_leads:
         return category
-    words = _merged_words(case, uow)
+    words = _list_merged_texts(case, uow)
     return replace(
         category, local_leads=tuple(each for each in category.local_leads if not is_blamed(each, words))
     )
@@ -34,13 +34,13 @@ def category_for(case: Case, code: str, uow: UnitOfWork) -> Category | None:
 
 def check_named(case: Case, lead: str | None, co_handlers: Iterable[str], uow: UnitOfWork) -> None:
     """Check the departments that a dispatcher has named for a case in its new category. Raises: Invalid."""
-    local, category = _local_body(lead, uow), find_category(uow, case.category)
+    local, category = _find_local_body(lead, uow), find_category(uow, case.category)
     is_unfit = (
         local
         and category
-        and (not may_lead(local, case, category) or is_blamed(local, _merged_words(case, uow)))
+        and (not may_lead(local, case, category) or is_blamed(local, _list_merged_texts(case, uow)))
     )
-    if case.state in UNRESOLVED and (is_unfit or any(_local_body(each, uow) for each in co_handlers)):
+    if case.state in UNRESOLVED and (is_unfit or any(_find_local_body(each, uow) for each in co_handlers)):
         raise Invalid(
             "a local body leads only ordinary cases of its places and categories; correct them "
             "or choose a bureau",
@@ -48,37 +48,37 @@ def check_named(case: Case, lead: str | None, co_handlers: Iterable[str], uow: U
         )
 
 
-def after_words(receipt: CaseReceipt, text: str, uow: UnitOfWork) -> CaseReceipt:
-    """Take a saved case from a local body that `text` blames; return the last receipt.
+def reassign_if_blamed(receipt: CaseReceipt, text: str, uow: UnitOfWork) -> CaseReceipt:
+    """Reassign a saved case if `text` blames the local body that leads it; return the last receipt.
 
-    Where the work cannot be passed on, the case becomes confidential.
+    If the work cannot be reassigned, the case becomes confidential.
     """
     case = load_for_command(uow, receipt.case_id)
     while case.master_id is not None and case.current_incident is None:
         case = load_for_command(uow, case.master_id)
-    local = None if case.current_incident else _local_body(case.lead, uow)
+    local = None if case.current_incident else _find_local_body(case.lead, uow)
     if local is None or not is_blamed(local, [text]):
         return receipt
-    if not _pass_on(case, uow, to=local.remit.supervisor):
+    if not _reassign(case, uow, to=local.remit.supervisor):
         save(confidentiality.apply_mark(case, Actor(By.RULE, uow.now)), uow)
-    return _latest(receipt, uow)
+    return _get_latest_receipt(receipt, uow)
 
 
-def after_move(receipt: CaseReceipt, uow: UnitOfWork) -> CaseReceipt:
-    """Take a saved case from a local body whose places it has left; return the last receipt."""
+def reassign_if_moved(receipt: CaseReceipt, uow: UnitOfWork) -> CaseReceipt:
+    """Reassign a saved case if it has moved out of its local body's area; return the last receipt."""
     case = load_for_command(uow, receipt.case_id)
-    if (local := _local_body(case.lead, uow)) is None or covers(local, case):
+    if (local := _find_local_body(case.lead, uow)) is None or covers(local, case):
         return receipt
-    _pass_on(case, uow)
-    return _latest(receipt, uow)
+    _reassign(case, uow)
+    return _get_latest_receipt(receipt, uow)
 
 
-def _pass_on(case: Case, uow: UnitOfWork, *, to: str | None = None) -> bool:
+def _reassign(case: Case, uow: UnitOfWork, *, to: str | None = None) -> bool:
     """Give open work to another lead, by default that of its place; return whether that was possible."""
     category = find_category(uow, case.category)
     if category is None or case.state not in _WITH_A_LEAD:
         return False
-    lead = to or lead_for(case, category)
+    lead = to or choose_lead(case, category)
     outcome = correct_by_rule(case, category, lead=lead, now=uow.now)
     # The body must not read on until dispatch has replaced the order.
     save(outcome._replace(case=replace(outcome.case, lead=lead)), uow)
@@ -87,19 +87,19 @@ def _pass_on(case: Case, uow: UnitOfWork, *, to: str | None = None) -> bool:
 
 def is_local(code: str, uow: UnitOfWork) -> bool:
     """Return whether a department is a property company or a street office."""
-    return _local_body(code, uow) is not None
+    return _find_local_body(code, uow) is not None
 
 
-def _local_body(code: str | None, uow: UnitOfWork) -> LocalLead | None:
+def _find_local_body(code: str | None, uow: UnitOfWork) -> LocalLead | None:
     found = None if code is None else uow.store(DepartmentStore).get(code)
     return LocalLead(code=found.code, name=found.name, remit=found.remit) if found and found.remit else None
 
 
-def _merged_words(case: Case, uow: UnitOfWork) -> list[str]:
+def _list_merged_texts(case: Case, uow: UnitOfWork) -> list[str]:
     merged = (load_for_command(uow, each) for each in uow.store(MergedStore).get(case.case_id) or ())
     return [text for each in merged for text in (each.text, *each.later_words)]
 
 
-def _latest(receipt: CaseReceipt, uow: UnitOfWork) -> CaseReceipt:
+def _get_latest_receipt(receipt: CaseReceipt, uow: UnitOfWork) -> CaseReceipt:
     saved = load_for_command(uow, receipt.case_id).receipt()
     return replace(receipt, version=saved.version, confidential=saved.confidential)

@@ -19,7 +19,7 @@ from services.intake.reference.changes import map_destinations
 from services.intake.reference.repository import PlaceStore, load_grid_changes
 from services.intake.reference.values import Grid
 
-_BATCH = 100
+_BATCH_SIZE = 100
 
 
 def move(case: Case, to: Grid, *, now: datetime) -> Outcome:
@@ -41,13 +41,13 @@ def move_all(database: Database) -> None:
     """Move the open cases of all changed places, in batches."""
     with database.reading() as connection:
         changes = load_grid_changes(connection)
-    moved = _BATCH if changes else 0
-    while moved == _BATCH:
+    moved = _BATCH_SIZE if changes else 0
+    while moved == _BATCH_SIZE:
         with database.writing(Context.for_system()) as uow:
             places = uow.store(PlaceStore)
             places.prefetch(code for each in changes for code in (each.grid, each.successor))
             goes_to = map_destinations(changes, places.get, local_day(uow.now))
-            found = uow.store(CaseStore).lock_open_at(list(goes_to), limit=_BATCH)
+            found = uow.store(CaseStore).lock_open_at(list(goes_to), limit=_BATCH_SIZE)
             for case in found:
                 save(move(case, goes_to[case.community, case.grid], now=uow.now), uow)
         moved = len(found)

@@ -93,9 +93,9 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
         super().save_many(changes)
         index_rows = [
             {"case_id": each.key, "reported_at": each.new.reported_at}
-            | msgspec.structs.asdict(_index_entry(each.new))
+            | msgspec.structs.asdict(_build_index_entry(each.new))
             for each in changes
-            if each.old is None or not _same_index_entry(each.old, each.new)
+            if each.old is None or not _has_same_index_entry(each.old, each.new)
         ]
         bulk.insert(self.connection, words, index_rows, on_conflict=_REINDEX)
 
@@ -125,14 +125,14 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
         return self.lock_where(_NOT_LOCKED, {"ids": ids})
 
 
-def _index_entry(case: Case) -> terms.IndexEntry:
+def _build_index_entry(case: Case) -> terms.IndexEntry:
     found = terms.index_entry(terms.indexed_fields(case))
     if not case.confidential:
         return found
     return terms.mark_confidential(found, "" if case.redaction is None else case.redaction.text)
 
 
-def _same_index_entry(old: Case, new: Case) -> bool:
+def _has_same_index_entry(old: Case, new: Case) -> bool:
     disclosed_alike = (old.confidential, old.redaction) == (new.confidential, new.redaction)
     return disclosed_alike and terms.has_same_index_entry(
         terms.indexed_fields(old), terms.indexed_fields(new)

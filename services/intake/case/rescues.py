@@ -11,7 +11,7 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
-from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
+from services.intake.case.persistence import get_current_grid, load_for_command, save, take_case_number
 from services.intake.case.repository import MergedStore
 from services.intake.case.steps import danger, rescue
 from services.intake.case.steps.later_danger import is_live
@@ -21,15 +21,16 @@ from services.intake.danger.repository import get_recogniser
 from services.intake.reference.repository import find_category
 
 
-def danger_in(case: Case, recogniser: Recogniser) -> Recognition | None:
+def recognise_danger(case: Case, recogniser: Recogniser) -> Recognition | None:
     """Return the danger in all that a case's reporter has said."""
     return recogniser.recognise(case.text, case.address, *case.later_words)
 
 
-def with_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> Outcome:
-    """Return a step after which a confirmed danger has a rescuer; a second case is saved here.
+def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> Outcome:
+    """Give a confirmed danger a rescuer, and return the extended step. A second case is saved here.
 
-    If the category `is_chosen` by a dispatcher, any rescuer will do, whatever the words. Raises: Invalid.
+    If a dispatcher has chosen the category (`is_chosen`), any rescue category is accepted, whatever the text
+    says. Raises: Invalid.
     """
     case = step.case
     if not (is_live(case) and danger.is_confirmed(case)):
@@ -40,15 +41,15 @@ def with_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
         raise Invalid(
             "a rescue needs a rescue category; to call it off, dismiss the danger", field="category"
         )
-    found = None if is_chosen and is_rescue else danger_in(case, recogniser)
-    plan = rescue.plan_for(case, found, recogniser, partial(find_category, uow))
+    found = None if is_chosen and is_rescue else recognise_danger(case, recogniser)
+    plan = rescue.plan_rescue(case, found, recogniser, partial(find_category, uow))
     if not plan.needs_second_case(case):
-        return rescue.in_own_case(step, plan, now=uow.now)
-    grid = current_grid(uow, case)
+        return rescue.rescue_in_own_case(step, plan, now=uow.now)
+    grid = get_current_grid(uow, case)
     # The latest words come first: they are likelier to tell of the danger.
     text = "\n".join((*reversed(case.later_words), case.text)).strip()[:MAX_TEXT_LENGTH]
-    second = SecondCase(uuid7(), next_case_number(uow, grid.district), grid, text)
-    outcome = rescue.beside_repair(step, plan, second, now=uow.now)
+    second = SecondCase(uuid7(), take_case_number(uow, grid.district), grid, text)
+    outcome = rescue.rescue_beside_repair(step, plan, second, now=uow.now)
     save(outcome.second, uow)
     return outcome.first
 
@@ -65,7 +66,7 @@ def save_or_merge_back(step: Outcome, uow: UnitOfWork) -> CaseReceipt:
     return receipt
 
 
-def pass_on(repair: Case, step: Callable[[Case], Outcome], uow: UnitOfWork) -> None:
+def repeat_on_rescue(repair: Case, step: Callable[[Case], Outcome], uow: UnitOfWork) -> None:
     """Repeat new words or a corrected place on the repair's rescue, where the rescuer reads them."""
     if repair.danger.rescue_id is not None and is_live(
         case := load_for_command(uow, repair.danger.rescue_id)

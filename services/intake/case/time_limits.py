@@ -60,7 +60,7 @@ class Wait(msgspec.Struct, frozen=True, kw_only=True):
     also_for: tuple[By, ...] | None = ()
 
 
-def _limits_by_state() -> dict[State, tuple[Limit, Limit]]:
+def _read_limits() -> dict[State, tuple[Limit, Limit]]:
     """Return the (usual, urgent) time limits by state, as given in the life-cycle table."""
     found = {}
     for row in TABLE:
@@ -70,7 +70,7 @@ def _limits_by_state() -> dict[State, tuple[Limit, Limit]]:
     return found
 
 
-LIMITS = _limits_by_state()
+LIMITS = _read_limits()
 
 
 def has_time_limit(case: Case) -> bool:
@@ -78,35 +78,35 @@ def has_time_limit(case: Case) -> bool:
     return case.returned if case.state is State.CLASSIFIED else case.state in _WAITS_FOR
 
 
-def limit_of(state: State, urgency: Urgency | None) -> Limit | None:
+def get_limit(state: State, urgency: Urgency | None) -> Limit | None:
     """Return the time limit that the life-cycle table gives a state, or None."""
     usual, urgent = LIMITS.get(state, (None, None))
     return urgent if urgency is Urgency.URGENT else usual
 
 
-def answer_due(asked_at: datetime, calendar: Calendar) -> Due:
+def compute_answer_due(asked_at: datetime, calendar: Calendar) -> Due:
     """Return the deadline for the reporter's answer to a question."""
     usual, _ = LIMITS[State.AWAITING_REPORTER]
     return compute_due(asked_at, usual, calendar)
 
 
-def conference_due(referred_at: datetime, calendar: Calendar) -> Due:
+def compute_conference_due(referred_at: datetime, calendar: Calendar) -> Due:
     """Return the deadline for the joint conference's decision."""
     usual, _ = LIMITS[State.AWAITING_CONFERENCE]
     return compute_due(referred_at, usual, calendar)
 
 
-def responsible_role(case: Case) -> By:
+def find_responsible_role(case: Case) -> By:
     """Return the role that must act before the current state's time limit expires."""
     return case.next_roles[-1] if case.next_roles else case.acting(_WAITS_FOR[case.state])
 
 
-def reassigned(wait: Wait, case: Case) -> Wait:
+def reassign_wait(wait: Wait, case: Case) -> Wait:
     """Return a time limit with the roles for which its case waits now."""
-    return msgspec.structs.replace(wait, waits_for=responsible_role(case), also_for=case.next_roles[:-1])
+    return msgspec.structs.replace(wait, waits_for=find_responsible_role(case), also_for=case.next_roles[:-1])
 
 
-def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None) -> Wait | None:
+def start_wait(case: Case, calendar: Calendar, *, known_at: datetime | None = None) -> Wait | None:
     """Return the time limit of the state that a case has just entered, or None.
 
     If the change was synchronised late, the limit runs from `known_at`, so the next role gets the full time.
@@ -114,15 +114,18 @@ def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None)
     if not has_time_limit(case):
         return None
     since = max(case.state_since, known_at or case.state_since)
-    limit = limit_of(case.state, Urgency.URGENT if case.danger.is_active and case.returned else case.urgency)
-    ends = _review_due(case, calendar) if limit is None else compute_due(since, limit, calendar)
+    limit = get_limit(case.state, Urgency.URGENT if case.danger.is_active and case.returned else case.urgency)
+    ends = _compute_review_due(case, calendar) if limit is None else compute_due(since, limit, calendar)
     reminder = ends.at if limit is None else compute_yellow_at(since, ends.at, limit, calendar)
-    if case.waits_until is not None and (later := end_of(case.waits_until, calendar)).at > ends.at:
+    if (
+        case.waits_until is not None
+        and (later := compute_end_of_day(case.waits_until, calendar)).at > ends.at
+    ):
         ends, reminder = later, max(reminder, later.at - _NOTICE)
     return Wait(
         case_id=case.case_id,
         state=case.state,
-        waits_for=responsible_role(case),
+        waits_for=find_responsible_role(case),
         also_for=case.next_roles[:-1],
         since=since,
         due_at=ends.at,
@@ -132,18 +135,18 @@ def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None)
     )
 
 
-def _review_due(case: Case, calendar: Calendar) -> Due:
+def _compute_review_due(case: Case, calendar: Calendar) -> Due:
     """Return the end of a suspended case's review day; dispatch resumes the order when that day begins."""
-    return end_of(case.review_on or local_day(case.state_since), calendar)
+    return compute_end_of_day(case.review_on or local_day(case.state_since), calendar)
 
 
-def end_of(day: date, calendar: Calendar) -> Due:
+def compute_end_of_day(day: date, calendar: Calendar) -> Due:
     """Return the closing time of a day as a deadline."""
     end = calendar.to_utc(day.toordinal(), calendar.hours.closing)
     return Due(end, provisional=False, calendar_version=calendar.version)
 
 
-def current_deadline(
+def get_current_deadline(
     state: State, wait: Wait | None, *, due_at: datetime | None, provisional: bool
 ) -> CurrentDeadline:
     """Return the deadline that applies now: the state's time limit, or the department's deadline.
@@ -156,7 +159,7 @@ def current_deadline(
     return CurrentDeadline(due_at, provisional) if state in DUE_BY_DEPARTMENT else CurrentDeadline()
 
 
-def card_due(wait: Wait, now: datetime) -> Card | None:
+def find_due_card(wait: Wait, now: datetime) -> Card | None:
     """Return the card to issue now, or None; each card is issued only once."""
     if now > wait.due_at:
         return None if wait.card is Card.RED else Card.RED

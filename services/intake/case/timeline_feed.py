@@ -84,6 +84,6 @@ class TimelineReader:
         return Window(since, max(int(cut), since + 1), cut=True)
 
 
-def changed_case_ids(connection: Connection, window: Window) -> list[UUID]:
+def list_changed_case_ids(connection: Connection, window: Window) -> list[UUID]:
     """Return the ids of the cases that have entries in a window."""
     return sorted(connection.scalars(_MOVED, window._asdict()))

@@ -18,29 +18,31 @@ from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
 from services.intake.case.seal import SALT_BYTES
 from services.intake.case.states import State
 from services.intake.case.steps import archiving, restoring, triage
-from services.intake.case.time_limits import card_due, reassigned, remind, wait_of
+from services.intake.case.time_limits import find_due_card, reassign_wait, remind, start_wait
 
 log = structlog.get_logger()
-_BATCH = 100
+_BATCH_SIZE = 100
 
 
 def archive_all_due(database: Database) -> None:
     """Archive all cases that have been closed for fifteen days, in batches."""
-    while archive_batch(database) == _BATCH:
+    while archive_batch(database) == _BATCH_SIZE:
         pass
 
 
 def archive_batch(database: Database) -> int:
     """Archive one batch of cases that have been closed for fifteen days; return how many."""
     with database.writing(Context.for_system()) as uow:
-        cases = uow.store(CaseStore).lock_archivable(closed_before=uow.now - REOPENING_PERIOD, limit=_BATCH)
+        cases = uow.store(CaseStore).lock_archivable(
+            closed_before=uow.now - REOPENING_PERIOD, limit=_BATCH_SIZE
+        )
         uow.store(StoredTimelines).prefetch(case.case_id for case in cases)
         return sum(_try_archive(case, uow) for case in cases)
 
 
 def enforce_all_limits(database: Database) -> None:
     """Issue due cards and cancel cases whose reporter has not answered, in batches."""
-    while enforce_limits(database) == _BATCH:
+    while enforce_limits(database) == _BATCH_SIZE:
         pass
 
 
@@ -48,7 +50,7 @@ def enforce_limits(database: Database) -> int:
     """Issue cards and cancel cases for one batch; return how many cases changed."""
     with database.writing(Context.for_system()) as uow:
         waits = uow.store(WaitStore)
-        waiting = uow.store(CaseStore).lock_unlocked(waits.reminders_due(limit=_BATCH))
+        waiting = uow.store(CaseStore).lock_unlocked(waits.reminders_due(limit=_BATCH_SIZE))
         # The time limits can change until the cases are locked.
         waits.prefetch(case.case_id for case in waiting)
         return sum(enforce_limit(case, uow) for case in waiting)
@@ -56,21 +58,21 @@ def enforce_limits(database: Database) -> int:
 
 def adopt_all_orphans(database: Database) -> None:
     """Give an owner and a due time to the cases that earlier releases left without, in batches."""
-    while _adopt_orphans(database) == _BATCH:
+    while _adopt_orphans(database) == _BATCH_SIZE:
         pass
 
 
 def _adopt_orphans(database: Database) -> int:
     with database.writing(Context.for_system()) as uow:
         cases, waits = uow.store(CaseStore), uow.store(WaitStore)
-        untimed = cases.lock_without_time_limit(limit=_BATCH)
+        untimed = cases.lock_without_time_limit(limit=_BATCH_SIZE)
         for case in untimed:
-            waits.put(case.case_id, wait_of(case, uow.store(WorkingYears).calendar, known_at=uow.now))
-        unassigned = cases.lock_unassigned(limit=_BATCH)
+            waits.put(case.case_id, start_wait(case, uow.store(WorkingYears).calendar, known_at=uow.now))
+        unassigned = cases.lock_unassigned(limit=_BATCH_SIZE)
         for case in unassigned:
             if wait := waits.get(case.case_id):
-                waits.put(case.case_id, reassigned(wait, case))
-        stranded = cases.lock_merged_into_cancelled(limit=_BATCH)
+                waits.put(case.case_id, reassign_wait(wait, case))
+        stranded = cases.lock_merged_into_cancelled(limit=_BATCH_SIZE)
         for case in stranded:
             number, ended = leave_master(case, uow)
             save(restoring.release(case, master_number=number, ended=ended, now=uow.now), uow)
@@ -101,7 +103,7 @@ def enforce_limit(case: Case, uow: UnitOfWork) -> bool:
     if given_up is not None:
         save(given_up, uow)
         return True
-    card = card_due(wait, uow.now)
+    card = find_due_card(wait, uow.now)
     if card is None:
         return False
     save(remind(case, wait, card, now=uow.now), uow)

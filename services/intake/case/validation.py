@@ -8,27 +8,27 @@ from chassis.refusal import Invalid
 from contracts.limits import MAX_PLACE_LENGTH
 from contracts.vocabulary import Evidence, Point
 
-EVIDENCE_MAX = 20
+MAX_EVIDENCE = 20
 CLOCK_TOLERANCE = timedelta(minutes=5)
 _SHA256 = pattern(r"[0-9a-f]{64}")
 
 
-def cleaned(value: str, field: str) -> str:
+def clean_text(value: str, field: str) -> str:
     """Return a text stripped of surrounding whitespace. Raises: Invalid if it contains NUL."""
     if "\0" in value:
         raise Invalid("contains a null character", field=field)
     return value.strip()
 
 
-def checked_address(value: str) -> str:
+def clean_address(value: str) -> str:
     """Return a stripped address. Raises: Invalid if it is longer than 200 characters."""
-    address = cleaned(value, "address")
+    address = clean_text(value, "address")
     if len(address) > MAX_PLACE_LENGTH:
         raise Invalid(f"at most {MAX_PLACE_LENGTH} characters", field="address")
     return address
 
 
-def checked_instant(value: datetime, field: str, *, now: datetime) -> datetime:
+def clean_instant(value: datetime, field: str, *, now: datetime) -> datetime:
     """Return an aware time, clamped to `now` if a fast phone clock put it up to five minutes ahead.
 
     Raises: Invalid if it has no time zone.
@@ -38,7 +38,7 @@ def checked_instant(value: datetime, field: str, *, now: datetime) -> datetime:
     return now if now < value <= now + CLOCK_TOLERANCE else value
 
 
-def checked_point(value: Point | None) -> Point | None:
+def clean_point(value: Point | None) -> Point | None:
     """Return a valid position; None for (0, 0), which phones send without a fix. Raises: Invalid."""
     if value is None or not (value.longitude_deg or value.latitude_deg):
         return None
@@ -47,12 +47,12 @@ def checked_point(value: Point | None) -> Point | None:
     return value
 
 
-def checked_evidence(files: Iterable[Evidence]) -> tuple[Evidence, ...]:
+def clean_evidence(files: Iterable[Evidence]) -> tuple[Evidence, ...]:
     """Validate evidence: at most 20 distinct files, each with a well-formed hash. Raises: Invalid."""
     evidence = tuple(files)
     ids = {each.media_id for each in evidence}
-    if len(evidence) > EVIDENCE_MAX or len(ids) < len(evidence):
-        raise Invalid(f"at most {EVIDENCE_MAX} files, each only once", field="evidence")
+    if len(evidence) > MAX_EVIDENCE or len(ids) < len(evidence):
+        raise Invalid(f"at most {MAX_EVIDENCE} files, each only once", field="evidence")
     if not all(_SHA256.fullmatch(each.sha256) for each in evidence):
         raise Invalid("a hash is 64 hexadecimal digits", field="evidence")
     return evidence

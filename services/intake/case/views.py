@@ -12,11 +12,11 @@ from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.advancing import Entry
 from services.intake.case.case import Case, Document, copy_fields
-from services.intake.case.disclosure import HELD_BACK, Access, Disclosure, visible_copy
+from services.intake.case.disclosure import HELD_BACK, Access, Disclosure, hide_unreadable
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.states import SIX_STEPS, UNRESOLVED, By, State, Step
 from services.intake.case.steps import screening, window_code
-from services.intake.case.time_limits import Wait, current_deadline
+from services.intake.case.time_limits import Wait, get_current_deadline
 
 _PICTURES = frozenset({MediaKind.PHOTO, MediaKind.VIDEO})
 # Details of timeline entries that contain what people wrote.
@@ -36,17 +36,17 @@ class CaseExtras(NamedTuple):
     supported: bool = False
 
 
-def view_of(case: Case, principal: Principal, disclosure: Disclosure, extras: CaseExtras) -> CaseView:
+def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras: CaseExtras) -> CaseView:
     """Return the view of a case, limited to what the caller may see. It never names the reporter."""
-    case = visible_copy(case, disclosure)
-    due = current_deadline(case.state, extras.wait, due_at=case.due_at, provisional=case.due_provisional)
+    case = hide_unreadable(case, disclosure)
+    due = get_current_deadline(case.state, extras.wait, due_at=case.due_at, provisional=case.due_provisional)
     shown = copy_fields(case, CaseView)
     shown |= {
         "step": SIX_STEPS[case.state],
         "address": case.address if disclosure.exactly else None,
         "mine": case.is_reported_by(principal.account),
         "withheld": disclosure.access in {Access.REDACTED, Access.PROGRESS},
-        "evidence": _evidence_references(case.documents),
+        "evidence": _to_evidence(case.documents),
         "verifier": case.verifiers[0],
         "incident_id": case.current_incident or msgspec.UNSET,
         "supporters": extras.supporters,
@@ -60,9 +60,9 @@ def view_of(case: Case, principal: Principal, disclosure: Disclosure, extras: Ca
     return CaseView(**shown | due._asdict())
 
 
-def excerpt_of(case: Case, disclosure: Disclosure) -> CaseExcerpt:
+def build_excerpt(case: Case, disclosure: Disclosure) -> CaseExcerpt:
     """Return a case's list excerpt: the start of its text, its address, its first photo or video."""
-    case = visible_copy(case, disclosure)
+    case = hide_unreadable(case, disclosure)
     pictures = (each.media_id for each in case.documents if each.kind in _PICTURES)
     return CaseExcerpt(
         case_id=case.case_id,
@@ -74,9 +74,9 @@ def excerpt_of(case: Case, disclosure: Disclosure) -> CaseExcerpt:
     )
 
 
-def merged_report_view(case: Case, disclosure: Disclosure) -> MergedReport:
+def build_merged_report_view(case: Case, disclosure: Disclosure) -> MergedReport:
     """Return a merged case as its main case lists it."""
-    excerpt = excerpt_of(case, disclosure)
+    excerpt = build_excerpt(case, disclosure)
     return MergedReport(
         case_id=case.case_id,
         number=case.number,
@@ -90,19 +90,21 @@ def merged_report_view(case: Case, disclosure: Disclosure) -> MergedReport:
     )
 
 
-def visible_evidence(case: Case, disclosure: Disclosure) -> tuple[Evidence, ...]:
+def list_visible_evidence(case: Case, disclosure: Disclosure) -> tuple[Evidence, ...]:
     """Return the evidence that the caller may see, in the order it was added."""
-    return _evidence_references(visible_copy(case, disclosure).documents)
+    return _to_evidence(hide_unreadable(case, disclosure).documents)
 
 
-def visible_evidence_with_stages(case: Case, disclosure: Disclosure) -> tuple[HeldEvidence, ...]:
+def list_visible_evidence_with_stages(case: Case, disclosure: Disclosure) -> tuple[HeldEvidence, ...]:
     """Return the visible evidence with each file's stage and cycle, in the order it was added."""
     return tuple(
-        HeldEvidence(**msgspec.structs.asdict(each)) for each in visible_copy(case, disclosure).documents
+        HeldEvidence(**msgspec.structs.asdict(each)) for each in hide_unreadable(case, disclosure).documents
     )
 
 
-def timeline_view(case: Case, entries: Sequence[Entry], disclosure: Disclosure) -> tuple[TimelineEntry, ...]:
+def build_timeline_view(
+    case: Case, entries: Sequence[Entry], disclosure: Disclosure
+) -> tuple[TimelineEntry, ...]:
     """Return a case's timeline without the details that the caller may not read.
 
     Those who read the redaction of a confidential report also read what a grid worker found at a check, if
@@ -116,18 +118,19 @@ def timeline_view(case: Case, entries: Sequence[Entry], disclosure: Disclosure) 
             for each in entries
         ]
     if (held := case.privacy.held) is not None and not disclosure.held_words:
-        entries = [_held_back(each) if each.at >= held.since else each for each in entries]
+        entries = [_hide_held_text(each) if each.at >= held.since else each for each in entries]
     if case.anonymous:
-        entries = [window_code.unmarked(each) for each in entries]
+        entries = [window_code.remove_flag(each) for each in entries]
     if disclosure.access is not Access.REDACTED or not _was_never_open(case, entries):
-        return tuple(entry_view(each, disclosure) for each in entries)
+        return tuple(build_entry_view(each, disclosure) for each in entries)
     of_checks = disclosure._replace(access=Access.MASKED)
     return tuple(
-        entry_view(each, of_checks if _is_check_by_another(case, each) else disclosure) for each in entries
+        build_entry_view(each, of_checks if _is_check_by_another(case, each) else disclosure)
+        for each in entries
     )
 
 
-def entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
+def build_entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
     """Return a timeline entry without the details that the caller may not read."""
     detail = entry.detail
     match disclosure.access:
@@ -144,8 +147,8 @@ def entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
     return msgspec.structs.replace(entry.shown(), detail=detail)
 
 
-def _held_back(entry: Entry) -> Entry:
-    hidden = dict.fromkeys(screening.reporters_words(entry), HELD_BACK)
+def _hide_held_text(entry: Entry) -> Entry:
+    hidden = dict.fromkeys(screening.get_reporter_texts(entry), HELD_BACK)
     return msgspec.structs.replace(entry, detail=entry.detail | hidden)
 
 
@@ -160,5 +163,5 @@ def _is_check_by_another(case: Case, entry: Entry) -> bool:
     return entry.step in {Step.PASS_CHECK, Step.FAIL_CHECK} and not case.is_reported_by(entry.actor)
 
 
-def _evidence_references(documents: tuple[Document, ...]) -> tuple[Evidence, ...]:
+def _to_evidence(documents: tuple[Document, ...]) -> tuple[Evidence, ...]:
     return tuple(Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in documents)

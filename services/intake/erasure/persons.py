@@ -84,7 +84,9 @@ def _is_settled(case: Case) -> bool:
 
 def _find_own_wording(connection: Connection, case: Case, known: Wording) -> Wording:
     """Return the names and numbers to black out in a case that the deleted person reported."""
-    steps = (each for each in reads.timeline_of(connection, case.case_id) if case.is_reported_by(each.actor))
+    steps = (
+        each for each in reads.load_timeline(connection, case.case_id) if case.is_reported_by(each.actor)
+    )
     later = (each.detail.get(key, "") for each in steps for key in ("answer", "reason", "text"))
     found = add_stated_wording(known, "。".join((case.text, case.address, *case.later_words, *later)))
     if case.redaction is None:

@@ -29,10 +29,10 @@ from contracts.intake.views.erasure import (
 from contracts.vocabulary import Role
 from services.intake.case import reads
 from services.intake.case.case import Case
-from services.intake.case.disclosure import disclosure_for, may_read
-from services.intake.case.erasures import Erasure, ErasureStore, copies_of, queue
+from services.intake.case.disclosure import find_disclosure, may_read
+from services.intake.case.erasures import Erasure, ErasureStore, find_copies, queue
 from services.intake.case.persistence import load_for_command
-from services.intake.case.validation import cleaned
+from services.intake.case.validation import clean_text
 
 # No community staff may confirm; otherwise two colleagues could black out what residents say about them.
 _CONFIRM = (Role.DISPATCHER, Role.INSPECTOR)
@@ -60,7 +60,9 @@ def propose(command: ProposeErasure, uow: UnitOfWork) -> ErasureReceipt:
         media_id=command.media,
         state=ErasureState.PROPOSED,
         wording=_parse_wording(command, case),
-        copies=tuple(each.case_id for each in copies_of(uow.connection, case) if _can_read(principal, each)),
+        copies=tuple(
+            each.case_id for each in find_copies(uow.connection, case) if _can_read(principal, each)
+        ),
     )
     uow.store(ErasureStore).put(erasure.erasure_id, erasure)
     return ErasureReceipt(erasure_id=erasure.erasure_id, state=erasure.state)
@@ -68,7 +70,7 @@ def propose(command: ProposeErasure, uow: UnitOfWork) -> ErasureReceipt:
 
 def _parse_wording(command: ProposeErasure, case: Case) -> Wording | None:
     """Return the wording to black out, or None if the proposal is for a file. Raises: Invalid."""
-    passage = cleaned(command.passage, "passage")
+    passage = clean_text(command.passage, "passage")
     if command.media is None and MIN_PASSAGE_LENGTH <= len(passage) <= MAX_PASSAGE_LENGTH:
         return Wording(passages=(passage,), numbers=tuple(find_numbers(passage)))
     if not passage and any(each.media_id == command.media for each in case.documents):
@@ -90,7 +92,7 @@ def decide(command: DecideErasure, uow: UnitOfWork) -> ErasureReceipt:
         raise Forbidden("a dispatcher or an inspector who has not proposed it must decide")
     decided = replace(erasure, state=ErasureState.QUEUED, decided_by=own_account(principal), at=uow.now)
     if command.agreed:
-        copies = reads.cases_of(uow.connection, erasure.copies).values()
+        copies = reads.find_cases(uow.connection, erasure.copies).values()
         queue(decided, (each for each in copies if _can_read(principal, each)), uow)
     else:
         decided = replace(decided, state=ErasureState.DECLINED, wording=None)
@@ -101,9 +103,9 @@ def decide(command: DecideErasure, uow: UnitOfWork) -> ErasureReceipt:
 def list_case_erasures(database: Database, principal: Principal, query: ListErasures) -> Erasures:
     """Return the erasures of a case; removed files are in its timeline. Raises: NotFound."""
     with database.reading() as connection:
-        case = reads.case_of(connection, query.case_id)
+        case = reads.find_case(connection, query.case_id)
         found = ErasureStore.read(connection, _OF_CASE, {"case_id": query.case_id})
-    if case is None or disclosure_for(principal, case) is None:
+    if case is None or find_disclosure(principal, case) is None:
         raise NotFound
     if not (may_read(principal, case) and principal.has(*_PROPOSE)):
         return Erasures(items=())
@@ -116,18 +118,18 @@ def list_proposed_erasures(
     """Return the proposals that the caller may confirm."""
     with database.reading() as connection:
         found = ErasureStore.read(connection, _PROPOSED, {})
-        cases = reads.cases_of(connection, (each.case_id for each in found))
+        cases = reads.find_cases(connection, (each.case_id for each in found))
     readable = (each for each in found if _can_read(principal, cases[each.case_id]))
     views = (_build_view(each, cases[each.case_id], principal) for each in readable)
     return Erasures(items=tuple(each for each in views if each.may_confirm))
 
 
 def _can_read(principal: Principal, case: Case) -> bool:
-    return disclosure_for(principal, case) is not None and may_read(principal, case)
+    return find_disclosure(principal, case) is not None and may_read(principal, case)
 
 
 def _authorize(principal: Principal, case: Case) -> None:
-    if disclosure_for(principal, case) is None:
+    if find_disclosure(principal, case) is None:
         raise NotFound
     if not (may_read(principal, case) and principal.has(*_PROPOSE)):
         raise Forbidden("only staff who may read the report can black out in it; ask the district centre")

@@ -33,7 +33,7 @@ def load_sealed_documents(connection: Connection, case: Case) -> Documents:
         return {}
     found = {("text", ""): seal.text_document(case.text)}
     found |= {("evidence", str(each.media_id)): seal.evidence_document(each) for each in case.documents}
-    for entry in reads.timeline_of(connection, case.case_id):
+    for entry in reads.load_timeline(connection, case.case_id):
         if entry.step is Step.ARCHIVE and not entry.late:
             break
         found["entry", str(entry.position)] = seal.entry_document(entry.shown())

@@ -12,7 +12,7 @@ from contracts.intake.commands.exports import ExportFilters, Language, MakeExpor
 from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.exports import Encoding, ExportReceipt, ExportState, ExportView
 from contracts.vocabulary import Role
-from services.intake.case.authority import COMMUNITY, Visibility, location_visibility, visibility_of
+from services.intake.case.authority import COMMUNITY, Visibility, get_location_visibility, get_visibility
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Cursor, parse_filters
 
@@ -67,7 +67,7 @@ class Export(msgspec.Struct, frozen=True, kw_only=True):
         assert self.filters is not None, "a finished export is never claimed"
         return Listing(
             visibility=_find_exportable_cases(self.principal),
-            places=location_visibility(self.principal),
+            places=get_location_visibility(self.principal),
             filters=parse_filters(self.principal, self.filters),
             order=PageOrder.NEWEST,
         )
@@ -151,7 +151,7 @@ def _find_exportable_cases(principal: Principal) -> Visibility:
         grids=(),
         reporter_id=None,
         department=None,
-        confidential=visibility_of(principal).confidential,
+        confidential=get_visibility(principal).confidential,
         roles=principal.roles,
     )
     if not visibility.district and visibility.community is None:

@@ -16,7 +16,7 @@ import sqlalchemy as sa
 from chassis.context import Context
 from chassis.data.engine import Database
 from services.intake.case import reads
-from services.intake.case.advancing import Actor, Entry, Outcome, advance, followed_by
+from services.intake.case.advancing import Actor, Entry, Outcome, advance, chain_step
 from services.intake.case.case import Case
 from services.intake.case.permissions import check_timer_step
 from services.intake.case.persistence import save
@@ -61,7 +61,7 @@ def carry_over_misses(database: Database) -> None:
         for locked in uow.store(CaseStore).lock_unlocked(list(late_report)) if late_report else ():
             main, entries = locked, uow.store(Timeline).timeline_of(locked)
             own = reduce(Tally.with_entry, entries, _start_tally(entries[0]))
-            for miss in _find_misses(reads.timeline_of(uow.connection, late_report[main.case_id])):
+            for miss in _find_misses(reads.load_timeline(uow.connection, late_report[main.case_id])):
                 if main.state in _TAKING_OVER and miss.department not in own.missed_by:
                     outcome = _record_miss(main, miss, own, now=uow.now)
                     save(outcome, uow)
@@ -89,7 +89,7 @@ def _record_miss(main: Case, miss: _Miss, own: Tally, *, now: datetime) -> Outco
         return advance(case, check_timer_step(case, step, now), Actor(By.SYSTEM, now), detail=detail)
 
     ending = {"ended_at": miss.ended_at} | _build_limit_detail(own.lead, own.due_at)
-    return followed_by(
+    return chain_step(
         record(main, step=Step.TAKE_OVER_LIMIT, detail=_build_limit_detail(miss.department, miss.due_at)),
         partial(record, step=Step.KEEP_MISS, detail=ending),
     )

@@ -15,7 +15,7 @@ from contracts.intake.queries import GetProcedureCounts
 from contracts.intake.views.petitions import BACKLOG
 from contracts.intake.views.review import ProcedureCounts
 from contracts.procedures import AGREEMENTS, CENTRE, Finding, Procedure
-from services.intake.case.authority import visibility_of
+from services.intake.case.authority import get_visibility
 from services.intake.case.lists.expressions import IS_CONFIDENTIAL, PROCEDURE
 from services.intake.case.models import cases
 from services.intake.case.states import State
@@ -77,7 +77,7 @@ def get_procedure_counts(
     database: Database, principal: Principal, query: GetProcedureCounts
 ) -> ProcedureCounts:
     """Return the counts of the district or of one community. Raises: Forbidden, Invalid."""
-    visibility, community = visibility_of(principal), query.community
+    visibility, community = get_visibility(principal), query.community
     if not (visibility.district or (community is not None and community == visibility.community)):
         raise Forbidden
     check_period(query.since, query.until)

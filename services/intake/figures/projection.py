@@ -10,7 +10,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from services.intake.case.advancing import Entry
-from services.intake.case.timeline_feed import Window, changed_case_ids
+from services.intake.case.timeline_feed import Window, list_changed_case_ids
 from services.intake.figures import repository
 from services.intake.figures.repository import Cell
 from services.intake.figures.tally import Attribution, Tally, list_contributions
@@ -28,7 +28,7 @@ def project_all(database: Database) -> None:
 
 def _project_window(uow: UnitOfWork, window: Window) -> bool:
     """Add a window's timeline entries to the figures; return whether any case changed."""
-    ids = changed_case_ids(uow.connection, window)
+    ids = list_changed_case_ids(uow.connection, window)
     if ids:
         _count_cases(uow.connection, ids)
     return bool(ids)

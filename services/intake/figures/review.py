@@ -14,7 +14,7 @@ from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import ReviewPeriod
 from contracts.intake.views.review import PeriodReview, ReviewedGroup, Share
-from services.intake.case.authority import visibility_of
+from services.intake.case.authority import get_visibility
 from services.intake.case.states import Step
 from services.intake.figures import reads
 from services.intake.figures.formulas import OVERDUE, REPORTED, Figure, compute_ratio, get_formula
@@ -38,7 +38,7 @@ GROUP BY 1
 
 def review_period(database: Database, principal: Principal, query: ReviewPeriod) -> PeriodReview:
     """Return each group's figures for the cases reported in a period. Raises: Forbidden, Invalid."""
-    if not visibility_of(principal).district:
+    if not get_visibility(principal).district:
         raise Forbidden
     check_period(query.since, query.until)
     period = Period(query.since, query.until)

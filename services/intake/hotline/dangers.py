@@ -99,7 +99,7 @@ def _get_or_report_numbered(command: RaiseTicketDanger, uow: UnitOfWork) -> Tick
     if earlier is not None and uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket)) is None:
         case = load_for_command(uow, earlier.case_id)
         is_recent = is_live(case) or uow.now - case.reported_at < _CORRECTED_WITHIN
-        if is_recent and reads.city_ticket_of(uow.connection, case) is None:
+        if is_recent and reads.find_city_ticket(uow.connection, case) is None:
             tickets.attach(row, case.case_id, uow)
             return TicketReceipt(case_id=case.case_id, new=True)
     return tickets.import_ticket(row, uow)

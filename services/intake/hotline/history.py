@@ -26,7 +26,7 @@ from contracts.intake.views.hotline import (
     normalise_ticket_number,
 )
 from contracts.vocabulary import Role
-from services.intake.case.authority import as_reader, location_visibility, visibility_of
+from services.intake.case.authority import get_location_visibility, get_visibility, keep_reading_roles
 from services.intake.case.search.terms import list_index_keys, normalise, parse_search
 
 MAX_RESULTS = 50
@@ -124,8 +124,8 @@ def search_history(database: Database, principal: Principal, query: FindHistory)
 
     The hotline searches the whole district. Raises: Forbidden, Invalid.
     """
-    principal = as_reader(principal)
-    sees, places = visibility_of(principal), location_visibility(principal)
+    principal = keep_reading_roles(principal)
+    sees, places = get_visibility(principal), get_location_visibility(principal)
     if not (sees.district or sees.calls or sees.community):
         raise Forbidden
     terms = parse_search(query.q)

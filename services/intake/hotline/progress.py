@@ -12,7 +12,7 @@ from contracts.vocabulary import Role
 from services.intake.case import reads
 from services.intake.case.case import Case
 from services.intake.case.repository import CaseStore, WaitStore
-from services.intake.case.time_limits import current_deadline
+from services.intake.case.time_limits import get_current_deadline
 
 _NUMBERED = "WHERE number = %(number)s"
 
@@ -26,10 +26,10 @@ def find_progress(database: Database, principal: Principal, query: FindProgress)
         if not found or _is_secret(found[0]):
             return FoundProgress(case=None)
         case = found[0]
-        main = reads.case_of(connection, reads.main_of(connection, case) or case.case_id)
+        main = reads.find_case(connection, reads.find_main_id(connection, case) or case.case_id)
         shown = case if main is None or _is_secret(main) else main
         wait = WaitStore.find(connection, [shown.case_id]).get(shown.case_id)
-    due = current_deadline(shown.state, wait, due_at=shown.due_at, provisional=shown.due_provisional)
+    due = get_current_deadline(shown.state, wait, due_at=shown.due_at, provisional=shown.due_provisional)
     return FoundProgress(
         case=ProgressOfCase(
             number=case.number,

@@ -34,7 +34,7 @@ from services.intake.case import handlers
 from services.intake.case.authority import COMMUNITY
 from services.intake.case.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.search.terms import list_pairs, normalise, parse_search
-from services.intake.case.validation import cleaned
+from services.intake.case.validation import clean_text
 from services.intake.danger.repository import get_recogniser
 from services.intake.reference.repository import list_grids
 from services.intake.reply.repository import load_replies
@@ -94,7 +94,7 @@ def record_question(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt
     _check_takes_calls(principal)
     if store.get(command.question_id) is not None:
         raise Conflict(question_id=str(command.question_id))
-    text, reply = cleaned(command.text, "text"), cleaned(command.answer, "answer")
+    text, reply = clean_text(command.text, "text"), clean_text(command.answer, "answer")
     if not text or not reply:
         raise Invalid(field="answer" if text else "text", reason="required")
     question = Question(

@@ -19,11 +19,11 @@ from contracts.intake.views.hotline import TicketResults, TicketWithdrawal, norm
 from contracts.vocabulary import Role
 from services.intake.case import reads
 from services.intake.case.advancing import Entry
-from services.intake.case.disclosure import disclosure_for
+from services.intake.case.disclosure import find_disclosure
 from services.intake.case.models import cases, timeline
 from services.intake.case.repository import Timeline
 from services.intake.case.states import State, Step
-from services.intake.case.views import timeline_view
+from services.intake.case.views import build_timeline_view
 from services.intake.hotline.tickets import Tickets, build_views, check_reader, tickets
 
 _ADDED_AND_WITHDRAWN = [Step.ADD_TEXT, Step.WITHDRAW]
@@ -76,9 +76,9 @@ def _load_withdrawals(
         entries[entry.case_id].append(entry)
     return {
         case_id: withdrawal
-        for case_id, case in reads.cases_of(connection, case_ids).items()
-        if (disclosure := disclosure_for(principal, case)) is not None
-        and (withdrawal := find_withdrawal(timeline_view(case, entries[case_id], disclosure)))
+        for case_id, case in reads.find_cases(connection, case_ids).items()
+        if (disclosure := find_disclosure(principal, case)) is not None
+        and (withdrawal := find_withdrawal(build_timeline_view(case, entries[case_id], disclosure)))
     }
 
 

@@ -33,13 +33,13 @@ from contracts.intake.views.hotline import (
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
 from services.intake.case import handlers, reads
-from services.intake.case.authority import visibility_of
+from services.intake.case.authority import get_visibility
 from services.intake.case.case import Case
 from services.intake.case.confidentiality_handlers import mark_for_caller
-from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Access, disclosure_for, visible_copy
+from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Access, find_disclosure, hide_unreadable
 from services.intake.case.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.steps.later_danger import is_live
-from services.intake.case.validation import cleaned
+from services.intake.case.validation import clean_text
 
 metadata = sa.MetaData()
 
@@ -100,7 +100,7 @@ def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
     """Report a case for a ticket that has none yet. Raises: Forbidden, and whatever a report raises."""
     if not uow.principal.has(Role.HOTLINE):
         raise Forbidden
-    key, store = normalise_ticket_number(cleaned(command.ticket, "ticket")), uow.store(Tickets)
+    key, store = normalise_ticket_number(clean_text(command.ticket, "ticket")), uow.store(Tickets)
     if (known := store.get(key)) is not None and not _renumber(known, command, store):
         return TicketReceipt(case_id=known.case_id, new=False)
     receipt = handlers.report(build_report(command, now=uow.now), uow)
@@ -110,7 +110,7 @@ def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
 
 def attach(command: ImportTicket, case_id: UUID, uow: UnitOfWork) -> None:
     """Give a case the number, deadline and urgency of a ticket."""
-    number, urgency = cleaned(command.ticket, "ticket"), cleaned(command.urgency or "", "urgency")
+    number, urgency = clean_text(command.ticket, "ticket"), clean_text(command.urgency or "", "urgency")
     ticket = Ticket(
         key=normalise_ticket_number(number),
         number=number,
@@ -142,7 +142,7 @@ def _renumber(known: Ticket, command: ImportTicket, store: Tickets) -> bool:
     """Give a displaced ticket its right number, unless that is taken; return whether it was done."""
     if command.displaces is msgspec.UNSET or command.displaces.case_id != known.case_id:
         return False
-    number = cleaned(command.displaces.ticket, "ticket")
+    number = clean_text(command.displaces.ticket, "ticket")
     key, former = normalise_ticket_number(number), (*known.former_numbers, known.number)
     if store.get(key) is not None:
         return False
@@ -165,7 +165,7 @@ def update_ticket(command: UpdateTicket, uow: UnitOfWork) -> TicketReceipt:
     ticket = _load_ticket(command.ticket, uow)
     if command.confidential:
         mark_for_caller(ticket.case_id, uow)
-    if urgency := cleaned(command.urgency, "urgency"):
+    if urgency := clean_text(command.urgency, "urgency"):
         uow.store(Tickets).put(ticket.key, msgspec.structs.replace(ticket, urgency=urgency))
     return TicketReceipt(case_id=ticket.case_id, new=False)
 
@@ -199,7 +199,7 @@ def get_ticket_caller(database: Database, principal: Principal, query: GetTicket
     if not principal.has(Role.HOTLINE):
         raise Forbidden
     with database.reading() as connection:
-        case = reads.case_of(connection, query.case_id)
+        case = reads.find_case(connection, query.case_id)
         if case is None or not Tickets.read(connection, _OF_CASE, {"case_id": query.case_id}):
             raise NotFound
     if case.confidential or not case.unsigned:
@@ -217,17 +217,17 @@ def check_reader(principal: Principal) -> None:
 
 def build_views(connection: Connection, found: Sequence[Ticket], principal: Principal) -> TicketCases:
     """Return the tickets that the caller may see, each with the state of its case."""
-    cases = reads.cases_of(connection, [each.case_id for each in found])
-    main_ids = {case_id: reads.main_of(connection, case) or case_id for case_id, case in cases.items()}
-    cases |= reads.cases_of(connection, set(main_ids.values()) - cases.keys())
+    cases = reads.find_cases(connection, [each.case_id for each in found])
+    main_ids = {case_id: reads.find_main_id(connection, case) or case_id for case_id, case in cases.items()}
+    cases |= reads.find_cases(connection, set(main_ids.values()) - cases.keys())
     corrections = defaultdict[UUID, list[str]](list)
-    for entry in reads.result_corrections(connection, main_ids.values()):
+    for entry in reads.list_result_corrections(connection, main_ids.values()):
         main = cases[entry.case_id]
-        if entry.cycle == main.cycle and disclosure_for(principal, main) is not None:
+        if entry.cycle == main.cycle and find_disclosure(principal, main) is not None:
             corrections[main.case_id].append(entry.detail["text"])
     views = []
     for each in found:
-        if not visibility_of(principal).sees(cases[each.case_id].access_scope):
+        if not get_visibility(principal).sees(cases[each.case_id].access_scope):
             continue
         main = cases[main_ids[each.case_id]]
         views.append(_build_view(each, cases[each.case_id], main, principal, corrections[main.case_id]))
@@ -237,8 +237,8 @@ def build_views(connection: Connection, found: Sequence[Ticket], principal: Prin
 def _build_view(
     ticket: Ticket, case: Case, main: Case, principal: Principal, corrections: list[str]
 ) -> TicketCase:
-    disclosure = disclosure_for(principal, case) or OF_OTHER_RESIDENTS
-    seen = visible_copy(case, disclosure)
+    disclosure = find_disclosure(principal, case) or OF_OTHER_RESIDENTS
+    seen = hide_unreadable(case, disclosure)
     withheld = disclosure.access is not Access.ORIGINAL
     return TicketCase(
         ticket=ticket.number,

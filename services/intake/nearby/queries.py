@@ -70,10 +70,10 @@ def list_matters(database: Database, query: ListPublicMatters) -> PublicMatters:
 def get_matter(database: Database, query: GetPublicMatter) -> PublicMatters:
     """Return a public matter, or the one that it was merged into. Raises: NotFound."""
     with database.reading() as connection:
-        case, categories = reads.case_of(connection, query.case_id), list_public_codes(connection)
+        case, categories = reads.find_case(connection, query.case_id), list_public_codes(connection)
         was_public = case is not None and case.category in categories and not case.restriction.is_private
-        if case is not None and was_public and (main_id := reads.main_of(connection, case)):
-            case = reads.case_of(connection, main_id)
+        if case is not None and was_public and (main_id := reads.find_main_id(connection, case)):
+            case = reads.find_case(connection, main_id)
         if case is None or not is_public(case, categories):
             raise NotFound
         items = _build_views(connection, [case], cell_now(connection))
@@ -112,7 +112,7 @@ def get_categories(database: Database, _query: GetPublicCategories) -> PublicCat
 
 
 def _load_public_case(connection: Connection, case_id: UUID) -> Case:
-    case = reads.case_of(connection, case_id)
+    case = reads.find_case(connection, case_id)
     if case is None or not is_public(case, list_public_codes(connection)):
         raise NotFound
     return case
@@ -120,7 +120,7 @@ def _load_public_case(connection: Connection, case_id: UUID) -> Case:
 
 def _build_views(connection: Connection, cases: Sequence[Case], now: datetime) -> tuple[PublicMatter, ...]:
     ids = [each.case_id for each in cases]
-    waits, support = WaitStore.find(connection, ids), reads.support_of_each(connection, ids, None)
+    waits, support = WaitStore.find(connection, ids), reads.load_support_by_case(connection, ids, None)
     return tuple(
         _build_view(each, waits.get(each.case_id), support[each.case_id].number, now) for each in cases
     )
@@ -138,7 +138,7 @@ def _build_view(case: Case, wait: Wait | None, supporters: int, now: datetime) -
         lead=case.lead,
         reported_at=case.reported_at,
         closed_at=case.closed_at,
-        due_at=urging.deadline_of(case, wait).due_at,
+        due_at=urging.get_deadline(case, wait).due_at,
         overdue=urging.is_overdue(case, wait, now),
         reports=supporters + 1,
         urged_at=case.urged_at,

@@ -10,10 +10,10 @@ from chassis.refusal import Invalid, NotFound
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.events import CaseEvent, CaseHandedOver
 from contracts.limits import MAX_TEXT_LENGTH
-from services.intake.case.advancing import event_of
+from services.intake.case.advancing import build_event
 from services.intake.case.authority import is_staff_for
 from services.intake.case.case import Case
-from services.intake.case.validation import cleaned
+from services.intake.case.validation import clean_text
 
 
 class Note(msgspec.Struct, frozen=True, kw_only=True):
@@ -34,7 +34,7 @@ def write(case: Case, command: AddNote, principal: Principal, *, now: datetime) 
     """Validate and return a new note by a member of staff. Raises: NotFound, Invalid."""
     if not is_staff_for(principal, case.access_scope):
         raise NotFound
-    text, writer = cleaned(command.text, "text"), own_account(principal)
+    text, writer = clean_text(command.text, "text"), own_account(principal)
     if not 1 <= len(text) <= MAX_TEXT_LENGTH:
         raise Invalid(f"1 to {MAX_TEXT_LENGTH} characters", field="text")
     if command.to == writer:
@@ -45,4 +45,4 @@ def write(case: Case, command: AddNote, principal: Principal, *, now: datetime) 
 def hand_over(case: Case, to: UUID, *, now: datetime) -> tuple[Case, CaseEvent]:
     """Return the case with its event count increased, and the hand-over event."""
     updated = msgspec.structs.replace(case, emitted=case.emitted + 1)
-    return updated, event_of(CaseHandedOver, case, now, {"to": to})
+    return updated, build_event(CaseHandedOver, case, now, {"to": to})

@@ -75,7 +75,7 @@ def list_earlier_cases(
 
 
 def _load_for_staff(connection: Connection, principal: Principal, case_id: UUID) -> Case:
-    case = reads.case_of(connection, case_id)
+    case = reads.find_case(connection, case_id)
     if case is None or not is_staff_for(principal, case.access_scope):
         raise NotFound
     return case

@@ -6,7 +6,7 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from services.intake.case.states import State
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
-from services.intake.case.timeline_feed import TimelineReader, Window, changed_case_ids
+from services.intake.case.timeline_feed import TimelineReader, Window, list_changed_case_ids
 from services.intake.overview.models import cursor
 
 _BATCH_SIZE = 5_000
@@ -36,7 +36,7 @@ def refresh_current_cases(database: Database) -> None:
 
 def _copy_changed_cases(uow: UnitOfWork, window: Window) -> bool:
     """Copy the cases that changed within a window; return whether there were any."""
-    ids = changed_case_ids(uow.connection, window)
+    ids = list_changed_case_ids(uow.connection, window)
     if ids:
         params = {"ids": ids, "running": list(DUE_BY_DEPARTMENT), "with_department": list(_WITH_A_DEPARTMENT)}
         uow.connection.execute(_GONE, {"ids": ids})

@@ -24,7 +24,7 @@ from contracts.intake.views.figures import (
     RankedGroup,
     StepCount,
 )
-from services.intake.case.authority import visibility_of
+from services.intake.case.authority import get_visibility
 from services.intake.case.states import SIX_STEPS, State
 from services.intake.figures import reads as figure_reads
 from services.intake.figures.formulas import OVERDUE, Figure, compute_ratio, rank_groups
@@ -54,7 +54,7 @@ _CURSORS = Cursors(_Cursor)
 
 def get_overview(database: Database, principal: Principal, _query: GetOverview) -> Overview:
     """Return the overview, including every committed step. Raises: Forbidden."""
-    if not visibility_of(principal).district:
+    if not get_visibility(principal).district:
         raise Forbidden
     # A screen reloads because something has changed, so the change must not wait for the timers' next run.
     refresh_current_cases(database)
@@ -154,7 +154,7 @@ def list_current_cases(database: Database, principal: Principal, query: ListCurr
 
     Raises: Forbidden, Invalid, MalformedCursor.
     """
-    if not visibility_of(principal).district:
+    if not get_visibility(principal).district:
         raise Forbidden
     if not 1 <= query.limit <= MAX_PAGE_SIZE:
         raise Invalid(f"from 1 to {MAX_PAGE_SIZE}", field="limit")

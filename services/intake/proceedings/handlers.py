@@ -64,7 +64,7 @@ def get_proceeding(database: Database, principal: Principal, query: GetProceedin
             return ProceedingView(case_id=case.case_id, procedure=case.procedure, proceeding=CaseProceeding())
         record = _filter_record(case, principal, disclosure)
         text, broken_terms = (
-            reads.timeline_of(connection, case.case_id)[each.position - 1].detail.get("text", "")
+            reads.load_timeline(connection, case.case_id)[each.position - 1].detail.get("text", "")
             if each
             else ""
             for each in (record.conclusion, record.broken_agreement)
@@ -97,13 +97,15 @@ def _filter_record(case: Case, principal: Principal, disclosure: Disclosure) -> 
         return CaseProceeding(
             waits_until=record.waits_until,
             conclusion=record.conclusion,
-            petition=petition.visible_part(case, principal),
+            petition=petition.get_visible_part(case, principal),
         )
     return replace(
         record,
         application=record.application if case.procedure is Procedure.APPLICATION else None,
-        mediation=mediation.visible_part(case, principal) if case.procedure is Procedure.DISPUTE else None,
-        petition=petition.visible_part(case, principal),
+        mediation=mediation.get_visible_part(case, principal)
+        if case.procedure is Procedure.DISPUTE
+        else None,
+        petition=petition.get_visible_part(case, principal),
     )
 
 

@@ -19,10 +19,10 @@ from contracts.intake.recurring_queries import ListRecurringProblems
 from contracts.intake.views.recurring import ProblemSummary
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.procedures import Procedure
-from services.intake.case.authority import as_reader, visibility_of
+from services.intake.case.authority import get_visibility, keep_reading_roles
 from services.intake.case.lists.expressions import PROCEDURE
 from services.intake.case.models import cases
-from services.intake.case.time_limits import conference_due
+from services.intake.case.time_limits import compute_conference_due
 from services.intake.recurring.problem import MIN_CASES, PERIOD
 from services.intake.recurring.repository import ELIGIBLE, IS_CENTRE, load_eligibility_params, problems
 
@@ -129,7 +129,7 @@ def list_summaries(
     """Return a page of problems, and the first of the next page. Raises: Invalid."""
     if query.view not in _VIEWS:
         raise Invalid("not one of the choices", field="view")
-    if query.view == "largest" and visibility_of(principal).district:
+    if query.view == "largest" and get_visibility(principal).district:
         return _list_largest(connection, principal, limit=query.limit + 1, offset=query.offset)
     return _read_summaries(
         connection, principal, _VIEWS[query.view], limit=query.limit + 1, offset=query.offset
@@ -171,7 +171,7 @@ def _read_summaries(
     connection: Connection, principal: Principal, query: Query, **params: object
 ) -> list[ProblemSummary]:
     """Run one of the views' queries for a caller, and add the due time of each referred problem."""
-    visible, now = visibility_of(principal), cell_now(connection)
+    visible, now = get_visibility(principal), cell_now(connection)
     parameters = {
         "centre": visible.confidential,
         "district": visible.district,
@@ -180,14 +180,14 @@ def _read_summaries(
         "previous": now - 2 * PERIOD,
         "fewest": MIN_CASES,
         "shortest": 0,
-        "excerpt": EXCERPT_CHARACTERS if as_reader(principal).roles else 0,
+        "excerpt": EXCERPT_CHARACTERS if keep_reading_roles(principal).roles else 0,
     }
     found = fetch_values(
         connection, ProblemSummary, query, {**load_eligibility_params(connection), **parameters, **params}
     )
     calendar = calendar_of(connection)
     return [
-        msgspec.structs.replace(each, due_at=conference_due(each.referred_at, calendar).at)
+        msgspec.structs.replace(each, due_at=compute_conference_due(each.referred_at, calendar).at)
         if each.referred_at
         else each
         for each in found

@@ -10,7 +10,7 @@ from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
 from contracts.intake.commands.notes import WriteReply
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Role
-from services.intake.case.validation import cleaned
+from services.intake.case.validation import clean_text
 
 
 class Reply(msgspec.Struct, frozen=True, kw_only=True):
@@ -28,7 +28,7 @@ def write(command: WriteReply, existing: Reply | None, principal: Principal, *, 
     check_staff(principal)
     if existing is not None:
         raise Conflict(reply_id=str(command.reply_id))
-    text = cleaned(command.text, "text")
+    text = clean_text(command.text, "text")
     if not 1 <= len(text) <= MAX_TEXT_LENGTH:
         raise Invalid(f"1 to {MAX_TEXT_LENGTH} characters", field="text")
     owner = None if command.shared else own_account(principal)

@@ -29,16 +29,16 @@ from services.intake.case import models, reads
 from services.intake.case.case import Case, copy_fields
 from services.intake.case.disclosure import (
     OF_OTHER_RESIDENTS,
-    department_disclosure,
-    disclosure_for,
-    visible_copy,
+    find_department_disclosure,
+    find_disclosure,
+    hide_unreadable,
 )
 from services.intake.case.lists.expressions import IS_CURRENT_WAIT, IS_OPEN
 from services.intake.case.lists.related import add_matches, find_related_cases, read_meaning
-from services.intake.case.queries import LIMIT_MAX
+from services.intake.case.queries import MAX_PAGE_SIZE
 from services.intake.case.repository import WaitStore
 from services.intake.case.states import SIX_STEPS
-from services.intake.case.time_limits import CurrentDeadline, current_deadline
+from services.intake.case.time_limits import CurrentDeadline, get_current_deadline
 from services.intake.table.selection import DUE_AT, GROUP_KEYS, Selection, build_selection
 
 c = models.cases.c
@@ -64,8 +64,8 @@ class _Page(NamedTuple):
 
 def get_table_page(database: Database, principal: Principal, query: GetTablePage) -> TablePage:
     """Return a page of a view, and its totals. Raises: Forbidden, Invalid."""
-    if not 1 <= query.limit <= LIMIT_MAX or query.offset < 0:
-        raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
+    if not 1 <= query.limit <= MAX_PAGE_SIZE or query.offset < 0:
+        raise Invalid(f"from 1 to {MAX_PAGE_SIZE}", field="limit")
     with database.snapshot() as connection:
         now = cell_now(connection)
         selection = build_selection(connection, principal, query, now=now)
@@ -194,14 +194,14 @@ def _load_visible_cases(
     connection: Connection, principal: Principal, case_ids: Sequence[UUID]
 ) -> Iterator[_Shown]:
     """Yield the cases that the caller may see, in the given order."""
-    cases, waits = reads.cases_of(connection, case_ids), WaitStore.find(connection, case_ids)
-    supported = reads.supported_by(connection, principal.account, case_ids)
+    cases, waits = reads.find_cases(connection, case_ids), WaitStore.find(connection, case_ids)
+    supported = reads.filter_supported(connection, principal.account, case_ids)
     for case in (cases[each] for each in case_ids if each in cases):
-        disclosure = disclosure_for(principal, case) or department_disclosure(principal, case)
+        disclosure = find_disclosure(principal, case) or find_department_disclosure(principal, case)
         if disclosure is not None or case.case_id in supported:
             wait = waits.get(case.case_id)
-            due = current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
-            yield _Shown(visible_copy(case, disclosure or OF_OTHER_RESIDENTS), due)
+            due = get_current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
+            yield _Shown(hide_unreadable(case, disclosure or OF_OTHER_RESIDENTS), due)
 
 
 def _build_row(shown: _Shown, principal: Principal, *, counts: bool | None) -> TableRow:

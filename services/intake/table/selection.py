@@ -14,7 +14,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import GetWorkload, ListCases, ListFigureCases
 from contracts.intake.table import TableQuery
 from contracts.intake.views.cases import PageOrder
-from services.intake.case.authority import Visibility, location_visibility, visibility_of
+from services.intake.case.authority import Visibility, get_location_visibility, get_visibility
 from services.intake.case.lists import conditions, workload
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.expressions import IS_CURRENT_WAIT, IS_DUE_BY_DEPARTMENT, IS_OPEN, NEXT_DUE_AT
@@ -69,7 +69,7 @@ def build_selection(
     connection: Connection, principal: Principal, query: TableQuery[Any], *, now: datetime
 ) -> Selection:
     """Return the SQL for the cases of a view that the caller may see. Raises: Forbidden, Invalid."""
-    if (query.figure or query.work) and not visibility_of(principal).district:
+    if (query.figure or query.work) and not get_visibility(principal).district:
         raise Forbidden
     listing = _build_listing(principal, query)
     tables: sa.FromClause = cases
@@ -99,7 +99,7 @@ def _build_listing(principal: Principal, query: TableQuery[Any]) -> Listing:
     if query.work is not None:
         params |= {"since": None, "until": None, "lead": None}
     filters = replace(parse_filters(principal, ListCases(**params)), unfinished=query.open)
-    visibility, places = visibility_of(principal), location_visibility(principal)
+    visibility, places = get_visibility(principal), get_location_visibility(principal)
     if _is_department_alone(visibility):
         # Who handles a case may know its address.
         visibility = replace(visibility, reporter_id=None)

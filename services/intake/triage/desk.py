@@ -22,7 +22,7 @@ from contracts.intake.views.cases import CaseSummary, PageOrder, Suggestion, Tri
 from contracts.vocabulary import WRONGDOING
 from services.danger_order import DangerRank, rank_danger
 from services.intake.case import models, reads
-from services.intake.case.authority import location_visibility, visibility_of
+from services.intake.case.authority import get_location_visibility, get_visibility
 from services.intake.case.case import Case, CaseId, copy_fields
 from services.intake.case.disclosure import Disclosure
 from services.intake.case.lifecycle import roles_of
@@ -30,12 +30,12 @@ from services.intake.case.lists import conditions
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.expressions import DANGER_RANK
 from services.intake.case.lists.filters import Cursor, parse_filters
-from services.intake.case.queries import LIMIT_MAX
+from services.intake.case.queries import MAX_PAGE_SIZE
 from services.intake.case.repository import WaitStore
 from services.intake.case.states import SIX_STEPS, State, Step
-from services.intake.case.steps.local_leads import lead_for
-from services.intake.case.time_limits import Wait, current_deadline
-from services.intake.case.views import excerpt_of
+from services.intake.case.steps.local_leads import choose_lead
+from services.intake.case.time_limits import Wait, get_current_deadline
+from services.intake.case.views import build_excerpt
 from services.intake.reference.repository import load_categories_with_leads
 from services.intake.suggestion.suggesting import Suggester, get_suggester
 from services.intake.triage.duplicates import find_duplicates
@@ -68,14 +68,14 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
     """
     if not principal.has(*roles_of(Step.CLASSIFY, State.REPORTED)):
         raise Forbidden
-    if not 1 <= query.limit <= LIMIT_MAX:
-        raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
+    if not 1 <= query.limit <= MAX_PAGE_SIZE:
+        raise Invalid(f"from 1 to {MAX_PAGE_SIZE}", field="limit")
     behind = CURSORS.decode(query.cursor)
     order = _parse_order(query.order, behind)
     suggester = get_suggester(database)
     with database.reading() as connection:
         ids = _read_page_ids(connection, principal, query, order, behind)
-        now, found = cell_now(connection), reads.cases_of(connection, ids)
+        now, found = cell_now(connection), reads.find_cases(connection, ids)
         suggester.refresh(connection, local_day(now))
         waits = WaitStore.find(connection, ids)
         cases = [found[each] for each in ids if each in found]
@@ -139,8 +139,8 @@ def _read_page_ids(
         street=query.street,
     )
     listing = conditions.Listing(
-        visibility=visibility_of(principal),
-        places=location_visibility(principal),
+        visibility=get_visibility(principal),
+        places=get_location_visibility(principal),
         filters=parse_filters(principal, message),
         order=order,
     )
@@ -159,8 +159,8 @@ def _read_page_ids(
 
 def _collect_item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]:
     """Return the summary fields of a case, plus its full text."""
-    due = current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
-    excerpt = excerpt_of(case, Disclosure(exactly=True))
+    due = get_current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
+    excerpt = build_excerpt(case, Disclosure(exactly=True))
     return {
         **copy_fields(case, CaseSummary),
         **due._asdict(),
@@ -185,7 +185,7 @@ def _apply_local_leads(
     )
     return {
         case.case_id: tuple(
-            msgspec.structs.replace(each, lead=lead_for(case, known[each.category]))
+            msgspec.structs.replace(each, lead=choose_lead(case, known[each.category]))
             if each.category in known
             else each
             for each in suggested[case.case_id]

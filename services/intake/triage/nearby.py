@@ -16,9 +16,9 @@ from services.intake.case.case import Case
 from services.intake.case.disclosure import (
     OF_OTHER_RESIDENTS,
     Disclosure,
-    disclosure_for,
+    find_disclosure,
+    hide_unreadable,
     is_kept_from_session,
-    visible_copy,
 )
 from services.intake.case.lifecycle import roles_of
 from services.intake.case.reads import Support
@@ -26,7 +26,7 @@ from services.intake.case.search.similarity import LATELY, DraftReport, Match, f
 from services.intake.case.search.wording import Rarity, TextComparer
 from services.intake.case.states import Step
 from services.intake.case.steps.publicity import is_public
-from services.intake.case.views import excerpt_of
+from services.intake.case.views import build_excerpt
 from services.intake.reference.public_categories import list_public_codes
 from services.intake.suggestion.suggesting import get_suggester
 
@@ -60,14 +60,16 @@ def list_nearby_cases(database: Database, principal: Principal, query: ListNearb
         public = list_public_codes(connection)
         cases = (
             _restrict_to_visible(each, principal)
-            for each in reads.open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)
-            if is_public(each, public) or disclosure_for(principal, each) is not None
+            for each in reads.list_open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)
+            if is_public(each, public) or find_disclosure(principal, each) is not None
             if not _is_unlisted(each) or each.is_reported_by(principal.account)
             if not is_kept_from_session(principal, each)
         )
         # The district's rarity of a word would show whether hidden reports use it.
         found = find_best_matches(cases, draft, comparer=TextComparer(Rarity()), now=now, most=MAX_RESULTS)
-        support = reads.support_of_each(connection, [each.case.case_id for each in found], principal.account)
+        support = reads.load_support_by_case(
+            connection, [each.case.case_id for each in found], principal.account
+        )
     return NearbyCases(
         items=tuple(_build_view(each, support[each.case.case_id], principal) for each in found)
     )
@@ -80,8 +82,8 @@ def _is_unlisted(case: Case) -> bool:
 
 def _restrict_to_visible(case: Case, principal: Principal) -> Case:
     """Return the case as the caller may see it, with rounded coordinates if the exact ones are hidden."""
-    disclosure = disclosure_for(principal, case) or OF_OTHER_RESIDENTS
-    seen = visible_copy(case, disclosure)
+    disclosure = find_disclosure(principal, case) or OF_OTHER_RESIDENTS
+    seen = hide_unreadable(case, disclosure)
     if disclosure.exactly or case.point is None:
         return seen
     rough = Point(
@@ -94,11 +96,11 @@ def _restrict_to_visible(case: Case, principal: Principal) -> Case:
 def _parse_point(query: ListNearbyCases) -> Point | None:
     if query.longitude_deg is None or query.latitude_deg is None:
         return None
-    return validation.checked_point(Point(longitude_deg=query.longitude_deg, latitude_deg=query.latitude_deg))
+    return validation.clean_point(Point(longitude_deg=query.longitude_deg, latitude_deg=query.latitude_deg))
 
 
 def _build_view(found: Match[Case], support: Support, principal: Principal) -> NearbyCase:
-    case, excerpt = found.case, excerpt_of(found.case, Disclosure())
+    case, excerpt = found.case, build_excerpt(found.case, Disclosure())
     return NearbyCase(
         case_id=case.case_id,
         category=case.category or "",

@@ -82,7 +82,7 @@ def take(intake: Intake, **fields: Any) -> CaseReceipt:
 
 def stored(intake: Intake, case: CaseReceipt) -> Any:
     with intake.database.reading() as connection:
-        return reads.case_of(connection, case.case_id)
+        return reads.find_case(connection, case.case_id)
 
 
 def test_an_application_goes_on_only_when_its_window_has_all_papers(intake: Intake) -> None:

@@ -9,7 +9,7 @@ from contracts.intake.queries import GetDutyList, GetOverview, ListCases, ListDa
 from contracts.intake.views.danger import DutyLevel
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.danger_handlers import list_dangers
-from services.intake.case.danger_timers import call_all_listeners, escalate_all
+from services.intake.case.danger_timers import alert_for_all_unheard, escalate_all
 from services.intake.case.queries import list_cases
 from services.intake.danger.duty_list import get_list
 from services.intake.overview.queries import get_overview
@@ -31,7 +31,7 @@ LEVELS = tuple(DutyLevel(after_min=each, accounts=(uuid4(),)) for each in (10, 2
 def counts_at(intake, minutes, cases, kind):
     move_clock(intake, timedelta(minutes=minutes))
     escalate_all(intake.database)
-    call_all_listeners(intake.database)
+    alert_for_all_unheard(intake.database)
     return [kinds(intake, each).count(kind) for each in cases]
 
 

@@ -2,7 +2,7 @@ from collections.abc import Sequence
 from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
-from services.intake.case.timeline_feed import Window, changed_case_ids
+from services.intake.case.timeline_feed import Window, list_changed_case_ids
 from services.intake.figures.repository import FOLLOWER
 from tests.integration.intake.district import WORKER, a_report
 from tests.integration.intake.running import Intake
@@ -13,7 +13,7 @@ def test_what_is_settled_meanwhile_waits_for_the_next_time(intake: Intake) -> No
     read: list[Sequence[UUID]] = []
 
     def take(uow: UnitOfWork, window: Window) -> bool:
-        read.append(changed_case_ids(uow.connection, window))
+        read.append(list_changed_case_ids(uow.connection, window))
         assert len(read) < 3
         intake.ask((a_report(), WORKER))
         return True

@@ -12,7 +12,7 @@ from contracts.intake.queries import GetCase, GetTimeline
 from contracts.notify.queries import ListMessages
 from services.dispatch.work_order.queries import list_orders
 from services.governance.meeting.queries import get_agenda
-from services.intake.case.queries import case_timeline, get_case
+from services.intake.case.queries import get_case, get_timeline
 from services.intake.case.states import STILL_OPEN, State
 from services.notify.message.queries import list_messages
 from tests.integration.intake.district import DISPATCHER
@@ -32,7 +32,7 @@ def test_generated_cases_have_lives_and_orders_like_real_ones(
     assert STILL_OPEN - {State.AWAITING_REPORTER} <= set(states)
     for state, case_id in states.items():
         view = get_case(intake.database, DISPATCHER, GetCase(case_id=case_id))
-        entries = case_timeline(intake.database, DISPATCHER, GetTimeline(case_id=case_id)).entries
+        entries = get_timeline(intake.database, DISPATCHER, GetTimeline(case_id=case_id)).entries
         assert (view.state, len(entries), entries[-1].state) == (state, view.version, state)
         assert (view.lead is None) == (state is State.REPORTED)
     with closing(patient_database(urls["dispatch"], source="dispatch")) as dispatch:

@@ -51,11 +51,11 @@ def test_files_that_follow_belong_to_the_case_and_stand_on_its_timeline(intake: 
     assert [receipt(each).state for each in intake.ask(*asked)] == ["answered"] * 3
     (stranger,) = intake.ask((msgspec.structs.replace(asked[0][0], command_id=uuid4()), NEIGHBOUR))
     assert code_of(stranger) == "forbidden"
-    listed = queries.evidence_listing(intake.database, RESIDENT, ListEvidence(case_id=case.case_id)).items
+    listed = queries.list_evidence(intake.database, RESIDENT, ListEvidence(case_id=case.case_id)).items
     assert [(each.media_id, each.stage) for each in listed[-3:]] == [
         (video.media_id, stage) for video, stage in zip(videos, ("report", "check", "result"), strict=True)
     ]
-    entries = queries.case_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries
+    entries = queries.get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries
     assert [(each.step, each.role, each.detail["files"]) for each in entries[-3:]] == [
         ("add_evidence", role, "1") for role in ("reporter", "grid_worker", "department")
     ]
@@ -133,7 +133,7 @@ def test_a_check_that_was_made_offline_counts_from_then(intake: Intake) -> None:
     move_clock(intake, timedelta(hours=5))
     (checked,) = intake.ask((a_check(case, done_at=done_at), WORKER))
     assert receipt(checked).state == "checked"
-    entry = queries.case_timeline(intake.database, WORKER, GetTimeline(case_id=case.case_id)).entries[-1]
+    entry = queries.get_timeline(intake.database, WORKER, GetTimeline(case_id=case.case_id)).entries[-1]
     assert (entry.at, entry.detail["done_at"]) == (done_at, done_at.isoformat())
     arrived = datetime.fromisoformat(entry.detail["received_at"])
     assert timedelta(hours=4) < arrived - done_at < timedelta(hours=5)

@@ -125,7 +125,7 @@ def test_a_returned_case_is_listed_by_its_due_time_which_its_excerpt_has_too(int
     running, returned = ordered(intake), ordered(intake, WorkOrderReturned)
     page = queries.list_cases(intake.database, DISPATCHER, ListCases(order=PageOrder.DUE))
     assert [each.case_id for each in page.items] == [returned.case_id, running.case_id]
-    found = queries.case_excerpts(
+    found = queries.list_excerpts(
         intake.database, DISPATCHER, ListExcerpts(case_ids=(running.case_id, returned.case_id))
     )
     assert {each.redirect_by for each in found.items} == {None, page.items[0].due_at}
@@ -193,12 +193,12 @@ def test_a_department_gets_the_files_of_reports_while_they_are_merged_and_not_co
         take(intake, a_merging(case, into))
 
     def assert_gets(by: Principal, *files: Evidence) -> None:
-        listing = queries.evidence_listing(intake.database, by, ListEvidence(case_id=main.case_id))
+        listing = queries.list_evidence(intake.database, by, ListEvidence(case_id=main.case_id))
         assert [each.media_id for each in listing.items] == [each.media_id for each in files]
         for file in (photo, sound, secret):
             query = GetEvidence(case_id=main.case_id, media_id=file.media_id)
             with nullcontext() if file in files else pytest.raises(NotFound):
-                assert queries.evidence_of(intake.database, by, query) == file
+                assert queries.get_evidence(intake.database, by, query) == file
 
     assert_gets(OFFICER, PHOTO, photo, sound)
     assert_gets(RESIDENT, PHOTO)
@@ -210,10 +210,10 @@ def test_a_department_gets_the_files_of_reports_while_they_are_merged_and_not_co
 
 def test_only_a_dispatcher_may_ring_the_reporter_of_a_confidential_danger(intake: Intake) -> None:
     asked = GetReporterInDanger(case_id=reported(intake, confidential=True, danger=True).case_id)
-    found = queries.reporter_of_danger(intake.database, DISPATCHER, asked)
+    found = queries.get_reporter_in_danger(intake.database, DISPATCHER, asked)
     assert (found.account_id, found.confidential) == (RESIDENT.account, True)
     with pytest.raises(PhoneWithheld):
-        queries.reporter_of_danger(intake.database, WORKER, asked)
+        queries.get_reporter_in_danger(intake.database, WORKER, asked)
 
 
 def test_a_merge_in_the_same_batch_keeps_its_main_case_from_being_withdrawn(intake: Intake) -> None:
@@ -238,7 +238,7 @@ def test_a_report_taken_at_the_window_does_not_lapse_over_a_question(
     for case in (taken, own):
         take(intake, a_question(case))
     with pytest.raises(PhoneWithheld):
-        queries.caller_to_ask(intake.database, DISPATCHER, GetCallerWithQuestion(case_id=own.case_id))
+        queries.get_caller_to_ask(intake.database, DISPATCHER, GetCallerWithQuestion(case_id=own.case_id))
     move_clock(intake, timedelta(days=14))
     timers.enforce_all_limits(intake.database)
     assert [view(intake, each).state for each in (taken, own)] == ["reported", "cancelled"]
@@ -253,7 +253,7 @@ def test_added_words_are_stored_and_a_removed_photo_is_served_no_more(intake: In
         "旁边那盏也不亮"
     ] * 2
     with pytest.raises(NotFound):
-        queries.evidence_of(
+        queries.get_evidence(
             intake.database, OFFICER, GetEvidence(case_id=case.case_id, media_id=PHOTO.media_id)
         )
 

@@ -124,7 +124,7 @@ def test_a_yellow_and_a_red_card_are_shown_once_each_at_their_time(intake: Intak
     assert (view.state, view.card, view.due_at) == ("answered", "red", wait.due_at)
     assert (item.card, item.waits_for, item.due_at) == ("red", "grid_worker", wait.due_at)
     assert [event.sequence for event in intake.emitted(case.case_id)] == list(range(1, 7))
-    entries = queries.case_timeline(intake.database, WORKER, GetTimeline(case_id=case.case_id)).entries
+    entries = queries.get_timeline(intake.database, WORKER, GetTimeline(case_id=case.case_id)).entries
     assert [entry.detail["card"] for entry in entries if entry.step == "remind"] == ["yellow", "red"]
 
 
@@ -177,7 +177,7 @@ def test_a_case_locked_elsewhere_is_left_for_the_next_look_and_holds_up_no_other
 def test_any_number_of_overdue_cases_is_gone_through_batch_by_batch(
     intake: Intake, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(timers, "_BATCH", 3)
+    monkeypatch.setattr(timers, "_BATCH_SIZE", 3)
     outcomes = intake.ask(*((a_report(category=None), RESIDENT) for _ in range(8)))
     cases = [receipt(each) for each in outcomes]
     move_clock_to(intake, the_wait(intake, cases[0]).due_at + timedelta(minutes=1))

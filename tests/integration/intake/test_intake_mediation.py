@@ -20,7 +20,7 @@ from contracts.intake.views.mediation import PartyConsent
 from contracts.procedures import Finding
 from contracts.vocabulary import Kind, Role, Urgency
 from services.intake.case.queries import get_case
-from services.intake.case.reads import timeline_of
+from services.intake.case.reads import load_timeline
 from services.intake.proceedings.handlers import get_proceeding
 from tests.integration.intake.district import (
     CLERK,
@@ -150,7 +150,7 @@ def test_an_account_of_violence_is_kept_out_of_the_dispute(intake: Intake) -> No
     today = local_day(datetime.now(UTC))
     receipt(take(intake, case, CLERK, RecordMediationMeeting, on=today, text=account, violence=True))
     with intake.database.reading() as connection:
-        assert account not in str(timeline_of(connection, case.case_id))
+        assert account not in str(load_timeline(connection, case.case_id))
     assert [account in text for (text,) in intake.rows("SELECT text FROM cases WHERE lead = 'GAF'")] == [
         True,
         True,

@@ -81,10 +81,8 @@ def test_a_merged_case_goes_on_as_its_master_and_its_order_is_recalled_late(inta
     assert (view.master_id, view.due_at) == (master.case_id, None)
     assert kinds(intake, case) == ["reported", "classified", "merged"]
     intake.tell("dispatch", an_order(WorkOrderRecalled, case, case.case_id))
-    assert (
-        queries.case_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries[-1].late
-    )
-    assert sum(number for _, _, number in queries.open_by_state(intake.database)) == 1
+    assert queries.get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries[-1].late
+    assert sum(number for _, _, number in queries.count_open_by_state(intake.database)) == 1
 
 
 def test_who_reported_the_merged_case_reads_the_master_but_not_where_and_by_whom(intake: Intake) -> None:
@@ -97,18 +95,18 @@ def test_who_reported_the_merged_case_reads_the_master_but_not_where_and_by_whom
     assert (view.supporters, view.mine, view.address, view.point) == (1, False, None, None)
     assert (view.question, view.answer, view.evidence) == (None, None, ())
     query = ListExcerpts(case_ids=(master.case_id,))
-    (excerpt,) = queries.case_excerpts(intake.database, RESIDENT, query).items
+    (excerpt,) = queries.list_excerpts(intake.database, RESIDENT, query).items
     assert (excerpt.excerpt, excerpt.address, excerpt.picture) == (view.text, None, None)
     listed = queries.list_cases(intake.database, RESIDENT, ListCases(state="reported")).items
     assert [(each.case_id, each.address, each.picture) for each in listed] == [(master.case_id, None, None)]
     assert NEIGHBOUR.subject not in repr(view)
-    entries = queries.case_timeline(intake.database, RESIDENT, GetTimeline(case_id=master.case_id)).entries
+    entries = queries.get_timeline(intake.database, RESIDENT, GetTimeline(case_id=master.case_id)).entries
     assert [entry.step for entry in entries] == ["report", "ask_reporter", "answer_question"]
     assert "公交站" not in repr(entries)
     with pytest.raises(NotFound):
         queries.get_case(intake.database, THIRD, GetCase(case_id=master.case_id))
     with pytest.raises(NotFound):
-        queries.evidence_of(
+        queries.get_evidence(
             intake.database, RESIDENT, GetEvidence(case_id=master.case_id, media_id=PHOTO.media_id)
         )
 
@@ -116,10 +114,10 @@ def test_who_reported_the_merged_case_reads_the_master_but_not_where_and_by_whom
 def test_a_supporter_gets_no_photo_of_the_result_which_may_show_the_reporters_home(intake: Intake) -> None:
     master, case = answered(intake, category="0202"), reported(intake, NEIGHBOUR)
     merge(intake, case, master)
-    listing = queries.evidence_listing(intake.database, NEIGHBOUR, ListEvidence(case_id=master.case_id))
+    listing = queries.list_evidence(intake.database, NEIGHBOUR, ListEvidence(case_id=master.case_id))
     assert (listing.items, listing.exactly) == ((), False)
     with pytest.raises(NotFound):
-        queries.evidence_of(
+        queries.get_evidence(
             intake.database, NEIGHBOUR, GetEvidence(case_id=master.case_id, media_id=DONE.media_id)
         )
 
@@ -139,7 +137,7 @@ def test_the_list_of_ones_own_has_what_one_supports(intake: Intake) -> None:
 def test_supporters_come_along_when_their_master_is_merged_itself(intake: Intake) -> None:
     one, two, three = reported(intake), reported(intake, NEIGHBOUR), reported(intake, THIRD)
     intake.ask((a_merging(one, two), DISPATCHER), (a_merging(two, three), DISPATCHER))
-    supporters = queries.supporters(intake.database, DISPATCHER, CountSupporters(case_id=three.case_id))
+    supporters = queries.count_supporters(intake.database, DISPATCHER, CountSupporters(case_id=three.case_id))
     assert (supporters.number, supporters.since is not None) == (2, True)
     rows = intake.rows(
         "SELECT account_id, from_case FROM case_supporter WHERE case_id = :id", id=three.case_id
@@ -161,7 +159,10 @@ def test_nobody_supports_a_case_twice_or_their_own(intake: Intake) -> None:
     for case in (own, again, other):
         merge(intake, case, master)
     assert queries.get_case(intake.database, DISPATCHER, GetCase(case_id=master.case_id)).supporters == 1
-    assert queries.supporters(intake.database, RESIDENT, CountSupporters(case_id=master.case_id)).number == 1
+    assert (
+        queries.count_supporters(intake.database, RESIDENT, CountSupporters(case_id=master.case_id)).number
+        == 1
+    )
 
 
 def test_merging_within_one_batch_sees_what_the_batch_has_done(intake: Intake) -> None:

@@ -74,7 +74,7 @@ def test_a_note_changes_nothing_that_others_see(intake: Intake) -> None:
     before = queries.get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id))
     intake.ask((a_note(case.case_id), CLERK), (a_note(case.case_id, to=DISPATCHER.account), WORKER))
     assert queries.get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id)) == before
-    timeline = queries.case_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id))
+    timeline = queries.get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id))
     assert NOTE not in repr(timeline)
 
 

@@ -57,9 +57,9 @@ def test_a_case_is_seen_by_those_concerned_and_not_found_by_others(intake: Intak
     assert queries.get_case(intake.database, ARCHIVIST, GetCase(case_id=case.case_id)).address is None
     for ask, query in (
         (queries.get_case, GetCase),
-        (queries.case_timeline, GetTimeline),
-        (queries.case_seal, GetSeal),
-        (queries.case_for_department, GetCaseForDepartment),
+        (queries.get_timeline, GetTimeline),
+        (queries.get_seal, GetSeal),
+        (queries.get_case_for_department, GetCaseForDepartment),
     ):
         with pytest.raises(NotFound):
             ask(intake.database, NEIGHBOUR, query(case_id=case.case_id))
@@ -72,7 +72,7 @@ def test_the_clerk_learns_whom_to_call_while_the_return_visit_is_due_and_nobody_
     intake: Intake,
 ) -> None:
     def ask(case: CaseReceipt, by: Principal) -> ReporterToCall:
-        return queries.reporter_to_call(intake.database, by, GetReporterToCall(case_id=case.case_id))
+        return queries.get_reporter_to_call(intake.database, by, GetReporterToCall(case_id=case.case_id))
 
     case = answered(intake)
     intake.ask((a_check(case), WORKER))
@@ -86,52 +86,52 @@ def test_the_clerk_learns_whom_to_call_while_the_return_visit_is_due_and_nobody_
 
 def test_the_departments_that_handle_it_read_the_case_and_its_evidence(intake: Intake) -> None:
     case = reported(intake)
-    view = queries.case_for_department(intake.database, OFFICER, GetCaseForDepartment(case_id=case.case_id))
+    view = queries.get_case_for_department(
+        intake.database, OFFICER, GetCaseForDepartment(case_id=case.case_id)
+    )
     assert (view.text, view.address, view.point) == (TEXT, "桥头街 8 号", LAMP_POST)
     assert RESIDENT.subject not in repr(view)
     # Its list of cases names this one, so it can also be opened from there.
     assert queries.get_case(intake.database, OFFICER, GetCase(case_id=case.case_id)) == view
     assert (
-        queries.evidence_of(
+        queries.get_evidence(
             intake.database, OFFICER, GetEvidence(case_id=case.case_id, media_id=PHOTO.media_id)
         )
         == PHOTO
     )
     for principal in (FOREIGN_OFFICER, NEIGHBOUR):
         with pytest.raises(NotFound):
-            queries.evidence_of(
+            queries.get_evidence(
                 intake.database, principal, GetEvidence(case_id=case.case_id, media_id=PHOTO.media_id)
             )
-    for ask, query in ((queries.case_for_department, GetCaseForDepartment), (queries.get_case, GetCase)):
+    for ask, query in ((queries.get_case_for_department, GetCaseForDepartment), (queries.get_case, GetCase)):
         with pytest.raises(NotFound):
             ask(intake.database, FOREIGN_OFFICER, query(case_id=case.case_id))
     with pytest.raises(NotFound):
-        queries.evidence_of(intake.database, OFFICER, GetEvidence(case_id=case.case_id, media_id=uuid4()))
+        queries.get_evidence(intake.database, OFFICER, GetEvidence(case_id=case.case_id, media_id=uuid4()))
 
 
 def test_evidence_is_listed_with_its_stage_and_who_works_at_the_place_may_know_where_it_was(
     intake: Intake,
 ) -> None:
     case = closed(intake)
-    listed = queries.evidence_listing(intake.database, RESIDENT, ListEvidence(case_id=case.case_id))
+    listed = queries.list_evidence(intake.database, RESIDENT, ListEvidence(case_id=case.case_id))
     stages = [(each.media_id, each.stage, each.cycle) for each in listed.items]
     assert stages[0] == (PHOTO.media_id, "report", 1)
     assert [stage for _, stage, _ in stages] == ["report", "result", "check"]
     for principal in (RESIDENT, WORKER, CLERK, DISPATCHER):
-        assert queries.evidence_listing(
-            intake.database, principal, ListEvidence(case_id=case.case_id)
-        ).exactly
+        assert queries.list_evidence(intake.database, principal, ListEvidence(case_id=case.case_id)).exactly
     for principal in (ARCHIVIST, OFFICER):
         assert (
-            queries.evidence_listing(intake.database, principal, ListEvidence(case_id=case.case_id)).items
+            queries.list_evidence(intake.database, principal, ListEvidence(case_id=case.case_id)).items
             == listed.items
         )
-        assert not queries.evidence_listing(
+        assert not queries.list_evidence(
             intake.database, principal, ListEvidence(case_id=case.case_id)
         ).exactly
     for principal in (NEIGHBOUR, FOREIGN_OFFICER):
         with pytest.raises(NotFound):
-            queries.evidence_listing(intake.database, principal, ListEvidence(case_id=case.case_id))
+            queries.list_evidence(intake.database, principal, ListEvidence(case_id=case.case_id))
 
 
 def test_a_reader_waits_for_what_it_has_caused_and_no_longer_than_said(
@@ -261,12 +261,12 @@ def test_a_list_says_what_its_cases_are_about_as_far_as_the_caller_may_know(inta
     assert listed(OFFICER) == (TEXT, "桥头街 8 号", False, PHOTO.media_id)
     assert listed(ARCHIVIST) == (TEXT, None, False, PHOTO.media_id)
     query = ListExcerpts(case_ids=(case.case_id, uuid4()))
-    (excerpt,) = queries.case_excerpts(intake.database, OFFICER, query).items
+    (excerpt,) = queries.list_excerpts(intake.database, OFFICER, query).items
     assert (excerpt.case_id, excerpt.excerpt, excerpt.address) == (case.case_id, TEXT, "桥头街 8 号")
     for principal in (NEIGHBOUR, FOREIGN_OFFICER):
-        assert queries.case_excerpts(intake.database, principal, query).items == ()
+        assert queries.list_excerpts(intake.database, principal, query).items == ()
     with pytest.raises(Invalid):
-        queries.case_excerpts(intake.database, OFFICER, ListExcerpts(case_ids=(case.case_id,) * 101))
+        queries.list_excerpts(intake.database, OFFICER, ListExcerpts(case_ids=(case.case_id,) * 101))
 
 
 @pytest.mark.parametrize(

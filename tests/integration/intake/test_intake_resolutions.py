@@ -48,7 +48,7 @@ def test_a_certified_resolution_becomes_a_case_once(intake: Intake) -> None:
     )
     assert view.text.startswith(DECIDED_WORK)
     intake.tell("governance", (subject, fact))
-    entries = queries.case_timeline(intake.database, DISPATCHER, GetTimeline(case_id=fact.case_id)).entries
+    entries = queries.get_timeline(intake.database, DISPATCHER, GetTimeline(case_id=fact.case_id)).entries
     assert [(entry.step, entry.late) for entry in entries] == [
         ("resolution.certified", False),
         ("classify", False),

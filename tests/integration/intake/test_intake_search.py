@@ -16,7 +16,7 @@ from contracts.intake.queries import FindCalls, GetCase, ListCases
 from contracts.intake.views.cases import CaseReceipt, Channel, PageOrder
 from contracts.vocabulary import Kind, Urgency
 from services.intake.case import queries
-from services.intake.case.authority import may_see_location, visibility_of
+from services.intake.case.authority import get_visibility, may_see_location
 from services.intake.case.case import Case, CaseId
 from services.intake.case.disclosure import may_read
 from services.intake.case.repository import CaseStore
@@ -265,7 +265,7 @@ def random_cases(chance: random.Random, number: int) -> Iterator[Case]:
 
 
 def is_visible(case: Case, principal: Principal) -> bool:
-    visibility = visibility_of(principal)
+    visibility = get_visibility(principal)
     led = visibility.department is not None and visibility.department == case.lead
     return led or visibility.sees(case.access_scope)
 

@@ -57,8 +57,8 @@ def test_a_case_goes_all_the_way_round_and_its_seal_can_be_recomputed(intake: In
     ]
     assert [event.sequence for event in intake.emitted(case.case_id)] == list(range(1, 8))
     view = queries.get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
-    seal = queries.case_seal(intake.database, CLERK, GetSeal(case_id=case.case_id))
-    life = queries.case_timeline(intake.database, CLERK, GetTimeline(case_id=case.case_id))
+    seal = queries.get_seal(intake.database, CLERK, GetSeal(case_id=case.case_id))
+    life = queries.get_timeline(intake.database, CLERK, GetTimeline(case_id=case.case_id))
     ((salt,),) = intake.rows("SELECT salt FROM case_salt WHERE case_id = :id", id=case.case_id)
     documents = [
         text_document(view.text),
@@ -79,7 +79,7 @@ def test_steps_of_one_case_may_share_a_batch_up_to_its_archiving(intake: Intake)
     )
     assert [receipt(each).state for each in outcomes[::2]] == ["checked", "closed", "archived"]
     for case in cases:
-        seal = queries.case_seal(intake.database, ARCHIVIST, GetSeal(case_id=case.case_id))
+        seal = queries.get_seal(intake.database, ARCHIVIST, GetSeal(case_id=case.case_id))
         assert len(seal.commitments) == 1 + 3 + 7
 
 
@@ -178,7 +178,7 @@ def test_a_late_fact_is_a_line_of_the_timeline_and_nothing_else(intake: Intake) 
     intake.tell("dispatch", an_order(WorkOrderSigned, case, uuid4()))
     after = queries.get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
     assert (after.state, after.version) == ("closed", view.version + 1)
-    assert queries.case_timeline(intake.database, CLERK, GetTimeline(case_id=case.case_id)).entries[-1].late
+    assert queries.get_timeline(intake.database, CLERK, GetTimeline(case_id=case.case_id)).entries[-1].late
     assert intake.emitted(case.case_id) == before
 
 
@@ -231,7 +231,7 @@ def test_fifteen_days_after_closing_time_archives_what_nobody_has(intake: Intake
     timers.archive_all_due(intake.database)
     for case in cases:
         assert kinds(intake, case)[-1] == "archived"
-        assert queries.case_seal(intake.database, CLERK, GetSeal(case_id=case.case_id)).seal
+        assert queries.get_seal(intake.database, CLERK, GetSeal(case_id=case.case_id)).seal
 
 
 def test_a_case_whose_life_has_a_gap_stays_closed_and_holds_up_no_other(intake: Intake) -> None:

@@ -89,7 +89,7 @@ def test_open_cases_are_counted_by_state_and_community(intake: Intake) -> None:
     reported(intake)
     reported(intake)
     reported(intake, grid="c02-g01", category=None)
-    assert sorted(queries.open_by_state(intake.database)) == [
+    assert sorted(queries.count_open_by_state(intake.database)) == [
         ("classified", "c01", 2),
         ("reported", "c02", 1),
     ]

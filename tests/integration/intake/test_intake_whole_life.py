@@ -52,7 +52,7 @@ def seen(intake: Intake, case: Any, by: Any = DISPATCHER) -> CaseView:
 
 
 def open_cases(intake: Intake) -> int:
-    return sum(number for _, _, number in queries.open_by_state(intake.database))
+    return sum(number for _, _, number in queries.count_open_by_state(intake.database))
 
 
 def test_a_question_and_its_answer_are_kept_and_the_case_is_classified_at_last(intake: Intake) -> None:
@@ -139,7 +139,7 @@ def test_a_returned_order_is_redirected_within_the_cycle(intake: Intake) -> None
     )
     view = seen(intake, case)
     assert (view.state, view.lead, view.cycle) == ("in_progress", "ZJJ", 1)
-    entries = queries.case_timeline(intake.database, DISPATCHER, GetTimeline(case_id=case.case_id)).entries
+    entries = queries.get_timeline(intake.database, DISPATCHER, GetTimeline(case_id=case.case_id)).entries
     assert [entry.late for entry in entries] == [False] * 6 + [True]
 
 

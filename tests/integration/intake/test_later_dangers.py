@@ -51,7 +51,7 @@ def merged(intake, **main):
 
 def last_detail(intake, case):
     return (
-        queries.case_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries[-1].detail
+        queries.get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries[-1].detail
     )
 
 

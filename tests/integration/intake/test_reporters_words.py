@@ -20,14 +20,14 @@ from services.intake.case.disclosure import NOT_REDACTED_YET
 from services.intake.case.lists.department_search import find_handled_cases
 from services.intake.case.lists.own_reports import list_own_reports
 from services.intake.case.queries import (
-    case_excerpts,
-    case_for_department,
-    case_timeline,
-    evidence_listing,
-    evidence_of,
     get_case,
+    get_case_for_department,
+    get_evidence,
+    get_reporter_to_call,
+    get_timeline,
     list_cases,
-    reporter_to_call,
+    list_evidence,
+    list_excerpts,
 )
 from services.intake.note.queries import list_case_notes, list_earlier_cases
 from services.intake.overview.following import refresh_current_cases
@@ -115,11 +115,11 @@ def read_by(intake: Intake, case: CaseReceipt, who: Principal) -> set[str]:
     of: dict[str, Any] = {"case_id": case.case_id}
     questions: list[tuple[Any, Any]] = [
         (get_case, q.GetCase(**of)),
-        (case_for_department, q.GetCaseForDepartment(**of)),
-        (case_timeline, q.GetTimeline(**of)),
-        (evidence_listing, q.ListEvidence(**of)),
-        (evidence_of, q.GetEvidence(**of, media_id=PHOTO.media_id)),
-        (case_excerpts, q.ListExcerpts(case_ids=(case.case_id,))),
+        (get_case_for_department, q.GetCaseForDepartment(**of)),
+        (get_timeline, q.GetTimeline(**of)),
+        (list_evidence, q.ListEvidence(**of)),
+        (get_evidence, q.GetEvidence(**of, media_id=PHOTO.media_id)),
+        (list_excerpts, q.ListExcerpts(case_ids=(case.case_id,))),
         (list_cases, q.ListCases()),
         (list_nearby_cases, q.ListNearbyCases(grid="c01-g01")),
         (list_own_reports, q.ListOwnReports()),
@@ -261,7 +261,7 @@ def test_departments_and_local_staff_read_and_find_the_latest_redaction_alone(in
     for who in LOCAL_AND_DEPARTMENTS:
         assert (view(intake, case, who).text, read_by(intake, case, who)) == (REDACTION, set())
         assert (finds(intake, who, "照明"), finds(intake, who, NAME)) == (True, False)
-    entries = case_timeline(intake.database, INSPECTOR, q.GetTimeline(case_id=case.case_id)).entries
+    entries = get_timeline(intake.database, INSPECTOR, q.GetTimeline(case_id=case.case_id)).entries
     assert [NAME in each.detail["text"] for each in entries if each.step == "redact"] == [True, False]
     assert to_redact(intake) == []
 
@@ -327,11 +327,11 @@ def test_the_return_visit_of_a_confidential_case_passes_from_the_clerk_to_a_disp
     intake.ask((a_check(case), WORKER))
     whom = q.GetReporterToCall(case_id=case.case_id)
     with pytest.raises(Forbidden):
-        reporter_to_call(intake.database, DISPATCHER, whom)
+        get_reporter_to_call(intake.database, DISPATCHER, whom)
     do(intake, asks.MarkConfidential, case, RESIDENT)
     with pytest.raises(Forbidden):
-        reporter_to_call(intake.database, CLERK, whom)
-    assert reporter_to_call(intake.database, DISPATCHER, whom).account_id == RESIDENT.account
+        get_reporter_to_call(intake.database, CLERK, whom)
+    assert get_reporter_to_call(intake.database, DISPATCHER, whom).account_id == RESIDENT.account
     assert view(intake, case, DISPATCHER).waits_for == "dispatcher"
     assert list_cases(intake.database, CLERK, q.ListCases(state="checked", confidential=False)).items == ()
     assert code_of(intake.ask((a_good_answer(case), CLERK))[0]) == "forbidden"

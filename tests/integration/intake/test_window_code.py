@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from chassis.principal import WINDOW
 from contracts.intake.commands.danger import StateDanger
 from contracts.intake.queries import GetTimeline
-from services.intake.case.queries import case_timeline
+from services.intake.case.queries import get_timeline
 from tests.integration.intake.test_reporters_words import CLERK, RESIDENT, code_of, do, receipt, reported
 
 BY_CODE = replace(RESIDENT, scope={**RESIDENT.scope, WINDOW: ""})
@@ -15,7 +15,7 @@ BY_CODE = replace(RESIDENT, scope={**RESIDENT.scope, WINDOW: ""})
 @pytest.mark.parametrize("secrecy", [{}, {"anonymous": True}, {"confidential": True}], ids=str)
 def test_the_clerk_sees_the_mark_unless_it_would_tell_her_a_secret_reporter(intake, secrecy):
     case = reported(intake, BY_CODE, **secrecy)
-    first, *_ = case_timeline(intake.database, CLERK, GetTimeline(case_id=case.case_id)).entries
+    first, *_ = get_timeline(intake.database, CLERK, GetTimeline(case_id=case.case_id)).entries
     assert ("window_code" in first.detail) == (not secrecy)
 
 

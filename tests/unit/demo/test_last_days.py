@@ -16,7 +16,7 @@ from demo.plans.moments import Moments
 from demo.plans.sample_case import Turn
 from demo.samples.journal import Journal
 from demo.samples.steps import REPORTS, STEPS
-from services.intake.case.steps.complaints import accusation_in
+from services.intake.case.steps.complaints import find_accusation
 from services.intake.danger.repository import compile_default_rules
 from services.intake.figures.queries import MINIMUM_VOLUME
 from tests.unit.demo.plans import DATA
@@ -110,7 +110,7 @@ def test_nobody_approves_their_own_work() -> None:
 def test_on_any_day_no_text_is_repeated_or_raises_an_alarm(now: datetime) -> None:
     texts = [turn.case.text for turn in turns_before(now) if turn.steps[0] in REPORTS]
     assert len(set(texts)) == len(texts) > 150
-    assert not [text for text in texts if compile_default_rules().recognise(text) or accusation_in(text)]
+    assert not [text for text in texts if compile_default_rules().recognise(text) or find_accusation(text)]
 
 
 def test_the_next_loader_does_only_what_was_not_finished(tmp_path: Path) -> None:

@@ -28,7 +28,7 @@ from services.intake.case.danger_state import Danger
 from services.intake.case.guard_input import Deadline, GuardInput, Implied, Meeting, Related
 from services.intake.case.lifecycle import Row
 from services.intake.case.outcome import steps as outcome
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import By, State, Step
 from services.intake.case.steps import complaints, confidentiality, danger, publicity, result_time, urging
 from services.intake.case.steps.merging import SupportedCase, Supporter
@@ -138,7 +138,7 @@ def asking(kind: Any, step: Callable[..., object], *more: object, **fields: obje
 
 def _checking(step: Step) -> Move:
     """Return what the handler of a petition's step does before it changes the record."""
-    return lambda case, who: check_step(case, step, actor_for(case, step, who, None, now=LATER))
+    return lambda case, who: check_step(case, step, authorize_actor(case, step, who, None, now=LATER))
 
 
 def _urge(case, command, who, *, now):
@@ -178,7 +178,7 @@ SIDE_COMMANDS: dict[Step, tuple[Principal, Move]] = {
     ),
     Step.WITHDRAW_PICTURE: (DISPATCHER, asking(nearby.WithdrawPicture, publicity.withdraw_picture)),
     Step.WITHDRAW_SUPPORT: (NEIGHBOUR, _unfollow),
-    Step.STATE_DANGER: (RESIDENT, asking(StateDanger, danger.state, in_danger=True)),
+    Step.STATE_DANGER: (RESIDENT, asking(StateDanger, danger.state_danger, in_danger=True)),
     Step.CONFIRM_OUTCOME: (
         RESIDENT,
         asking(AnswerOutcome, _confirm_outcome, fixed=True, channel=Channel.APP),

@@ -245,13 +245,13 @@ MOVES: dict[Step, Move] = {
     Step.RECORD_DISSATISFIED: lambda life: return_visit.record_dissatisfied(
         life.case, a_bad_answer(), CLERK, now=life.clock
     ),
-    Step.RESOLUTION_ADOPTED: lambda life: external_events.resolution_adopted(
+    Step.RESOLUTION_ADOPTED: lambda life: external_events.apply_resolution(
         life.case, an_adoption(life.case), now=life.clock
     ),
-    Step.RESOLUTION_DECLINED: lambda life: external_events.resolution_declined(
+    Step.RESOLUTION_DECLINED: lambda life: external_events.close_by_conference(
         life.case, a_decline(life.case), now=life.clock
     ),
-    Step.RESOLUTION_CERTIFIED: lambda life: external_events.certified_again(
+    Step.RESOLUTION_CERTIFIED: lambda life: external_events.record_repeated_resolution(
         life.case, a_certification(), now=life.clock
     ),
     Step.REOPEN: reopened,

@@ -11,11 +11,11 @@ from contracts.vocabulary import WRONGDOING
 from services.intake.case.actions import list_actions
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case, Document, Stage
-from services.intake.case.disclosure import Access, Disclosure, visible_copy
+from services.intake.case.disclosure import Access, Disclosure, hide_unreadable
 from services.intake.case.guard_input import Related
 from services.intake.case.states import By, State
 from services.intake.case.steps import classification, corrections, triage
-from services.intake.case.views import entry_view
+from services.intake.case.views import build_entry_view
 from services.refusals import EvidenceMissing, TextTooShort
 from tests.unit.intake.asked import (
     QUESTION,
@@ -94,7 +94,7 @@ def test_withdrawing_is_not_offered_for_a_resolutions_work_or_a_case_that_others
 
 def test_added_words_are_masked_for_departments_withheld_from_others_and_in_no_event() -> None:
     outcome = corrections.add_text(a_case(), an_addition(text="请打12087650077"), RESIDENT, now=NOW)
-    read = {access: visible_copy(outcome.case, Disclosure(access=access)).additions for access in Access}
+    read = {access: hide_unreadable(outcome.case, Disclosure(access=access)).additions for access in Access}
     assert read[Access.ORIGINAL][0].text == "请打12087650077"
     assert read[Access.MASKED][0].text.startswith("请打")
     assert "12087650077" not in repr((read[Access.MASKED], outcome.events))
@@ -153,7 +153,7 @@ def test_no_other_file_is_removed_nor_the_last_photo(department: str, file: str,
 
 def test_who_reads_the_result_of_a_confidential_case_reads_its_correction() -> None:
     (entry,) = corrected(answered(confidential_by=By.REPORTER), text="换的是电缆。").entries
-    assert entry_view(entry, Disclosure(access=Access.REDACTED)).detail["text"] == "换的是电缆。"
+    assert build_entry_view(entry, Disclosure(access=Access.REDACTED)).detail["text"] == "换的是电缆。"
 
 
 def test_a_report_of_wrongdoing_stays_confidential_under_another_category() -> None:

@@ -197,7 +197,7 @@ def test_a_resolution_names_the_lead_and_the_date_of_a_new_cycle() -> None:
         co_handlers=("SCJ",),
         due_at=NOW,
     )
-    decided = external_events.resolution_adopted(case, an_adoption(case), now=LATER)
+    decided = external_events.apply_resolution(case, an_adoption(case), now=LATER)
     after = decided.case
     assert (after.state, after.cycle, after.escalation) == (State.CLASSIFIED, 4, 2)
     assert (after.lead, after.co_handlers, after.order_id, after.handler_id) == ("ZJJ", (), None, None)
@@ -211,7 +211,7 @@ def test_a_resolution_names_the_lead_and_the_date_of_a_new_cycle() -> None:
 
 def test_a_declined_item_closes_the_case() -> None:
     case = a_case(state=State.AWAITING_CONFERENCE)
-    decided = external_events.resolution_declined(case, a_decline(case), now=LATER)
+    decided = external_events.close_by_conference(case, a_decline(case), now=LATER)
     assert (decided.case.state, decided.case.closed_at) == (State.CLOSED, LATER)
     (event,) = decided.events
     assert isinstance(event, CaseClosed)

@@ -73,11 +73,11 @@ def the_fact(step: Step, case: Case) -> tuple[Case, tuple[object, ...], bool]:
     if step in orders:
         decided = external_events.apply_order_event(case, a_fact(orders[step], case), now=NOW)
     elif step is Step.RESOLUTION_CERTIFIED:
-        decided = external_events.certified_again(case, a_certification(), now=NOW)
+        decided = external_events.record_repeated_resolution(case, a_certification(), now=NOW)
     elif step is Step.RESOLUTION_ADOPTED:
-        decided = external_events.resolution_adopted(case, an_adoption(case), now=NOW)
+        decided = external_events.apply_resolution(case, an_adoption(case), now=NOW)
     else:
-        decided = external_events.resolution_declined(case, a_decline(case), now=NOW)
+        decided = external_events.close_by_conference(case, a_decline(case), now=NOW)
     return decided.case, decided.events, decided.entries[0].late
 
 

@@ -19,7 +19,7 @@ from services.intake.case.lifecycle import LOOP
 from services.intake.case.states import SIX_STEPS, STILL_OPEN, State, Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.reporting import ReportContext
-from services.intake.case.time_limits import Wait, card_due, has_time_limit, remind, wait_of
+from services.intake.case.time_limits import Wait, find_due_card, has_time_limit, remind, start_wait
 from tests.support.examples import examples
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import a_certification, a_settlement
@@ -96,11 +96,11 @@ class Life(RuleBasedStateMachine):
     @rule()
     def the_limit_is_watched(self) -> None:
         wait = self.wait
-        card = None if wait is None else card_due(wait, self.clock)
+        card = None if wait is None else find_due_card(wait, self.clock)
         if wait is not None and card is not None:
             self.take(remind(self.case, wait, card, now=self.clock))
             self.wait = msgspec.structs.replace(wait, card=card)
-            assert card_due(self.wait, self.clock) is None
+            assert find_due_card(self.wait, self.clock) is None
 
     def a_photo(self) -> str:
         self.photos += 1
@@ -124,7 +124,7 @@ class Life(RuleBasedStateMachine):
                 assert [entry.late for entry in decided.entries] == [True]
                 assert decided.events == ()
         if new or (before.state, before.returned) != (after.state, after.returned):
-            self.wait = wait_of(after, CHINA)
+            self.wait = start_wait(after, CHINA)
         self.case, self.entries = after, self.entries + decided.entries
         self.events += decided.events
 
@@ -173,7 +173,8 @@ class CertifiedLife(Life):
     @initialize(anonymous=st.just(value=False), known=st.just(value=True))
     def begin(self, *, anonymous: bool, known: bool) -> None:  # noqa: ARG002 - one way to begin
         self.take(
-            reporting.from_resolution(a_certification(), ReportContext(NUMBER, GRID, LAMP), now=NOW), new=True
+            reporting.create_from_resolution(a_certification(), ReportContext(NUMBER, GRID, LAMP), now=NOW),
+            new=True,
         )
 
 

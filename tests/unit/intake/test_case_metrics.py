@@ -5,7 +5,7 @@ from prometheus_client import REGISTRY
 from contracts.vocabulary import Card
 from services.intake import metrics
 from services.intake.case.states import State
-from services.intake.case.time_limits import remind, wait_of
+from services.intake.case.time_limits import remind, start_wait
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.builders import NOW, a_case, reported
 
@@ -32,7 +32,7 @@ def test_the_time_in_the_state_that_was_left_is_that_of_the_first_step() -> None
 
 def test_a_reminder_is_counted_and_measures_no_time_for_it_leaves_no_state() -> None:
     case = a_case(state=State.ANSWERED)
-    wait = wait_of(case, CHINA)
+    wait = start_wait(case, CHINA)
     assert wait is not None
     reminded = remind(case, wait, Card.RED, now=NOW + timedelta(days=3))
     metrics.STEP_SECONDS.clear()

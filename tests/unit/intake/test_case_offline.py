@@ -12,18 +12,10 @@ from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
 from services.intake.case.states import State
 from services.intake.case.steps import checking, return_visit
-from services.intake.case.time_limits import wait_of
+from services.intake.case.time_limits import start_wait
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import a_failed_check
-from tests.unit.intake.builders import (
-    NOW,
-    RESIDENT,
-    WORKER,
-    a_bad_answer,
-    a_case,
-    a_check,
-    a_good_answer,
-)
+from tests.unit.intake.builders import NOW, RESIDENT, WORKER, a_bad_answer, a_case, a_check, a_good_answer
 
 ARRIVED = NOW + timedelta(hours=5)
 DONE = NOW + timedelta(hours=2)
@@ -101,7 +93,7 @@ def test_a_reminder_in_between_takes_nothing_away_and_times_do_not_run_backwards
 def test_whoever_is_next_has_the_whole_limit_from_the_arrival() -> None:
     checked = passed(a_case(state=State.ANSWERED), done_at=DONE).case
     next_day = DONE + timedelta(days=1)
-    wait, at_once = wait_of(checked, CHINA, known_at=next_day), wait_of(checked, CHINA)
+    wait, at_once = start_wait(checked, CHINA, known_at=next_day), start_wait(checked, CHINA)
     assert wait is not None
     assert at_once is not None
     assert (wait.since, wait.due_at - at_once.due_at) == (next_day, timedelta(days=1))

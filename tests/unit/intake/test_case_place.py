@@ -8,7 +8,7 @@ import pytest
 from chassis.refusal import Invalid
 from contracts.vocabulary import Building, ChosenPlace, Name, Point
 from services.intake.case.case import Case
-from services.intake.case.disclosure import OF_OTHER_RESIDENTS, visible_copy
+from services.intake.case.disclosure import OF_OTHER_RESIDENTS, hide_unreadable
 from services.intake.case.steps.corrections import correct_place
 from services.intake.reference.values import Grid
 from tests.unit.intake.asked import a_correction
@@ -61,7 +61,7 @@ def test_events_name_the_building_but_no_household_and_nothing_of_a_confidential
 
 
 def test_whoever_may_not_know_the_address_does_not_learn_the_building() -> None:
-    seen = visible_copy(reported(found_place=FLAT).case, OF_OTHER_RESIDENTS)
+    seen = hide_unreadable(reported(found_place=FLAT).case, OF_OTHER_RESIDENTS)
     assert (seen.building, seen.household) == (None, None)
 
 

@@ -32,7 +32,7 @@ from services.intake.case.steps import (
 from services.intake.case.steps.merging import SupportedCase, merge, support
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.case.steps.splitting import split
-from services.intake.case.time_limits import wait_of
+from services.intake.case.time_limits import start_wait
 from services.intake.proceedings.application.steps import Destination, supply
 from services.intake.proceedings.mediation.steps import mediate_at_door, record_dispute
 from tests.support.roles import check_roles_count, check_row_decides
@@ -214,7 +214,7 @@ def a_limit_passes(case: Case, step: Step) -> None:
     elif step is Step.CONFIRM_DANGER:
         danger.time_out(case, now=LATER)
     else:
-        wait = wait_of(case, CHINA)
+        wait = start_wait(case, CHINA)
         assert wait is not None
         triage.give_up(case, wait, followed=step is Step.RESUME_TRIAGE, now=LATER)
 
@@ -223,11 +223,11 @@ def a_fact_comes(case: Case | None, step: Step) -> None:
     """Let another service report what a step is taken for."""
     orders = {step: kind for kind, step in external_events.ORDER_STEPS.items()}
     if case is None:
-        reporting.from_resolution(asked.a_certification(), ReportContext(NUMBER, GRID, LAMP), now=NOW)
+        reporting.create_from_resolution(asked.a_certification(), ReportContext(NUMBER, GRID, LAMP), now=NOW)
     elif step is Step.RESOLUTION_ADOPTED:
-        external_events.resolution_adopted(case, an_adoption(case), now=NOW)
+        external_events.apply_resolution(case, an_adoption(case), now=NOW)
     elif step is Step.RESOLUTION_DECLINED:
-        external_events.resolution_declined(case, a_decline(case), now=NOW)
+        external_events.close_by_conference(case, a_decline(case), now=NOW)
     else:
         external_events.apply_order_event(case, a_fact(orders[step], case), now=NOW)
 

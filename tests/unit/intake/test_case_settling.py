@@ -43,7 +43,9 @@ def settle(by: Principal = WORKER, named: ReportContext = NAMED, **fields: Any) 
 
 
 def certify(**fields: Any) -> Outcome:
-    return reporting.from_resolution(a_certification(**fields), ReportContext(NUMBER, GRID, LAMP), now=NOW)
+    return reporting.create_from_resolution(
+        a_certification(**fields), ReportContext(NUMBER, GRID, LAMP), now=NOW
+    )
 
 
 # 当场解决

@@ -18,17 +18,10 @@ from services.intake.case.case import Case
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.states import State
 from services.intake.case.steps import triage
-from services.intake.case.time_limits import Wait, wait_of
+from services.intake.case.time_limits import Wait, start_wait
 from services.refusals import TextTooLong, TextTooShort
 from tests.unit.chassis.calendars import CHINA
-from tests.unit.intake.asked import (
-    ANSWER,
-    QUESTION,
-    a_question,
-    a_refusal,
-    a_withdrawal,
-    an_answer,
-)
+from tests.unit.intake.asked import ANSWER, QUESTION, a_question, a_refusal, a_withdrawal, an_answer
 from tests.unit.intake.builders import (
     CLERK,
     DISPATCHER,
@@ -67,7 +60,7 @@ def refuse(case: Case = REPORTED, by: Principal = DISPATCHER, **fields: Any) -> 
 
 
 def a_wait() -> Wait:
-    wait = wait_of(ASKED, CHINA)
+    wait = start_wait(ASKED, CHINA)
     assert wait is not None
     return wait
 

@@ -7,14 +7,20 @@ from chassis.principal import Principal
 from contracts.intake.views.cases import Attempt, Channel
 from contracts.vocabulary import Card, MediaKind, Urgency
 from services.intake.case.advancing import Actor, Entry
-from services.intake.case.authority import department_of, may_see_location, visibility_of
+from services.intake.case.authority import get_department, get_visibility, may_see_location
 from services.intake.case.case import Case, Document, Stage
 from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Access, Disclosure
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.states import By, State
 from services.intake.case.steps import checking, confidentiality, return_visit, triage
-from services.intake.case.time_limits import wait_of
-from services.intake.case.views import CaseExtras, entry_view, excerpt_of, timeline_view, view_of
+from services.intake.case.time_limits import start_wait
+from services.intake.case.views import (
+    CaseExtras,
+    build_entry_view,
+    build_excerpt,
+    build_timeline_view,
+    build_view,
+)
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import ANSWER, QUESTION, a_failed_check, a_question, a_refusal, a_withdrawal
 from tests.unit.intake.builders import (
@@ -49,12 +55,12 @@ NOT_AT_ALL = (NEIGHBOUR, FOREIGN_WORKER, FOREIGN_CLERK, HOTLINE, OFFICER, SYSTEM
 
 @pytest.mark.parametrize("principal", [*EXACTLY, *ROUGHLY])
 def test_those_concerned_see_a_case(principal: Principal) -> None:
-    assert visibility_of(principal).sees(CASE.access_scope)
+    assert get_visibility(principal).sees(CASE.access_scope)
 
 
 @pytest.mark.parametrize("principal", NOT_AT_ALL)
 def test_others_do_not(principal: Principal) -> None:
-    assert not visibility_of(principal).sees(CASE.access_scope)
+    assert not get_visibility(principal).sees(CASE.access_scope)
 
 
 @pytest.mark.parametrize("principal", EXACTLY)
@@ -69,22 +75,22 @@ def test_others_know_the_grid(principal: Principal) -> None:
 
 def test_the_hotline_sees_what_it_has_reported() -> None:
     own = a_case(reporter_id=an_id("hotline"))
-    assert visibility_of(HOTLINE).sees(own.access_scope)
+    assert get_visibility(HOTLINE).sees(own.access_scope)
 
 
 def test_an_anonymous_case_is_nobodys_own() -> None:
     anonymous = a_case(reporter_id=None)
-    assert not visibility_of(RESIDENT).sees(anonymous.access_scope)
-    assert not view_of(anonymous, SYSTEM, Disclosure(exactly=True), CaseExtras()).mine
+    assert not get_visibility(RESIDENT).sees(anonymous.access_scope)
+    assert not build_view(anonymous, SYSTEM, Disclosure(exactly=True), CaseExtras()).mine
 
 
 def test_a_role_without_a_place_sees_nothing_by_it() -> None:
     placeless = somebody("worker 3", "grid_worker", "clerk")
-    assert not visibility_of(placeless).sees(CASE.access_scope)
+    assert not get_visibility(placeless).sees(CASE.access_scope)
 
 
 def test_a_place_without_the_role_gives_no_visibility() -> None:
-    assert not visibility_of(somebody("x", "resident", grid="c01-g01", community="c01")).sees(
+    assert not get_visibility(somebody("x", "resident", grid="c01-g01", community="c01")).sees(
         CASE.access_scope
     )
 
@@ -92,14 +98,14 @@ def test_a_place_without_the_role_gives_no_visibility() -> None:
 def test_the_lead_and_the_co_handlers_handle_a_case() -> None:
     shared = a_case(lead="CGJ", co_handlers=("SCJ",))
     assert [shared.handled_by(code) for code in ("CGJ", "SCJ", "ZJJ")] == [True, True, False]
-    assert department_of(OFFICER) == "CGJ"
-    assert department_of(somebody("x", "clerk", department="CGJ")) is None
+    assert get_department(OFFICER) == "CGJ"
+    assert get_department(somebody("x", "clerk", department="CGJ")) is None
 
 
 def test_a_view_says_the_place_only_exactly_and_never_the_reporter() -> None:
-    rough = view_of(CASE, OPERATOR, Disclosure(), CaseExtras())
+    rough = build_view(CASE, OPERATOR, Disclosure(), CaseExtras())
     assert (rough.address, rough.point, rough.mine) == (None, None, False)
-    own = view_of(CASE, RESIDENT, Disclosure(exactly=True), CaseExtras())
+    own = build_view(CASE, RESIDENT, Disclosure(exactly=True), CaseExtras())
     assert (own.address, own.point, own.mine) == (CASE.address, CASE.point, True)
     assert str(CASE.reporter_id) not in repr(own)
 
@@ -110,47 +116,52 @@ def test_whoever_supports_a_case_gets_neither_its_words_nor_its_pictures_nor_its
         for stage in ("report", "result", "check")
     ]
     case = a_case(documents=tuple(photos), question=QUESTION, answer=ANSWER)
-    seen = view_of(case, NEIGHBOUR, OF_OTHER_RESIDENTS, CaseExtras(supporters=2))
+    seen = build_view(case, NEIGHBOUR, OF_OTHER_RESIDENTS, CaseExtras(supporters=2))
     assert (seen.text, seen.supporters, seen.mine) == ("", 2, False)
     assert (seen.address, seen.point, seen.question, seen.answer) == (None, None, None, None)
     assert (seen.evidence, seen.withheld) == ((), True)
     assert str(case.reporter_id) not in repr(seen)
-    inside = view_of(case, RESIDENT, Disclosure(exactly=True), CaseExtras())
+    inside = build_view(case, RESIDENT, Disclosure(exactly=True), CaseExtras())
     assert (inside.question, inside.answer, len(inside.evidence)) == (QUESTION, ANSWER, 3)
 
 
 def test_an_excerpt_is_how_a_report_begins_with_its_first_picture() -> None:
     paper, photo, later = a_photo("paper", MediaKind.DOCUMENT), a_photo("lamp"), a_photo("lamp 2")
     case = reported(text="路灯不亮。" * 20, address="桥头街 8 号", evidence=(paper, photo, later)).case
-    excerpt = excerpt_of(case, Disclosure(exactly=True))
+    excerpt = build_excerpt(case, Disclosure(exactly=True))
     assert (excerpt.excerpt, excerpt.address) == ("路灯不亮。" * 16, "桥头街 8 号")
     assert excerpt.picture == photo.media_id
-    assert excerpt_of(case, Disclosure()).address is None
-    assert excerpt_of(case, OF_OTHER_RESIDENTS).picture is None
+    assert build_excerpt(case, Disclosure()).address is None
+    assert build_excerpt(case, OF_OTHER_RESIDENTS).picture is None
 
 
 def test_a_supporter_is_not_told_what_people_have_said_on_the_way() -> None:
     checked = a_case(state=State.CHECKED)
     entry = return_visit.record_dissatisfied(checked, a_bad_answer(), CLERK, now=NOW).entries[0]
-    assert entry_view(entry, Disclosure()).detail == {"reason": a_bad_answer().reason, "channel": "phone"}
-    assert entry_view(entry, OF_OTHER_RESIDENTS).detail == {}
+    assert build_entry_view(entry, Disclosure()).detail == {
+        "reason": a_bad_answer().reason,
+        "channel": "phone",
+    }
+    assert build_entry_view(entry, OF_OTHER_RESIDENTS).detail == {}
     asked = triage.ask_reporter(
         reported(category=None).case, a_question(), DISPATCHER, CHINA, now=NOW
     ).entries[0]
-    assert entry_view(asked, OF_OTHER_RESIDENTS).detail == {}
+    assert build_entry_view(asked, OF_OTHER_RESIDENTS).detail == {}
 
 
 def test_a_department_reads_why_it_is_sent_back_without_the_reporters_number() -> None:
     answer = a_bad_answer(reason="这盏还是不亮，请打13800000000")
     outcome = return_visit.record_dissatisfied(a_case(state=State.CHECKED), answer, CLERK, now=NOW)
-    [entry] = timeline_view(outcome.case, outcome.entries, Disclosure(access=Access.MASKED))
+    [entry] = build_timeline_view(outcome.case, outcome.entries, Disclosure(access=Access.MASKED))
     assert entry.detail == {"reason": "这盏还是不亮，请打****", "channel": "phone"}
 
 
 def test_a_failed_check_of_a_confidential_case_is_explained_unless_the_worker_could_read_the_report() -> None:
     def reasons(case: Case, *earlier: Entry) -> list[str | None]:
         failed = checking.fail_check(case, a_failed_check(reason="还是不亮"), WORKER, now=NOW)
-        shown = timeline_view(failed.case, (*earlier, *failed.entries), Disclosure(access=Access.REDACTED))
+        shown = build_timeline_view(
+            failed.case, (*earlier, *failed.entries), Disclosure(access=Access.REDACTED)
+        )
         return [each.detail.get("reason") for each in shown if each.step == "fail_check"]
 
     assert reasons(a_case(state=State.ANSWERED, confidential_by=By.REPORTER)) == ["还是不亮"]
@@ -162,29 +173,29 @@ def test_a_failed_check_of_a_confidential_case_is_explained_unless_the_worker_co
 
 def test_a_view_shows_how_a_case_ended_and_until_when_it_may_be_reopened() -> None:
     attempts = (Attempt(channel=Channel.PHONE, at=NOW),)
-    closed = view_of(
+    closed = build_view(
         a_case(state=State.CLOSED, closed_at=NOW, attempts=attempts), CLERK, Disclosure(), CaseExtras()
     )
     assert (closed.reopen_until, closed.attempts, closed.tried) == (NOW + REOPENING_PERIOD, 1, attempts)
-    archived = view_of(a_case(state=State.ARCHIVED, closed_at=NOW), CLERK, Disclosure(), CaseExtras())
+    archived = build_view(a_case(state=State.ARCHIVED, closed_at=NOW), CLERK, Disclosure(), CaseExtras())
     assert archived.reopen_until is None
     refused = triage.refuse(reported(category=None).case, a_refusal(), DISPATCHER, now=NOW).case
-    shown = view_of(refused, RESIDENT, Disclosure(), CaseExtras())
+    shown = build_view(refused, RESIDENT, Disclosure(), CaseExtras())
     assert (shown.refusal, shown.lawful_channel) == ("in_court", "court")
     withdrawn = triage.withdraw(reported(category=None).case, a_withdrawal(), RESIDENT, now=NOW).case
-    assert view_of(withdrawn, RESIDENT, Disclosure(), CaseExtras()).cancelled_for == "withdrawn"
+    assert build_view(withdrawn, RESIDENT, Disclosure(), CaseExtras()).cancelled_for == "withdrawn"
     merged = a_case(state=State.MERGED, master_id=an_id("master"))
-    assert view_of(merged, RESIDENT, Disclosure(), CaseExtras()).master_id == an_id("master")
+    assert build_view(merged, RESIDENT, Disclosure(), CaseExtras()).master_id == an_id("master")
 
 
 def test_a_view_says_what_the_case_waits_for() -> None:
     case = a_case(state=State.ANSWERED, due_at=NOW, urgency=Urgency.URGENT)
-    wait = wait_of(case, CHINA)
+    wait = start_wait(case, CHINA)
     assert wait is not None
-    seen = view_of(
+    seen = build_view(
         case, CLERK, Disclosure(), CaseExtras(wait=msgspec.structs.replace(wait, card=Card.YELLOW))
     )
     assert (seen.due_at, seen.waits_for, seen.card) == (NOW + timedelta(hours=4), "grid_worker", "yellow")
-    with_department = view_of(a_case(due_at=NOW, due_provisional=True), CLERK, Disclosure(), CaseExtras())
+    with_department = build_view(a_case(due_at=NOW, due_provisional=True), CLERK, Disclosure(), CaseExtras())
     assert (with_department.due_at, with_department.provisional) == (NOW, True)
     assert with_department.waits_for is None

@@ -11,11 +11,11 @@ from services.intake.case.states import State
 from services.intake.case.time_limits import (
     LIMITS,
     Wait,
-    card_due,
-    current_deadline,
-    limit_of,
+    find_due_card,
+    get_current_deadline,
+    get_limit,
     remind,
-    wait_of,
+    start_wait,
 )
 from tests.unit.chassis.calendars import CHINA, MONDAY_TO_FRIDAY
 from tests.unit.intake.builders import NOW, a_case
@@ -29,7 +29,7 @@ def shanghai(day: int, hour: int, minute: int = 0, *, month: int = 3) -> datetim
 
 
 def waiting(state: State, since: datetime = NOW, urgency: Urgency | None = Urgency.NORMAL) -> Wait:
-    wait = wait_of(a_case(state=state, state_since=since, urgency=urgency), CHINA)
+    wait = start_wait(a_case(state=state, state_since=since, urgency=urgency), CHINA)
     assert wait is not None
     return wait
 
@@ -37,7 +37,7 @@ def waiting(state: State, since: datetime = NOW, urgency: Urgency | None = Urgen
 def test_the_states_that_have_a_limit_are_those_that_the_table_limits() -> None:
     assert set(LIMITS) == {row.source for row in TABLE if row.limit}
     for state in set(State) - set(LIMITS) - {State.SUSPENDED}:
-        assert wait_of(a_case(state=state), CHINA) is None
+        assert start_wait(a_case(state=state), CHINA) is None
 
 
 @pytest.mark.parametrize(
@@ -54,7 +54,7 @@ def test_the_states_that_have_a_limit_are_those_that_the_table_limits() -> None:
 def test_each_limit_is_the_tables_and_somebodys(
     state: State, urgency: Urgency | None, limit: str, waits_for: str
 ) -> None:
-    assert limit_of(state, urgency) == Limit.parse(limit)
+    assert get_limit(state, urgency) == Limit.parse(limit)
     assert waiting(state, urgency=urgency).waits_for == waits_for
 
 
@@ -81,7 +81,7 @@ def test_a_limit_counts_working_time_and_an_urgent_one_the_clock(
 
 
 def test_a_year_without_a_calendar_is_provisional_and_says_so() -> None:
-    wait = wait_of(a_case(state=State.CHECKED), MONDAY_TO_FRIDAY)
+    wait = start_wait(a_case(state=State.CHECKED), MONDAY_TO_FRIDAY)
     assert wait is not None
     assert wait.provisional
     assert wait.calendar_version == MONDAY_TO_FRIDAY.version != CHINA.version
@@ -90,18 +90,18 @@ def test_a_year_without_a_calendar_is_provisional_and_says_so() -> None:
 def test_a_yellow_card_comes_when_a_quarter_remains_and_a_red_one_when_it_has_passed_each_once() -> None:
     wait = waiting(State.ANSWERED)
     tick = timedelta(microseconds=1)
-    assert card_due(wait, wait.yellow_at - tick) is None
-    assert card_due(wait, wait.yellow_at) is Card.YELLOW
+    assert find_due_card(wait, wait.yellow_at - tick) is None
+    assert find_due_card(wait, wait.yellow_at) is Card.YELLOW
     yellow = msgspec.structs.replace(wait, card=Card.YELLOW)
-    assert card_due(yellow, wait.due_at) is None
-    assert card_due(yellow, wait.due_at + tick) is Card.RED
+    assert find_due_card(yellow, wait.due_at) is None
+    assert find_due_card(yellow, wait.due_at + tick) is Card.RED
     red = msgspec.structs.replace(wait, card=Card.RED)
-    assert card_due(red, wait.due_at + timedelta(days=9)) is None
+    assert find_due_card(red, wait.due_at + timedelta(days=9)) is None
 
 
 def test_who_looks_only_when_it_has_passed_shows_the_red_card_alone() -> None:
     wait = waiting(State.ANSWERED)
-    assert card_due(wait, wait.due_at + timedelta(days=1)) is Card.RED
+    assert find_due_card(wait, wait.due_at + timedelta(days=1)) is Card.RED
 
 
 def test_a_reminder_that_has_waited_for_the_case_comes_no_earlier_than_its_last_entry() -> None:
@@ -136,8 +136,8 @@ def test_a_reminder_is_told_and_written_down_and_moves_nothing() -> None:
 
 @pytest.mark.parametrize("state", list(State))
 def test_what_is_due_is_the_departments_answer_or_what_the_state_waits_for(state: State) -> None:
-    wait = wait_of(a_case(state=state), CHINA)
-    due = current_deadline(state, wait, due_at=NOW, provisional=True)
+    wait = start_wait(a_case(state=state), CHINA)
+    due = get_current_deadline(state, wait, due_at=NOW, provisional=True)
     if wait is not None:
         assert due == (wait.due_at, False, wait.waits_for, None)
     elif state in {State.CLASSIFIED, State.IN_PROGRESS}:
@@ -147,6 +147,6 @@ def test_what_is_due_is_the_departments_answer_or_what_the_state_waits_for(state
 
 
 def test_the_wait_of_a_state_that_was_left_meanwhile_is_not_shown() -> None:
-    assert current_deadline(
+    assert get_current_deadline(
         State.CHECKED, waiting(State.ANSWERED), due_at=NOW, provisional=False
-    ) == current_deadline(State.CHECKED, None, due_at=NOW, provisional=False)
+    ) == get_current_deadline(State.CHECKED, None, due_at=NOW, provisional=False)

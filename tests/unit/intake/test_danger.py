@@ -10,7 +10,7 @@ from contracts.intake.events import CaseClassified, CaseDangerConfirmed, CaseDan
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Kind, Urgency
 from services.intake.case.danger_state import Danger
-from services.intake.case.disclosure import disclosure_for
+from services.intake.case.disclosure import find_disclosure
 from services.intake.case.errors import DangerWouldBeLost
 from services.intake.case.states import By, State
 from services.intake.case.steps import danger, merging, reporting, rescue, splitting, triage
@@ -44,7 +44,9 @@ def recognised(category=LAMP, **fields):
 
 
 def timed_out(case):
-    return rescue.in_own_case(danger.time_out(case, now=TOO_LATE), rescue.RescuePlan(LEAK), now=TOO_LATE)
+    return rescue.rescue_in_own_case(
+        danger.time_out(case, now=TOO_LATE), rescue.RescuePlan(LEAK), now=TOO_LATE
+    )
 
 
 def test_an_ordinary_report_has_no_danger_and_goes_to_its_department() -> None:
@@ -184,7 +186,7 @@ def test_an_informers_address_is_passed_on_only_while_a_danger_is_in_force() -> 
     suspected = recognised(confidential=True).case
     alerted = timed_out(suspected).case
     dismissed = danger.dismiss(alerted, a_dismissal(), DISPATCHER, None, now=TOO_LATE).case
-    assert [disclosure_for(WORKER, each).exactly for each in (suspected, alerted, dismissed)] == [
+    assert [find_disclosure(WORKER, each).exactly for each in (suspected, alerted, dismissed)] == [
         False,
         True,
         False,

@@ -20,7 +20,7 @@ from tests.unit.intake.builders import (
 
 def ring(*, is_responsible=True, **fields):
     case = a_case(state=State.IN_PROGRESS, **fields)
-    return reaching.reporter_to_ring(case, department_name="城市管理局", is_responsible=is_responsible)
+    return reaching.get_reporter_to_ring(case, department_name="城市管理局", is_responsible=is_responsible)
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 import pytest
 
 from contracts.limits import MAX_PLACE_LENGTH
-from services.intake.case.steps.placing import with_stated_place
+from services.intake.case.steps.placing import add_stated_place
 
 GUESSED = "未选地点，网格为暂填"
 
@@ -20,4 +20,4 @@ GUESSED = "未选地点，网格为暂填"
     ],
 )
 def test_a_stated_place_fills_only_an_address_that_is_missing(address, text, expected):
-    assert with_stated_place(address, text) == expected
+    assert add_stated_place(address, text) == expected

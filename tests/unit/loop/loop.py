@@ -46,7 +46,7 @@ from services.intake.case import handlers as intake_handlers
 from services.intake.case import repository as cases
 from services.intake.case.case import Case
 from services.intake.case.persistence import save
-from services.intake.case.time_limits import CurrentDeadline, current_deadline
+from services.intake.case.time_limits import CurrentDeadline, get_current_deadline
 from services.intake.danger.repository import CurrentRecogniser, compile_default_rules
 from services.intake.reference import repository as mirror
 from services.intake.reference.values import Category, Department, Place
@@ -200,7 +200,7 @@ class Loop:
         case = self.case
         assert case is not None
         wait = self.services["intake"].tables[cases.WaitStore].get(case.case_id)
-        return current_deadline(case.state, wait, due_at=case.due_at, provisional=False)
+        return get_current_deadline(case.state, wait, due_at=case.due_at, provisional=False)
 
     def orders(self) -> list[WorkOrder]:
         """Return the case's orders, oldest first."""

@@ -9,7 +9,7 @@ from contracts.intake.commands.cases import ClassifyCase, CorrectPlace, NameAccu
 from contracts.intake.commands.corrections import AddText, CorrectCategory
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import Role
-from services.intake.case.disclosure import department_disclosure, disclosure_for, visible_copy
+from services.intake.case.disclosure import find_department_disclosure, find_disclosure, hide_unreadable
 from services.refusals import DepartmentAccused
 from tests.unit.loop.loop import CATEGORY, CLERK, DISPATCHER, GAS, OFFICERS, REPORTER, WORKER, deed
 from tests.unit.loop.test_rescues import assert_rescued, reported, running, send
@@ -33,21 +33,21 @@ GIFT = "网格员收了别人的礼才给办低保"
 )
 def test_words_that_accuse_staff_hide_a_report_from_its_community(text, accuses):
     loop = reported(text, CATEGORY)
-    assert (disclosure_for(WORKER, loop.case) is None, loop.case.is_complaint) == (accuses, accuses)
+    assert (find_disclosure(WORKER, loop.case) is None, loop.case.is_complaint) == (accuses, accuses)
     assert not (accuses and running(loop))
 
 
 def test_such_words_do_not_hold_up_urgent_work_whose_address_only_its_department_gets():
     case = reported(GIFT, GAS, address="就在我家楼下").case
     assert case.state == "classified"
-    assert [disclosure_for(each, case).exactly for each in (WORKER, CLERK)] == [False, False]
+    assert [find_disclosure(each, case).exactly for each in (WORKER, CLERK)] == [False, False]
     assert case.verifiers == ("dispatcher",)
 
 
 def test_an_accusation_that_is_added_later_makes_the_case_confidential():
     loop = reported("路灯不亮", CATEGORY)
     send(loop, AddText, REPORTER, text=GIFT)
-    assert visible_copy(loop.case, disclosure_for(WORKER, loop.case)).additions == ()
+    assert hide_unreadable(loop.case, find_disclosure(WORKER, loop.case)).additions == ()
 
 
 def test_no_category_opens_a_declared_complaint_but_a_repair_can_be_split_off():
@@ -98,7 +98,7 @@ def test_its_danger_reaches_a_rescuer_at_once_with_kind_and_place_alone():
     assert_rescued(loop, {GAS})
     send(loop, AddText, REPORTER, text=GIFT)
     (rescue,) = (each for each in loop.cases() if each.danger.rescue_of)
-    seen = visible_copy(rescue, department_disclosure(OFFICERS["ZJJ"], rescue))
+    seen = hide_unreadable(rescue, find_department_disclosure(OFFICERS["ZJJ"], rescue))
     assert (seen.text, seen.address, seen.split_with) == ("燃气泄漏", "5号楼", ())
     assert GIFT not in str(rescue)
     assert loop.case.state == "reported"

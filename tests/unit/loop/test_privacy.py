@@ -19,10 +19,15 @@ from contracts.intake.views.cases import Channel
 from contracts.procedures import CaseAudience
 from contracts.vocabulary import Evidence, Kind, MediaKind, Role, Urgency
 from services.dispatch.work_order.work_order import find_own_party
-from services.intake.case.disclosure import HELD_BACK, department_disclosure, disclosure_for, visible_copy
+from services.intake.case.disclosure import (
+    HELD_BACK,
+    find_department_disclosure,
+    find_disclosure,
+    hide_unreadable,
+)
 from services.intake.case.privacy.posts import names_post
 from services.intake.case.repository import Timeline
-from services.intake.case.views import timeline_view
+from services.intake.case.views import build_timeline_view
 from services.intake.reference.repository import DepartmentStore
 from services.intake.reference.values import Department
 from services.intake.triage.automatic.rules import needs_dispatcher
@@ -59,19 +64,19 @@ HOME = {"address": FLAT, "evidence": (PHOTO,)}
 
 def read(who, case):
     """Return all the words, the address and the files that somebody gets of a case."""
-    disclosure = disclosure_for(who, case) or department_disclosure(who, case)
+    disclosure = find_disclosure(who, case) or find_department_disclosure(who, case)
     if disclosure is None:
         return None
-    shown = visible_copy(case, disclosure)
+    shown = hide_unreadable(case, disclosure)
     return " ".join(
         (shown.text, *shown.later_words, shown.address, *("photo" for _ in shown.report_files))
     ).strip()
 
 
 def story(who, loop):
-    disclosure = disclosure_for(who, loop.case) or department_disclosure(who, loop.case)
+    disclosure = find_disclosure(who, loop.case) or find_department_disclosure(who, loop.case)
     entries = [each for each in loop.services["intake"].journals[Timeline] if each.case_id == loop.case_id]
-    return repr(timeline_view(loop.case, entries, disclosure))
+    return repr(build_timeline_view(loop.case, entries, disclosure))
 
 
 def officer(case):

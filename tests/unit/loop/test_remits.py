@@ -12,8 +12,8 @@ from contracts.intake.views.cases import Channel
 from contracts.registry.remits import Remit, RemitKind
 from contracts.vocabulary import Kind, Urgency
 from services.dispatch.responsibility import repository as matrix
-from services.intake.case.disclosure import department_disclosure, visible_copy
-from services.intake.case.steps.local_leads import lead_for
+from services.intake.case.disclosure import find_department_disclosure, hide_unreadable
+from services.intake.case.steps.local_leads import choose_lead
 from services.intake.reference.repository import CategoryStore, DepartmentStore, PlaceStore
 from services.intake.reference.values import Department, LocalLead
 from tests.unit.loop.loop import (
@@ -84,7 +84,7 @@ def test_the_narrowest_remit_wins_and_then_the_company(places):
     loop = estate()
     street = LocalLead(code="JDB", name="街道办", remit=replace(REMIT, kind=RemitKind.STREET, places=places))
     category = replace(loop.services["intake"].tables[CategoryStore][CATEGORY], local_leads=(street, LOCAL))
-    assert [lead_for(replace(loop.case, grid=each), category) for each in (GRID, ELSEWHERE)] == [
+    assert [choose_lead(replace(loop.case, grid=each), category) for each in (GRID, ELSEWHERE)] == [
         COMPANY,
         "JDB",
     ]
@@ -128,7 +128,9 @@ def test_a_complaint_after_its_answer_is_hidden_and_the_rework_goes_to_the_burea
     loop = estate()
     loop.walk(f"{COMPANY} signs", f"{COMPANY} completes")
     send(loop, AddText, REPORTER, text=BLAME)
-    assert visible_copy(loop.case, department_disclosure(OFFICERS[COMPANY], loop.case)).additions == ()
+    assert (
+        hide_unreadable(loop.case, find_department_disclosure(OFFICERS[COMPANY], loop.case)).additions == ()
+    )
     loop.walk("fail the check")
     assert lead_of(loop) == BUREAU
 

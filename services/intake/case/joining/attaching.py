@@ -1,13 +1,13 @@
 """The step that merges a report into an incident. Pure."""
 
 from contracts.intake.views.incidents import IncidentState
-from services.intake.case.advancing import Actor, Outcome, advance, ending_detail
+from services.intake.case.advancing import Actor, Outcome, advance, describe_limit_end
 from services.intake.case.case import Case
 from services.intake.case.guard_input import MainCase
 from services.intake.case.joining.targets import JoinTarget
 from services.intake.case.permissions import check_step
 from services.intake.case.states import By, Step
-from services.intake.case.steps.screening import after_reading
+from services.intake.case.steps.screening import mark_as_read
 
 
 def attach(case: Case, incident: JoinTarget, actor: Actor, *, is_chosen: bool = False) -> Outcome:
@@ -16,13 +16,13 @@ def attach(case: Case, incident: JoinTarget, actor: Actor, *, is_chosen: bool = 
     The report stays unread unless a dispatcher attaches it, or its incident `is_chosen` by the reporter.
     """
     main_id = incident.incident_id
-    known = after_reading(case) if is_chosen or actor.by is By.DISPATCHER else {}
+    known = mark_as_read(case) if is_chosen or actor.by is By.DISPATCHER else {}
     main = MainCase(is_open=incident.state is IncidentState.OPEN, is_same_case=case.case_id == main_id)
     return advance(
         case,
         check_step(case, Step.MERGE, actor, request=main),
         actor,
         changes={"master_id": main_id, "incident_id": main_id, "aside_at": actor.now} | known,
-        detail={"master_id": str(main_id), "master": incident.number} | ending_detail(case, actor.now),
+        detail={"master_id": str(main_id), "master": incident.number} | describe_limit_end(case, actor.now),
         event_fields={"master_id": main_id, "incident_id": main_id},
     )

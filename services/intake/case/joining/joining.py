@@ -17,7 +17,7 @@ from services.intake.case.errors import MasterNotOpen
 from services.intake.case.joining.attaching import attach
 from services.intake.case.joining.matching import match_incident, must_stay_separate
 from services.intake.case.joining.targets import JoinTarget, OpenIncidents
-from services.intake.case.permissions import actor_for
+from services.intake.case.permissions import authorize_actor
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import By, Step
 from services.intake.reference.repository import filter_valid_codes
@@ -89,7 +89,7 @@ def find_repeated_report(new: Case, uow: UnitOfWork) -> Outcome | None:
 
 def merge(case: Case, command: MergeCase, uow: UnitOfWork) -> Outcome:
     """并案: a dispatcher adds a report to an incident, from any place. Raises: MasterNotOpen, Invalid."""
-    actor = actor_for(case, Step.MERGE, uow.principal, command.expected_version, now=uow.now)
+    actor = authorize_actor(case, Step.MERGE, uow.principal, command.expected_version, now=uow.now)
     incidents = {each.incident_id: each for each in uow.store(OpenIncidents).all()}
     if command.master_id not in incidents:
         raise MasterNotOpen

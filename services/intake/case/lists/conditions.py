@@ -29,7 +29,7 @@ from contracts.procedures import AUDIENCES, PROCEDURES, STAFF, CaseAudience
 from contracts.vocabulary import EMERGENCY, VIOLENCE, Role
 from services.danger_order import get_cursor_rank
 from services.intake.case import guards
-from services.intake.case.authority import Visibility, own_cases_only
+from services.intake.case.authority import Visibility, restrict_to_own_cases
 from services.intake.case.lists.expressions import (
     ACCUSED_ROLE,
     DANGER_RANK,
@@ -127,7 +127,7 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def seen(self) -> Visibility:
         """The visibility to apply; the `mine` filter narrows it to the caller's own cases."""
-        return own_cases_only(self.visibility) if self.filters.mine else self.visibility
+        return restrict_to_own_cases(self.visibility) if self.filters.mine else self.visibility
 
     @property
     def narrow(self) -> bool:

@@ -27,7 +27,7 @@ from services.intake.case.lists.search_conditions import IS_INDEX_ROW, contains_
 from services.intake.case.models import cases, waits, words
 from services.intake.case.search.tags import TimeRange, split_time_ranges
 from services.intake.case.states import SIX_STEPS, State
-from services.intake.case.time_limits import Wait, current_deadline
+from services.intake.case.time_limits import Wait, get_current_deadline
 
 _SUMMARY = (
     "case_id",
@@ -150,7 +150,7 @@ def _to_list_row(row: Sequence[Any]) -> ListRow:
     state = State(params["state"])
     limits = dict(zip(_WAIT, rest, strict=False))
     wait = None if limits["case_id"] is None else msgspec.convert(limits, Wait)
-    due = current_deadline(state, wait, due_at=due_at, provisional=provisional)
+    due = get_current_deadline(state, wait, due_at=due_at, provisional=provisional)
     alarm = params.pop("alarm") or {}
     if params["danger"]:
         params |= {"certain": not alarm.get("possible"), "danger_denied": alarm.get("denied", False)}

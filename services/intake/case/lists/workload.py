@@ -21,7 +21,7 @@ from contracts.intake.events import WeekSummed
 from contracts.intake.queries import GetWorkload
 from contracts.intake.views.figures import GroupWork, LateCase, Workload
 from services.intake.case import models
-from services.intake.case.authority import visibility_of
+from services.intake.case.authority import get_visibility
 from services.intake.case.lists.expressions import IS_OPEN
 from services.intake.case.lists.past_cases import PastCase, load_cases_of_period
 from services.intake.case.states import STILL_OPEN, State
@@ -72,7 +72,7 @@ class _CaseCounts(NamedTuple):
 
 def get_workload(database: Database, principal: Principal, query: GetWorkload) -> Workload:
     """Return the workload of every community and department. Raises: Forbidden, Invalid."""
-    if not visibility_of(principal).district:
+    if not get_visibility(principal).district:
         raise Forbidden
     with database.reading() as connection:
         now = cell_now(connection)

@@ -15,9 +15,9 @@ from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.case import guards, remits
 from services.intake.case.advancing import Actor
 from services.intake.case.case import Case
-from services.intake.case.confidentiality_handlers import honouring_secrecy
+from services.intake.case.confidentiality_handlers import wrap_with_secrecy_check
 from services.intake.case.correction_handlers import leave_master
-from services.intake.case.disclosure import disclosure_for
+from services.intake.case.disclosure import find_disclosure
 from services.intake.case.outcome import steps
 from services.intake.case.outcome.repository import Answer, Answers, Finishes
 from services.intake.case.permissions import check_version
@@ -38,7 +38,7 @@ _Handler = Callable[[Any, UnitOfWork], CaseReceipt]
 def answer(command: AnswerOutcome, uow: UnitOfWork) -> CaseReceipt:
     """Record an answer, or an attempt to get one. Raises: NotFound, IllegalTransition, TooLateToReopen."""
     case = load_for_command(uow, command.case_id)
-    if disclosure_for(uow.principal, case) is None:
+    if find_disclosure(uow.principal, case) is None:
         raise NotFound
     if (finish := uow.store(Finishes).of(case)) is None:
         raise IllegalTransition(case.state, Step.CONFIRM_OUTCOME)
@@ -105,7 +105,7 @@ def _has_own_rating(case: Case, uow: UnitOfWork) -> bool:
 def _separate(case: Case, command: AnswerOutcome, actor: Actor, uow: UnitOfWork) -> None:
     """Unmerge a case and add the reason to it, where it may raise an alarm or make the case confidential."""
     number, ended = leave_master(case, uow)
-    save(restoring.not_fixed(case, actor, master_number=number, ended=ended), uow)
+    save(restoring.unmerge_unfixed(case, actor, master_number=number, ended=ended), uow)
 
     def add(said: AddText, uow: UnitOfWork) -> CaseReceipt:
         found = get_recogniser(uow).recognise(said.text[:MAX_TEXT_LENGTH])
@@ -115,7 +115,7 @@ def _separate(case: Case, command: AnswerOutcome, actor: Actor, uow: UnitOfWork)
         )
 
     text = command.reason.strip() or NOT_FIXED
-    honouring_secrecy(add)(AddText(command_id=command.command_id, case_id=case.case_id, text=text), uow)
+    wrap_with_secrecy_check(add)(AddText(command_id=command.command_id, case_id=case.case_id, text=text), uow)
 
 
 def _dispatch(case: Case, main: Case, uow: UnitOfWork) -> None:
@@ -130,7 +130,7 @@ def _dispatch(case: Case, main: Case, uow: UnitOfWork) -> None:
         return
     if any("guest" in each.detail for each in uow.store(Timeline).timeline_of(case)):
         return
-    category = remits.category_for(case, main.category or "", uow)
+    category = remits.find_category_for(case, main.category or "", uow)
     if category is None or main.lead is None or find_unknown_departments(uow, [main.lead]):
         return
     # A local body's remit may not cover this home.

@@ -77,7 +77,7 @@ class Finishes(Store[UUID, Finish]):
 
     def load_many(self, keys: list[UUID]) -> dict[UUID, Finish]:
         """Read the finishes of those reports that have one."""
-        cases = reads.cases_of(self.connection, keys)
+        cases = reads.find_cases(self.connection, keys)
         return {key: finish for key, case in cases.items() if (finish := find_finish(self.connection, case))}
 
     def of(self, case: Case) -> Finish | None:
@@ -103,8 +103,8 @@ def load_shared_result(connection: Connection, main: Case) -> str:
 
 def find_finish(connection: Connection, case: Case) -> Finish | None:
     """Return how the work on a merged report ended, if it has. The main case is not locked."""
-    main_id = None if case.danger.rescue_of else reads.main_of(connection, case)
-    if main_id is None or (main := reads.case_of(connection, main_id)) is None:
+    main_id = None if case.danger.rescue_of else reads.find_main_id(connection, case)
+    if main_id is None or (main := reads.find_case(connection, main_id)) is None:
         return None
     if main.is_incident and (ending := find_incident_ending(connection, main_id)):
         ended_at, text = ending

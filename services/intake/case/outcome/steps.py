@@ -10,7 +10,7 @@ from contracts.procedures import CENTRE, STAFF
 from contracts.vocabulary import Role
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
-from services.intake.case.disclosure import Access, disclosure_for
+from services.intake.case.disclosure import Access, find_disclosure
 from services.intake.case.errors import OwnMatter
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.permissions import check_step, check_timer_step
@@ -47,7 +47,7 @@ def authorize_answer(case: Case, main: Case, principal: Principal, *, fixed: boo
     Staff may record a No for any reporter. They may record other answers only for a report that was phoned
     in, and not about their own work.
     """
-    if (disclosure := disclosure_for(principal, case)) is None:
+    if (disclosure := find_disclosure(principal, case)) is None:
         raise NotFound
     is_own = case.is_reported_by(principal.account) and not (case.is_relayed and principal.has(*STAFF))
     by = By.REPORTER if is_own else next(filter(principal.has, _ASKERS), None)

@@ -7,7 +7,7 @@ from services.intake.case.advancing import Actor, Entry, Outcome, advance
 from services.intake.case.case import Case
 from services.intake.case.guard_input import Sealing
 from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import actor_for, check_step, find_timer_row
+from services.intake.case.permissions import authorize_actor, check_step, find_timer_row
 from services.intake.case.seal import compute_seal
 from services.intake.case.states import By, Step
 
@@ -24,7 +24,7 @@ def archive(
     now: datetime,
 ) -> Outcome:
     """Seal and archive a case on the archivist's command."""
-    actor = actor_for(case, Step.ARCHIVE, principal, expected_version, now=now)
+    actor = authorize_actor(case, Step.ARCHIVE, principal, expected_version, now=now)
     row = check_step(case, Step.ARCHIVE, actor, request=_inspect_timeline(case, entries))
     return _seal_and_archive(case, row, actor, entries=entries, salt=salt)
 

@@ -9,12 +9,12 @@ from contracts.intake.events import Closure
 from contracts.vocabulary import Evidence
 from services.distance import measure_distance_m
 from services.intake.case import validation
-from services.intake.case.advancing import Actor, Outcome, advance, next_cycle
-from services.intake.case.case import Case, Stage, new_evidence, with_documents
+from services.intake.case.advancing import Actor, Outcome, advance, start_next_cycle
+from services.intake.case.case import Case, Stage, add_documents, filter_new_evidence
 from services.intake.case.guard_input import GuardInput, SiteVisit
 from services.intake.case.guards import is_from_afar
 from services.intake.case.lifecycle import Row, transition
-from services.intake.case.permissions import actor_for
+from services.intake.case.permissions import authorize_actor
 from services.intake.case.states import State, Step
 
 
@@ -30,9 +30,9 @@ class ValidatedCheck(NamedTuple):
 def pass_check(case: Case, command: PassCheck, principal: Principal, *, now: datetime) -> Outcome:
     """核查通过: pass the check. The return visit follows; an anonymous case closes at once."""
     row, actor, evidence, detail = _validate_check(case, command, principal, Step.PASS_CHECK, now=now)
-    if reason := validation.cleaned(command.reason or "", "reason"):
+    if reason := validation.clean_text(command.reason or "", "reason"):
         detail |= {"reason": reason}
-    changes: dict[str, object] = {"documents": with_documents(case, evidence, Stage.CHECK)}
+    changes: dict[str, object] = {"documents": add_documents(case, evidence, Stage.CHECK)}
     event_fields: dict[str, object] = {"checked_by": actor.account}
     if row.target is State.CLOSED:
         changes |= {"closure": Closure.ANONYMOUS, "closed_at": actor.now}
@@ -42,7 +42,7 @@ def pass_check(case: Case, command: PassCheck, principal: Principal, *, now: dat
 
 def fail_check(case: Case, command: FailCheck, principal: Principal, *, now: datetime) -> Outcome:
     """核查不通过: fail the check, which starts another cycle with the same lead."""
-    reason = validation.cleaned(command.reason, "reason")
+    reason = validation.clean_text(command.reason, "reason")
     row, actor, evidence, detail = _validate_check(
         case, command, principal, Step.FAIL_CHECK, reason=reason, now=now
     )
@@ -50,7 +50,7 @@ def fail_check(case: Case, command: FailCheck, principal: Principal, *, now: dat
         case,
         row,
         actor,
-        changes=next_cycle(case) | {"documents": with_documents(case, evidence, Stage.CHECK)},
+        changes=start_next_cycle(case) | {"documents": add_documents(case, evidence, Stage.CHECK)},
         detail=detail | {"reason": reason},
         event_fields={"lead": case.lead, "checked_by": actor.account},
     )
@@ -65,11 +65,11 @@ def _validate_check(
     reason: str = "",
     now: datetime,
 ) -> ValidatedCheck:
-    actor = actor_for(case, step, principal, command.expected_version, now=now, done_at=command.done_at)
+    actor = authorize_actor(case, step, principal, command.expected_version, now=now, done_at=command.done_at)
     own_account(principal)
-    own_point = validation.checked_point(command.point)
-    afar_reason = validation.cleaned(command.afar_reason or "", "afar_reason")
-    evidence = new_evidence(case, validation.checked_evidence(command.evidence))
+    own_point = validation.clean_point(command.point)
+    afar_reason = validation.clean_text(command.afar_reason or "", "afar_reason")
+    evidence = filter_new_evidence(case, validation.clean_evidence(command.evidence))
     facts = GuardInput(actor, case, reason, evidence, SiteVisit(own_point, afar_reason))
     row = transition(case.state, step, facts)
     detail = {}

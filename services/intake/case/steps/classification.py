@@ -15,16 +15,20 @@ from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
 from services.intake.case.errors import PrivateCategory
 from services.intake.case.guard_input import Classification
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import UNRESOLVED, By, Step
-from services.intake.case.steps.local_leads import lead_for
-from services.intake.case.steps.screening import after_reading
+from services.intake.case.steps.local_leads import choose_lead
+from services.intake.case.steps.screening import mark_as_read
 from services.intake.reference.values import Category
 from services.refusals import DepartmentAccused
 
 
 def waits_for_dispatcher(case: Case) -> bool:
-    """Return whether a report waits: a complaint, or unless urgent one that a person must read."""
+    """Return whether a report needs a dispatcher, and must not be classified by rule.
+
+    A complaint always does. So does a danger, or a confidential, spoken or accusing report, unless it is
+    urgent.
+    """
     is_delicate = case.danger.is_active or case.confidential or case.unheard or case.may_accuse_unread
     return case.is_complaint or (is_delicate and case.urgency not in {None, Urgency.URGENT})
 
@@ -49,12 +53,12 @@ def classify_by_rule(
 def classify_automatically(case: Case, category: Category, *, lead: str, now: datetime) -> Outcome:
     """自动派单: classify by what was learned. The lead is not designated, so it can return the order."""
     actor = Actor(By.RULE, now)
-    lead = lead_for(case, category, usual=lead)
+    lead = choose_lead(case, category, usual=lead)
     return advance(
         case,
         check_step(case, Step.CLASSIFY, actor, request=Classification(category)),
         actor,
-        changes=_category_changes(case, category) | after_reading(case) | {"lead": lead},
+        changes=_compute_category_changes(case, category) | mark_as_read(case) | {"lead": lead},
         detail={"category": category.code, "lead": lead, "co_handlers": "", "automatic": "true"},
         event_fields={"lead": lead, "co_handlers": (), "designated": False, "by": Classifier.RULE},
     )
@@ -73,7 +77,7 @@ def apply_classification(
     row = check_step(case, Step.CLASSIFY, actor, request=choice)
     category = choice.category
     assert category is not None, "a classification without a known category is refused"
-    chosen = lead or lead_for(case, category)
+    chosen = lead or choose_lead(case, category)
     is_local = any(each.code == chosen for each in category.local_leads)
     _check_departments(case, category, chosen, co_handlers)
     by_whom = Classifier.RULE if actor.by is By.RULE else Classifier.DISPATCHER
@@ -81,8 +85,8 @@ def apply_classification(
         case,
         row,
         actor,
-        changes=_category_changes(case, category)
-        | after_reading(case)
+        changes=_compute_category_changes(case, category)
+        | mark_as_read(case)
         | {"lead": chosen, "co_handlers": co_handlers},
         detail={"category": category.code, "lead": chosen, "co_handlers": ",".join(co_handlers)},
         event_fields={
@@ -90,12 +94,12 @@ def apply_classification(
             "co_handlers": co_handlers,
             "designated": lead is not None and actor.by is not By.RULE and not is_local,
             "by": by_whom,
-            "due_on": due_on or _review_due(case),
+            "due_on": due_on or _get_review_due(case),
         },
     )
 
 
-def _review_due(case: Case) -> date | None:
+def _get_review_due(case: Case) -> date | None:
     """Return the day for the answer if the case reviews a petition, which the law gives less time."""
     petition = case.proceeding.petition if case.proceeding else None
     return petition.answer_by if petition and petition.review_of else None
@@ -111,8 +115,8 @@ def correct_category(
     now: datetime,
 ) -> Outcome:
     """更正类别: a dispatcher corrects the category or the departments, with a reason."""
-    actor = actor_for(case, Step.CORRECT_CATEGORY, principal, command.expected_version, now=now)
-    reason = validation.cleaned(command.reason, "reason")
+    actor = authorize_actor(case, Step.CORRECT_CATEGORY, principal, command.expected_version, now=now)
+    reason = validation.clean_text(command.reason, "reason")
     choice = Classification(category, unknown_departments)
     return _apply_correction(
         case, choice, actor, lead=command.lead, co_handlers=command.co_handlers, reason=reason
@@ -156,14 +160,14 @@ def _apply_correction(
         case,
         row,
         actor,
-        changes=_category_changes(case, category)
+        changes=_compute_category_changes(case, category)
         | {"danger": msgspec.structs.replace(case.danger, former_routing=None)},
         detail=detail | ({"reason": reason} if reason else {}),
         event_fields={"lead": chosen, "co_handlers": helpers},
     )
 
 
-def _category_changes(case: Case, category: Category) -> dict[str, object]:
+def _compute_category_changes(case: Case, category: Category) -> dict[str, object]:
     """Return the field changes for a category; a former complaint stays confidential. Raises: Invalid."""
     if case.is_incident and not category.may_be_incident:
         raise PrivateCategory(field="category")
@@ -187,6 +191,6 @@ def _category_changes(case: Case, category: Category) -> dict[str, object]:
 def _check_departments(case: Case, category: Category, lead: str, co_handlers: tuple[str, ...]) -> None:
     if lead in co_handlers or len(set(co_handlers)) < len(co_handlers):
         raise Invalid("name each department once, as the lead or as a co-handler", field="co_handlers")
-    restriction = msgspec.structs.replace(case, **_category_changes(case, category)).restriction
+    restriction = msgspec.structs.replace(case, **_compute_category_changes(case, category)).restriction
     if case.state in UNRESOLVED and any(map(restriction.bars, (lead, *co_handlers))):
         raise DepartmentAccused

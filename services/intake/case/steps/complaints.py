@@ -15,7 +15,7 @@ from contracts.procedures import CaseAudience
 from contracts.vocabulary import Role, Urgency
 from services.intake.case.advancing import Outcome, advance
 from services.intake.case.case import Accusation, Case
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import UNRESOLVED, By, Step
 from services.refusals import DepartmentAccused
 from services.restrictions import adjust_roles
@@ -31,7 +31,7 @@ _ROLES = {
 }
 
 
-def accusation_in(text: str) -> Accusation | None:
+def find_accusation(text: str) -> Accusation | None:
     """Return the accusation against staff that a text seems to make."""
     roles = [_ROLES.get(each[1] or each[2]) for each in _ACCUSATION.finditer(text.lower())]
     return Accusation(role=next(filter(None, roles), None)) if roles else None
@@ -42,7 +42,7 @@ def flag_report(case: Case, command: ReportCase) -> Case:
 
     Urgent work with such words only becomes confidential, so that it does not wait.
     """
-    found = accusation_in(case.text)
+    found = find_accusation(case.text)
     if command.complaint or command.accused_role or case.is_complaint:
         case = replace(case, confidential_by=By.REPORTER)
     elif found is None:
@@ -60,7 +60,7 @@ def flag_report(case: Case, command: ReportCase) -> Case:
 
 def name_accused(case: Case, command: NameAccused, principal: Principal, *, now: datetime) -> Outcome:
     """设定回避: name the accused. Raises: Forbidden, IllegalTransition, DepartmentAccused, StaleVersion."""
-    actor = actor_for(case, Step.NAME_ACCUSED, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.NAME_ACCUSED, principal, command.expected_version, now=now)
     row = check_step(case, Step.NAME_ACCUSED, actor)
     role, department = command.accused_role, command.accused_department
     if role is Role.INSPECTOR and not adjust_roles(case.restriction, principal).has(role):
@@ -69,7 +69,7 @@ def name_accused(case: Case, command: NameAccused, principal: Principal, *, now:
         raise DepartmentAccused
     by = By.INSPECTOR if principal.has(Role.INSPECTOR) else actor.by
     outcome = advance(
-        _with_accused(case, role, department),
+        _set_accused(case, role, department),
         row,
         actor,
         detail={"accused_role": role or "", "accused_department": department or ""},
@@ -79,7 +79,7 @@ def name_accused(case: Case, command: NameAccused, principal: Principal, *, now:
     return outcome._replace(entries=tuple(replace(each, role=by) for each in outcome.entries))
 
 
-def _with_accused(case: Case, role: Role | None, department: str | None) -> Case:
+def _set_accused(case: Case, role: Role | None, department: str | None) -> Case:
     inherited = case.privacy.inherited
     if inherited.audience is CaseAudience.HIDDEN:
         inherited = replace(inherited, accused_role=role, accused_department=department)

@@ -15,7 +15,7 @@ from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
 from services.intake.case.guard_input import GuardInput
 from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.privacy.values import Inheritance
 from services.intake.case.states import By, Step
 
@@ -26,7 +26,7 @@ def mark(case: Case, command: MarkConfidential, principal: Principal, *, now: da
     Raises: Forbidden, ForeignGrid, StaleVersion.
     """
     return apply_mark(
-        case, actor_for(case, Step.MARK_CONFIDENTIAL, principal, command.expected_version, now=now)
+        case, authorize_actor(case, Step.MARK_CONFIDENTIAL, principal, command.expected_version, now=now)
     )
 
 
@@ -47,7 +47,7 @@ def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now:
     """
     is_release = side_guards.releasable(GuardInput(Actor(By.DISPATCHER, now), case))
     step = Step.RELEASE if is_release else Step.LIFT_CONFIDENTIALITY
-    actor = actor_for(case, step, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, step, principal, command.expected_version, now=now)
     row = check_step(case, step, actor)
     if is_release:
         return _release(case, row, actor)
@@ -78,8 +78,8 @@ def redact(case: Case, command: RedactCase, principal: Principal, *, now: dateti
 
     Raises: Forbidden, Invalid, StaleVersion, TextTooShort, TextTooLong.
     """
-    actor = actor_for(case, Step.REDACT, principal, command.expected_version, now=now)
-    text = validation.cleaned(command.text, "text")
+    actor = authorize_actor(case, Step.REDACT, principal, command.expected_version, now=now)
+    text = validation.clean_text(command.text, "text")
     row = check_step(case, Step.REDACT, actor, text=text)
     files = (
         each.media_id for each in case.report_files if command.with_files and each.kind is not MediaKind.SOUND

@@ -12,13 +12,13 @@ from contracts.vocabulary import MediaKind, Point
 from services.distance import measure_distance_m
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance
-from services.intake.case.case import Case, Document, Stage, new_evidence, with_documents
+from services.intake.case.case import Case, Document, Stage, add_documents, filter_new_evidence
 from services.intake.case.guard_input import NewPlace
 from services.intake.case.guards import VISIBLE_KINDS
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import By, Step
 from services.intake.case.steps import danger
-from services.intake.case.steps.placing import placed, with_stated_place
+from services.intake.case.steps.placing import add_stated_place, compute_place
 from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Grid
 from services.refusals import EvidenceMissing
@@ -28,10 +28,10 @@ def correct_place(
     case: Case, command: CorrectPlace, principal: Principal, grid: Grid | None, *, now: datetime
 ) -> Outcome:
     """更正地点: correct the location. The timeline names the changed fields, but no address or point."""
-    actor = actor_for(case, Step.CORRECT_PLACE, principal, command.expected_version, now=now)
-    reason = validation.cleaned(command.reason, "reason")
-    point = validation.checked_point(command.point)
-    requested = _corrected_place(case, command, point)
+    actor = authorize_actor(case, Step.CORRECT_PLACE, principal, command.expected_version, now=now)
+    reason = validation.clean_text(command.reason, "reason")
+    point = validation.clean_point(command.point)
+    requested = _compute_place(case, command, point)
     changes = {name: new for name, new in requested.items() if new != getattr(case, name)}
     row = check_step(case, Step.CORRECT_PLACE, actor, text=reason, request=NewPlace(frozenset(changes), grid))
     detail = {"reason": reason, "changed": ",".join(changes)}
@@ -44,16 +44,16 @@ def correct_place(
     return advance(case, row, actor, changes=changes, detail=detail, event_fields={"from_grid": from_grid})
 
 
-def _corrected_place(case: Case, command: CorrectPlace, point: Point | None) -> dict[str, object]:
+def _compute_place(case: Case, command: CorrectPlace, point: Point | None) -> dict[str, object]:
     """Return all fields that say where a case is after a correction. Raises: Invalid."""
-    typed = None if command.address is None else validation.checked_address(command.address)
+    typed = None if command.address is None else validation.clean_address(command.address)
     grid = command.grid_code or case.grid
     former = "" if case.building is None else case.building.name.zh
     if command.building:
         if not command.found_place:
             raise Invalid("this building is not found; choose it from the list", field="building")
         rest = case.address.removeprefix(former).strip() if typed is None else typed
-        return {**placed(command.found_place, rest, point or case.point), "grid": grid}
+        return {**compute_place(command.found_place, rest, point or case.point), "grid": grid}
     address = case.address if typed is None else typed
     fields: dict[str, object] = {"point": point or case.point, "address": address, "grid": grid}
     if grid != case.grid or (address != case.address and former not in address):
@@ -63,23 +63,23 @@ def _corrected_place(case: Case, command: CorrectPlace, point: Point | None) -> 
 
 def add_evidence(case: Case, command: AddEvidence, principal: Principal, *, now: datetime) -> Outcome:
     """补充佐证: add files to a case, without a change of state or an event."""
-    actor = actor_for(case, Step.ADD_EVIDENCE, principal, command.expected_version, now=now)
-    evidence = new_evidence(case, validation.checked_evidence(command.evidence))
+    actor = authorize_actor(case, Step.ADD_EVIDENCE, principal, command.expected_version, now=now)
+    evidence = filter_new_evidence(case, validation.clean_evidence(command.evidence))
     row = check_step(case, Step.ADD_EVIDENCE, actor, evidence=evidence)
-    stage = _evidence_stage(case, actor)
+    stage = _choose_stage(case, actor)
     return advance(
         case,
         row,
         actor,
-        changes={"documents": with_documents(case, evidence, stage)},
+        changes={"documents": add_documents(case, evidence, stage)},
         detail={"files": str(len(evidence)), "stage": stage},
     )
 
 
 def remove_evidence(case: Case, command: RemoveEvidence, principal: Principal, *, now: datetime) -> Outcome:
     """删除照片: remove a file from the report; the timeline keeps its kind and hash."""
-    actor = actor_for(case, Step.REMOVE_EVIDENCE, principal, command.expected_version, now=now)
-    reason = validation.cleaned(command.reason, "reason")
+    actor = authorize_actor(case, Step.REMOVE_EVIDENCE, principal, command.expected_version, now=now)
+    reason = validation.clean_text(command.reason, "reason")
     named = tuple(each for each in case.report_files if each.media_id == command.media)
     row = check_step(case, Step.REMOVE_EVIDENCE, actor, text=reason, evidence=named)
     return advance(
@@ -103,15 +103,15 @@ def add_text(
 
     What staff write down of a report that was only spoken becomes its text too, for lists and departments.
     """
-    actor = actor_for(case, Step.ADD_TEXT, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.ADD_TEXT, principal, command.expected_version, now=now)
     return apply_addition(case, command, actor, recognised=recognised)
 
 
 def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Recognition | None) -> Outcome:
     """Add the words of an actor who is already authorized."""
     now, actor = actor.now, actor.after(case)
-    text = validation.cleaned(command.text, "text")
-    evidence = validation.checked_evidence(command.evidence)
+    text = validation.clean_text(command.text, "text")
+    evidence = validation.clean_evidence(command.evidence)
     row = check_step(case, Step.ADD_TEXT, actor, text=text, evidence=evidence)
     is_written_down = case.unheard and not case.text and actor.by is not By.REPORTER
     # Beside a recording, the words may only ask the reader to listen.
@@ -124,9 +124,9 @@ def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Re
         actor,
         changes={
             "text": text if is_written_down else case.text,
-            "address": with_stated_place(case.address, text) if may_state_place else case.address,
+            "address": add_stated_place(case.address, text) if may_state_place else case.address,
             "additions": (*case.additions, Addition(at=actor.now, role=actor.by, text=text)),
-            "documents": with_documents(case, evidence, Stage.REPORT),
+            "documents": add_documents(case, evidence, Stage.REPORT),
             "danger": danger.add_recognition(case, recognised, now=now),
         },
         detail={"text": text},
@@ -144,22 +144,22 @@ def correct_result(case: Case, command: CorrectResult, principal: Principal, *, 
 
     The timeline keeps the id, kind and hash of a file that is removed.
     """
-    actor = actor_for(case, Step.CORRECT_RESULT, principal, command.expected_version, now=now)
-    text = validation.cleaned(command.text, "text")
-    evidence = validation.checked_evidence(command.evidence)
+    actor = authorize_actor(case, Step.CORRECT_RESULT, principal, command.expected_version, now=now)
+    text = validation.clean_text(command.text, "text")
+    evidence = validation.clean_evidence(command.evidence)
     row = check_step(case, Step.CORRECT_RESULT, actor, text=text, evidence=evidence)
-    documents = with_documents(case, evidence, Stage.RESULT)
+    documents = add_documents(case, evidence, Stage.RESULT)
     detail = {"text": text, "department": principal.department or ""}
     if command.media is not None:
         if principal.department_at(case.community) != case.lead:
             raise Forbidden("only the lead removes a file of its result")
-        wrong = _removable(case, documents, command.media)
+        wrong = _find_removable(case, documents, command.media)
         documents = tuple(each for each in documents if each != wrong)
         detail |= {"removed": str(wrong.media_id), "kind": wrong.kind, "sha256": wrong.sha256}
     return advance(case, row, actor, changes={"documents": documents}, detail=detail)
 
 
-def _removable(case: Case, documents: tuple[Document, ...], media_id: UUID) -> Document:
+def _find_removable(case: Case, documents: tuple[Document, ...], media_id: UUID) -> Document:
     """Return a file of the latest result that the result can do without. Raises: Invalid, EvidenceMissing."""
     own = [each for each in documents if (each.stage, each.cycle) == (Stage.RESULT, case.cycle)]
     wrong = next((each for each in own if each.media_id == media_id), None)
@@ -173,7 +173,7 @@ def _removable(case: Case, documents: tuple[Document, ...], media_id: UUID) -> D
     return wrong
 
 
-def _evidence_stage(case: Case, actor: Actor) -> Stage:
+def _choose_stage(case: Case, actor: Actor) -> Stage:
     """Return the stage of added files: report for the reporter, result for a department, else check."""
     if actor.account is not None and actor.account == case.reporter_id:
         return Stage.REPORT

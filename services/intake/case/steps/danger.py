@@ -10,12 +10,12 @@ from chassis.principal import Principal
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, StateDanger
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Urgency
-from services.intake.case.advancing import Actor, Outcome, advance, followed_by
+from services.intake.case.advancing import Actor, Outcome, advance, chain_step
 from services.intake.case.case import Case
 from services.intake.case.danger_state import Alarm, Danger
 from services.intake.case.guard_input import Deadline, GuardInput
 from services.intake.case.lifecycle import CASE, Row
-from services.intake.case.permissions import actor_for, check_step, find_timer_row
+from services.intake.case.permissions import authorize_actor, check_step, find_timer_row
 from services.intake.case.states import UNRESOLVED, By, State, Step
 from services.intake.case.steps.classification import classify_by_rule, correct_by_rule, waits_for_dispatcher
 from services.intake.danger.recogniser import Recognition
@@ -42,8 +42,8 @@ def flag_report(
     return case.with_danger(
         is_active=True,
         status=DangerStatus.ALERTED if is_alerted else DangerStatus.SUSPECTED,
-        due_at=None if is_urgent and is_rescue else now + _time_to_answer(found),
-        alarm=_new_alarm(found, now),
+        due_at=None if is_urgent and is_rescue else now + _get_time_to_answer(found),
+        alarm=_create_alarm(found, now),
     )
 
 
@@ -51,9 +51,9 @@ def add_recognition(case: Case, found: Recognition | None, *, now: datetime) -> 
     """Return the case's danger with what was `found` in later text, which outweighs an earlier No."""
     if found is None or case.state not in UNRESOLVED:
         return case.danger
-    due_at, alarm = now + _time_to_answer(found), case.current_alarm
+    due_at, alarm = now + _get_time_to_answer(found), case.current_alarm
     if not case.danger.is_active:
-        alarm = replace(_new_alarm(found, now), routed_to=alarm.routed_to)
+        alarm = replace(_create_alarm(found, now), routed_to=alarm.routed_to)
         return replace(case.danger, is_active=True, status=DangerStatus.SUSPECTED, due_at=due_at, alarm=alarm)
     possible = alarm.possible and not found.certain
     public = alarm.public if found.public is None or alarm.public is False else found.public
@@ -61,12 +61,12 @@ def add_recognition(case: Case, found: Recognition | None, *, now: datetime) -> 
     return replace(case.danger, due_at=_compute_due_at(case, latest=due_at), alarm=alarm)
 
 
-def state(case: Case, command: StateDanger, principal: Principal, *, now: datetime) -> Outcome:
+def state_danger(case: Case, command: StateDanger, principal: Principal, *, now: datetime) -> Outcome:
     """答复有无危险: record whether the reporter sees a danger. Raises: Forbidden, ForeignGrid, NoLiveDanger.
 
     Yes counts like the ticked box, even after a dismissal. No changes nothing about a certain danger.
     """
-    actor = actor_for(case, Step.STATE_DANGER, principal, None, now=now)
+    actor = authorize_actor(case, Step.STATE_DANGER, principal, None, now=now)
     row = check_step(case, Step.STATE_DANGER, actor)
     if case.certain or not (command.in_danger or (case.danger.is_active and not case.danger_denied)):
         return Outcome(case, (), ())
@@ -87,7 +87,7 @@ def state(case: Case, command: StateDanger, principal: Principal, *, now: dateti
 
 def confirm(case: Case, command: ConfirmDanger, principal: Principal, *, now: datetime) -> Outcome:
     """确认危险: a dispatcher confirms the danger."""
-    actor = actor_for(case, Step.CONFIRM_DANGER, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.CONFIRM_DANGER, principal, command.expected_version, now=now)
     row = check_step(case, Step.CONFIRM_DANGER, actor)
     return _apply_confirmation(case, row, actor, DangerStatus.CONFIRMED)
 
@@ -126,7 +126,7 @@ def dismiss(
     now: datetime,
 ) -> Outcome:
     """排除危险: dismiss the danger. A repair goes on as `named`, and a rescue is called off."""
-    actor = actor_for(case, Step.DISMISS_DANGER, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.DISMISS_DANGER, principal, command.expected_version, now=now)
     row = check_step(case, Step.DISMISS_DANGER, actor)
     was_routed = case.category is not None and case.category == case.current_alarm.routed_to
     is_called_off = is_only_rescue or was_routed or case.danger.rescue_of is not None
@@ -139,11 +139,11 @@ def dismiss(
         rescue_id=None,
     )
     changes = {"danger": dismissed}
-    fields = _answer_fields(case) | {"called_off": is_called_off or UNSET}
+    fields = _build_answer_fields(case) | {"called_off": is_called_off or UNSET}
     outcome = advance(case, row, actor, changes=changes, event_fields=fields)
     before = case.danger.former_routing
     if before is not None and named is not None and named.code != case.category:
-        return followed_by(outcome, partial(correct_by_rule, category=named, lead=before.lead, now=now))
+        return chain_step(outcome, partial(correct_by_rule, category=named, lead=before.lead, now=now))
     if is_called_off or waits_for_dispatcher(outcome.case):
         return outcome
     return dispatch_if_possible(outcome, named, now=now)
@@ -163,24 +163,24 @@ def dispatch_if_possible(outcome: Outcome, category: Category | None, *, now: da
     """Follow a step with the classification by rule, if the case waits for one."""
     if category is None or not can_be_dispatched(outcome.case):
         return outcome
-    return followed_by(outcome, lambda case: classify_by_rule(case, category, now=now))
+    return chain_step(outcome, lambda case: classify_by_rule(case, category, now=now))
 
 
-def as_rescue(outcome: Outcome) -> Outcome:
+def mark_as_rescue(outcome: Outcome) -> Outcome:
     """Mark the events of a step, so that dispatch gives the order a rescue's time limit."""
     return outcome._replace(events=tuple(replace(each, rescue=True) for each in outcome.events))
 
 
-def _new_alarm(found: Recognition, now: datetime) -> Alarm:
+def _create_alarm(found: Recognition, now: datetime) -> Alarm:
     return Alarm(since=now, kind=found.rule, possible=not found.certain, public=found.public)
 
 
-def _time_to_answer(found: Recognition) -> timedelta:
+def _get_time_to_answer(found: Recognition) -> timedelta:
     return ANSWER_LETTER_WITHIN if found.in_letter and not found.certain else ANSWER_WITHIN
 
 
 def _compute_due_at(case: Case, *, latest: datetime) -> datetime | None:
-    """Return when a known danger counts as confirmed; None if it does already, or never will by itself."""
+    """Return when a danger is confirmed automatically; None if it is confirmed, or past a guest's limit."""
     return (
         None if is_confirmed(case) or case.danger.beyond_limit else min(latest, case.danger.due_at or latest)
     )
@@ -191,8 +191,8 @@ def _apply_confirmation(case: Case, row: Row, actor: Actor, status: DangerStatus
     if status is DangerStatus.CONFIRMED:
         alarm = replace(alarm, possible=False, denied=False, in_flood=False)
     changes = {"danger": replace(case.danger, is_active=True, status=status, due_at=None, alarm=alarm)}
-    return advance(case, row, actor, changes=changes, event_fields=_answer_fields(case))
+    return advance(case, row, actor, changes=changes, event_fields=_build_answer_fields(case))
 
 
-def _answer_fields(case: Case) -> dict[str, object]:
+def _build_answer_fields(case: Case) -> dict[str, object]:
     return {"lead": case.lead, "alerted": case.danger.status in _IN_FORCE}

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from contracts.intake.events import CaseRecordingUnheard
 from contracts.intake.views.danger import DutyLevel
-from services.intake.case.advancing import Actor, Outcome, advance, event_of, followed_by
+from services.intake.case.advancing import Actor, Outcome, advance, build_event, chain_step
 from services.intake.case.case import Case
 from services.intake.case.permissions import check_timer_step
 from services.intake.case.states import STILL_OPEN, By, State, Step
@@ -17,7 +17,7 @@ LISTEN_WITHIN = timedelta(minutes=10)
 UNSIGNED = (State.REPORTED, State.AWAITING_REPORTER, State.CLASSIFIED)
 
 
-def climb(case: Case, levels: Iterable[DutyLevel], *, now: datetime) -> Outcome | None:
+def escalate(case: Case, levels: Iterable[DutyLevel], *, now: datetime) -> Outcome | None:
     """上报值班领导: alert the levels of the duty list whose time has come; None if there is none.
 
     A danger that comes back after a rescuer had signed starts again at the bottom.
@@ -29,23 +29,23 @@ def climb(case: Case, levels: Iterable[DutyLevel], *, now: datetime) -> Outcome 
     outcome = Outcome(case.with_danger(alarm=replace(alarm, escalated_at=now)), (), ())
     for level in levels:
         if (alarm.escalated_at or since) < since + timedelta(minutes=level.after_min) <= now:
-            outcome = followed_by(outcome, partial(_alert, level=level, now=now))
+            outcome = chain_step(outcome, partial(_alert, level=level, now=now))
     return outcome if outcome.events else None
 
 
-def with_listening_time(case: Case, before: Case | None, *, now: datetime) -> Case:
+def start_listening_clock(case: Case, before: Case | None, *, now: datetime) -> Case:
     """Start the clock of a recording that has just arrived, with the report or after it."""
     is_new = case.unheard and not (before is not None and before.unheard) and not case.danger.beyond_limit
     return case.with_danger(listen_by=now + LISTEN_WITHIN) if is_new else case
 
 
-def call_listener(case: Case, *, now: datetime) -> Outcome:
+def alert_if_unheard(case: Case, *, now: datetime) -> Outcome:
     """End the clock of a recording, and wake the dispatchers if it is still unheard."""
     case = case.with_danger(listen_by=None)
     if not case.unheard or case.state not in STILL_OPEN:
         return Outcome(case, (), ())
     return Outcome(
-        replace(case, emitted=case.emitted + 1), (event_of(CaseRecordingUnheard, case, now, {}),), ()
+        replace(case, emitted=case.emitted + 1), (build_event(CaseRecordingUnheard, case, now, {}),), ()
     )
 
 

@@ -26,8 +26,8 @@ from contracts.intake.views.petitions import Petition
 from contracts.intake.views.proceedings import CaseProceeding
 from contracts.procedures import PETITION_EXTENSION_DAYS, Procedure
 from contracts.vocabulary import MediaKind
-from services.intake.case.advancing import Actor, Outcome, Values, advance, next_cycle, record_late_fact
-from services.intake.case.case import Case, Stage, with_documents
+from services.intake.case.advancing import Actor, Outcome, Values, advance, record_late_fact, start_next_cycle
+from services.intake.case.case import Case, Stage, add_documents
 from services.intake.case.guard_input import GuardInput
 from services.intake.case.lifecycle import transition
 from services.intake.case.states import By, Step
@@ -56,17 +56,17 @@ class Effect(NamedTuple):
 
 def apply_order_event(case: Case, fact: WorkOrderEvent, *, now: datetime) -> Outcome:
     """Apply an event about the case's work order."""
-    effect = _effect_of(case, fact)
+    effect = _compute_effect(case, fact)
     actor = Actor(By.DISPATCH, now)
     if isinstance(fact, WorkOrderSigned | WorkOrderCompleted):
         actor = actor.since(fact.done_at, case)
     return _apply_or_record_late(case, ORDER_STEPS[type(fact)], actor, effect, counts=_is_current(case, fact))
 
 
-def resolution_adopted(case: Case, fact: ResolutionAdopted, *, now: datetime) -> Outcome:
+def apply_resolution(case: Case, fact: ResolutionAdopted, *, now: datetime) -> Outcome:
     """Apply the joint conference's resolution, which sets the lead and due date of the next cycle."""
     effect = Effect(
-        changes=next_cycle(case) | {"lead": fact.lead, "co_handlers": ()},
+        changes=start_next_cycle(case) | {"lead": fact.lead, "co_handlers": ()},
         detail={
             "resolution_id": str(fact.resolution_id),
             "lead": fact.lead,
@@ -82,7 +82,7 @@ def resolution_adopted(case: Case, fact: ResolutionAdopted, *, now: datetime) ->
     return _apply_or_record_late(case, Step.RESOLUTION_ADOPTED, Actor(By.GOVERNANCE, now), effect)
 
 
-def resolution_declined(case: Case, fact: ResolutionDeclined, *, now: datetime) -> Outcome:
+def close_by_conference(case: Case, fact: ResolutionDeclined, *, now: datetime) -> Outcome:
     """Close the case because the joint conference has declined further work."""
     effect = Effect(
         changes={"closure": Closure.CONFERENCE, "closed_at": now},
@@ -92,7 +92,7 @@ def resolution_declined(case: Case, fact: ResolutionDeclined, *, now: datetime) 
     return _apply_or_record_late(case, Step.RESOLUTION_DECLINED, Actor(By.GOVERNANCE, now), effect)
 
 
-def certified_again(case: Case, fact: ResolutionCertified, *, now: datetime) -> Outcome:
+def record_repeated_resolution(case: Case, fact: ResolutionCertified, *, now: datetime) -> Outcome:
     """Record a duplicate event for a resolution whose case already exists."""
     detail = {"resolution_id": str(fact.resolution_id), "meeting_id": str(fact.meeting_id)}
     return _apply_or_record_late(
@@ -119,7 +119,7 @@ def _is_current(case: Case, fact: WorkOrderEvent) -> bool:
     return fact.cycle == case.cycle and (isinstance(fact, WorkOrderOffered) or fact.order_id == case.order_id)
 
 
-def _effect_of(case: Case, fact: WorkOrderEvent) -> Effect:
+def _compute_effect(case: Case, fact: WorkOrderEvent) -> Effect:
     detail = {"order_id": str(fact.order_id), "department": fact.department}
     event_fields: dict[str, object] = {"department": fact.department}
     match fact:
@@ -131,15 +131,15 @@ def _effect_of(case: Case, fact: WorkOrderEvent) -> Effect:
                 "returned": False,
             }
             return Effect(
-                offered | _deadline_changes(fact), detail | _deadline_detail(fact.due_at), event_fields
+                offered | _copy_deadline(fact), detail | _describe_deadline(fact.due_at), event_fields
             )
         case WorkOrderReturned() | WorkOrderRecalled():
             # Whether the limit was missed depends on when dispatch ended the order.
             ended = {"ended_at": fact.at.isoformat()}
             return Effect({"order_id": None, "returned": True} | _NO_DEADLINE, detail | ended, event_fields)
         case WorkOrderExtended() | WorkOrderCorrected() | WorkOrderResumed():
-            changes = _deadline_changes(fact) | _petition_changes(case, fact)
-            return Effect(changes, detail | _deadline_detail(fact.due_at), event_fields)
+            changes = _copy_deadline(fact) | _extend_petition(case, fact)
+            return Effect(changes, detail | _describe_deadline(fact.due_at), event_fields)
         case WorkOrderSuspended():
             review = {"review_on": fact.review_on}
             return Effect(
@@ -148,19 +148,19 @@ def _effect_of(case: Case, fact: WorkOrderEvent) -> Effect:
                 event_fields | review,
             )
         case WorkOrderCompleted():
-            return _completion_effect(case, fact, detail, event_fields)
+            return _compute_completion_effect(case, fact, detail, event_fields)
         case _:
             return Effect({"signed": True} if isinstance(fact, WorkOrderSigned) else {}, detail, event_fields)
 
 
-def _deadline_changes(
+def _copy_deadline(
     fact: WorkOrderOffered | WorkOrderExtended | WorkOrderCorrected | WorkOrderResumed,
 ) -> dict[str, object]:
     """Return the field changes that copy the department's deadline from dispatch."""
     return {"due_at": fact.due_at, "due_provisional": fact.provisional}
 
 
-def _petition_changes(case: Case, fact: WorkOrderEvent) -> dict[str, object]:
+def _extend_petition(case: Case, fact: WorkOrderEvent) -> dict[str, object]:
     """Return how an extension moves the day for a petition's first answer: by 30 days in all."""
     if not isinstance(fact, WorkOrderExtended) or case.procedure is not Procedure.PETITION or not case.due_at:
         return {}
@@ -178,11 +178,11 @@ def _petition_changes(case: Case, fact: WorkOrderEvent) -> dict[str, object]:
     return {"proceeding": replace(record, petition=extended)}
 
 
-def _deadline_detail(due_at: datetime | None) -> dict[str, str]:
+def _describe_deadline(due_at: datetime | None) -> dict[str, str]:
     return {} if due_at is None else {"due_at": due_at.isoformat()}
 
 
-def _completion_effect(
+def _compute_completion_effect(
     case: Case, fact: WorkOrderCompleted, detail: dict[str, str], event_fields: dict[str, object]
 ) -> Effect:
     workers = {*case.workers, *(fact.workers or ()), *filter(None, [fact.handler_id])}
@@ -192,7 +192,7 @@ def _completion_effect(
         "interests": replace(
             case.interests, workers=tuple(sorted(workers)), worker_roles=tuple(sorted(roles))
         ),
-        "documents": with_documents(case, fact.evidence, Stage.RESULT),
+        "documents": add_documents(case, fact.evidence, Stage.RESULT),
         # Nobody waits for an answer any more; the timeline keeps the question.
         "question": None if case.question_open else case.question,
     }

@@ -11,7 +11,7 @@ from services.intake.case.errors import GuestLimit
 from services.intake.case.steps.danger import ANSWER_WITHIN
 
 
-def held_for_dispatcher(case: Case, exceeded: Allowance | None, *, now: datetime) -> Case:
+def hold_for_dispatcher(case: Case, exceeded: Allowance | None, *, now: datetime) -> Case:
     """Return a guest's new case, in which even an urgent danger goes to a dispatcher first.
 
     Beyond the limit only a danger is taken. It loses its category and its timer, so that a flood reaches no

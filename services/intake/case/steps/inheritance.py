@@ -13,7 +13,7 @@ def inherit(case: Case, source: Case) -> Case:
 
     `Case.restriction` leaves out of a rescue whatever would bar the rescuer.
     """
-    own, passed = case.privacy.inherited, _legacy_of(source)
+    own, passed = case.privacy.inherited, _get_inheritance(source)
     # A department that already has the work must be able to finish it.
     department = None if passed.accused_department in case.departments else passed.accused_department
     inherited = Inheritance(
@@ -30,10 +30,10 @@ def inherit(case: Case, source: Case) -> Case:
     )
 
 
-def quoting(case: Case, source: Case) -> Case:
-    """Keep a danger at the centre if it quotes words that its `source` holds back from the community.
+def restrict_if_quoting(case: Case, source: Case) -> Case:
+    """Restrict a danger to the centre if it quotes text that its `source` withholds from the community.
 
-    Its rescuer reads them, and the grid worker gets kind and place.
+    The rescuer still reads the text, and the grid worker gets the kind and the place.
     """
     is_held = source.privacy.held is not None or (source.may_accuse_unread and not source.is_pressing)
     if not is_held or case.is_personal_danger:
@@ -47,16 +47,16 @@ def has_more_to_pass_on(case: Case, before: Case) -> bool:
     """Return whether a step has narrowed a case's audience, or named its accused."""
     if case.lasting_audience is CaseAudience.COMMUNITY:
         return False
-    now, earlier = _legacy_of(case), _legacy_of(before)
+    now, earlier = _get_inheritance(case), _get_inheritance(before)
     return now != earlier and pick_narrowest(now.audience, earlier.audience) is now.audience
 
 
 def is_made_from(case: Case, source: Case) -> bool:
     """Return whether a case is the later of two that are linked as split."""
-    return case.split_with[:1] == (source.case_id,) and _serial(case) > _serial(source)
+    return case.split_with[:1] == (source.case_id,) and _get_serial(case) > _get_serial(source)
 
 
-def _legacy_of(source: Case) -> Inheritance:
+def _get_inheritance(source: Case) -> Inheritance:
     """Return what a case passes on besides its confidential mark."""
     restriction = source.restriction
     return Inheritance(
@@ -66,6 +66,6 @@ def _legacy_of(source: Case) -> Inheritance:
     )
 
 
-def _serial(case: Case) -> list[str]:
+def _get_serial(case: Case) -> list[str]:
     """Return the day and the count of a case's number; the district's code before them may change."""
     return case.number.rsplit("-", 2)[1:]

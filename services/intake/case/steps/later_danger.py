@@ -37,12 +37,12 @@ def report(
 ) -> SplitOutcome:
     """Report the words of a step as a new danger, and link both cases."""
     case = step.case
-    second = second._replace(text=_with_first_report(second.text, case))
-    new = splitting.second_case(replace(case, reported_at=now, occurred_at=now), second)
-    new = inheritance.quoting(danger.flag_report(new, found, now=now), case)
+    second = second._replace(text=_append_first_report(second.text, case))
+    new = splitting.build_second_case(replace(case, reported_at=now, occurred_at=now), second)
+    new = inheritance.restrict_if_quoting(danger.flag_report(new, found, now=now), case)
     if case.danger.beyond_limit:
-        new = guests.held_for_dispatcher(new, Allowance.FLOODED, now=now)
-    first = with_link(step, new)._replace(
+        new = guests.hold_for_dispatcher(new, Allowance.FLOODED, now=now)
+    first = add_link(step, new)._replace(
         case=replace(case, split_with=(*case.split_with, new.case_id)),
         # The new report wakes the dispatchers.
         events=tuple(
@@ -53,13 +53,13 @@ def report(
     return SplitOutcome(first, splitting.record_second(new, case, second.grid, evidence, now=now))
 
 
-def with_link(step: Outcome, to: Case) -> Outcome:
-    """Return a step whose timeline entry names the case in which its danger is dealt with."""
+def add_link(step: Outcome, to: Case) -> Outcome:
+    """Add to a step's timeline entries a link to the case that handles its danger."""
     link = {"danger_id": str(to.case_id), "danger_number": to.number}
     return step._replace(entries=tuple(replace(each, detail=each.detail | link) for each in step.entries))
 
 
-def _with_first_report(text: str, case: Case) -> str:
+def _append_first_report(text: str, case: Case) -> str:
     """Return new words followed by the earlier ones, which may say what the danger is and where."""
     said = (case.text, *case.later_words)
     earlier = "\n".join(each for each in said if each and each != text)

@@ -20,18 +20,18 @@ _BLAME = re.compile(
 )
 
 
-def lead_for(case: Case, category: Category, *, usual: str | None = None) -> str:
+def choose_lead(case: Case, category: Category, *, usual: str | None = None) -> str:
     """Return who leads a case: the body of its building, grid or community, or else the `usual` department.
 
     That defaults to the category's. A complaint about the body goes to its supervisor.
     """
     # A reorganisation can leave two bodies with the same place.
     ranked = sorted(category.local_leads, key=lambda each: (each.remit.kind is RemitKind.STREET, each.code))
-    bodies = (each for place in _places(case) for each in ranked if place in each.remit.places)
+    bodies = (each for place in _list_places(case) for each in ranked if place in each.remit.places)
     if (local := next(bodies, None)) is not None:
         if may_lead(local, case, category):
             return local.code
-        if is_blamed(local, _words(case)) and not case.danger.is_active:
+        if is_blamed(local, _list_texts(case)) and not case.danger.is_active:
             return local.remit.supervisor
     return usual or category.department
 
@@ -42,13 +42,13 @@ def may_lead(local: LocalLead, case: Case, category: Category) -> bool:
         covers(local, case)
         and category.code in local.remit.categories
         and local.remit.kind.may_lead(category.code, category.kind, category.urgency)
-        and not (case.confidential or case.danger.is_active or is_blamed(local, _words(case)))
+        and not (case.confidential or case.danger.is_active or is_blamed(local, _list_texts(case)))
     )
 
 
 def covers(local: LocalLead, case: Case) -> bool:
     """Return whether a case lies in one of a body's places."""
-    return any(place in local.remit.places for place in _places(case))
+    return any(place in local.remit.places for place in _list_places(case))
 
 
 def is_blamed(local: LocalLead, texts: Iterable[str]) -> bool:
@@ -61,9 +61,9 @@ def is_blamed(local: LocalLead, texts: Iterable[str]) -> bool:
     )
 
 
-def _places(case: Case) -> tuple[str, ...]:
+def _list_places(case: Case) -> tuple[str, ...]:
     return (*([case.building.code] if case.building else []), case.grid, case.community)
 
 
-def _words(case: Case) -> tuple[str, ...]:
+def _list_texts(case: Case) -> tuple[str, ...]:
     return (case.text, *case.later_words)

@@ -10,12 +10,12 @@ import msgspec
 from chassis.principal import Principal, own_account
 from chassis.refusal import Invalid
 from contracts.intake.commands.cases import MergeCase, SupportCase
-from services.intake.case.advancing import Outcome, advance, ending_detail
+from services.intake.case.advancing import Outcome, advance, describe_limit_end
 from services.intake.case.case import Case
 from services.intake.case.guard_input import MainCase
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import STILL_OPEN, UNRESOLVED, Step
-from services.intake.case.steps.screening import after_reading
+from services.intake.case.steps.screening import mark_as_read
 
 
 class Supporter(msgspec.Struct, frozen=True, kw_only=True):
@@ -65,7 +65,7 @@ def merge(
     The reporter and the supporters of the merged case become supporters of the main case.
     """
     case = merged.case
-    actor = actor_for(case, Step.MERGE, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.MERGE, principal, command.expected_version, now=now)
     main = MainCase(
         is_open=master is not None and master.case.state in STILL_OPEN,
         is_same_case=command.master_id == case.case_id,
@@ -84,12 +84,12 @@ def merge(
         case,
         row,
         actor,
-        changes={"master_id": command.master_id, "aside_at": now}
-        | (after_reading(case) if is_repair else {}),
-        detail={"master_id": str(command.master_id), "master": master.case.number} | ending_detail(case, now),
+        changes={"master_id": command.master_id, "aside_at": now} | (mark_as_read(case) if is_repair else {}),
+        detail={"master_id": str(command.master_id), "master": master.case.number}
+        | describe_limit_end(case, now),
         event_fields={"master_id": command.master_id},
     )
-    return MergeOutcome(outcome, _combined_supporters(master, _new_supporters(merged, now), now=now))
+    return MergeOutcome(outcome, _combine_supporters(master, _list_new_supporters(merged, now), now=now))
 
 
 def _covers_danger(master: Case, case: Case) -> bool:
@@ -98,7 +98,7 @@ def _covers_danger(master: Case, case: Case) -> bool:
     return master.holds_danger and master.state in UNRESOLVED and is_as_sure
 
 
-def _new_supporters(merged: SupportedCase, now: datetime) -> Supporters:
+def _list_new_supporters(merged: SupportedCase, now: datetime) -> Supporters:
     """Return the reporter and supporters of a merged case, as supporters for the main case."""
     reporter_id = merged.case.reporter_id
     if reporter_id is None:
@@ -107,7 +107,7 @@ def _new_supporters(merged: SupportedCase, now: datetime) -> Supporters:
     return (own, *merged.supporters)
 
 
-def _combined_supporters(master: SupportedCase, added: Iterable[Supporter], *, now: datetime) -> Supporters:
+def _combine_supporters(master: SupportedCase, added: Iterable[Supporter], *, now: datetime) -> Supporters:
     """Return the main case's supporters plus `added`, without duplicates or the main case's reporter."""
     by_account = {each.account_id: each for each in master.supporters}
     for each in added:
@@ -117,16 +117,16 @@ def _combined_supporters(master: SupportedCase, added: Iterable[Supporter], *, n
     return tuple(by_account.values())
 
 
-def remaining_supporters(
+def list_remaining_supporters(
     master: SupportedCase, merged: Iterable[SupportedCase], *, now: datetime
 ) -> Supporters:
     """Return who supports a main case directly, or through the reports that are still `merged` into it."""
     direct = tuple(each for each in master.supporters if each.from_case == master.case.case_id)
-    through = (each for report in merged for each in _new_supporters(report, now))
+    through = (each for report in merged for each in _list_new_supporters(report, now))
     since = {each.account_id: each.since for each in master.supporters}
     return tuple(
         msgspec.structs.replace(each, since=since.get(each.account_id, now))
-        for each in _combined_supporters(SupportedCase(master.case, direct), through, now=now)
+        for each in _combine_supporters(SupportedCase(master.case, direct), through, now=now)
     )
 
 
@@ -135,7 +135,7 @@ def support(
 ) -> MergeOutcome | None:
     """附议: add the caller as a supporter; None if they are the reporter or already a supporter."""
     case = joined.case
-    actor = actor_for(case, Step.SUPPORT, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.SUPPORT, principal, command.expected_version, now=now)
     row = check_step(case, Step.SUPPORT, actor)
     account = own_account(principal)
     own = joined.entry_of(account)

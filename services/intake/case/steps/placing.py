@@ -8,12 +8,12 @@ from contracts.vocabulary import ChosenPlace, Point
 from services.distance import measure_distance_m
 
 # A position further from the chosen building is where the phone was, not where the matter is.
-FARTHEST_M = 300.0
+MAX_DISTANCE_M = 300.0
 # The web client writes this before the answer to where a danger is.
 _STATED = re.compile(r"(?:具体位置：|Exact place: )(.+)", re.DOTALL)
 
 
-def placed(chosen: ChosenPlace | None, address: str, point: Point | None) -> dict[str, object]:
+def compute_place(chosen: ChosenPlace | None, address: str, point: Point | None) -> dict[str, object]:
     """Return the fields of a case that say where it is.
 
     The chosen place is named in the address, so that lists, searches and the software of departments have it.
@@ -23,23 +23,23 @@ def placed(chosen: ChosenPlace | None, address: str, point: Point | None) -> dic
     is_far = (
         point is not None
         and chosen.point is not None
-        and measure_distance_m(point, chosen.point) > FARTHEST_M
+        and measure_distance_m(point, chosen.point) > MAX_DISTANCE_M
     )
     return {
         "building": chosen.building,
         "household": chosen.household,
-        "address": _address_with(chosen.name, address),
+        "address": _prefix_address(chosen.name, address),
         "point": chosen.point if is_far else point,
     }
 
 
-def with_stated_place(address: str, text: str) -> str:
-    """Return an address that names no place, completed by added words that state one; any other as it is."""
+def add_stated_place(address: str, text: str) -> str:
+    """Complete an empty or guessed address with the place that `text` states, if it states one."""
     stated = _STATED.match(text) if address in {"", GUESSED} else None
-    return _address_with(" ".join(stated[1].split()), address) if stated else address
+    return _prefix_address(" ".join(stated[1].split()), address) if stated else address
 
 
-def _address_with(name: str, address: str) -> str:
-    """Return an address with a name in front; one that has no room for it keeps all of its own words."""
+def _prefix_address(name: str, address: str) -> str:
+    """Put a name before an address, unless the address has it already or would become too long."""
     whole = address if name in address else f"{name} {address}".strip()
     return whole if len(whole) <= MAX_PLACE_LENGTH else address

@@ -10,13 +10,13 @@ from chassis.refusal import Forbidden, IllegalTransition, NotFound
 from contracts.intake.commands.nearby import ReleasePicture, WithdrawPicture
 from contracts.intake.events import CaseFollowingChanged
 from contracts.vocabulary import MediaKind
-from services.intake.case.advancing import Actor, Outcome, advance, event_of
+from services.intake.case.advancing import Actor, Outcome, advance, build_event
 from services.intake.case.authority import authorize
 from services.intake.case.case import Case
 from services.intake.case.guard_input import Related
 from services.intake.case.guards import VISIBLE_KINDS
 from services.intake.case.lifecycle import roles_of
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import SIX_STEPS, STILL_OPEN, By, State, Step
 from services.intake.case.steps.merging import MergeOutcome, SupportedCase, Supporter
 
@@ -47,7 +47,7 @@ def follow(
     if case.is_reported_by(account) or joined.entry_of(account):
         return None
     new = Supporter(account_id=account, since=now, from_case=case.case_id, affected=False)
-    outcome = _unrecorded(case, {"account_id": account, "follows": True}, now)
+    outcome = _emit_without_entry(case, {"account_id": account, "follows": True}, now)
     return MergeOutcome(outcome, (*joined.supporters, new))
 
 
@@ -64,7 +64,7 @@ def unfollow(joined: SupportedCase, principal: Principal, *, now: datetime) -> M
     fields = {"account_id": own.account_id, "follows": False}
     others = tuple(each for each in joined.supporters if each != own)
     if not own.affected or case.state not in STILL_OPEN:
-        return MergeOutcome(_unrecorded(case, fields, now), others)
+        return MergeOutcome(_emit_without_entry(case, fields, now), others)
     actor = Actor(By.GRID_WORKER if principal.has(By.GRID_WORKER) else By.RESIDENT, now, own.account_id)
     outcome = advance(case, check_step(case, Step.WITHDRAW_SUPPORT, actor), actor, event_fields=fields)
     return MergeOutcome(outcome, others)
@@ -77,7 +77,7 @@ def release_picture(
 
     Raises: Forbidden, ForeignGrid, NotPublic, NotFound, StaleVersion.
     """
-    actor = actor_for(case, Step.RELEASE_PICTURE, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.RELEASE_PICTURE, principal, command.expected_version, now=now)
     row = check_step(
         case, Step.RELEASE_PICTURE, actor, related=Related(is_public=is_public(case, categories))
     )
@@ -97,7 +97,7 @@ def release_picture(
 
 def withdraw_picture(case: Case, command: WithdrawPicture, principal: Principal, *, now: datetime) -> Outcome:
     """撤下照片: show no photo any more. Raises: Forbidden, ForeignGrid, StaleVersion."""
-    actor = actor_for(case, Step.WITHDRAW_PICTURE, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.WITHDRAW_PICTURE, principal, command.expected_version, now=now)
     row = check_step(case, Step.WITHDRAW_PICTURE, actor)
     if case.released_photo is None:
         return Outcome(case, (), ())
@@ -111,10 +111,10 @@ def withdraw_picture(case: Case, command: WithdrawPicture, principal: Principal,
     )
 
 
-def _unrecorded(case: Case, fields: dict[str, object], now: datetime) -> Outcome:
+def _emit_without_entry(case: Case, fields: dict[str, object], now: datetime) -> Outcome:
     """Return the event of a change of followers, without a timeline entry."""
     updated = msgspec.structs.replace(case, emitted=case.emitted + 1)
-    return Outcome(updated, (event_of(CaseFollowingChanged, updated, now, fields),), ())
+    return Outcome(updated, (build_event(CaseFollowingChanged, updated, now, fields),), ())
 
 
 DECISIONS = {WithdrawPicture: withdraw_picture}

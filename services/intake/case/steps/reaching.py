@@ -14,7 +14,7 @@ from services.intake.case.advancing import Entry, Outcome, advance
 from services.intake.case.authority import authorize
 from services.intake.case.case import Case
 from services.intake.case.errors import NoLiveDanger, PhoneWithheld, ReporterUnknown
-from services.intake.case.permissions import actor_for, check_step, list_roles
+from services.intake.case.permissions import authorize_actor, check_step, list_roles
 from services.intake.case.states import UNRESOLVED, By, Step
 
 # What is said of public bodies and their staff, whichever name people use for them.
@@ -31,8 +31,8 @@ _COMPLAINT = re.compile("投诉|举报|控告|告状")
 
 def ask(case: Case, command: AskByDepartment, principal: Principal, *, now: datetime) -> Outcome:
     """询问上报人: a department asks the reporter a question, while its work and its clock go on."""
-    actor = actor_for(case, Step.ASK_BY_DEPARTMENT, principal, command.expected_version, now=now)
-    question = validation.cleaned(command.question, "question")
+    actor = authorize_actor(case, Step.ASK_BY_DEPARTMENT, principal, command.expected_version, now=now)
+    question = validation.clean_text(command.question, "question")
     return advance(
         case,
         check_step(case, Step.ASK_BY_DEPARTMENT, actor, text=question),
@@ -43,7 +43,7 @@ def ask(case: Case, command: AskByDepartment, principal: Principal, *, now: date
     )
 
 
-def reporter_to_ring(case: Case, *, department_name: str, is_responsible: bool) -> UUID:
+def get_reporter_to_ring(case: Case, *, department_name: str, is_responsible: bool) -> UUID:
     """Return the account of a reporter whom a department may ring.
 
     `is_responsible` is true if the case's category is the department's own. A petition goes to any other
@@ -59,10 +59,10 @@ def reporter_to_ring(case: Case, *, department_name: str, is_responsible: bool) 
 def is_kept_from_department(case: Case, *, department_name: str, is_responsible: bool) -> bool:
     """Return whether a department must not learn who is behind a case."""
     is_petitioned = case.procedure is Procedure.PETITION and not is_responsible
-    return case.confidential or is_petitioned or complains_about(_words_of(case), department_name)
+    return case.confidential or is_petitioned or complains_about(_join_texts(case), department_name)
 
 
-def stated_phone(case: Case, timeline: Sequence[Entry]) -> str | None:
+def find_stated_phone(case: Case, timeline: Sequence[Entry]) -> str | None:
     """Return the last number that an answer gives, or else the one that the reporter has named as a contact.
 
     Departments read both without the number.
@@ -73,7 +73,7 @@ def stated_phone(case: Case, timeline: Sequence[Entry]) -> str | None:
     return stated[-1] if stated else None
 
 
-def reporter_in_danger(case: Case, principal: Principal) -> UUID:
+def get_reporter_in_danger(case: Case, principal: Principal) -> UUID:
     """Return the account of a reporter who may be rung until a department has answered the danger to life.
 
     A dispatcher may ring them, and the grid's worker unless the report is private.
@@ -89,7 +89,7 @@ def reporter_in_danger(case: Case, principal: Principal) -> UUID:
     return case.reporter_id
 
 
-def caller_with_question(case: Case, principal: Principal) -> UUID:
+def get_caller_with_question(case: Case, principal: Principal) -> UUID:
     """Return the account of a caller who may be rung, since they may have no way to read an open question.
 
     Whoever may enter the answer may ring. Raises: Forbidden, ForeignGrid, PhoneWithheld, ReporterUnknown.
@@ -116,7 +116,7 @@ def complains_about(words: str, department_name: str) -> bool:
     return bool(_MISCONDUCT.search(words) or (is_named and _COMPLAINT.search(words)))
 
 
-def _words_of(case: Case) -> str:
+def _join_texts(case: Case) -> str:
     return "\n".join((case.text, *case.later_words))
 
 

@@ -13,7 +13,7 @@ from contracts.intake.events import (
     ReadersChange,
 )
 from contracts.procedures import UNRESTRICTED
-from services.intake.case.advancing import Outcome, event_of
+from services.intake.case.advancing import Outcome, build_event
 from services.intake.case.case import Case
 from services.intake.case.steps.screening import screen_step
 
@@ -25,8 +25,8 @@ _DECISIVE = attrgetter(
 )
 
 
-def after_step(step: Outcome, before: Case, *, now: datetime) -> Outcome:
-    """Return a step with its later words screened, and with an event if its readers have changed."""
+def update_readers(step: Outcome, before: Case, *, now: datetime) -> Outcome:
+    """Screen a step's text, and add an event if the step has changed who may read the case."""
     case, events = screen_step(step, before), step.events
     if case is step.case and _DECISIVE(case) == _DECISIVE(before):
         return step
@@ -43,4 +43,6 @@ def after_step(step: Outcome, before: Case, *, now: datetime) -> Outcome:
         return step._replace(case=case, events=events)
     case = replace(case, emitted=case.emitted + 1)
     fields = {"lead": case.lead, "co_handlers": case.co_handlers, "cause": cause}
-    return step._replace(case=case, events=(*events, event_of(CaseConfidentialityChanged, case, now, fields)))
+    return step._replace(
+        case=case, events=(*events, build_event(CaseConfidentialityChanged, case, now, fields))
+    )

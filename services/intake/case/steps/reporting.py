@@ -20,9 +20,9 @@ from contracts.procedures import STAFF
 from contracts.registry.events import WatchEscalated
 from contracts.vocabulary import WRONGDOING, Evidence
 from services.intake.case import validation
-from services.intake.case.advancing import Actor, Entry, Outcome, advance, followed_by
+from services.intake.case.advancing import Actor, Entry, Outcome, advance, chain_step
 from services.intake.case.authority import AccessScope, authorize
-from services.intake.case.case import Case, Stage, with_documents
+from services.intake.case.case import Case, Stage, add_documents
 from services.intake.case.danger_state import Danger
 from services.intake.case.four_eyes import Interests
 from services.intake.case.guard_input import GuardInput, NewReport
@@ -32,7 +32,7 @@ from services.intake.case.privacy.values import Privacy
 from services.intake.case.states import By, State, Step
 from services.intake.case.steps import complaints, danger, guests, screening
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
-from services.intake.case.steps.placing import placed
+from services.intake.case.steps.placing import compute_place
 from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Category, Grid
 
@@ -50,9 +50,10 @@ _NO_SIGN = (
 class ReportContext(NamedTuple):
     """The data looked up for a new case: its number, grid and category.
 
-    `recognised` is the danger in its words. `is_rescue` says whether the category's department can rescue.
-    `join_incident` attaches a case with this timeline to an open incident, if one matches. A
-    `form_of_staff`, such as an application, is in their own words and does not wait for the centre.
+    `recognised` is the danger found in its text. `is_rescue` says whether the category's department can
+    rescue. `join_incident` attaches a case with this timeline to an open incident, if one matches.
+    `form_of_staff` is true if staff wrote the text, as in an application; such a case does not wait for the
+    centre.
     """
 
     number: str = ""
@@ -71,24 +72,24 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     unless it is urgent. A guest's report always does, unless it joins an incident.
     """
     is_confidential = command.confidential is True or command.category == WRONGDOING
-    by = authorize(principal, roles_of(Step.REPORT, None), _access_scope(context.grid))
+    by = authorize(principal, roles_of(Step.REPORT, None), _build_access_scope(context.grid))
     # A caller cannot see whether the box was ticked.
     is_confidential |= by in _FOR_OTHERS and asks_for_secrecy(command.text, command.address)
     if command.channel is Channel.MEETING:
         raise Invalid("not one of the choices", field="channel")
-    evidence = validation.checked_evidence(command.evidence)
+    evidence = validation.clean_evidence(command.evidence)
     category = context.category
     request = NewReport(
         grid=context.grid,
-        occurred_at=validation.checked_instant(command.occurred_at, "occurred_at", now=now),
+        occurred_at=validation.clean_instant(command.occurred_at, "occurred_at", now=now),
         names_place=bool(command.grid_code or command.building or command.household),
         category=category,
         is_danger=command.danger is True or context.recognised is not None,
     )
-    text = validation.cleaned(command.text, _TEXT)
+    text = validation.clean_text(command.text, _TEXT)
     row = check_step(None, Step.REPORT, Actor(by, now), text=text, evidence=evidence, request=request)
-    reporter_id = None if command.anonymous else _reporter_id(command, principal, by)
-    case = _new_case(command, context, channel=command.channel, by=by, reporter_id=reporter_id, now=now)
+    reporter_id = None if command.anonymous else _choose_reporter(command, principal, by)
+    case = _create_case(command, context, channel=command.channel, by=by, reporter_id=reporter_id, now=now)
     if is_confidential:
         case = msgspec.structs.replace(case, confidential_by=By.REPORTER)
     if by is By.CLERK and command.caller and not command.anonymous:
@@ -101,18 +102,18 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
         case, context.recognised, ticked=command.danger is True, is_rescue=context.is_rescue, now=now
     )
     if not context.form_of_staff:
-        case = screening.screen_report(_with_files(case, evidence))
-    detail = _report_detail(command, case, principal)
+        case = screening.screen_report(_add_files(case, evidence))
+    detail = _describe_report(command, case, principal)
     account = None if command.anonymous else own_account(principal)
     outcome = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
     may_join = not command.allowance or command.may_join is True
     if may_join and (joined := context.join_incident(outcome.case, outcome.entries)):
-        joining = _with_flags(outcome, by_guest=principal.is_guest, joins_incident=True)
-        return followed_by(joining, lambda _: joined)
+        joining = _add_flags(outcome, by_guest=principal.is_guest, joins_incident=True)
+        return chain_step(joining, lambda _: joined)
     if principal.is_guest:
-        case = guests.held_for_dispatcher(case, command.allowance or None, now=now)
+        case = guests.hold_for_dispatcher(case, command.allowance or None, now=now)
         held = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
-        return _with_flags(held, by_guest=True, in_flood=command.allowance is Allowance.FLOODED)
+        return _add_flags(held, by_guest=True, in_flood=command.allowance is Allowance.FLOODED)
     if (
         command.category is None
         or waits_for_dispatcher(outcome.case)
@@ -120,16 +121,16 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     ):
         return outcome
     classified = classify_by_rule(outcome.case, category, now=now)
-    return followed_by(
-        outcome, lambda _: danger.as_rescue(classified) if danger.is_confirmed(case) else classified
+    return chain_step(
+        outcome, lambda _: danger.mark_as_rescue(classified) if danger.is_confirmed(case) else classified
     )
 
 
-def _with_files(case: Case, evidence: tuple[Evidence, ...]) -> Case:
-    return msgspec.structs.replace(case, documents=with_documents(case, evidence, Stage.REPORT))
+def _add_files(case: Case, evidence: tuple[Evidence, ...]) -> Case:
+    return msgspec.structs.replace(case, documents=add_documents(case, evidence, Stage.REPORT))
 
 
-def _report_detail(command: ReportCase, case: Case, principal: Principal) -> dict[str, str]:
+def _describe_report(command: ReportCase, case: Case, principal: Principal) -> dict[str, str]:
     detail = {
         "channel": case.channel,
         "category": case.category,
@@ -140,11 +141,11 @@ def _report_detail(command: ReportCase, case: Case, principal: Principal) -> dic
     return {name: value for name, value in detail.items() if value is not None}
 
 
-def _with_flags(outcome: Outcome, **flags: bool) -> Outcome:
+def _add_flags(outcome: Outcome, **flags: bool) -> Outcome:
     return outcome._replace(events=tuple(msgspec.structs.replace(each, **flags) for each in outcome.events))
 
 
-def _reporter_id(command: ReportCase, principal: Principal, by: By) -> UUID:
+def _choose_reporter(command: ReportCase, principal: Principal, by: By) -> UUID:
     """Return the reporter's account; hotline staff and clerks may name a phone caller. Raises: Invalid."""
     account = own_account(principal)
     if not command.caller:
@@ -158,21 +159,21 @@ def settle_on_spot(
     command: SettleOnSpot, principal: Principal, context: ReportContext, *, now: datetime
 ) -> Outcome:
     """当场解决: a grid worker reports and closes a case in one step, with the resident's confirmation."""
-    by = authorize(principal, roles_of(Step.SETTLE_ON_SPOT, None), _access_scope(context.grid))
-    before, after = validation.checked_evidence(command.before), validation.checked_evidence(command.after)
-    evidence = validation.checked_evidence((*before, *after))
+    by = authorize(principal, roles_of(Step.SETTLE_ON_SPOT, None), _build_access_scope(context.grid))
+    before, after = validation.clean_evidence(command.before), validation.clean_evidence(command.after)
+    evidence = validation.clean_evidence((*before, *after))
     request = NewReport(
         grid=context.grid,
-        occurred_at=validation.checked_instant(command.occurred_at, "occurred_at", now=now),
+        occurred_at=validation.clean_instant(command.occurred_at, "occurred_at", now=now),
         category=context.category,
         before=before,
         confirmed=command.confirmed,
     )
-    text = validation.cleaned(command.text, _TEXT)
+    text = validation.clean_text(command.text, _TEXT)
     row = check_step(None, Step.SETTLE_ON_SPOT, Actor(by, now), text=text, evidence=after, request=request)
     account = own_account(principal)
-    case = _new_case(command, context, channel=Channel.APP, by=by, reporter_id=account, now=now)
-    documents = with_documents(case, before, Stage.REPORT) + with_documents(case, after, Stage.RESULT)
+    case = _create_case(command, context, channel=Channel.APP, by=by, reporter_id=account, now=now)
+    documents = add_documents(case, before, Stage.REPORT) + add_documents(case, after, Stage.RESULT)
     return advance(
         case,
         row,
@@ -189,7 +190,7 @@ def settle_on_spot(
     )
 
 
-def from_resolution(fact: ResolutionCertified, context: ReportContext, *, now: datetime) -> Outcome:
+def create_from_resolution(fact: ResolutionCertified, context: ReportContext, *, now: datetime) -> Outcome:
     """Create a case from a meeting's certified resolution, and classify it by rule."""
     row = transition(
         None, Step.RESOLUTION_CERTIFIED, GuardInput(Actor(By.GOVERNANCE, now), None), kind=Trigger.FACT
@@ -203,7 +204,7 @@ def from_resolution(fact: ResolutionCertified, context: ReportContext, *, now: d
         occurred_at=fact.at,
         channel=Channel.MEETING,
     )
-    case = _new_case(
+    case = _create_case(
         command, context, channel=command.channel, by=By.GOVERNANCE, reporter_id=fact.owner_id, now=now
     )
     detail = {
@@ -212,12 +213,12 @@ def from_resolution(fact: ResolutionCertified, context: ReportContext, *, now: d
         "category": fact.category,
     }
     outcome = record_report(case, row, account=fact.owner_id, evidence=(), detail=detail, now=now)
-    return followed_by(
+    return chain_step(
         outcome, lambda reported: classify_by_rule(reported, context.category, now=now, due_on=fact.due_on)
     )
 
 
-def from_watch(fact: WatchEscalated, context: ReportContext, *, now: datetime) -> Outcome:
+def create_from_watch(fact: WatchEscalated, context: ReportContext, *, now: datetime) -> Outcome:
     """Create a case from an escalated watch; a dispatcher classifies it if its category has expired."""
     command = ReportCase(
         command_id=fact.case_id,
@@ -228,7 +229,7 @@ def from_watch(fact: WatchEscalated, context: ReportContext, *, now: datetime) -
     )
     request = NewReport(context.grid, command.occurred_at)
     row = check_step(None, Step.REPORT, Actor(By.SYSTEM, now), text=command.text, request=request)
-    case = _new_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
+    case = _create_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
     detail = {"channel": case.channel, **({} if case.category is None else {"category": case.category})}
     alerted = msgspec.structs.replace(
         case, danger=Danger(is_active=True, status=DangerStatus.ALERTED), privacy=Privacy(shared=True)
@@ -236,10 +237,10 @@ def from_watch(fact: WatchEscalated, context: ReportContext, *, now: datetime) -
     outcome = record_report(alerted, row, account=None, evidence=(), detail=detail, now=now)
     if context.category is None:
         return outcome
-    return followed_by(outcome, lambda reported: classify_by_rule(reported, context.category, now=now))
+    return chain_step(outcome, lambda reported: classify_by_rule(reported, context.category, now=now))
 
 
-def for_incident(
+def create_for_incident(
     incident_id: UUID, text: str, context: ReportContext, *, lead: str, now: datetime
 ) -> Outcome:
     """Create and classify the main case of an incident, which has no reporter."""
@@ -249,22 +250,22 @@ def for_incident(
     row = check_step(
         None, Step.REPORT, Actor(By.SYSTEM, now), text=text, request=NewReport(context.grid, now)
     )
-    case = _new_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
+    case = _create_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
     main = msgspec.structs.replace(case, incident_id=incident_id)
     detail = {"channel": case.channel, "category": case.category or ""}
     outcome = record_report(main, row, account=None, evidence=(), detail=detail, now=now)
-    return followed_by(
+    return chain_step(
         outcome, lambda reported: classify_by_rule(reported, context.category, lead=lead, now=now)
     )
 
 
-def _access_scope(grid: Grid | None) -> AccessScope:
+def _build_access_scope(grid: Grid | None) -> AccessScope:
     if grid is None:
         return AccessScope(grid=None, community=None)
     return AccessScope(grid=grid.code, community=grid.community)
 
 
-def _new_case(
+def _create_case(
     command: ReportCase | SettleOnSpot,
     context: ReportContext,
     *,
@@ -284,13 +285,13 @@ def _new_case(
         "state": State.REPORTED,
         "grid": grid.code,
         "community": grid.community,
-        "text": validation.cleaned(command.text, _TEXT),
-        **placed(
+        "text": validation.clean_text(command.text, _TEXT),
+        **compute_place(
             command.found_place or None,
-            validation.checked_address(command.address),
-            validation.checked_point(command.point),
+            validation.clean_address(command.address),
+            validation.clean_point(command.point),
         ),
-        "occurred_at": validation.checked_instant(command.occurred_at, "occurred_at", now=now),
+        "occurred_at": validation.clean_instant(command.occurred_at, "occurred_at", now=now),
         "channel": channel,
         "reported_by": by,
         "reporter_id": reporter_id,
@@ -319,7 +320,7 @@ def record_report(
         case,
         row,
         Actor(case.reported_by, now, account),
-        changes={"documents": with_documents(case, evidence, Stage.REPORT)},
+        changes={"documents": add_documents(case, evidence, Stage.REPORT)},
         detail=detail,
         event_fields={
             "channel": case.channel,

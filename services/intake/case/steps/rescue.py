@@ -34,7 +34,7 @@ class RescuePlan(NamedTuple):
         )
 
 
-def plan_for(
+def plan_rescue(
     case: Case,
     found: Recognition | None,
     recogniser: Recogniser,
@@ -49,22 +49,24 @@ def plan_for(
     return RescuePlan(named, None if has_rescuer and (named or case.lead) else of_rule or other)
 
 
-def in_own_case(step: Outcome, plan: RescuePlan, *, now: datetime) -> Outcome:
+def rescue_in_own_case(step: Outcome, plan: RescuePlan, *, now: datetime) -> Outcome:
     """Make the case itself the rescue."""
     if step.case.is_complaint:
         return step
     if plan.rescuer is not None:
         alarm = replace(step.case.current_alarm, routed_to=plan.rescuer.code)
         step = step._replace(case=step.case.with_danger(alarm=alarm))
-    return danger.as_rescue(danger.dispatch_if_possible(step, plan.rescuer or plan.named, now=now))
+    return danger.mark_as_rescue(danger.dispatch_if_possible(step, plan.rescuer or plan.named, now=now))
 
 
-def beside_repair(step: Outcome, plan: RescuePlan, second: SecondCase, *, now: datetime) -> SplitOutcome:
+def rescue_beside_repair(
+    step: Outcome, plan: RescuePlan, second: SecondCase, *, now: datetime
+) -> SplitOutcome:
     """Dispatch the rescue as a second case, and the repair as if it had no danger."""
     case, rescuer = step.case, plan.rescuer
     assert rescuer is not None, "the plan needs a second case"
     new = replace(
-        splitting.second_case(replace(case, reported_at=now, occurred_at=now), second),
+        splitting.build_second_case(replace(case, reported_at=now, occurred_at=now), second),
         category=rescuer.code,
         danger=Danger(
             is_active=True,
@@ -73,18 +75,20 @@ def beside_repair(step: Outcome, plan: RescuePlan, second: SecondCase, *, now: d
             rescue_of=case.case_id,
         ),
     )
-    new, evidence = inheritance.quoting(new, case), splitting.report_evidence(case)
+    new, evidence = inheritance.restrict_if_quoting(new, case), splitting.list_report_evidence(case)
     if case.is_complaint:
         # Kind and place, without the accusation.
         kind = case.current_alarm.kind or rescuer.name
         new, evidence = replace(new, text=kind, redaction=Redaction(text=kind), accusation=None), ()
     reported = splitting.record_second(new, case, second.grid, evidence, now=now)
-    repair = later_danger.with_link(step, new)._replace(
+    repair = later_danger.add_link(step, new)._replace(
         case=replace(case.with_danger(rescue_id=new.case_id), split_with=(*case.split_with, new.case_id))
     )
     if case.state is State.REPORTED and not waits_for_dispatcher(case.with_danger(is_active=False)):
         repair = danger.dispatch_if_possible(repair, plan.named, now=now)
-    return SplitOutcome(repair, danger.as_rescue(danger.dispatch_if_possible(reported, rescuer, now=now)))
+    return SplitOutcome(
+        repair, danger.mark_as_rescue(danger.dispatch_if_possible(reported, rescuer, now=now))
+    )
 
 
 def is_called_off(case: Case) -> bool:

@@ -13,7 +13,7 @@ from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.authority import authorize
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import By, Step
 from services.intake.case.steps.danger import ANSWER_WITHIN
 
@@ -38,10 +38,10 @@ MASTER_CANCELLED = "主案已撤销，本件单独办理。 The main case was ca
 
 def restore(case: Case, command: RestoreCase, principal: Principal, *, now: datetime) -> Outcome:
     """恢复受理: undo a refusal, a lapse or a withdrawal."""
-    actor = actor_for(case, Step.RESTORE, principal, command.expected_version, now=now)
-    reason = validation.cleaned(command.reason, "reason")
+    actor = authorize_actor(case, Step.RESTORE, principal, command.expected_version, now=now)
+    reason = validation.clean_text(command.reason, "reason")
     row = check_step(case, Step.RESTORE, actor, text=reason)
-    return _back_to_triage(case, row, actor, detail={"from_state": case.state, "reason": reason}, ended=())
+    return _return_to_triage(case, row, actor, detail={"from_state": case.state, "reason": reason}, ended=())
 
 
 def unmerge(
@@ -55,27 +55,31 @@ def unmerge(
 ) -> Outcome:
     """撤销并案: take a case out of its main case; `ended` is the support that ends with the merge."""
     authorize(principal, frozenset({By.DISPATCHER}), case.access_scope)
-    actor = actor_for(case, Step.UNMERGE, principal, command.expected_version, now=now)
-    reason = validation.cleaned(command.reason, "reason")
+    actor = authorize_actor(case, Step.UNMERGE, principal, command.expected_version, now=now)
+    reason = validation.clean_text(command.reason, "reason")
     row = check_step(case, Step.UNMERGE, actor, text=reason)
-    return _back_to_triage(case, row, actor, detail=_merge_detail(case, master_number, reason), ended=ended)
+    return _return_to_triage(
+        case, row, actor, detail=_describe_merge(case, master_number, reason), ended=ended
+    )
 
 
-def not_fixed(case: Case, actor: Actor, *, master_number: str, ended: tuple[EndedSupport, ...]) -> Outcome:
+def unmerge_unfixed(
+    case: Case, actor: Actor, *, master_number: str, ended: tuple[EndedSupport, ...]
+) -> Outcome:
     """Take a case out of a finished main case, because its reporter is still affected."""
     row = check_step(case, Step.UNMERGE, Actor(By.REPORTER, actor.now), text=STILL_AFFECTED)
-    detail = _merge_detail(case, master_number, STILL_AFFECTED)
-    return _back_to_triage(case, row, actor, detail=detail, ended=ended)
+    detail = _describe_merge(case, master_number, STILL_AFFECTED)
+    return _return_to_triage(case, row, actor, detail=detail, ended=ended)
 
 
 def leave_incident(case: Case, principal: Principal, *, master_number: str, now: datetime) -> Outcome:
     """不是这件事: the reporting side takes a report out of its incident. Raises: IllegalTransition."""
-    actor = actor_for(case, Step.UNMERGE, principal, None, now=now)
+    actor = authorize_actor(case, Step.UNMERGE, principal, None, now=now)
     if case.current_incident is None:
         raise IllegalTransition(case.state, Step.UNMERGE)
     row = check_step(case, Step.UNMERGE, actor, text=APART_FROM_INCIDENT)
-    detail = _merge_detail(case, master_number, APART_FROM_INCIDENT)
-    return _back_to_triage(case, row, actor, detail=detail, ended=())
+    detail = _describe_merge(case, master_number, APART_FROM_INCIDENT)
+    return _return_to_triage(case, row, actor, detail=detail, ended=())
 
 
 def release(
@@ -88,15 +92,15 @@ def release(
 ) -> Outcome:
     """Take a case out of a main case that was cancelled, or of an incident to which it does not belong."""
     row = check_step(case, Step.UNMERGE, Actor(By.DISPATCHER, now), text=reason)
-    detail = _merge_detail(case, master_number, reason)
-    return _back_to_triage(case, row, Actor(By.SYSTEM, now), detail=detail, ended=ended)
+    detail = _describe_merge(case, master_number, reason)
+    return _return_to_triage(case, row, Actor(By.SYSTEM, now), detail=detail, ended=ended)
 
 
-def _merge_detail(case: Case, master_number: str, reason: str) -> dict[str, str]:
+def _describe_merge(case: Case, master_number: str, reason: str) -> dict[str, str]:
     return {"master_id": str(case.master_id), "master": master_number, "reason": reason}
 
 
-def _back_to_triage(
+def _return_to_triage(
     case: Case, row: Row, actor: Actor, *, detail: dict[str, str], ended: tuple[EndedSupport, ...]
 ) -> Outcome:
     """Apply a restoring row; a danger that no dispatcher classifies in five minutes is dispatched by rule."""

@@ -9,14 +9,14 @@ from contracts.intake.commands.corrections import RuleOnResultTime
 from services.intake.case import validation
 from services.intake.case.advancing import Outcome, advance
 from services.intake.case.case import Case
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import Step
 
 
 def rule(case: Case, command: RuleOnResultTime, principal: Principal, *, now: datetime) -> Outcome:
     """Count the latest result from the time that its department claims, or from its arrival."""
-    actor = actor_for(case, Step.RULE_ON_RESULT_TIME, principal, command.expected_version, now=now)
-    reason = validation.cleaned(command.reason, "reason")
+    actor = authorize_actor(case, Step.RULE_ON_RESULT_TIME, principal, command.expected_version, now=now)
+    reason = validation.clean_text(command.reason, "reason")
     row, claim = check_step(case, Step.RULE_ON_RESULT_TIME, actor, text=reason), case.time_claim
     assert claim is not None, "only a case with a claim has this row"
     answered_at = claim.done_at if command.accepted else claim.received_at

@@ -16,11 +16,11 @@ from contracts.intake.commands.corrections import CorrectRating
 from contracts.intake.events import Closure, ReopenCause
 from contracts.intake.views.cases import Attempt
 from services.intake.case import validation
-from services.intake.case.advancing import Actor, Outcome, Values, advance, next_cycle
+from services.intake.case.advancing import Actor, Outcome, Values, advance, start_next_cycle
 from services.intake.case.case import Case
 from services.intake.case.guard_input import CallAttempt, Rating
 from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import State, Step
 
 # Fields that closing sets and reopening clears.
@@ -29,8 +29,8 @@ _NOT_CLOSED: Values = {"closure": None, "score": None, "resolved": None, "closed
 
 def record_attempt(case: Case, command: RecordAttempt, principal: Principal, *, now: datetime) -> Outcome:
     """未接通: record a failed attempt to reach the reporter. No event is emitted."""
-    actor = actor_for(case, Step.RECORD_ATTEMPT, principal, command.expected_version, now=now)
-    at = validation.checked_instant(command.at, "at", now=now)
+    actor = authorize_actor(case, Step.RECORD_ATTEMPT, principal, command.expected_version, now=now)
+    at = validation.clean_instant(command.at, "at", now=now)
     row = check_step(case, Step.RECORD_ATTEMPT, actor, request=CallAttempt(at))
     return advance(
         case,
@@ -43,7 +43,7 @@ def record_attempt(case: Case, command: RecordAttempt, principal: Principal, *, 
 
 def record_satisfied(case: Case, command: RecordSatisfied, principal: Principal, *, now: datetime) -> Outcome:
     """回访满意: close the case because the reporter is satisfied."""
-    actor = actor_for(
+    actor = authorize_actor(
         case, Step.RECORD_SATISFIED, principal, command.expected_version, now=now, done_at=command.done_at
     )
     row = check_step(case, Step.RECORD_SATISFIED, actor, request=Rating(command.score))
@@ -66,7 +66,7 @@ def record_unreachable(
     case: Case, command: RecordUnreachable, principal: Principal, *, now: datetime
 ) -> Outcome:
     """三次未联系上: close the case without a score after three failed attempts."""
-    actor = actor_for(case, Step.RECORD_UNREACHABLE, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.RECORD_UNREACHABLE, principal, command.expected_version, now=now)
     row = check_step(case, Step.RECORD_UNREACHABLE, actor)
     return advance(
         case,
@@ -82,10 +82,10 @@ def record_dissatisfied(
     case: Case, command: RecordDissatisfied, principal: Principal, *, now: datetime
 ) -> Outcome:
     """回访不满意: start another cycle or, the third time, refer the case to the joint conference."""
-    actor = actor_for(
+    actor = authorize_actor(
         case, Step.RECORD_DISSATISFIED, principal, command.expected_version, now=now, done_at=command.done_at
     )
-    reason = validation.cleaned(command.reason, "reason")
+    reason = validation.clean_text(command.reason, "reason")
     row = check_step(case, Step.RECORD_DISSATISFIED, actor, text=reason)
     detail = {"reason": reason, "channel": str(command.channel)}
     return _reopen_or_escalate(case, row, actor, cause=ReopenCause.DISSATISFIED, detail=detail)
@@ -93,28 +93,28 @@ def record_dissatisfied(
 
 def reopen(case: Case, command: ReopenCase, principal: Principal, *, now: datetime) -> Outcome:
     """重新办理: reopen a closed case for a new fact, or refer it to the joint conference."""
-    actor = actor_for(case, Step.REOPEN, principal, command.expected_version, now=now)
-    reason = validation.cleaned(command.reason, "reason")
+    actor = authorize_actor(case, Step.REOPEN, principal, command.expected_version, now=now)
+    reason = validation.clean_text(command.reason, "reason")
     row = check_step(case, Step.REOPEN, actor, text=reason)
     open_again = msgspec.structs.replace(case, **_NOT_CLOSED)
-    detail = {"reason": reason} | _former_rating(case)
+    detail = {"reason": reason} | _describe_former_rating(case)
     return _reopen_or_escalate(open_again, row, actor, cause=ReopenCause.NEW_FACT, detail=detail)
 
 
 def correct_rating(case: Case, command: CorrectRating, principal: Principal, *, now: datetime) -> Outcome:
     """修改评价: replace the rating of a closed case, whoever entered it. No event is emitted."""
-    actor = actor_for(case, Step.CORRECT_RATING, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.CORRECT_RATING, principal, command.expected_version, now=now)
     return advance(
         case,
         check_step(case, Step.CORRECT_RATING, actor, request=Rating(command.score)),
         actor,
         changes={"resolved": command.resolved, "score": command.score},
         detail={"resolved": str(command.resolved).lower(), "score": str(command.score)}
-        | _former_rating(case),
+        | _describe_former_rating(case),
     )
 
 
-def _former_rating(case: Case) -> dict[str, str]:
+def _describe_former_rating(case: Case) -> dict[str, str]:
     """Return the timeline detail by which the figures take a rating back."""
     if case.score is None:
         return {}
@@ -126,7 +126,7 @@ def _reopen_or_escalate(
 ) -> Outcome:
     if row.target is State.CLASSIFIED:
         escalation = case.escalation + 1
-        changes = next_cycle(case) | {"escalation": escalation}
+        changes = start_next_cycle(case) | {"escalation": escalation}
         event_fields: Values = {"escalation": escalation, "cause": cause}
     else:
         # The count identifies the conference's item: a case may come before it twice in one cycle.

@@ -31,8 +31,8 @@ def screen_report(case: Case) -> Case:
     return replace(case, privacy=replace(case.privacy, unread=unread, names_post=has_post))
 
 
-def reporters_words(entry: Entry) -> dict[str, str]:
-    """Return the details of a timeline entry that the reporter's side has worded."""
+def get_reporter_texts(entry: Entry) -> dict[str, str]:
+    """Return the details of a timeline entry that the reporter wrote, or that staff took down for them."""
     is_relayed = entry.role in {By.HOTLINE, By.CLERK} and entry.step in _RELAYED_STEPS
     if not (is_relayed or entry.role in {By.REPORTER, By.RESIDENT}):
         return {}
@@ -40,16 +40,18 @@ def reporters_words(entry: Entry) -> dict[str, str]:
 
 
 def screen_step(step: Outcome, before: Case, *, tells_of_person: bool = False) -> Case:
-    """Return the case after a step, with later words held if they name a post or follow such words.
+    """Return the case after a step, with the step's text held for the centre where that is needed.
 
-    Urgent work and dangers do not wait. Words that are a danger to a person, in a case that is none itself,
-    are held too: the caller says so by `tells_of_person`.
+    Text is held if it names a post, or follows text that is still held. In urgent work and dangers it is not.
+    With `tells_of_person`, the text reports a danger to a person and is held in any case.
     """
-    case, said = step.case, [each for each in step.entries if reporters_words(each)]
+    case, said = step.case, [each for each in step.entries if get_reporter_texts(each)]
     if not (said or case.privacy.held):
         return case
     is_public = is_from_public(case)
-    has_post = is_public and any(names_post(text) for each in said for text in reporters_words(each).values())
+    has_post = is_public and any(
+        names_post(text) for each in said for text in get_reporter_texts(each).values()
+    )
     cannot_wait = case.state in UNRESOLVED and (case.is_pressing or case.urgency is Urgency.URGENT)
     waits, held = has_post and not cannot_wait, case.privacy.held
     if held is None and said and (waits or tells_of_person):
@@ -59,22 +61,24 @@ def screen_step(step: Outcome, before: Case, *, tells_of_person: bool = False) -
         names_post=case.privacy.names_post or has_post,
         # A dispatcher has released what she had read, and not a danger that is told of later.
         shared=case.privacy.shared and not (is_public and said and case.danger.alarm != before.danger.alarm),
-        held=held and _extended(held, step, before, said, waits=waits),
+        held=held and _extend_held(held, step, before, said, waits=waits),
     )
     return case if privacy == case.privacy else replace(case, privacy=privacy)
 
 
-def after_reading(case: Case) -> dict[str, object]:
-    """Return the field changes for a report that is now known, with the added words that waited for that.
+def mark_as_read(case: Case) -> dict[str, object]:
+    """Return the field changes that release a report, and later text that named a post, to the community.
 
-    Words that are held only as a danger to a person stay so: a category does not make them public.
+    Text held because it reports a danger to a person stays held.
     """
     held = case.privacy.held
     privacy = replace(case.privacy, unread=False, held=None if held is None or held.name_post else held)
     return {} if privacy == case.privacy else {"privacy": privacy}
 
 
-def _extended(held: HeldWords, step: Outcome, before: Case, said: list[Entry], *, waits: bool) -> HeldWords:
+def _extend_held(
+    held: HeldWords, step: Outcome, before: Case, said: list[Entry], *, waits: bool
+) -> HeldWords:
     known = {*held.files, *(each.media_id for each in before.documents)}
     return replace(
         held,

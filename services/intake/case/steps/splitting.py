@@ -13,7 +13,7 @@ from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Accusation, Case, CaseId
 from services.intake.case.guard_input import NewReport
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.privacy.values import Privacy
 from services.intake.case.states import By, State, Step
 from services.intake.case.steps import danger, screening
@@ -70,8 +70,8 @@ def split(
     A danger flag stays with the original case. The second case is flagged only if a danger is `recognised` in
     its own text.
     """
-    actor = actor_for(case, Step.SPLIT, principal, command.expected_version, now=now)
-    text = validation.cleaned(command.text, "text")
+    actor = authorize_actor(case, Step.SPLIT, principal, command.expected_version, now=now)
+    text = validation.clean_text(command.text, "text")
     row = check_step(case, Step.SPLIT, actor, text=text)
     first = advance(
         case,
@@ -81,19 +81,19 @@ def split(
         detail={"other_id": str(command.second_id), "other": number},
         event_fields={"other_id": command.second_id},
     )
-    new = second_case(case, SecondCase(command.second_id, number, grid, text))
+    new = build_second_case(case, SecondCase(command.second_id, number, grid, text))
     new = danger.flag_report(new, recognised, now=now)
-    return SplitOutcome(first, record_second(new, case, grid, report_evidence(case), now=now))
+    return SplitOutcome(first, record_second(new, case, grid, list_report_evidence(case), now=now))
 
 
-def report_evidence(case: Case) -> tuple[Evidence, ...]:
+def list_report_evidence(case: Case) -> tuple[Evidence, ...]:
     """Return the files of a report, for a second case."""
     return tuple(
         Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in case.report_files
     )
 
 
-def second_case(case: Case, second: SecondCase) -> Case:
+def build_second_case(case: Case, second: SecondCase) -> Case:
     """Build a second case with the reporter, place, times and privacy of the first."""
     new = Case(
         case_id=CaseId(second.case_id),

@@ -15,15 +15,15 @@ from contracts.intake.commands.cases import (
 from contracts.intake.commands.corrections import ResumeTriage
 from contracts.intake.events import CancelCause
 from services.intake.case import validation
-from services.intake.case.advancing import Actor, Outcome, advance, ending_detail, followed_by
-from services.intake.case.case import Case, Stage, new_evidence, with_documents
+from services.intake.case.advancing import Actor, Outcome, advance, chain_step, describe_limit_end
+from services.intake.case.case import Case, Stage, add_documents, filter_new_evidence
 from services.intake.case.guard_input import Classification, Deadline, Related
 from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import actor_for, check_step, find_timer_row
+from services.intake.case.permissions import authorize_actor, check_step, find_timer_row
 from services.intake.case.states import By, Step
 from services.intake.case.steps import danger
 from services.intake.case.steps.classification import apply_classification
-from services.intake.case.time_limits import Wait, answer_due
+from services.intake.case.time_limits import Wait, compute_answer_due
 from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Category
 
@@ -32,12 +32,12 @@ def withdraw(
     case: Case, command: WithdrawCase, principal: Principal, *, followed: bool = False, now: datetime
 ) -> Outcome:
     """撤回: the reporter withdraws the case; `followed` is true if it has merged reports or supporters."""
-    actor = actor_for(case, Step.WITHDRAW, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.WITHDRAW, principal, command.expected_version, now=now)
     row = check_step(case, Step.WITHDRAW, actor, related=Related(has_followers=followed))
-    return _withdrawn(case, row, actor, now=now)
+    return _apply_withdrawal(case, row, actor, now=now)
 
 
-def _withdrawn(case: Case, row: Row, actor: Actor, *, now: datetime) -> Outcome:
+def _apply_withdrawal(case: Case, row: Row, actor: Actor, *, now: datetime) -> Outcome:
     cause = CancelCause.WITHDRAWN
     called_off = {"incident_id": case.case_id} if case.incident_id == case.case_id else {}
     return advance(
@@ -45,7 +45,7 @@ def _withdrawn(case: Case, row: Row, actor: Actor, *, now: datetime) -> Outcome:
         row,
         actor,
         changes={"cancelled_for": cause, "aside_at": now},
-        detail={"cause": cause} | ending_detail(case, now),
+        detail={"cause": cause} | describe_limit_end(case, now),
         event_fields={"cause": cause, **called_off},
     )
 
@@ -53,17 +53,17 @@ def _withdrawn(case: Case, row: Row, actor: Actor, *, now: datetime) -> Outcome:
 def call_off(case: Case, *, now: datetime) -> Outcome | None:
     """Cancel the main case of an incident that is called off; None if its lead has answered."""
     row = find_timer_row(case, Step.WITHDRAW, now)
-    return None if row is None else _withdrawn(case, row, Actor(By.SYSTEM, now), now=now)
+    return None if row is None else _apply_withdrawal(case, row, Actor(By.SYSTEM, now), now=now)
 
 
 def ask_reporter(
     case: Case, command: AskReporter, principal: Principal, calendar: Calendar, *, now: datetime
 ) -> Outcome:
     """请上报人补充: ask the reporter a question, to be answered within two working days."""
-    actor = actor_for(case, Step.ASK_REPORTER, principal, command.expected_version, now=now)
-    question = validation.cleaned(command.question, "question")
+    actor = authorize_actor(case, Step.ASK_REPORTER, principal, command.expected_version, now=now)
+    question = validation.clean_text(command.question, "question")
     row = check_step(case, Step.ASK_REPORTER, actor, text=question)
-    due_at = answer_due(now, calendar).at
+    due_at = compute_answer_due(now, calendar).at
     return advance(
         case,
         row,
@@ -86,9 +86,9 @@ def answer_question(
 
     `recognised` is the danger in the answer.
     """
-    actor = actor_for(case, Step.ANSWER_QUESTION, principal, command.expected_version, now=now)
-    answer = validation.cleaned(command.text, "text")
-    evidence = new_evidence(case, validation.checked_evidence(command.evidence))
+    actor = authorize_actor(case, Step.ANSWER_QUESTION, principal, command.expected_version, now=now)
+    answer = validation.clean_text(command.text, "text")
+    evidence = filter_new_evidence(case, validation.clean_evidence(command.evidence))
     row = check_step(case, Step.ANSWER_QUESTION, actor, text=answer, evidence=evidence)
     return advance(
         case,
@@ -96,7 +96,7 @@ def answer_question(
         actor,
         changes={
             "answer": answer,
-            "documents": with_documents(case, evidence, Stage.REPORT),
+            "documents": add_documents(case, evidence, Stage.REPORT),
             "danger": danger.add_recognition(case, recognised, now=now),
         },
         detail={"answer": answer},
@@ -106,8 +106,8 @@ def answer_question(
 
 def resume_triage(case: Case, command: ResumeTriage, principal: Principal, *, now: datetime) -> Outcome:
     """不再等待答复: a dispatcher goes on without the answer; the question stays open."""
-    actor = actor_for(case, Step.RESUME_TRIAGE, principal, command.expected_version, now=now)
-    reason = validation.cleaned(command.reason, "reason")
+    actor = authorize_actor(case, Step.RESUME_TRIAGE, principal, command.expected_version, now=now)
+    reason = validation.clean_text(command.reason, "reason")
     row = check_step(case, Step.RESUME_TRIAGE, actor, text=reason)
     return advance(case, row, actor, detail={"reason": reason})
 
@@ -139,7 +139,7 @@ def give_up(case: Case, wait: Wait, *, followed: bool = False, now: datetime) ->
 
 def refuse(case: Case, command: RefuseCase, principal: Principal, *, now: datetime) -> Outcome:
     """不予受理: refuse a case, giving a reason code and the lawful channel to use instead."""
-    actor = actor_for(case, Step.REFUSE, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.REFUSE, principal, command.expected_version, now=now)
     row = check_step(case, Step.REFUSE, actor)
     return advance(
         case,
@@ -165,7 +165,7 @@ def classify(
 
     That confirms a certain danger, and a possible one if the category `is_rescue`.
     """
-    actor = actor_for(case, Step.CLASSIFY, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.CLASSIFY, principal, command.expected_version, now=now)
     choice = Classification(category, unknown_departments)
     classify_it = partial(
         apply_classification, choice=choice, actor=actor, lead=command.lead, co_handlers=command.co_handlers
@@ -175,7 +175,7 @@ def classify(
         if case.certain or (case.danger.is_active and is_rescue)
         else None
     )
-    return classify_it(case) if confirmed is None else followed_by(confirmed, classify_it)
+    return classify_it(case) if confirmed is None else chain_step(confirmed, classify_it)
 
 
 DECISIONS = {ResumeTriage: resume_triage, RefuseCase: refuse}

@@ -8,30 +8,30 @@ from contracts.intake.commands.nearby import UrgeCase
 from services.intake.case.advancing import Outcome, advance
 from services.intake.case.case import Case, Urging
 from services.intake.case.guard_input import Related
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import State, Step
 from services.intake.case.steps.merging import SupportedCase
-from services.intake.case.time_limits import CurrentDeadline, Wait, current_deadline
+from services.intake.case.time_limits import CurrentDeadline, Wait, get_current_deadline
 
 # The reporter can end these by answering or by rating, so residents have nobody to urge.
 _WITH_THE_REPORTER = frozenset({State.AWAITING_REPORTER, State.CHECKED})
 _AT_WORK = frozenset({State.CLASSIFIED, State.IN_PROGRESS})
 
 
-def deadline_of(case: Case, wait: Wait | None) -> CurrentDeadline:
+def get_deadline(case: Case, wait: Wait | None) -> CurrentDeadline:
     """Return the deadline of the case's current step."""
-    return current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
+    return get_current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
 
 
 def is_overdue(case: Case, wait: Wait | None, now: datetime) -> bool:
     """Return whether a department or a member of staff is late with the case's current step."""
-    due_at = deadline_of(case, wait).due_at
+    due_at = get_deadline(case, wait).due_at
     return due_at is not None and due_at < now and case.state not in _WITH_THE_REPORTER
 
 
 def add_timing(related: Related, case: Case, wait: Wait | None, now: datetime) -> Related:
     """Add whether the case is overdue, and whether a department has its order with the clock running."""
-    is_with_department = case.state in _AT_WORK and deadline_of(case, wait).waits_for is None
+    is_with_department = case.state in _AT_WORK and get_deadline(case, wait).waits_for is None
     return related._replace(is_overdue=is_overdue(case, wait, now), is_with_department=is_with_department)
 
 
@@ -49,9 +49,9 @@ def urge(
     """
     case, account = joined.case, own_account(principal)
     related = add_timing(Related(caller_follows=joined.entry_of(account) is not None), case, wait, now)
-    actor = actor_for(case, Step.URGE, principal, command.expected_version, now=now, related=related)
+    actor = authorize_actor(case, Step.URGE, principal, command.expected_version, now=now, related=related)
     row, earlier = check_step(case, Step.URGE, actor, related=related), case.list_urgers_on_day(now)
-    waits_for = deadline_of(case, wait).waits_for
+    waits_for = get_deadline(case, wait).waits_for
     departments = {} if waits_for else {"lead": case.lead, "co_handlers": case.co_handlers}
     return advance(
         case,

@@ -14,19 +14,19 @@ MARK = "window_code"
 _ON_ANY_CASE = frozenset({Step.SUPPORT, Step.URGE, Step.STATE_DANGER})
 
 
-def marked(entry: Entry, principal: Principal | None) -> Entry:
-    """Return a timeline entry that says so if its step was taken with a window code."""
+def flag_window_code(entry: Entry, principal: Principal | None) -> Entry:
+    """Flag a timeline entry if its step was taken with a window code."""
     if principal is None or principal.window_reports is None or entry.kind is not Trigger.COMMAND:
         return entry
     return replace(entry, detail=entry.detail | {MARK: "true"})
 
 
-def unmarked(entry: Entry) -> Entry:
-    """Return an entry without the mark, from which the clerk who gave the code could tell the reporter."""
+def remove_flag(entry: Entry) -> Entry:
+    """Remove the flag from an entry; it would tell the clerk who gave out the code who the reporter is."""
     return replace(entry, detail={name: value for name, value in entry.detail.items() if name != MARK})
 
 
-def with_allowed_actions(view: CaseView, principal: Principal) -> CaseView:
+def filter_actions(view: CaseView, principal: Principal) -> CaseView:
     """Return a view without the steps that the gateway refuses to the caller's session."""
     if principal.may_alter(view.case_id):
         return view

@@ -55,7 +55,7 @@ def share_result(command: ShareResult, uow: UnitOfWork) -> CaseReceipt:
     main = load_for_command(uow, command.case_id)
     if not steps.may_share(main, uow.principal):
         raise Forbidden
-    text = validation.cleaned(command.text, "text")
+    text = validation.clean_text(command.text, "text")
     guards.check_length(text)
     result = SharedResult(text=masked(text), at=uow.now, actor=uow.principal.account)
     uow.store(SharedResults).put((main.case_id, main.cycle), result)

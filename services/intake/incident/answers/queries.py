@@ -17,9 +17,9 @@ from contracts.intake.views.cases import ReporterToCall
 from contracts.intake.views.outcomes import CallersToAsk, CallerToAsk, MergedOutcome
 from contracts.vocabulary import Role
 from services.intake.case import models, reads
-from services.intake.case.authority import visibility_of
+from services.intake.case.authority import get_visibility
 from services.intake.case.case import Case
-from services.intake.case.disclosure import Access, disclosure_for
+from services.intake.case.disclosure import Access, find_disclosure
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.lists.conditions import is_taken_by
@@ -28,7 +28,7 @@ from services.intake.case.outcome import steps
 from services.intake.case.outcome.models import merged_answer
 from services.intake.case.outcome.repository import OPEN_QUESTIONS, Answers, find_finish, load_shared_result
 from services.intake.case.queries import load_visible
-from services.intake.case.views import excerpt_of
+from services.intake.case.views import build_excerpt
 
 _PAGE = 20
 _ANSWERS = {"fixed": True, "not_fixed": False, "call": None}
@@ -96,7 +96,7 @@ def list_call_backs(database: Database, principal: Principal, query: ListCallBac
         to_ask = to_ask.where(merged_answer.c.main_id == query.main)
     with database.reading() as connection:
         rows = connection.execute(to_ask, {"since": cell_now(connection) - REOPENING_PERIOD}).all()
-        cases = reads.cases_of(connection, (case_id for case_id, _, _ in rows))
+        cases = reads.find_cases(connection, (case_id for case_id, _, _ in rows))
     found = (_build_caller_view(cases[case_id], attempts, principal) for case_id, attempts, _ in rows)
     items = tuple(filter(None, found))
     return CallersToAsk(items=items, total=rows[0][-1] - len(rows) + len(items) if rows else 0)
@@ -104,7 +104,7 @@ def list_call_backs(database: Database, principal: Principal, query: ListCallBac
 
 def _may_call(principal: Principal) -> Condition:
     """Return the condition that the caller may ring the reporter of a case."""
-    visibility = visibility_of(principal)
+    visibility = get_visibility(principal)
     if visibility.confidential:
         return sa.true()
     is_local = sa.and_(
@@ -118,10 +118,10 @@ def _build_caller_view(
     case: Case, attempts: list[dict[str, str]], principal: Principal
 ) -> CallerToAsk | None:
     """Return an entry of the call-back list, or None if the caller may not read the original report."""
-    disclosure = disclosure_for(principal, case)
+    disclosure = find_disclosure(principal, case)
     if disclosure is None or disclosure.access is not Access.ORIGINAL:
         return None
-    shown = excerpt_of(case, disclosure)
+    shown = build_excerpt(case, disclosure)
     return CallerToAsk(
         case_id=case.case_id,
         number=case.number,

@@ -20,19 +20,19 @@ from contracts.intake.views.incidents import IncidentLogKind, IncidentReceipt
 from contracts.procedures import CENTRE
 from contracts.vocabulary import Role
 from services.intake.case import validation
-from services.intake.case.authority import department_of, visibility_of
+from services.intake.case.authority import get_department, get_visibility
 from services.intake.case.case import Case
 from services.intake.case.disclosure import (
     OF_OTHER_RESIDENTS,
     Disclosure,
-    department_disclosure,
-    disclosure_for,
-    visible_copy,
+    find_department_disclosure,
+    find_disclosure,
+    hide_unreadable,
 )
 from services.intake.case.joining.matching import must_stay_separate
-from services.intake.case.reads import case_of
+from services.intake.case.reads import find_case
 from services.intake.case.states import UNRESOLVED
-from services.intake.case.views import excerpt_of
+from services.intake.case.views import build_excerpt
 from services.intake.incident.incident import Incident
 from services.intake.incident.overview import reads
 from services.intake.incident.repository import IncidentStore, find_incident, save_with_log_entry
@@ -54,9 +54,9 @@ def get_incident(database: Database, principal: Principal, query: GetIncident) -
     with database.reading() as connection:
         incident, main_id = _load(connection, principal, query), query.incident_id
         counts, buildings = reads.count_households(
-            connection, main_id, confidential=visibility_of(principal).confidential
+            connection, main_id, confidential=get_visibility(principal).confidential
         )
-        main, is_staff = case_of(connection, main_id), _is_staff(principal, incident)
+        main, is_staff = find_case(connection, main_id), _is_staff(principal, incident)
         return IncidentView(
             incident=incident.to_public_view(cell_now(connection)),
             counts=counts,
@@ -75,7 +75,7 @@ def get_incident(database: Database, principal: Principal, query: GetIncident) -
 def list_reports(database: Database, principal: Principal, query: ListIncidentReports) -> IncidentReports:
     """Return a page of the reports that have joined, or that could. Raises: NotFound."""
     with database.reading() as connection:
-        incident, visibility = _load(connection, principal, query), visibility_of(principal)
+        incident, visibility = _load(connection, principal, query), get_visibility(principal)
         found = reads.list_reports(
             connection, incident, visibility, unjoined=query.unjoined, offset=query.offset, limit=_PAGE + 1
         )
@@ -91,7 +91,7 @@ def add_note(message: NoteOnIncident, uow: UnitOfWork) -> IncidentReceipt:
     incident = uow.store(IncidentStore).get(message.incident_id)
     if incident is None or not incident.is_public or not _is_staff(uow.principal, incident):
         raise NotFound
-    if not (text := validation.cleaned(message.text, "text")):
+    if not (text := validation.clean_text(message.text, "text")):
         raise Invalid("write a few words", field="text")
     role = min(uow.principal.roles - {Role.RESIDENT})
     return save_with_log_entry(incident, IncidentLogKind.NOTE, uow, role=role, text=text).receipt()
@@ -106,13 +106,13 @@ def _load(connection: Connection, principal: Principal, query: GetIncident | Lis
 
 def _may_read(principal: Principal, incident: Incident) -> bool:
     return incident.is_public and (
-        _is_staff(principal, incident) or department_of(principal) == incident.lead
+        _is_staff(principal, incident) or get_department(principal) == incident.lead
     )
 
 
 def _is_staff(principal: Principal, incident: Incident) -> bool:
     """Return whether the caller works for the district, the hotline or any affected place."""
-    sees = visibility_of(principal)
+    sees = get_visibility(principal)
     places = {sees.community, *sees.inherited, *sees.grids}
     return sees.district or sees.calls or not places.isdisjoint((*incident.communities, *incident.grids))
 
@@ -125,7 +125,7 @@ def _list_visible_cases(cases: Iterable[Case], principal: Principal) -> tuple[In
 
 def _decide_disclosure(case: Case, principal: Principal) -> Disclosure | None:
     """Return how much of a case the page shows. Only the centre gets a link to a danger to a person."""
-    found = disclosure_for(principal, case) or department_disclosure(principal, case)
+    found = find_disclosure(principal, case) or find_department_disclosure(principal, case)
     if case.is_personal_danger:
         return OF_OTHER_RESIDENTS if found is not None and principal.has(*CENTRE) else None
     return found
@@ -133,7 +133,7 @@ def _decide_disclosure(case: Case, principal: Principal) -> Disclosure | None:
 
 def _build_case_view(case: Case, disclosure: Disclosure) -> IncidentCase:
     """Return a case's progress, with as much of its place and text as the disclosure allows."""
-    shown, excerpt = visible_copy(case, disclosure), excerpt_of(case, disclosure)
+    shown, excerpt = hide_unreadable(case, disclosure), build_excerpt(case, disclosure)
     building = shown.building.code if shown.building and disclosure.exactly else None
     return replace(
         _build_progress_view(shown), building=building, address=excerpt.address, excerpt=excerpt.excerpt

@@ -229,7 +229,7 @@ def _check_no_overlap(incident: Incident, uow: UnitOfWork) -> None:
 def _parse_start(starts_at: datetime | None, now: datetime) -> datetime | None:
     if starts_at is None:
         return None
-    checked = validation.checked_instant(starts_at, "starts_at", now=now)
+    checked = validation.clean_instant(starts_at, "starts_at", now=now)
     if not now - _EARLIEST <= checked <= now + _LATEST:
         raise Invalid("choose a time between a week ago and 90 days ahead", field="starts_at")
     return checked
@@ -244,7 +244,7 @@ def _parse_estimate(estimate: datetime | None, *, after: datetime) -> datetime |
 
 
 def _require_text(text: str, field: str) -> str:
-    if not (found := validation.cleaned(text, field)):
+    if not (found := validation.clean_text(text, field)):
         raise Invalid("write a few words", field=field)
     return found
 

@@ -9,7 +9,7 @@ from chassis.data.store import Change, Store
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.intake.incident_events import IncidentNews
 from contracts.intake.views.incidents import IncidentLogKind, IncidentState, IncidentUpdate
-from services.intake.case.handlers import report_context
+from services.intake.case.handlers import load_report_context
 from services.intake.case.persistence import save
 from services.intake.case.steps import reporting
 from services.intake.incident.incident import Incident
@@ -52,9 +52,9 @@ class CurrentIncidents(Store[str, tuple[UUID, ...]]):
 
 def open_with_main_case(incident: Incident, uow: UnitOfWork) -> Incident:
     """Save the incident's main case, whose order goes to the lead, and return the incident as open."""
-    context = report_context(uow, incident.grids[0], incident.category)
+    context = load_report_context(uow, incident.grids[0], incident.category)
     save(
-        reporting.for_incident(
+        reporting.create_for_incident(
             incident.incident_id, incident.title, context, lead=incident.lead, now=uow.now
         ),
         uow,

@@ -22,7 +22,7 @@ from contracts.intake.commands.applications import SaveCatalogueItem
 from contracts.intake.views.applications import Catalogue, CatalogueItem, CatalogueReceipt
 from contracts.procedures import APPLICATIONS, ENQUIRY
 from contracts.vocabulary import Role
-from services.intake.case.validation import cleaned
+from services.intake.case.validation import clean_text
 from services.intake.reference.repository import CategoryStore, DepartmentStore, metadata
 
 catalogue_items = sa.Table(
@@ -107,12 +107,12 @@ def _build_item(command: SaveCatalogueItem) -> CatalogueItem:
         category=command.category,
         department=command.department,
         working_days=command.working_days,
-        certificate_text=cleaned(command.certificate_text, "certificate_text"),
+        certificate_text=clean_text(command.certificate_text, "certificate_text"),
         withdrawn=command.withdrawn,
     )
 
 
 def _require_text(text: str, field: str) -> str:
-    if not (found := cleaned(text, field)):
+    if not (found := clean_text(text, field)):
         raise Invalid("write a few words", field=field)
     return found

@@ -25,7 +25,7 @@ from contracts.intake.views.applications import Application, ApplicationList, Ap
 from contracts.intake.views.cases import CaseReceipt
 from services.intake.case import models
 from services.intake.case.case import Case
-from services.intake.case.handlers import check_id_unused, report_context
+from services.intake.case.handlers import check_id_unused, load_report_context
 from services.intake.case.lists.expressions import IS_OPEN
 from services.intake.case.permissions import is_window
 from services.intake.case.persistence import load_for_command, save
@@ -47,7 +47,7 @@ def take(command: TakeApplication, uow: UnitOfWork) -> CaseReceipt:
     item = next((each for each in items if each.code == command.item and each.offered), None)
     if item is None:
         raise Invalid("not one of the choices", field="item")
-    context = report_context(uow, command.grid or command.found_grid or None, item.category)
+    context = load_report_context(uow, command.grid or command.found_grid or None, item.category)
     context = context._replace(recognised=get_recogniser(uow).recognise(command.text))
     outcome = steps.take(command, uow.principal, item, context, uow.store(WorkingYears).calendar, now=uow.now)
     save(outcome, uow)

@@ -19,11 +19,11 @@ from contracts.intake.views.proceedings import CasePerson, CaseProceeding, Concl
 from contracts.procedures import Finding
 from contracts.vocabulary import Role, Urgency
 from services.intake.case import validation
-from services.intake.case.advancing import Actor, Outcome, advance, followed_by
-from services.intake.case.case import Case, Stage, with_documents
+from services.intake.case.advancing import Actor, Outcome, advance, chain_step
+from services.intake.case.case import Case, Stage, add_documents
 from services.intake.case.guard_input import Implied
 from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.records import get_application, get_record
 from services.intake.case.states import State, Step
 from services.intake.case.steps import reporting
@@ -54,19 +54,22 @@ def take(
     if not principal.has(Role.CLERK):
         raise Forbidden
     application = Application(
-        item=item, taken_on=local_day(now), missing=_missing(item, command.received), errand_id=command.errand
+        item=item,
+        taken_on=local_day(now),
+        missing=_list_missing(item, command.received),
+        errand_id=command.errand,
     )
     context = context._replace(form_of_staff=True)
-    reported = reporting.report(_as_report(command, item, context, now), principal, context, now=now)
+    reported = reporting.report(_build_report(command, item, context, now), principal, context, now=now)
     applicant = CasePerson(person_id=command.applicant, part=PersonPart.APPLICANT)
     case = replace(reported.case, proceeding=CaseProceeding(persons=(applicant,), application=application))
     destination = Destination(context.category, calendar)
-    return followed_by(
+    return chain_step(
         reported._replace(case=case), lambda case: _pass_on(case, application, principal, now, destination)
     )
 
 
-def _as_report(
+def _build_report(
     command: TakeApplication, item: CatalogueItem, context: ReportContext, now: datetime
 ) -> ReportCase:
     """Return the report, whose text tells a department's software what is applied for."""
@@ -90,26 +93,26 @@ def supply(
     case: Case, command: SupplyPapers, principal: Principal, destination: Destination, *, now: datetime
 ) -> Outcome:
     """补交材料: record the papers, and pass the application on once it is complete."""
-    actor = actor_for(case, Step.SUPPLY_PAPERS, principal, command.expected_version, now=now)
-    evidence = validation.checked_evidence(command.evidence)
+    actor = authorize_actor(case, Step.SUPPLY_PAPERS, principal, command.expected_version, now=now)
+    evidence = validation.clean_evidence(command.evidence)
     row, before = check_step(case, Step.SUPPLY_PAPERS, actor, evidence=evidence), get_application(case)
     assert before is not None, "only an application has this row"
-    application = replace(before, missing=_missing(before.item, command.received))
-    documents = with_documents(case, evidence, Stage.REPORT)
+    application = replace(before, missing=_list_missing(before.item, command.received))
+    documents = add_documents(case, evidence, Stage.REPORT)
     if (application, documents) == (before, case.documents):
         raise Invalid("tick the papers that have been brought", field="received")
-    case = _with(replace(case, documents=documents), application)
+    case = _set_application(replace(case, documents=documents), application)
     if case.awaits_papers and not application.missing:
         recorded = advance(case, *_check_implied_step(case, Step.COMPLETE_PAPERS, principal, now))
     else:
-        recorded = advance(case, row, actor, detail=_still_missing(application))
-    return followed_by(recorded, lambda case: _pass_on(case, application, principal, now, destination))
+        recorded = advance(case, row, actor, detail=_describe_missing(application))
+    return chain_step(recorded, lambda case: _pass_on(case, application, principal, now, destination))
 
 
 def void(case: Case, command: VoidCertificate, principal: Principal, *, now: datetime) -> Outcome:
     """作废证明: take back the approval of a certificate, so that it cannot be printed again."""
-    actor = actor_for(case, Step.VOID_CERTIFICATE, principal, command.expected_version, now=now)
-    reason = validation.cleaned(command.reason, "reason")
+    actor = authorize_actor(case, Step.VOID_CERTIFICATE, principal, command.expected_version, now=now)
+    reason = validation.clean_text(command.reason, "reason")
     row, application = check_step(case, Step.VOID_CERTIFICATE, actor, text=reason), get_application(case)
     assert application is not None, "only an application has this row"
     record = replace(get_record(case), application=replace(application, voided=True), conclusion=None)
@@ -140,10 +143,10 @@ def _pass_on(
         and case.household
         and not application.missing
     ):
-        return _issue(_with(case, application), item, principal, now)
+        return _issue(_set_application(case, application), item, principal, now)
     limit = Limit(item.working_days, Unit.WORKING_DAYS)
     due_on = None if is_urgent else local_day(compute_due(now, limit, destination.calendar).at)
-    accepted = _with(case, replace(application, due_on=due_on))
+    accepted = _set_application(case, replace(application, due_on=due_on))
     return classify_by_rule(accepted, destination.category, now=now, lead=item.department, due_on=due_on)
 
 
@@ -152,7 +155,7 @@ def _notify_missing(case: Case, application: Application, principal: Principal, 
         case,
         *_check_implied_step(case, Step.NOTIFY_MISSING, principal, now),
         changes={"proceeding": replace(get_record(case), waits_until=local_day(now) + TIME_FOR_PAPERS)},
-        detail=_still_missing(application),
+        detail=_describe_missing(application),
         event_fields={"news": "papers_missing"},
     )
 
@@ -180,20 +183,20 @@ def _issue(case: Case, item: CatalogueItem, principal: Principal, now: datetime)
     )
 
 
-def _missing(item: CatalogueItem, received: tuple[str, ...]) -> tuple[str, ...]:
+def _list_missing(item: CatalogueItem, received: tuple[str, ...]) -> tuple[str, ...]:
     if not set(received) <= set(item.papers):
         raise Invalid("the list of papers has changed; reload the page", field="received")
     return tuple(each for each in item.papers if each not in received)
 
 
-def _still_missing(application: Application) -> dict[str, str]:
+def _describe_missing(application: Application) -> dict[str, str]:
     return {"text": f"还缺：{'、'.join(application.missing)}"} if application.missing else {}
 
 
-def _with(case: Case, application: Application) -> Case:
+def _set_application(case: Case, application: Application) -> Case:
     return replace(case, proceeding=replace(get_record(case), application=application))
 
 
 def _check_implied_step(case: Case, step: Step, principal: Principal, now: datetime) -> tuple[Row, Actor]:
-    actor = actor_for(case, step, principal, None, now=now)
+    actor = authorize_actor(case, step, principal, None, now=now)
     return check_step(case, step, actor, request=Implied()), actor

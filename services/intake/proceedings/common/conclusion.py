@@ -13,9 +13,9 @@ from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.proceedings import Conclusion
 from contracts.procedures import AGREEMENTS
 from services.intake.case import guards, validation
-from services.intake.case.advancing import Actor, Outcome, advance, followed_by
-from services.intake.case.case import Case, Stage, with_documents
-from services.intake.case.permissions import actor_for, check_step, find_role, find_verifier_role
+from services.intake.case.advancing import Actor, Outcome, advance, chain_step
+from services.intake.case.case import Case, Stage, add_documents
+from services.intake.case.permissions import authorize_actor, check_step, find_role, find_verifier_role
 from services.intake.case.records import get_record
 from services.intake.case.states import By, State, Step
 from services.intake.case.steps import checking, return_visit
@@ -23,12 +23,12 @@ from services.intake.proceedings.common.workers import add_worker
 
 FOLLOW_UP = "follow_up"
 _UNSETTLED = "纠纷尚未解决。 The dispute is not settled."
-_USUAL_FOLLOW_UP, _LATEST_FOLLOW_UP = timedelta(days=7), timedelta(days=366)
+_USUAL_FOLLOW_UP, _MAX_FOLLOW_UP = timedelta(days=7), timedelta(days=366)
 
 
 def conclude(case: Case, command: ConcludeCase, principal: Principal, *, now: datetime) -> Outcome:
     """作出结论: record or correct the conclusion as the lead, or copy it from the result as its verifier."""
-    actor = actor_for(case, Step.CONCLUDE, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.CONCLUDE, principal, command.expected_version, now=now)
     is_copied = actor.by is not By.DEPARTMENT
     return record_conclusion(
         case if is_copied else add_worker(case, principal), command, actor, copied=is_copied
@@ -37,9 +37,9 @@ def conclude(case: Case, command: ConcludeCase, principal: Principal, *, now: da
 
 def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied: bool = False) -> Outcome:
     """Record a conclusion; the actor is already authorized. Raises: Invalid, TextTooShort, TextTooLong."""
-    text = validation.cleaned(command.text, "text")
-    reference = validation.cleaned(command.reference, "reference")
-    evidence = validation.checked_evidence(command.evidence)
+    text = validation.clean_text(command.text, "text")
+    reference = validation.clean_text(command.reference, "reference")
+    evidence = validation.clean_evidence(command.evidence)
     row = check_step(case, Step.CONCLUDE, actor, text=text, evidence=evidence)
     if command.finding not in case.restriction.rules.findings:
         raise Invalid("not one of the choices", field="finding")
@@ -65,7 +65,7 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
     detail |= {"reference": reference} if reference else {}
     detail |= {"follow_up_on": record.waits_until.isoformat()} if record.waits_until else {}
     # Before the answer, the files arrive with the order's result.
-    documents = with_documents(case, evidence if case.state is State.ANSWERED else (), Stage.RESULT)
+    documents = add_documents(case, evidence if case.state is State.ANSWERED else (), Stage.RESULT)
     changes = {"proceeding": record, "documents": documents}
     return advance(
         case, row, actor, changes=changes, detail=detail, event_fields={"news": "conclusion_corrected"}
@@ -79,7 +79,7 @@ def _compute_follow_up_day(case: Case, command: ConcludeCase, today: date) -> da
     if case.waits_until is not None and case.waits_until <= today:
         return case.waits_until
     day = command.follow_up_on or case.waits_until or today + _USUAL_FOLLOW_UP
-    if not today <= day <= today + _LATEST_FOLLOW_UP:
+    if not today <= day <= today + _MAX_FOLLOW_UP:
         raise Invalid("choose a day between today and a year from now", field="follow_up_on")
     return day
 
@@ -90,7 +90,7 @@ def follow_up(case: Case, command: FollowUpCase, principal: Principal, *, now: d
     find_role(case, principal, Step.PASS_CHECK)
     if not case.restriction.rules.findings:
         raise IllegalTransition(case.state, Step.PASS_CHECK)
-    text = validation.cleaned(command.text, "text")
+    text = validation.clean_text(command.text, "text")
     if command.violence:
         # The reporter may be the aggressor, so the account goes only into the confidential case.
         text = "" if command.holds else _UNSETTLED
@@ -106,7 +106,7 @@ def follow_up(case: Case, command: FollowUpCase, principal: Principal, *, now: d
     rating = RecordSatisfied(
         command_id=command_id, case_id=case_id, resolved=True, score=command.score, channel=command.channel
     )
-    return followed_by(checked, lambda case: return_visit.record_satisfied(case, rating, principal, now=now))
+    return chain_step(checked, lambda case: return_visit.record_satisfied(case, rating, principal, now=now))
 
 
 def list_follow_up(case: Case, principal: Principal) -> list[CaseAction]:

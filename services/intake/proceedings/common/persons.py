@@ -15,7 +15,7 @@ from contracts.procedures import CENTRE, ENQUIRY, Procedure
 from contracts.vocabulary import Role
 from services.intake.case import reads
 from services.intake.case.case import Case
-from services.intake.case.disclosure import Access, department_disclosure, disclosure_for
+from services.intake.case.disclosure import Access, find_department_disclosure, find_disclosure
 from services.intake.case.states import STILL_OPEN
 from services.intake.case.steps.reaching import is_kept_from_department
 from services.intake.reference.repository import CategoryStore
@@ -30,7 +30,7 @@ def list_visible_parties(
 
     A department may see them until the case closes, because it prints its answer after giving it.
     """
-    disclosure = disclosure_for(principal, case) or department_disclosure(principal, case)
+    disclosure = find_disclosure(principal, case) or find_department_disclosure(principal, case)
     if disclosure is None:
         raise NotFound
     # Clerks read the log of disclosures, and must not learn from it who has petitioned.
@@ -71,7 +71,7 @@ def _list_person_ids(case: Case) -> tuple[UUID, ...]:
 def get_case_persons(database: Database, principal: Principal, query: GetCasePersons) -> PersonsOfCase:
     """Return the persons of a case whose names the caller may see. Raises: NotFound."""
     with database.reading() as connection:
-        case = reads.case_of(connection, query.case_id)
+        case = reads.find_case(connection, query.case_id)
         if case is None:
             raise NotFound
         categories = CategoryStore.find(connection, [case.category or ""]).values()

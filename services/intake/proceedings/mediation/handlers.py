@@ -16,12 +16,12 @@ from contracts.procedures import Procedure
 from contracts.vocabulary import VIOLENCE
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
-from services.intake.case.handlers import check_id_unused, report_context
-from services.intake.case.persistence import current_grid, next_case_number, save
+from services.intake.case.handlers import check_id_unused, load_report_context
+from services.intake.case.persistence import get_current_grid, save, take_case_number
 from services.intake.case.records import get_mediation
 from services.intake.case.repository import CaseStore
 from services.intake.case.steps.splitting import SecondCase
-from services.intake.case.validation import cleaned
+from services.intake.case.validation import clean_text
 from services.intake.danger.recogniser import Recognition
 from services.intake.danger.repository import get_recogniser
 from services.intake.proceedings.common.loading import load_for_caller
@@ -32,7 +32,7 @@ from services.intake.reference.repository import find_category
 def record_dispute(command: RecordDispute, uow: UnitOfWork) -> CaseReceipt:
     """登记纠纷: create a dispute, checking its text for a danger to life."""
     check_id_unused(uow, command.case_id)
-    context = report_context(uow, command.grid or command.found_grid or None, command.category)
+    context = load_report_context(uow, command.grid or command.found_grid or None, command.category)
     found = get_recogniser(uow).recognise(command.text[:MAX_TEXT_LENGTH], command.terms[:MAX_TEXT_LENGTH])
     outcome = steps.record_dispute(command, uow.principal, context._replace(recognised=found), now=uow.now)
     save(outcome, uow)
@@ -67,7 +67,7 @@ def report_violence(step: Outcome, text: str, uow: UnitOfWork) -> Outcome:
     if step.case.procedure is not Procedure.DISPUTE:
         raise Invalid("not one of the choices", field="violence")
     _report_separately(step.case, uow, text=text, found=get_recogniser(uow).recognise(text[:MAX_TEXT_LENGTH]))
-    return step._replace(case=steps.with_violence(step.case))
+    return step._replace(case=steps.mark_violence(step.case))
 
 
 def _report_separately(
@@ -79,12 +79,12 @@ def _report_separately(
     to_police: bool = True,
 ) -> None:
     """Report violence or a danger from a dispute as a separate case."""
-    grid = current_grid(uow, dispute)
+    grid = get_current_grid(uow, dispute)
     category = find_category(uow, VIOLENCE) if to_police else None
     # Without the category, nothing else would tell the dispatcher why there is a second case.
     reason = violence.FOR_POLICE if to_police and category is None else ""
-    words = f"{cleaned(text, 'text')}\n{reason}".strip()
-    second = SecondCase(uuid7(), next_case_number(uow, grid.district), grid, words)
+    words = f"{clean_text(text, 'text')}\n{reason}".strip()
+    second = SecondCase(uuid7(), take_case_number(uow, grid.district), grid, words)
     save(violence.report(dispute, second, category, found, now=uow.now), uow)
 
 

@@ -14,8 +14,11 @@ from services.intake.case.records import get_mediation, get_record
 from services.intake.case.states import State
 
 
-def visible_part(case: Case, principal: Principal) -> Mediation | None:
-    """Return the mediation as the caller may read it; a party may be the one who was violent."""
+def get_visible_part(case: Case, principal: Principal) -> Mediation | None:
+    """Return the mediation as the caller may read it.
+
+    Only staff learn that violence was reported, because the caller may be the violent party.
+    """
     mediation = get_record(case).mediation
     if mediation is None or principal.has(*STAFF, Role.DEPARTMENT):
         return mediation

@@ -23,10 +23,10 @@ from contracts.intake.views.proceedings import CasePerson, CaseProceeding, Perso
 from contracts.procedures import Finding, Procedure, procedure_of
 from contracts.vocabulary import Role
 from services.intake.case import guards, validation
-from services.intake.case.advancing import Actor, Outcome, advance, followed_by
+from services.intake.case.advancing import Actor, Outcome, advance, chain_step
 from services.intake.case.case import Case
 from services.intake.case.guard_input import Implied, Meeting
-from services.intake.case.permissions import actor_for, check_step
+from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.records import get_mediation, get_record
 from services.intake.case.states import Step
 from services.intake.case.steps import reporting
@@ -41,10 +41,10 @@ def record_dispute(
     command: RecordDispute, principal: Principal, context: ReportContext, *, now: datetime
 ) -> Outcome:
     """登记纠纷: report a dispute, and give it to the community unless it is settled or the centre's."""
-    terms = validation.cleaned(command.terms, "terms")
+    terms = validation.clean_text(command.terms, "terms")
     if terms:
         guards.check_length(terms)
-    outcome = _report(command, _as_recorder(principal), context, now=now)
+    outcome = _report(command, _grant_recorder_role(principal), context, now=now)
     is_held = context.category is None or waits_for_dispatcher(outcome.case)
     actor = Actor(outcome.case.reported_by, now, principal.account)
     if terms and not (is_held or command.violence or outcome.case.danger.is_active):
@@ -56,21 +56,21 @@ def record_dispute(
             # The phone may have been offline until after that day.
             follow_up_on=command.follow_up_on and max(command.follow_up_on, local_day(now)),
         )
-        outcome = followed_by(outcome, lambda case: mediate_at_door(case, principal, now=now))
-        return followed_by(outcome, lambda case: record_conclusion(case, agreement, actor))
+        outcome = chain_step(outcome, lambda case: mediate_at_door(case, principal, now=now))
+        return chain_step(outcome, lambda case: record_conclusion(case, agreement, actor))
     if terms:
         talk = RecordMediationMeeting(
             command_id=command.command_id, case_id=command.case_id, on=local_day(now), text=terms
         )
-        outcome = followed_by(outcome, lambda case: _with_meeting(add_worker(case, principal), talk, actor))
+        outcome = chain_step(outcome, lambda case: _add_meeting(add_worker(case, principal), talk, actor))
     if is_held:
         return outcome
-    return followed_by(
+    return chain_step(
         outcome, lambda case: classify_by_rule(case, context.category, lead=COMMUNITY_WORK, now=now)
     )
 
 
-def _as_recorder(principal: Principal) -> Principal:
+def _grant_recorder_role(principal: Principal) -> Principal:
     """Return the caller for recording a dispute, which the committee does as its window would."""
     if principal.has(Role.COMMITTEE) and not principal.has(Role.GRID_WORKER):
         return replace(principal, roles=principal.roles | {Role.CLERK})
@@ -94,14 +94,15 @@ def _report(
     )
     outcome = reporting.report(report, principal, context._replace(form_of_staff=True), now=now)
     record = CaseProceeding(
-        persons=_persons(command.parties, PersonPart.PARTY), mediation=Mediation(violence=command.violence)
+        persons=_build_persons(command.parties, PersonPart.PARTY),
+        mediation=Mediation(violence=command.violence),
     )
     return outcome._replace(case=replace(outcome.case, proceeding=record))
 
 
 def mediate_at_door(case: Case, principal: Principal, *, now: datetime) -> Outcome:
     """当场调解: answer a new dispute as the community's work, without an order."""
-    actor = actor_for(case, Step.MEDIATE_AT_DOOR, _as_recorder(principal), None, now=now)
+    actor = authorize_actor(case, Step.MEDIATE_AT_DOOR, _grant_recorder_role(principal), None, now=now)
     row = check_step(case, Step.MEDIATE_AT_DOOR, actor, request=Implied())
     record = get_record(case)
     consents = tuple(PartyConsent(person_id=each.person_id, agrees=True) for each in record.persons)
@@ -119,7 +120,7 @@ def mediate_at_door(case: Case, principal: Principal, *, now: datetime) -> Outco
 
 def open_mediation(case: Case, command: OpenMediation, principal: Principal, *, now: datetime) -> Outcome:
     """受理调解: record or correct the parties and the mediator, who then may not do the follow-up."""
-    actor = actor_for(case, Step.OPEN_MEDIATION, principal, command.expected_version, now=now)
+    actor = authorize_actor(case, Step.OPEN_MEDIATION, principal, command.expected_version, now=now)
     row = check_step(case, Step.OPEN_MEDIATION, actor)
     parties, lay = [each.person_id for each in command.parties], command.lay_mediator_id
     mediator = lay or command.mediator_id or own_account(principal)
@@ -133,7 +134,8 @@ def open_mediation(case: Case, command: OpenMediation, principal: Principal, *, 
     before = get_mediation(case)
     record = replace(
         get_record(case),
-        persons=_persons(parties, PersonPart.PARTY) + _persons(filter(None, [lay]), PersonPart.MEDIATOR),
+        persons=_build_persons(parties, PersonPart.PARTY)
+        + _build_persons(filter(None, [lay]), PersonPart.MEDIATOR),
         mediation=replace(
             before,
             consents=command.parties,
@@ -160,12 +162,12 @@ def record_meeting(
     case: Case, command: RecordMediationMeeting, principal: Principal, *, now: datetime
 ) -> Outcome:
     """调解记录: record a meeting of parties who have all consented."""
-    actor = actor_for(case, Step.RECORD_MEDIATION_MEETING, principal, command.expected_version, now=now)
-    return _with_meeting(add_worker(case, principal), command, actor)
+    actor = authorize_actor(case, Step.RECORD_MEDIATION_MEETING, principal, command.expected_version, now=now)
+    return _add_meeting(add_worker(case, principal), command, actor)
 
 
-def _with_meeting(case: Case, command: RecordMediationMeeting, actor: Actor) -> Outcome:
-    text, before = validation.cleaned(command.text, "text"), get_mediation(case)
+def _add_meeting(case: Case, command: RecordMediationMeeting, actor: Actor) -> Outcome:
+    text, before = validation.clean_text(command.text, "text"), get_mediation(case)
     row = check_step(case, Step.RECORD_MEDIATION_MEETING, actor, text=text, request=Meeting(command.violence))
     if command.on > local_day(actor.now):
         raise OccurredInFuture
@@ -180,11 +182,11 @@ def _with_meeting(case: Case, command: RecordMediationMeeting, actor: Actor) -> 
     )
 
 
-def with_violence(case: Case) -> Case:
+def mark_violence(case: Case) -> Case:
     """Return a dispute whose record says that violence has been reported."""
     mediation = replace(get_mediation(case), violence=True)
     return replace(case, proceeding=replace(get_record(case), mediation=mediation))
 
 
-def _persons(ids: Iterable[UUID], part: PersonPart) -> tuple[CasePerson, ...]:
+def _build_persons(ids: Iterable[UUID], part: PersonPart) -> tuple[CasePerson, ...]:
     return tuple(CasePerson(person_id=each, part=part) for each in dict.fromkeys(ids))

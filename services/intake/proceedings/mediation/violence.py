@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from contracts.intake.views.cases import Redaction
 from contracts.limits import MAX_TEXT_LENGTH
-from services.intake.case.advancing import Outcome, followed_by
+from services.intake.case.advancing import Outcome, chain_step
 from services.intake.case.case import Case
 from services.intake.case.four_eyes import Interests
 from services.intake.case.states import By
@@ -42,7 +42,9 @@ def report(
     )
     text = f"{second.text}\n{dispute.text}".strip()[:MAX_TEXT_LENGTH]
     # A sibling would share the dispute's confidentiality, and the parties would notice.
-    case = replace(splitting.second_case(source, second._replace(text=text)), split_with=(), accusation=None)
+    case = replace(
+        splitting.build_second_case(source, second._replace(text=text)), split_with=(), accusation=None
+    )
     if category is not None:
         redaction = Redaction(text=FOR_POLICE)
         case = replace(
@@ -53,4 +55,4 @@ def report(
     )
     if category is None:
         return reported
-    return followed_by(reported, lambda case: classify_by_rule(case, category, now=now))
+    return chain_step(reported, lambda case: classify_by_rule(case, category, now=now))

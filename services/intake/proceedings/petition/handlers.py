@@ -21,11 +21,11 @@ from contracts.procedures import CENTRE, Procedure
 from services.intake.case import reads
 from services.intake.case.advancing import Actor
 from services.intake.case.case import Case
-from services.intake.case.disclosure import department_disclosure, disclosure_for
+from services.intake.case.disclosure import find_department_disclosure, find_disclosure
 from services.intake.case.lifecycle import Row
 from services.intake.case.lists.expressions import IS_OPEN, PROCEDURE
-from services.intake.case.permissions import actor_for, check_step
-from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
+from services.intake.case.permissions import authorize_actor, check_step
+from services.intake.case.persistence import get_current_grid, load_for_command, save, take_case_number
 from services.intake.case.records import get_petition
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import State, Step
@@ -50,8 +50,10 @@ def name_leader(command: commands.NamePetitionLeader, uow: UnitOfWork) -> CaseRe
 def link(command: commands.LinkPetition, uow: UnitOfWork) -> CaseReceipt:
     """Name the dispute from which a petition arose; that case is neither locked nor changed."""
     case, row, actor = _load(command, uow)
-    origin = None if command.origin_case_id is None else reads.case_of(uow.connection, command.origin_case_id)
-    if command.origin_case_id is not None and (origin is None or not disclosure_for(uow.principal, origin)):
+    origin = (
+        None if command.origin_case_id is None else reads.find_case(uow.connection, command.origin_case_id)
+    )
+    if command.origin_case_id is not None and (origin is None or not find_disclosure(uow.principal, origin)):
         raise NotFound
     return save(steps.link(case, row, actor, origin), uow)
 
@@ -62,13 +64,13 @@ def request_review(command: commands.RequestPetitionReview, uow: UnitOfWork) -> 
     text, review_id = fit_text(command.text, "text", 1, MAX_TEXT_LENGTH), uuid5(case.case_id, "review")
     if uow.store(CaseStore).get(review_id) is not None:
         raise Conflict("a review has been requested already; add your words to that case")
-    grid = current_grid(uow, case)
-    request = splitting.SecondCase(review_id, next_case_number(uow, grid.district), grid, text)
-    review = steps.review_case(case, actor, request, answer=_load_written_answer(case, uow))
+    grid = get_current_grid(uow, case)
+    request = splitting.SecondCase(review_id, take_case_number(uow, grid.district), grid, text)
+    review = steps.build_review_case(case, actor, request, answer=_load_written_answer(case, uow))
     review = danger.flag_report(review, get_recogniser(uow).recognise(text), now=uow.now)
     if case.state is not State.ARCHIVED:
         save(steps.note_review(case, row, actor, review), uow)
-    save(splitting.record_second(review, case, grid, splitting.report_evidence(case), now=uow.now), uow)
+    save(splitting.record_second(review, case, grid, splitting.list_report_evidence(case), now=uow.now), uow)
     return load_for_command(uow, review_id).receipt_with_danger()
 
 
@@ -85,7 +87,7 @@ def list_open_petitions(database: Database, principal: Principal, _query: ListOp
             excerpt=each.text[:EXCERPT_CHARACTERS],
             backlog=each.category == BACKLOG,
             lead=each.lead,
-            due_on=rules.next_due(each),
+            due_on=rules.get_next_due_day(each),
             petition=get_petition(each),
         )
         for each in cases
@@ -96,16 +98,16 @@ def list_open_petitions(database: Database, principal: Principal, _query: ListOp
 def _load(command: CaseCommand, uow: UnitOfWork) -> tuple[Case, Row, Actor]:
     """Load a petition and authorize the caller for a step. Raises: NotFound, Forbidden, IllegalTransition."""
     case, principal = load_for_command(uow, command.case_id), uow.principal
-    if not (disclosure_for(principal, case) or department_disclosure(principal, case)):
+    if not (find_disclosure(principal, case) or find_department_disclosure(principal, case)):
         raise NotFound
     step = Step(command.method)
-    actor = actor_for(case, step, principal, None, now=uow.now)
+    actor = authorize_actor(case, step, principal, None, now=uow.now)
     return case, check_step(case, step, actor), actor
 
 
 def _load_written_answer(case: Case, uow: UnitOfWork) -> str:
     position = case.conclusion and case.conclusion.position
-    entries = reads.timeline_of(uow.connection, case.case_id)
+    entries = reads.load_timeline(uow.connection, case.case_id)
     return next((each.detail.get("text", "") for each in entries if each.position == position), "")
 
 

@@ -21,7 +21,7 @@ from services.intake.case.persistence import save
 from services.intake.case.records import get_petition
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import By, Step
-from services.intake.case.time_limits import end_of
+from services.intake.case.time_limits import compute_end_of_day
 from services.intake.proceedings.petition import rules, steps
 
 _REMIND_AFTER = timedelta(days=10)
@@ -43,7 +43,7 @@ def remind_of_notices(database: Database) -> None:
 
 
 def _remind(case: Case, uow: UnitOfWork) -> None:
-    due_at = end_of(rules.notice_by(case), uow.store(WorkingYears).calendar).at
+    due_at = compute_end_of_day(rules.compute_notice_day(case), uow.store(WorkingYears).calendar).at
     card = Card.RED if uow.now > due_at else Card.YELLOW
     is_new = get_petition(case).notice_card not in {card, Card.RED}
     facts = GuardInput(Actor(By.DISPATCHER, uow.now), case)

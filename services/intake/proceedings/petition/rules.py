@@ -19,23 +19,26 @@ from services.intake.case.states import UNRESOLVED, State
 NOTICE_WITHIN, ANSWER_WITHIN, REVIEW_WITHIN = timedelta(days=15), timedelta(days=60), timedelta(days=30)
 
 
-def visible_part(case: Case, principal: Principal) -> Petition | None:
-    """Return a petition's record for a reader; its dispute could show who has petitioned."""
+def get_visible_part(case: Case, principal: Principal) -> Petition | None:
+    """Return the petition as the caller may read it.
+
+    Only the centre sees the linked dispute, which could reveal the petitioner.
+    """
     petition = get_record(case).petition if case.procedure is Procedure.PETITION else None
     return petition if petition is None or principal.has(*CENTRE) else replace(petition, origin_case_id=None)
 
 
-def notice_by(case: Case) -> date:
+def compute_notice_day(case: Case) -> date:
     """Return the last day for the notice of acceptance."""
     return local_day(case.reported_at) + NOTICE_WITHIN
 
 
-def next_due(case: Case) -> date | None:
+def get_next_due_day(case: Case) -> date | None:
     """Return the last day for the notice or the answer, whichever is owed next."""
     if case.state not in UNRESOLVED:
         return None
     petition = get_petition(case)
-    return petition.answer_by if petition.accepted_on else notice_by(case)
+    return petition.answer_by if petition.accepted_on else compute_notice_day(case)
 
 
 def check_reviewer(case: Case) -> None:

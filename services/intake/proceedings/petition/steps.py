@@ -19,7 +19,7 @@ from services.intake.case.lifecycle import Row
 from services.intake.case.permissions import check_timer_step
 from services.intake.case.records import get_petition, get_record
 from services.intake.case.states import By, Step
-from services.intake.case.steps.splitting import SecondCase, second_case
+from services.intake.case.steps.splitting import SecondCase, build_second_case
 from services.intake.proceedings.petition import rules
 from services.wording import fit_text
 
@@ -32,7 +32,7 @@ def accept(case: Case, row: Row, actor: Actor, leader_post: str) -> Outcome:
     if case.category == BACKLOG and not leader:
         raise Invalid("a backlog case needs a responsible leader; name the post", field="leader_post")
     limit = rules.ANSWER_WITHIN + timedelta(days=petition.extended_days)
-    answer_by = petition.answer_by or min(today, rules.notice_by(case)) + limit
+    answer_by = petition.answer_by or min(today, rules.compute_notice_day(case)) + limit
     record = _change_petition(
         case, accepted_on=today, accepted_by=case.lead, answer_by=answer_by, leader_post=leader
     )
@@ -74,7 +74,7 @@ def link(case: Case, row: Row, actor: Actor, origin: Case | None) -> Outcome:
     return advance(case, row, actor, changes={"proceeding": record}, detail=detail)
 
 
-def review_case(case: Case, actor: Actor, request: SecondCase, *, answer: str) -> Case:
+def build_review_case(case: Case, actor: Actor, request: SecondCase, *, answer: str) -> Case:
     """Build the case of a review, which quotes what its lead could not read otherwise. Raises: Conflict."""
     petition, today = get_petition(case), local_day(actor.now)
     if actor.by is By.REPORTER and today > local_day(case.closed_at or actor.now) + rules.REVIEW_WITHIN:
@@ -90,7 +90,7 @@ def review_case(case: Case, actor: Actor, request: SecondCase, *, answer: str) -
     parts = (request.text, answer and f"【原答复】{answer}", f"【原诉求 {case.number}】{case.text}")
     quoted = request._replace(text="\n\n".join(filter(None, parts))[:MAX_TEXT_LENGTH])
     return replace(
-        second_case(replace(case, reported_at=actor.now, occurred_at=actor.now), quoted),
+        build_second_case(replace(case, reported_at=actor.now, occurred_at=actor.now), quoted),
         category=case.category,
         kind=case.kind,
         urgency=case.urgency,
