@@ -43,7 +43,7 @@ def services(monkeypatch):
     monkeypatch.setattr(importing, "send_query", lambda query: answers.get(type(query), ()))
     monkeypatch.setattr(emergencies, "send_query", lambda _query: ())
     monkeypatch.setattr(dangers, "find_dangers", lambda found: {each for each in found if "着火" in each})
-    monkeypatch.setattr(plan.Placing, "grid_of", lambda *_: "g1")
+    monkeypatch.setattr(plan.Placing, "find_grid", lambda *_: "g1")
 
 
 def checked(content):

@@ -235,6 +235,19 @@ def test_a_stopped_write_is_finished_or_absent_and_a_repeat_adds_nothing(desk, p
     assert desk.count("gateway", "pending_commands") == 0
 
 
+def test_the_order_of_a_mediation_is_signed_in_the_name_of_who_opened_it(desk):
+    write = open_mediation(desk)
+    desk.post(write.login, write.path, write.body)
+
+    signature = rows(
+        desk.cell.databases["dispatch"],
+        "SELECT by, detail ->> 'account' FROM work_order_timeline WHERE order_id = :id AND step = 'sign'",
+        id=get_order(desk, write.path.removesuffix("/mediation"))["order_id"],
+    )
+
+    assert signature == [("COM", desk.get(COMMITTEE, "/me")["account_id"])]
+
+
 def test_a_conclusion_is_finished_when_dispatch_is_back(desk):
     def refuse_dispatch(key):
         if key.endswith("conclude_order"):
