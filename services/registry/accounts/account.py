@@ -188,6 +188,7 @@ def _parse_roles(names: Iterable[str]) -> tuple[Role, ...]:
 
 
 def _check_place_fields(held: _RolesAtPlace) -> None:
+    """Check that exactly the place fields that the roles need or allow are set."""
     needed = frozenset[str]().union(*(PLACE_OF[role] for role in held.roles))
     allowed = needed.union(*(MAY_NAME.get(role, frozenset()) for role in held.roles))
     for field in (COMMUNITY, GRID, DEPARTMENT):

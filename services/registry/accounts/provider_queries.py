@@ -40,6 +40,7 @@ def sign_in(database: Database, context: Context, query: SignInByProvider) -> Ac
 
 
 def _sign_in(database: Database, context: Context, query: SignInByProvider) -> AccountView:
+    """Find the user's account, check its second factor, and link it on the first sign-in."""
     with database.writing(context) as uow:
         linked = identity_repository.find_account_id(
             uow.connection, issuer=query.issuer, subject=query.subject

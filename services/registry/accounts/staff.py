@@ -199,6 +199,7 @@ def _covers(mine: Appointment, theirs: Appointment) -> bool:
 
 
 def _check_appointments(appointments: Iterable[Appointment], posting_of: PostingOf, *, today: date) -> None:
+    """Check the period, the roles and the place of each appointment."""
     for each in appointments:
         if each.last_day is not None and each.last_day < max(today, each.first_day or today):
             raise InvalidPeriod

@@ -42,6 +42,7 @@ def _is_seat(appointment: Appointment, community: str) -> bool:
 
 
 def _end_seat(appointment: Appointment, community: str, today: date) -> Iterator[Appointment]:
+    """Yield an appointment with its committee role ended yesterday; its other roles continue from today."""
     if not _is_seat(appointment, community) or appointment.is_over(today):
         yield appointment
         return

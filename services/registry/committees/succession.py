@@ -146,6 +146,7 @@ def _save_change(account: Account, uow: UnitOfWork) -> bool:
 
 
 def _announce(election_id: UUID, winners: list[Holder], outgoing: list[UUID], uow: UnitOfWork) -> None:
+    """Notify the winners and those who leave office, and publish the election's outcome."""
     recipients = {
         CommitteeNews.ELECTED: [each.person_id for each in winners if not each.account_kept],
         CommitteeNews.RE_ELECTED: [each.person_id for each in winners if each.account_kept],

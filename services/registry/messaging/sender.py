@@ -170,6 +170,7 @@ def _send_one(delivery: ClaimedDelivery) -> Outcome:
 
 
 def _fetch_receipt(delivery: ClaimedDelivery) -> Outcome:
+    """Ask the vendor for a delivery's status. Without an answer, the known status is returned."""
     interrupted = delivery.state is State.SENDING
     known = Outcome(State.UNKNOWN, "interrupted") if interrupted else Outcome(delivery.state, delivery.reason)
     client = find_sms_client()
@@ -182,6 +183,7 @@ def _fetch_receipt(delivery: ClaimedDelivery) -> Outcome:
 def _record_outcomes(
     database: Database, channel: Channel, outcomes: Iterable[tuple[ClaimedDelivery, Outcome]]
 ) -> None:
+    """Store the outcomes, queue failed notices on their next channel, and update logs and metrics."""
     results = [_build_result(channel, taken, outcome) for taken, outcome in outcomes]
     failed = [
         taken.notice

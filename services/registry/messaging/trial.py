@@ -53,6 +53,7 @@ def send_test_message(database: Database, context: Context, query: SendTestMessa
 
 
 def _parse_address(channel: Channel, typed: str, own: str | None) -> str:
+    """Return where a test message goes: the typed address, or the caller's own WeChat or WeCom id."""
     if channel in (Channel.WECHAT, Channel.WECOM):
         if own is None:
             raise Invalid("link your own account first, at Notifications", field="channel")

@@ -55,6 +55,7 @@ def name_places(database: Database, query: NamePlaces) -> tuple[PlacePath, ...]:
 
 
 def _load_path(connection: Connection, code: str) -> PlacePath | None:
+    """Return a place with its grid and the codes of all its ancestors; None if it is unknown."""
     places = repository.load_with_ancestors(connection, code)
     own = next((each for each in places if each.code == code), None)
     if own is None:

@@ -133,6 +133,8 @@ def _iter_estate_places() -> Iterator[Place]:
 
 
 def _iter_building_places(row: Row, number: int) -> Iterator[Place]:
+    """Yield one building of an estate, with its doorways and households."""
+
     def unit(tier: Tier, parent: str, code: str, zh: str, en: str) -> Place:
         return Place(
             code=code,

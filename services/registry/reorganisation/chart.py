@@ -92,6 +92,7 @@ class _District:
         )
 
     def _compute_party_coverage(self, code: str) -> tuple[CommunityFigure, ...]:
+        """Return a community's shares of grids with a Party branch and of buildings with a Party group."""
         branched, grouped = (
             sum(len(each.places) for each in units[code]) for units in (self._branches, self._groups)
         )

@@ -71,6 +71,7 @@ def _find_next_due(reorganisations: list[Reorganisation], today: date) -> Reorga
 
 
 def _enact(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
+    """Write all changes of a reorganisation, and publish its event."""
     unrepresented = found.list_communities_without(ElectedBody.REPRESENTATIVES)
     event = outcome.to_event(found.reorganisation_id, undoes=found.undoes, unrepresented=unrepresented)
     done = Enactment(
@@ -100,6 +101,7 @@ def _enact(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
 
 
 def _update_resident_accounts(outcome: Outcome, uow: UnitOfWork) -> None:
+    """Move residents' accounts to their new communities, and queue a review of absent owners."""
     moved, accounts = transfers.find_moved_residents(uow.connection, outcome.tree), uow.store(AccountStore)
     accounts.prefetch(moved)
     for key, community in moved.items():

@@ -151,6 +151,7 @@ class Outcome:
         )
 
     def _reassign_listing(self, listed: StoredListing) -> StoredListing:
+        """Return a directory entry in the community that the plan names, or else in its community's heir."""
         move = next((each for each in self.plan.premises if each.listing_id == listed.listing_id), None)
         if move is None or listed.premises is None:
             return replace(listed, community=self.tree.get_heir(listed.community))
@@ -196,6 +197,7 @@ class Outcome:
         staff: Mapping[UUID, Account],
         listings: Mapping[UUID, StoredListing],
     ) -> UnitSize | None:
+        """Count a unit's grids, households, staff and floor area in a tree; None if it is not in the tree."""
         if code not in tree:
             return None
         on, homes = self.tree.on, self.district.households
@@ -214,6 +216,7 @@ class Outcome:
         )
 
     def _iter_grid_changes(self) -> Iterator[GridChange]:
+        """Yield each grid that is new, ends or moves, with its community before and after."""
         tree = self.tree
         for code, each in sorted(tree.changed.items()):
             if each.tier is Tier.GRID:

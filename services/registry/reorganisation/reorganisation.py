@@ -208,6 +208,7 @@ def record_election(
 
 
 def _merge_elected_members(reorganisation: Reorganisation, command: asks.RecordElection) -> dict[UUID, str]:
+    """Return all elected members, with those of the command's community replaced by the command's."""
     if bool(command.members) != (command.body is ElectedBody.COMMITTEE):
         raise Invalid("name the members of a committee, and of no other body", field="members")
     if not command.members:

@@ -43,6 +43,7 @@ def is_affected(account: Account, units: Container[str | None], day: date) -> bo
 def _check_destination(
     move: StaffMove, account: Account, tree: TreeChange, departments: Container[str]
 ) -> None:
+    """Check that a move names exactly one existing community or department."""
     if (move.community is None) == (move.department is None) or (move.secretary and move.department):
         raise InvalidPlan(account.display_name, "wrong_tier")
     if move.department is not None and move.department not in departments:
@@ -89,6 +90,7 @@ def _split_appointment(
 def _move_appointment(
     term: Appointment, tree: TreeChange, move: StaffMove | None, elected_in: str | None
 ) -> Appointment:
+    """Return an appointment at the place where its holder works after the reorganisation."""
     others = tuple(each for each in term.roles if each not in {*COMMUNITY_STAFF, Role.DEPARTMENT})
     grid = term.grid and tree.get_heir(term.grid)
     if grid is not None:

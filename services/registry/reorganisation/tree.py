@@ -69,6 +69,7 @@ class TreeChange:
         return min(givers, key=lambda each: (-givers[each], each), default=next(iter(ended), None))
 
     def _apply_plan(self, plan: ReorganisationPlan) -> None:
+        """Create, move, rename and end the plan's places, in this order."""
         placed = [each.place for each in plan.moved] + [each.place for each in plan.ended]
         _check_unique([*(each.code for each in plan.founded), *placed])
         _check_unique(each.place for each in plan.renamed)
@@ -86,6 +87,7 @@ class TreeChange:
             self._end_place(ending)
 
     def _create_place(self, founding: Founding) -> None:
+        """Add a new community or grid, or restore an ended one that had this code."""
         tier, earlier = Tier.GRID if founding.community else Tier.COMMUNITY, self._known.get(founding.code)
         if not is_code(founding.code) or (founding.street_office and tier is Tier.GRID):
             raise InvalidPlan(founding.code, "malformed")
@@ -119,6 +121,7 @@ class TreeChange:
         self.after[place.code] = replace(place, **_validate_names(renaming.place, renaming))
 
     def _end_place(self, ending: Ending) -> None:
+        """End a place, give its remaining parts to its heir, and record who has taken over its parts."""
         place = self.before[ending.place]
         heir = self._require_place(ending.heir, place.tier)
         for left in [each for each in self.after.values() if each.parent == place.code]:
@@ -130,6 +133,7 @@ class TreeChange:
         )
 
     def _check_result(self) -> None:
+        """Check that the plan changes something, empties no community, and leaves a valid tree."""
         if not self.changed:
             raise InvalidPlan("-", "changes_nothing")
         had, has = group_grids(self.before), group_grids(self.after)

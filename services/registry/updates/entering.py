@@ -56,6 +56,7 @@ def enter(details: UpdateDetails, uow: UnitOfWork, *, known: Person | None) -> t
 
 
 def _enter_arrival(details: UpdateDetails, known: Person | None, uow: UnitOfWork) -> tuple[UUID, Replaced]:
+    """Register or move a person who moves in or is born; return their id and what was replaced."""
     home = None if known is None else uow.store(ResidenceStore).get(known.person_id)
     replaced = replace(
         Replaced() if known is None else _collect_replaced(known),

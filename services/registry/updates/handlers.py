@@ -68,7 +68,7 @@ def submit_update(message: SubmitRegisterUpdate, uow: UnitOfWork) -> RegisterUpd
 
 def confirm_update(message: ConfirmRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
     """确认: enter an update in the register. Raises: Forbidden, NotFound, Conflict, and as `enter`."""
-    update = _load(message.update_id, State.WAITING, uow)
+    update = _load_update(message.update_id, State.WAITING, uow)
     content = update.content
     details = _validate_and_link(message.details or content.details, uow)
     update = replace(update, building=find_building(uow.connection, details.household))
@@ -89,7 +89,7 @@ def confirm_update(message: ConfirmRegisterUpdate, uow: UnitOfWork) -> RegisterU
 
 def decline_update(message: DeclineRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
     """退回: decline an update. Raises: Forbidden, NotFound, Conflict, a text's length."""
-    update = _load(message.update_id, State.WAITING, uow)
+    update = _load_update(message.update_id, State.WAITING, uow)
     _publish(update, UpdateNews.DECLINED, uow)
     return _settle(
         update, State.DECLINED, replace(update.content, reason=_validate_reason(message.reason)), uow
@@ -98,13 +98,13 @@ def decline_update(message: DeclineRegisterUpdate, uow: UnitOfWork) -> RegisterU
 
 def withdraw_update(message: WithdrawRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
     """撤回: withdraw an update. Raises: NotFound, Conflict."""
-    update = _load(message.update_id, State.WAITING, uow, as_worker=True)
+    update = _load_update(message.update_id, State.WAITING, uow, as_worker=True)
     return _settle(update, State.WITHDRAWN, update.content, uow)
 
 
 def undo_update(message: UndoRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
     """撤销: undo a confirmation. Raises: Forbidden, NotFound, Conflict, HeadKnown, a text's length."""
-    update, reason = _load(message.update_id, State.CONFIRMED, uow), _validate_reason(message.reason)
+    update, reason = _load_update(message.update_id, State.CONFIRMED, uow), _validate_reason(message.reason)
     details, replaced = update.content.details, update.content.replaced
     assert replaced is not None, "it is confirmed"
     undo(details, replaced, uow)
@@ -149,7 +149,10 @@ def _validate_and_link(submitted: UpdateDetails, uow: UnitOfWork) -> UpdateDetai
     return replace(details, person_id=matches[0].person_id, name=matches[0].name)
 
 
-def _load(update_id: UUID, state: State, uow: UnitOfWork, *, as_worker: bool = False) -> RegisterUpdate:
+def _load_update(
+    update_id: UUID, state: State, uow: UnitOfWork, *, as_worker: bool = False
+) -> RegisterUpdate:
+    """Load an update of the caller's grids (`as_worker`) or community, and check that it is in `state`."""
     community = None if as_worker else require_served_community(uow.principal)
     update = uow.store(RegisterUpdates).get(update_id)
     home = None if update is None else rounds.find_home(uow.connection, update.content.details.household)

@@ -76,6 +76,7 @@ def undo(details: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> None:
 
 
 def _is_still_in_effect(details: UpdateDetails, person: Person, latest: Residence) -> bool:
+    """Return whether the register still shows what an update has entered."""
     if details.kind is Kind.DEATH:
         return person.died_on == details.on
     if details.kind is Kind.PHONE:
@@ -94,6 +95,7 @@ def _is_still_in_effect(details: UpdateDetails, person: Person, latest: Residenc
 def _undo_arrival(
     person: Person, homes: list[Residence], details: UpdateDetails, replaced: Replaced, uow: UnitOfWork
 ) -> None:
+    """Delete a newly registered person, or else restore their earlier details and home."""
     params = {"id": person.person_id}
     if replaced.is_new_person:
         if uow.connection.scalar(_IS_IN_USE, {**params, "own_corrections": 1 if details.tenure else 0}):
@@ -114,6 +116,7 @@ def _undo_arrival(
 
 
 def _restore_household(household: str, replaced: Replaced, uow: UnitOfWork) -> None:
+    """Restore the marks "lives alone" and "vacant" that an arrival has removed."""
     members = list_household_members(uow.connection, household)
     for each in members:
         if each.person_id in replaced.lone_hosts and each.facts.lives_alone is None:

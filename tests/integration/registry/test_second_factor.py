@@ -172,7 +172,7 @@ def test_who_is_closed_while_a_password_is_checked_does_not_get_in(
     staffed: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     account_id = employ(staffed)
-    hasher = queries.authenticate.__globals__["passwords"]()
+    hasher = queries.authenticate.__globals__["get_password_hasher"]()
 
     class Slow:
         def matches(self, kept: str | None, password: str) -> bool:

@@ -149,6 +149,10 @@ def sign_in(database: Database, context: Context, query: SignInByCode) -> Accoun
 
 
 def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
+    """Check a code, and sign in a guest or a resident.
+
+    A refusal is returned, so that the attempt is saved.
+    """
     tried = _try_code(query.request_id, query.code, uow)
     holders = _find_holders(tried, uow)
     if not holders and tried is not None and tried.guest_id is not None:
@@ -160,6 +164,7 @@ def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
 
 
 def _sign_in_former_guest(request_id: UUID, holder_id: UUID, uow: UnitOfWork) -> AccountView | Refusal:
+    """Sign a registered resident in as the guest that they were before they were registered."""
     holder = uow.store(PersonStore).get(holder_id)
     if holder is None or holder.phone is None or not _still_has_phone(holder, request_id, uow):
         return WrongCode()
@@ -173,6 +178,11 @@ def _sign_in_former_guest(request_id: UUID, holder_id: UUID, uow: UnitOfWork) ->
 def _sign_in_holder(
     query: SignInByCode, holders: dict[UUID, str | None], uow: UnitOfWork
 ) -> AccountView | Refusal:
+    """Sign in one of the residents who have the phone.
+
+    If several have it, the caller must choose one, and may prove the choice with the end of the identity
+    number.
+    """
     if len(holders) > 1 and query.person_id is None:
         return SeveralPersons()
     person_id = query.person_id or next(iter(holders), None)

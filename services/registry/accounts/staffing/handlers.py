@@ -208,6 +208,7 @@ def issue_slips(database: Database, context: Context, query: IssueSlips) -> Invi
 
 
 def _issue_slip(account_id: UUID, uow: UnitOfWork, *, site: str) -> InvitationSlip | None:
+    """Issue a new invitation and return its slip; None unless the account is waiting for a password."""
     member = staff_reads.find_member(uow.connection, account_id)
     if member is None or member.state is not AccountState.INVITED:
         return None

@@ -159,7 +159,9 @@ class _Accounts:
         login, name = _find_identifier(rows, "login"), rows[0].name
         if login and self._names.setdefault(login, name) != name:
             raise RowError("login_taken", login=login, name=self._names[login])
-        member = self._by_login.get(login) if login else self._claim(name, _collect_appointments(rows))
+        member = (
+            self._by_login.get(login) if login else self._claim_account(name, _collect_appointments(rows))
+        )
         if member is not None and member.account.closed_at is not None:
             raise RowError("account_closed", login=member.login)
         person = Person(rows, member.login if member else login or make_login(name, self._taken), member)
@@ -169,7 +171,11 @@ class _Accounts:
         self._taken.add(person.login)
         return person
 
-    def _claim(self, name: str, appointments: Sequence[Appointment]) -> Member | None:
+    def _claim_account(self, name: str, appointments: Sequence[Appointment]) -> Member | None:
+        """Take the unmatched account with this name that has held one of these posts, preferring an open one.
+
+        Return None for a new person. Raise RowError if only another open account has the name.
+        """
         namesakes = self._unclaimed[name]
         same = [each for each in namesakes if any(_has_ever_held(each, one) for one in appointments)]
         if found := min(same, key=lambda each: each.account.closed_at is not None, default=None):

@@ -169,6 +169,7 @@ def _require_community(unit: str, directory: Directory) -> None:
 def _parse_grid_appointments(
     grids: str, community: str, unit: str, directory: Directory
 ) -> Iterator[Appointment]:
+    """Yield a grid worker's appointment for each grid named in the grid column, or else the unit column."""
     within = directory.get_community(community) if community else None
     if within is None and unit:
         with suppress(RowError):

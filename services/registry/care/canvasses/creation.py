@@ -43,6 +43,7 @@ def _select_targets(
     people: PeopleFilter,
     uses: Collection[BusinessKind],
 ) -> list[Target]:
+    """Return a target for each of the premises, doors or people that a canvass is about."""
     target = partial(Target, canvass_id=canvass.canvass_id)
     if canvass.subject is CanvassSubject.PREMISES:
         return [

@@ -169,6 +169,7 @@ def reveal_unreached(database: Database, context: Context, query: RevealUnreache
 
 
 def _reveal_person(target: Target, canvass: Canvass, uow: UnitOfWork) -> UnreachedPerson:
+    """Return a target's name, address and phone, and log the disclosure."""
     assert target.person_id is not None, "a roll call lists people"
     log_reveal(
         uow.connection,
@@ -200,6 +201,7 @@ def _build_roll_call(message: StartRollCall, uow: UnitOfWork) -> Canvass:
 
 
 def _notify_workers(canvass_id: UUID, buildings: Collection[str], uow: UnitOfWork) -> None:
+    """Publish the start of a roll call for the buildings' workers, and for communities that lack one."""
     grids, workers = set(_load_parents(uow.connection, buildings).values()), _load_workers(uow.connection)
     unstaffed = _load_parents(uow.connection, [each for each in grids if not workers.get(each)])
     event = RollCallStarted(

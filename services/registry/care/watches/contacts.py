@@ -71,6 +71,7 @@ def _require_responder(principal: Principal, watch: Commitment, query: RevealWat
 
 
 def _load_participants(connection: Connection, watch: Commitment) -> list[Person]:
+    """Return the watched person, then the neighbours and relatives who are alive and still take part."""
     everybody = dict.fromkeys((watch.person_id, *get_terms(watch).neighbours, *watch.helpers))
     ids = [each for each in everybody if each is not None and takes_part(connection, watch, each)]
     found = PersonStore.find(connection, ids)

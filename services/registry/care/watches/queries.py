@@ -105,6 +105,11 @@ def _select_ended(wanted: Condition, *, household: str | None, now: datetime) ->
 def _matches_query(
     connection: Connection, commitment: Commitment, query: ListWatches, *, is_own: bool, now: datetime
 ) -> bool:
+    """Return whether a watch matches the query's case or household.
+
+    Without either, the caller's own watches match, and those that need attention: the person is away, a sign
+    of life is overdue, or a neighbour is missing.
+    """
     if query.case_id is not None:
         return query.case_id in get_terms(commitment).cases
     if query.household is not None:

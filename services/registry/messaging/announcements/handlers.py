@@ -139,6 +139,7 @@ def forward_courtyard_news(event: CourtyardChanged, uow: UnitOfWork) -> None:
 def _save_and_publish(
     announcement: Announcement, persons: Sequence[UUID], uow: UnitOfWork
 ) -> AnnouncementReceipt:
+    """Store an announcement, and publish one event for each batch of its recipients."""
     uow.store(AnnouncementStore).put(announcement.announcement_id, announcement)
     over = announcement.ended_at is not None
     for first in range(0, len(persons), BATCH_SIZE):

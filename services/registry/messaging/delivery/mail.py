@@ -35,6 +35,7 @@ class MailServer:
         return ""
 
     def _transmit(self, client: smtplib.SMTP, delivery_id: UUID, email: Email) -> Outcome:
+        """Send an e-mail over an open connection, and classify the server's answer."""
         content = compose_email(
             self._settings.sender, delivery_id, to=email.address, subject=email.subject, text=email.text
         )

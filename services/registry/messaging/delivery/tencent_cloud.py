@@ -119,6 +119,7 @@ class TencentCloud:
         return "; ".join(filter(None, found))
 
     def _find_template_problem(self, text: str, variables: int) -> str:
+        """Return why a template with this number of variables cannot carry a text, or an empty string."""
         about = f"that the template for {text}"
         if text != WARNED:
             fits = variables == 1 or (variables == 0 and text != Template.CODE)

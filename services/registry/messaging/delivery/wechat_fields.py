@@ -93,6 +93,7 @@ def fill_text_fields(
 
 
 def _choose_value_by_type(field: Field, message: TemplateMessage) -> str | None:
+    """Return a value that is valid for a field's type, or None if the message has none."""
     match field.kind:
         case "character_string":
             return message.number if _CODE.fullmatch(message.number) else "-"

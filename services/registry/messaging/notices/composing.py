@@ -76,6 +76,7 @@ def compose_all(notice: Notice, contacts: Contacts, config: ChannelConfig) -> li
 def _format_for_channel(
     notice: Notice, channel: Channel, contact: str, config: ChannelConfig
 ) -> Content | None:
+    """Build a notice's message for one channel; None if the channel has no approved template for it."""
     if notice.template not in config.approved.get(channel, (notice.template,)):
         return None
     link = f"{config.site}{notice.path}" if config.site else ""

@@ -85,6 +85,7 @@ def _format_numeral(number: int) -> str:
 
 
 def _parse_number(text: str) -> int | None:
+    """Parse a grid's number from Arabic or Chinese numerals; None if the text is not a number."""
     found = _NUMBERED.fullmatch(_OF_GRID.sub("", text))
     if found is None or not any(found.groups()):
         return None

@@ -80,6 +80,7 @@ def unproject(job: Unproject) -> tuple[Position, ...]:
 
 
 def _run(job: ReadOutlines | Unproject, expected: type[_Answer]) -> _Answer:
+    """Run a job in a process of its own, and return its answer. Raises: ReferenceDataError."""
     written = run_isolated(_PROGRAM, msgspec.msgpack.encode(job), within_s=WITHIN_S)
     try:
         answer = msgspec.msgpack.Decoder(OutlinesRead | Unprojected | Refused).decode(written)

@@ -119,6 +119,7 @@ def move_buildings(places: Iterable[Place], closed: Place) -> Iterator[Place]:
 
 
 def _check_place_change(new: Place, old: Place) -> None:
+    """Refuse a change of tier, of any parent but a building's, or of an end set by a reorganisation."""
     if old.successors and (new.valid_to, new.successor) != (old.valid_to, old.successor):
         raise Invalid("a reorganisation has ended it; only another one can undo that", field="closed")
     for field in ("tier", "parent"):

@@ -112,6 +112,7 @@ class Draft:
             self._validate_and_store([self._build_version(department, self._on)])
 
     def _validate_and_store(self, new: list[Version]) -> list[ReferenceChange]:
+        """Check the new versions against all others, store them, and publish those that are in force."""
         befores = {each.key: self._find_previous_definition(each) for each in new}
         first = [each for version in new for each in self._iter_baseline_version(version)]
         later = [each for version in new for each in self._rebase_later_versions(version)]
@@ -129,6 +130,7 @@ class Draft:
         return [published.get(each.key, each).to_view(befores[each.key]) for each in new]
 
     def _iter_new_versions(self, definitions: Iterable[Definition]) -> Iterator[Version]:
+        """Yield a validated version for each changed definition, and for each building of a closed grid."""
         for each in iter_yielding(definitions):
             old = self.find_previous(KINDS[type(each)], each.code)
             new = changing.make_next_version(each, old, on=self._on)

@@ -194,6 +194,7 @@ def format_csv(kind: ReferenceKind, definitions: Iterable[Definition]) -> str:
 def _parse_definition(
     line: Line, columns: Iterable[str], *, on: date, known: Callable[[ReferenceKind, str], Definition | None]
 ) -> Definition:
+    """Parse a row into a definition. Missing columns keep the values of the existing definition."""
     if not (written := _read_cell(line, "code")):
         raise ReferenceDataError(f"row {line.number}", "code_missing")
     kind, code = _parse_code(written)

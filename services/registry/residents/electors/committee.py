@@ -67,6 +67,7 @@ def require_organiser(principal: Principal, community: str | None, committees: l
 
 
 def _build_refusal(principal: Principal, committees: list[Committee], otherwise: str) -> Forbidden:
+    """Build the refusal for a caller who may not act; a member learns what their sign-in lacks."""
     if not any(each.find_member(principal.account) for each in committees):
         return Forbidden(otherwise)
     if principal.unconfirmed_since is not None:

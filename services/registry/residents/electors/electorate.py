@@ -70,6 +70,7 @@ def load_election_electorate(
 def _select_electorate(
     connection: Connection, community: str, *, day: date, added: Collection[UUID], excluded: Collection[UUID]
 ) -> Electorate:
+    """Load a community's adults and the `added` persons; all but the `excluded` may vote."""
     vault, found = get_person_settings().vault, Electorate({}, {})
     rows = connection.execute(_ADULTS, {"community": community, "day": day, "added": list(added)})
     for person_id, sealed, birthday, household, *address in rows:

@@ -106,6 +106,7 @@ def _validate_reason(message: RulingCommand) -> str:
 
 
 def _build_grounds(message: AddElector | StrikeElector) -> Grounds:
+    """Validate a command's ground for an addition or a removal, and return it with the reason."""
     fitting = ADDING_GROUNDS if isinstance(message, AddElector) else set(RulingGround) - ADDING_GROUNDS
     if message.ground not in fitting:
         raise Invalid(f"ground is one of {', '.join(sorted(fitting))}", field="ground")
@@ -183,6 +184,7 @@ def _check_no_ruling(person_id: UUID, committee: Committee, uow: UnitOfWork) -> 
 
 
 def _check_on_no_other_roll(person_id: UUID, committee: Committee, uow: UnitOfWork) -> None:
+    """Check that a person is not on the roll of another open election, nor added to one."""
     additions = (each for each in uow.store(Rulings).lock_unrevoked(person_id) if each.is_addition)
     others = (uow.store(Committees).get(each.election_id) for each in additions)
     is_added = any(each is not None and each.members for each in others)

@@ -105,6 +105,7 @@ def _parse_cell(field: str, text: str) -> list[tuple[str, Any] | None]:
 
 
 def _parse_word(field: str, word: str) -> tuple[str, Any] | None:
+    """Return the field and the value that one word of a cell states, or None if the word is unknown."""
     if field in CARE_NEEDS and word in _ANSWERS:
         return field, _ANSWERS[word]
     if field == "hukou" and word in _ANSWERS and not word.isdigit():

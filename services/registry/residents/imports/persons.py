@@ -196,6 +196,7 @@ def _check_relatives(
 def _find_match(
     each: Newcomer, register: Register, done: set[UUID], faults: Faults, doubts: AmbiguityResolver
 ) -> RegisteredPerson | None:
+    """Return the person on record whom a row describes, or None. An unresolved ambiguity is a fault."""
     try:
         return register.find(each.person, each.household)
     except DoubtfulPerson as doubt:
@@ -238,6 +239,7 @@ def _add_residence(
 def _check_household(
     each: Newcomer, known: ExistingRecords, faults: Faults, *, community: str | None, today: date
 ) -> None:
+    """Record a fault if a row's household is unknown or elsewhere, or its start date is impossible."""
     household = known.households.get(each.household)
     if household is None or community not in (None, household.community):
         faults.add(each.row, "household", "unknown_household")

@@ -119,6 +119,7 @@ def _compare_units(
     *,
     pace: Pace[Line],
 ) -> Plan:
+    """Parse rows of property units, compare them with the records, and return the plan."""
     lines = screen_owners(pace(placed.lines), table.columns, faults, present_rows=terms.present_rows)
     parsed = units.parse_deeds(lines, faults, demo=get_person_settings().demo, today=terms.today)
     deeds = YieldingList(each._replace(place=placed.homes.get(each.place, each.place)) for each in parsed)
@@ -136,6 +137,7 @@ def _compare_persons(
     *,
     pace: Pace[Line],
 ) -> Plan:
+    """Parse rows of persons, compare them with the register, and return the plan."""
     today, demo = terms.today, get_person_settings().demo
     lines = screen_residents(
         pace(placed.lines),
@@ -205,6 +207,7 @@ def _find_other_rows_of_faulty_units(lines: Sequence[Line], faulty: set[int]) ->
 def _build_report(
     table: Table, new: int, read_: int, faults: Faults, terms: ImportOptions, *, corrected: int = 0
 ) -> ImportReport:
+    """Build an import's report. If there are faults nothing is imported, so the counts are zero."""
     found, warnings = faults.list_faults(), faults.list_warnings()
     return ImportReport(
         kind=terms.kind,
@@ -230,6 +233,7 @@ def describe_columns(table: Table) -> tuple[ColumnRead, ...]:
 def _load_existing(
     connection: Connection, newcomers: list[Newcomer], new: dict[str, Household]
 ) -> ExistingRecords:
+    """Load the households and persons on record that the rows may refer to; `new` are added homes."""
     households = {each.household for each in newcomers} - new.keys()
     register = people.load_register(connection, [each.person for each in newcomers], households)
     return ExistingRecords(

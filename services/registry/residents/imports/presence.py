@@ -135,6 +135,7 @@ class PresenceReader:
                 yield Absence(kind, f"{heading}：{text}", is_certain=False)
 
     def _split_name(self, text: str) -> tuple[str, str]:
+        """Split a name cell into the name and a note that the person may be gone, as in 张三(已故)."""
         text = to_half_width(text[:_MAX_READ_LENGTH])
         mention = self._wording.mention.search(text.lower())
         if mention is None:

@@ -72,6 +72,7 @@ def parse_deeds(lines: Iterable[Line], faults: Faults, *, demo: bool, today: dat
 
 
 def _parse_deed(line: Line, faults: Faults, *, demo: bool, today: date) -> Deed:
+    """Parse a row into a unit with one owner, recording any faults."""
     faults.check(line)
     code = faults.read_required(line, "code", normalise_code)
     if code and not is_code(code):
@@ -94,6 +95,7 @@ def _parse_deed(line: Line, faults: Faults, *, demo: bool, today: date) -> Deed:
 
 
 def _parse_owner(line: Line, faults: Faults, *, demo: bool, today: date) -> Owner:
+    """Parse a row's owner, who is either a person or an organisation, recording any faults."""
     organisation, name = (_parse_name(line, column) for column in ("owner_organisation", "owner_name"))
     kind = faults.read_id_kind(line, "owner_id_kind") if organisation is None else IdKind.IDENTITY_CARD
     number = faults.read_id_number(line, "owner_id_number", kind)

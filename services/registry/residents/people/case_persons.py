@@ -50,6 +50,7 @@ def reveal_case_persons(database: Database, context: Context, query: RevealCaseP
 
 
 def _reveal_person(uow: UnitOfWork, person_id: UUID, query: RevealCasePersons) -> CasePersonName | None:
+    """Return a resident's or a caller's name and log the disclosure; None if unknown or not visible."""
     connection, principal = uow.connection, uow.principal
     row = reads.find_person(connection, person_id)
     if row is not None and query.community not in {None, reads.find_person_community(connection, person_id)}:

@@ -82,6 +82,7 @@ def _load_person(person_id: UUID, uow: UnitOfWork) -> Person:
 
 
 def _apply_changes(facts: PersonFacts, message: CorrectPersonFacts) -> PersonFacts:
+    """Validate a command's emergency contact, and return the facts with its changes applied."""
     changes = {field: getattr(message, field) for field in PersonFacts.__struct_fields__}
     if isinstance(name := message.emergency_name, str):
         if not is_printable_line(name, MAX_CONTACT_NAME_LENGTH):

@@ -116,7 +116,7 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
 
 
 def reveal_phone(database: Database, context: Context, query: RevealPhone) -> PhoneRevealed:
-    """Return a reporter's phone number to whoever handles their order or danger, and log the disclosure.
+    """Return a reporter's phone number to the staff handling their case, and log the disclosure.
 
     The name that a noted caller gave comes with it. The gateway has asked dispatch and intake whether the
     user may have them. Raises: Forbidden, NoPhone.

@@ -55,6 +55,7 @@ def compile_roll(event: RollRequested, uow: UnitOfWork) -> None:
 
 
 def _compile_lines(event: RollRequested, uow: UnitOfWork) -> list[Line]:
+    """Load the electors for the requested kind of roll, and compile its entries."""
     # The ids are random: ids derived from a person or a time would reveal who is behind an entry.
     if event.kind is RollKind.OWNERS:
         return compile_owners(

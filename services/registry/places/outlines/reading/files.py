@@ -44,6 +44,7 @@ def _read_layer(content: bytes) -> Layer:
 
 
 def _read_unpacked_layers(files: Mapping[PurePosixPath, bytes]) -> Iterator[Layer]:
+    """Yield a layer for each map file of a zip, with the names of its file and folders on each feature."""
     for path, content in files.items():
         if path.suffix == ".shp":
             shx, dbf, prj = (files.get(path.with_suffix(each)) for each in (".shx", ".dbf", ".prj"))

@@ -69,6 +69,7 @@ def _read_attributes(placemark: Element) -> dict[str, str]:
 
 
 def _iter_data(placemark: Element) -> Iterator[tuple[str, str | None]]:
+    """Yield a placemark's attributes from its HTML description and from its data elements."""
     for name, value in _ROW.findall(placemark.findtext("description", "")):
         yield html.unescape(name), html.unescape(value).replace("<Null>", "").replace("<空>", "")
     yield from ((each.get("name", ""), each.text) for each in placemark.iter("SimpleData"))

@@ -74,6 +74,7 @@ def _find_middle_position(layer: Layer) -> Position:
 def _iter_outlines(
     layers: Sequence[Layer], converters: Sequence[_Convert], job: ReadOutlines
 ) -> Iterator[PreviewedOutline]:
+    """Match each feature with a place, and yield one outline for each place or unmatched feature."""
     found: dict[str, tuple[Match, list[_Polygon]]] = {}
     unmatched = Counter[str]()
     for layer, convert in zip(layers, converters, strict=True):

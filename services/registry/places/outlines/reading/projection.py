@@ -84,6 +84,7 @@ class Unprojection:
         return found
 
     def _convert(self, subject: str, projected: Position) -> Position:
+        """Convert one position to degrees, by the stated system, its zone number or the central meridian."""
         is_usual = _is_gauss_kruger(projected)
         if self._stated is not None and (self._zone is None or not is_usual):
             return _unproject(self._stated, *projected)

@@ -119,6 +119,7 @@ class Directory:
         return self._find_or_add_part(Tier.HOUSEHOLD, doorway, flat, name, f", {flat}")
 
     def _find_or_add_part(self, tier: Tier, whole: Site, number: str, zh: str, en: str) -> Site:
+        """Return the doorway or home with this number in a place, adding it if it is new."""
         parts = self.get_parts(whole)
         if number not in parts:
             start = f"{whole.code}-{tier.value[0]}"

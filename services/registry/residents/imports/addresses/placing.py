@@ -72,7 +72,7 @@ def resolve_homes(
     refused: dict[Written, Unreadable] = {}
     for written in iter_yielding(dict.fromkeys(rows.values())):
         try:
-            wanted[written] = _read(written, directory.areas, community, estates or {})
+            wanted[written] = _locate_row(written, directory.areas, community, estates or {})
         except Unreadable as error:
             refused[written] = error
     finder, homes = _Finder(directory, wanted.values()), dict[Written, str]()
@@ -92,7 +92,8 @@ def _rank_by_missing_parts(wanted: _Wanted) -> tuple[bool, ...]:
     return not wanted.address.estate, wanted.grid is None, not wanted.address.doorway
 
 
-def _read(written: Written, areas: Areas, own: str | None, estates: Mapping[str, str]) -> _Wanted:
+def _locate_row(written: Written, areas: Areas, own: str | None, estates: Mapping[str, str]) -> _Wanted:
+    """Parse a row's address, and determine its community and grid as far as the row names them."""
     named, address = _parse_address(written, areas)
     if meant := estates.get(address.estate):
         address = address._replace(estate=_join_cells(meant))
@@ -162,6 +163,10 @@ class _Finder:
         self._numbered_estates = {each.estate for each in iter_yielding(wanted) if each.address.number}
 
     def find_home(self, wanted: _Wanted) -> Site:
+        """Return the home at an address, adding it if it is new.
+
+        The address must name a doorway if, and only if, the homes on record in that building have one.
+        """
         building, address = self._find_building(wanted), wanted.address
         doorways = self._directory.get_parts(building)
         is_without = any(address.flat in self._directory.get_parts(each) for each in doorways.get("", ()))
@@ -172,6 +177,7 @@ class _Finder:
         return self._directory.find_or_add_home(building, address)
 
     def _find_building(self, wanted: _Wanted) -> Site:
+        """Return the one building that matches an address, adding it if it is new."""
         address, community, grid = wanted
         named = self._directory.find_buildings(address, community)
         found = _filter_by_grid(named, grid)
