@@ -37,7 +37,7 @@ from services.intake.case.steps.local_leads import choose_lead
 from services.intake.case.time_limits import Wait, get_current_deadline
 from services.intake.case.views import build_excerpt
 from services.intake.reference.repository import load_categories_with_leads
-from services.intake.suggestion.suggesting import Suggester, get_suggester
+from services.intake.suggestion.suggesting import MAX_SUGGESTIONS, Suggester, get_suggester
 from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import list_nearby_cases
 
@@ -198,8 +198,14 @@ def _suggest_categories(suggester: Suggester, case: Case) -> tuple[Suggestion, .
     """Suggest categories for a case.
 
     A complaint gets only the category for complaints, because any other would show it to the community.
+    A report that names a post may be a complaint in any words, so it gets that category as its last.
     """
-    if not case.is_complaint:
-        return suggester.suggest_categories(case.text, named=case.category)
-    found = suggester.suggest_categories(case.text, named=WRONGDOING)
-    return tuple(each for each in found if each.category == WRONGDOING)
+    guessed = () if case.is_complaint else suggester.suggest_categories(case.text, named=case.category)
+    if not (case.is_complaint or case.may_accuse_unread) or any(
+        each.category == WRONGDOING for each in guessed
+    ):
+        return guessed
+    found = suggester.suggest_categories("", named=WRONGDOING)
+    share = 1.0 if case.is_complaint else 0.0
+    complaint = (msgspec.structs.replace(each, share=share) for each in found if each.category == WRONGDOING)
+    return (*guessed[: MAX_SUGGESTIONS - 1], *complaint)

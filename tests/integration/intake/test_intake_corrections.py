@@ -210,10 +210,10 @@ def test_a_department_gets_the_files_of_reports_while_they_are_merged_and_not_co
 
 def test_only_a_dispatcher_may_ring_the_reporter_of_a_confidential_danger(intake: Intake) -> None:
     asked = GetReporterInDanger(case_id=reported(intake, confidential=True, danger=True).case_id)
-    found = queries.get_reporter_in_danger(intake.database, DISPATCHER, asked)
+    found = queries.get_reporter_of_danger(intake.database, DISPATCHER, asked)
     assert (found.account_id, found.confidential) == (RESIDENT.account, True)
     with pytest.raises(PhoneWithheld):
-        queries.get_reporter_in_danger(intake.database, WORKER, asked)
+        queries.get_reporter_of_danger(intake.database, WORKER, asked)
 
 
 def test_a_merge_in_the_same_batch_keeps_its_main_case_from_being_withdrawn(intake: Intake) -> None:

@@ -4,6 +4,7 @@ from datetime import timedelta
 from uuid import UUID, uuid4
 
 import pytest
+from msgspec.structs import replace
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
@@ -20,6 +21,7 @@ from tests.integration.intake.district import (
     NEIGHBOUR,
     RESIDENT,
     a_report,
+    categories,
     move_clock,
     receipt,
 )
@@ -59,10 +61,23 @@ def test_the_category_that_a_confidential_report_names_is_suggested_first(intake
     assert (item.confidential, [each.category for each in item.suggestions[:2]]) == (True, ["0301", "0202"])
 
 
+def define_complaints(intake: Intake) -> None:
+    _, lamp = next(categories())
+    intake.tell("registry", ("category:0702", replace(lamp, code="0702", parent="07")))
+
+
 def test_no_suggestion_would_show_a_complaint_to_its_community(intake: Intake) -> None:
+    define_complaints(intake)
     report(intake, category="0202", text="街口的路灯不亮，网格员收了礼才肯报修。")
     (item,) = triage(intake)
-    assert {each.category for each in item.suggestions} <= {"0702"}
+    assert {each.category for each in item.suggestions} == {"0702"}
+
+
+def test_a_report_that_names_a_post_can_be_made_a_complaint_with_one_key(intake: Intake) -> None:
+    define_complaints(intake)
+    report(intake, text="街口的路灯不亮，网格员说不给她买水果就不给我报修")
+    (item,) = triage(intake)
+    assert (item.suggestions[0].category, item.suggestions[-1].category) == ("0202", "0702")
 
 
 def test_a_report_is_shown_whole_with_a_suggested_category_and_its_department(intake: Intake) -> None:

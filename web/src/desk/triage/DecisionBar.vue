@@ -7,6 +7,7 @@ import { preloadComponent } from '../../lib/preload'
 import ActionMenu from '../../ui/ActionMenu.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
+import { WRONGDOING_CATEGORY } from '../../steps/redaction'
 import { named } from '../../words/words'
 import type { DialogName } from './DecisionDialogs.vue'
 import { useTriage } from './state'
@@ -26,7 +27,8 @@ const MIN_CONFIDENCE = 0.02
 const HIGH_CONFIDENCE = 0.5
 const suggestions = computed(() => {
   const report = decisions.targets.find(target => target === queue.currentReport) ?? decisions.targets[0]
-  return report?.suggestions?.filter(({ share }) => share >= MIN_CONFIDENCE) ?? []
+  // An unlikely complaint is shown too, because any other category lets the accused read the report.
+  return report?.suggestions?.filter(each => each.share >= MIN_CONFIDENCE || each.category === WRONGDOING_CATEGORY) ?? []
 })
 const isConfident = computed(() => (suggestions.value[0]?.share ?? 0) >= HIGH_CONFIDENCE)
 const canSplit = computed(() => !selection.ids.size && !!view && allows(view, 'split'))
