@@ -33,7 +33,7 @@ _ALSO_NEEDED: dict[Step, tuple[str, ...]] = {
 }
 
 
-def actions_of(found: OrderDetails, principal: Principal, *, now: datetime) -> tuple[OrderAction, ...]:
+def list_actions(found: OrderDetails, principal: Principal, *, now: datetime) -> tuple[OrderAction, ...]:
     """Return the steps available to the caller, in table order."""
     steps = (
         _build_action_if_allowed(found, step, principal, now) for step in ORDER.commands_in(found.order.state)

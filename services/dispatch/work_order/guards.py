@@ -67,90 +67,90 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     statement_sha256: str = ""
 
 
-def timer_due(facts: GuardInput) -> bool:
+def is_timer_due(facts: GuardInput) -> bool:
     """The state's time limit has passed, or the review date of a suspension has come."""
     return facts.falls_due_at is not None and facts.now is not None and facts.now > facts.falls_due_at
 
 
-def by_the_lead(facts: GuardInput) -> None:
+def require_lead(facts: GuardInput) -> None:
     """Only the lead 主办 may do this. Raises: NotTheLead."""
     if facts.asking != facts.lead:
         raise errors.NotTheLead
 
 
-def by_a_co_handler(facts: GuardInput) -> None:
+def require_co_handler(facts: GuardInput) -> None:
     """Only a co-handler 协办 may do this. Raises: NotACoHandler."""
     if facts.asking == facts.lead:
         raise errors.NotACoHandler
 
 
-def part_open(facts: GuardInput) -> None:
+def require_open_part(facts: GuardInput) -> None:
     """The co-handler's part is open. Raises: PartNotOpen."""
     if facts.part is not PartState.OPEN:
         raise errors.PartNotOpen(department=facts.named or facts.asking)
 
 
-def no_part_open(facts: GuardInput) -> None:
+def require_no_open_part(facts: GuardInput) -> None:
     """Every co-handler has done its part or has been excused. Raises: PartsOpen."""
     if facts.other_parts_open:
         raise errors.PartsOpen
 
 
-def not_designated(facts: GuardInput) -> None:
+def require_not_designated(facts: GuardInput) -> None:
     """The lead was not designated. Raises: Designated."""
     if facts.designated:
         raise errors.Designated
 
 
-def not_returned_before(facts: GuardInput) -> None:
+def require_first_return(facts: GuardInput) -> None:
     """The department has not returned this case before. Raises: ReturnedBefore."""
     if facts.asking in facts.returned_by:
         raise errors.ReturnedBefore
 
 
-def named_department_exists(facts: GuardInput) -> None:
+def require_known_department(facts: GuardInput) -> None:
     """The department that is named exists. Raises: UnknownDepartment."""
     if facts.named is not None and not facts.named_is_known:
         raise UnknownDepartment(department=facts.named)
 
 
-def is_latest_order(facts: GuardInput) -> None:
+def require_latest_order(facts: GuardInput) -> None:
     """This is the case's newest order. Raises: NotCurrent."""
     if not facts.is_current:
         raise errors.NotCurrent
 
 
-def not_merged(facts: GuardInput) -> None:
+def require_not_merged(facts: GuardInput) -> None:
     """The case has not been merged into another. Raises: CaseIsMerged."""
     if facts.is_merged:
         raise errors.CaseIsMerged
 
 
-def not_urgent(facts: GuardInput) -> None:
+def require_not_urgent(facts: GuardInput) -> None:
     """The order is not urgent, since urgent orders are never extended. Raises: NeverExtended."""
     if facts.urgency is Urgency.URGENT:
         raise errors.NeverExtended
 
 
-def no_extension_asked(facts: GuardInput) -> None:
+def require_first_extension(facts: GuardInput) -> None:
     """No extension has been requested for this order before, granted or not. Raises: AskedBefore."""
     if facts.extension_asked:
         raise errors.AskedBefore
 
 
-def nothing_requested(facts: GuardInput) -> None:
+def require_no_open_request(facts: GuardInput) -> None:
     """No request of this order is waiting for the dispatcher. Raises: AskedBefore."""
     if facts.requested is not None:
         raise errors.AskedBefore
 
 
-def before_due(facts: GuardInput) -> None:
+def require_time_left(facts: GuardInput) -> None:
     """The due time has not passed. Raises: PastDue."""
     if facts.now is None or facts.due_at is None or facts.now > facts.due_at:
         raise errors.PastDue
 
 
-def days_fit(facts: GuardInput) -> None:
+def check_extension_days(facts: GuardInput) -> None:
     """An extension is from one day to the length of the original limit. Raises: DaysInvalid, TooManyDays."""
     if facts.days < 1:
         raise errors.DaysInvalid("ask for at least one day", field="days")
@@ -159,19 +159,19 @@ def days_fit(facts: GuardInput) -> None:
         raise errors.TooManyDays(at_most=facts.limit_days, unit=unit)
 
 
-def extension_requested(facts: GuardInput) -> None:
+def require_extension_request(facts: GuardInput) -> None:
     """The lead has requested an extension. Raises: NotAsked."""
     if facts.requested is not RequestKind.EXTENSION:
         raise errors.NotAsked
 
 
-def suspension_requested(facts: GuardInput) -> None:
+def require_suspension_request(facts: GuardInput) -> None:
     """The lead has requested a suspension. Raises: NotAsked."""
     if facts.requested is not RequestKind.SUSPENSION:
         raise errors.NotAsked
 
 
-def review_date_valid(facts: GuardInput) -> None:
+def check_review_date(facts: GuardInput) -> None:
     """The review is between tomorrow and thirty days ahead, or a year for a plan.
 
     Raises: ReviewInvalid, ReviewTooFar.
@@ -185,19 +185,19 @@ def review_date_valid(facts: GuardInput) -> None:
         raise errors.ReviewTooFar(at_most=last.isoformat())
 
 
-def reason_given(facts: GuardInput) -> None:
+def require_reason(facts: GuardInput) -> None:
     """The reason has 1 to 5,000 characters. Raises: Invalid, TextTooShort, TextTooLong."""
     check_storable({"reason": facts.reason})
     check_length(facts.reason)
 
 
-def reason_if_given(facts: GuardInput) -> None:
+def check_optional_reason(facts: GuardInput) -> None:
     """A reason, if there is one, has at most 5,000 characters. Raises: Invalid, TextTooLong."""
     if facts.reason:
-        reason_given(facts)
+        require_reason(facts)
 
 
-def statement_handed_in(facts: GuardInput) -> None:
+def require_statement(facts: GuardInput) -> None:
     """The lead has handed in a statement for this order and this step.
 
     Raises: UnknownStatement; StatementDiffers if the hash does not match the receipt's.
@@ -210,13 +210,13 @@ def statement_handed_in(facts: GuardInput) -> None:
         raise errors.StatementDiffers
 
 
-def statement_if_named(facts: GuardInput) -> None:
+def check_optional_statement(facts: GuardInput) -> None:
     """If the command cites a statement, the lead has handed it in for this order and this step."""
     if facts.statement_id is not None:
-        statement_handed_in(facts)
+        require_statement(facts)
 
 
-def result_handed_in(facts: GuardInput) -> None:
+def require_result(facts: GuardInput) -> None:
     """The caller has handed in a result for this order, with its text and contact record.
 
     Raises: UnknownResult; ResultDiffers if the hash does not match the receipt's.
@@ -228,7 +228,7 @@ def result_handed_in(facts: GuardInput) -> None:
         raise errors.ResultDiffers
 
 
-def evidence_suffices(facts: GuardInput) -> None:
+def require_enough_evidence(facts: GuardInput) -> None:
     """Without a conclusion, kinds E and C need a photo, S and D a document. Raises: EvidenceMissing."""
     needed = NEEDED_EVIDENCE[facts.kind]
     files = () if facts.result is None else facts.result.evidence

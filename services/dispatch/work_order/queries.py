@@ -32,7 +32,7 @@ from services.dispatch import history
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import department_exists
 from services.dispatch.work_order import proceedings, reads
-from services.dispatch.work_order.actions import actions_of
+from services.dispatch.work_order.actions import list_actions
 from services.dispatch.work_order.decision import get_due_time
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State, Step
@@ -174,7 +174,7 @@ def count_waiting(database: Database) -> dict[str, int]:
 
 def _build_order_view(principal: Principal, found: reads.OrderDetails, now: datetime) -> OrderView:
     """Return an order as the caller sees it, with the steps that the caller may take."""
-    actions = actions_of(found, principal, now=now)
+    actions = list_actions(found, principal, now=now)
     may_redirect = any(each.step == Step.REDIRECT for each in actions)
     return msgspec.structs.replace(
         build_view(principal, found),

@@ -73,7 +73,7 @@ def find_next_step(hearing: Hearing) -> Step | None:
     return _NEXT_STEP.get(hearing.state)
 
 
-def actions_of(
+def list_actions(
     hearing: Hearing, context: HearingContext, principal: Principal, *, now: datetime
 ) -> tuple[DecisionAction, ...]:
     """Return the steps available to the caller, in table order."""

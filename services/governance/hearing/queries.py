@@ -27,7 +27,7 @@ from contracts.vocabulary import Role
 from services.governance import paging
 from services.governance.authority import authorize, require_account, require_community
 from services.governance.hearing import reads
-from services.governance.hearing.actions import HearingContext, actions_of, find_next_step
+from services.governance.hearing.actions import HearingContext, find_next_step, list_actions
 from services.governance.hearing.errors import UnknownHearing
 from services.governance.hearing.hearing import Hearing, Registration
 
@@ -72,7 +72,7 @@ def list_hearing_actions(
         title=hearing.title,
         state=hearing.state,
         next=find_next_step(hearing),
-        actions=actions_of(hearing, context, principal, now=now),
+        actions=list_actions(hearing, context, principal, now=now),
         steps=steps,
         draft=_build_draft_view(hearing),
     )

@@ -11,7 +11,9 @@ from services.governance.topic.topic import Topic
 _OFFERED = (Step.ADMIT, Step.DECLINE, Step.HEAR, Step.WITHDRAW)
 
 
-def actions_of(topic: Topic, principal: Principal, *, under_way: bool = False) -> tuple[DecisionAction, ...]:
+def list_actions(
+    topic: Topic, principal: Principal, *, under_way: bool = False
+) -> tuple[DecisionAction, ...]:
     """Return the available steps in table order; `under_way` means the topic has an open hearing."""
     steps = [step for step in TOPIC.commands_in(topic.state) if step in _OFFERED]
     if under_way or not topic.hearing_required or topic.hearing_id is not None:

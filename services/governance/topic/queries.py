@@ -27,7 +27,7 @@ from contracts.governance.views.topics import (
 from services.governance import paging
 from services.governance.authority import may_see_unpublished
 from services.governance.topic import course, reads, wording
-from services.governance.topic.actions import actions_of
+from services.governance.topic.actions import list_actions
 from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.subjects import SUBJECTS, Subject
 
@@ -97,7 +97,7 @@ def list_topic_actions(database: Database, principal: Principal, query: ListTopi
         under_way = reads.has_open_hearing(connection, query.topic_id)
     if topic is None or not may_see_unpublished(principal, topic.community):
         raise UnknownTopic
-    return TopicActions(topic_id=topic.id, actions=actions_of(topic, principal, under_way=under_way))
+    return TopicActions(topic_id=topic.id, actions=list_actions(topic, principal, under_way=under_way))
 
 
 def list_community_topics(

@@ -68,7 +68,7 @@ def find_next_step(vote: Vote, context: VoteContext) -> str | None:
     return _NEXT_STEP.get(vote.state)
 
 
-def actions_of(
+def list_actions(
     vote: Vote, context: VoteContext, principal: Principal, *, now: datetime
 ) -> tuple[DecisionAction, ...]:
     """Return the steps available to the caller, in table order."""

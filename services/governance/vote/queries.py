@@ -45,7 +45,7 @@ from services.governance.roll.repository import Rolls
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic
 from services.governance.vote import reads, repository
-from services.governance.vote.actions import VoteContext, actions_of, find_next_step
+from services.governance.vote.actions import VoteContext, find_next_step, list_actions
 from services.governance.vote.box_repository import find_polling
 from services.governance.vote.drafting import list_doubted_subjects, match_subjects
 from services.governance.vote.errors import UnknownVote
@@ -136,7 +136,7 @@ def list_vote_actions(database: Database, principal: Principal, query: ListVoteA
         vote_id=vote.id,
         version=vote.version,
         next=find_next_step(vote, context),
-        actions=actions_of(vote, context, principal, now=now),
+        actions=list_actions(vote, context, principal, now=now),
         preliminary=_get_preliminary_result(vote, principal),
         study=vote.study if _is_own_committee(vote, principal) else None,
     )

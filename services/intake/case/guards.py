@@ -1,6 +1,6 @@
 """Conditions of the six-step loop: predicates select a row, and guards refuse a step. Pure.
 
-Each is named after the condition that must hold, and the generated page quotes its docstring.
+Each docstring states the condition that must hold, because the generated page quotes it.
 """
 
 from datetime import datetime, timedelta
@@ -67,27 +67,27 @@ NOTHING_TO_ADD = frozenset({Closure.SATISFIED, Closure.ANONYMOUS, Closure.SELF})
 REACH_M = 200.0
 
 
-def reporter_known(facts: GuardInput) -> bool:
+def has_known_reporter(facts: GuardInput) -> bool:
     """The reporter is known."""
     return not facts.case.anonymous
 
 
-def anonymous(facts: GuardInput) -> bool:
+def is_anonymous(facts: GuardInput) -> bool:
     """The report is anonymous."""
     return facts.case.anonymous
 
 
-def below_the_conference(facts: GuardInput) -> bool:
+def is_below_conference(facts: GuardInput) -> bool:
     """The case has been reopened at most once, so it does not go to the joint conference yet."""
     return facts.case.escalation < DISSATISFACTIONS_BEFORE_CONFERENCE
 
 
-def due_for_the_conference(facts: GuardInput) -> bool:
+def is_due_for_conference(facts: GuardInput) -> bool:
     """The case has been reopened twice, so it goes to the joint conference next."""
     return facts.case.escalation >= DISSATISFACTIONS_BEFORE_CONFERENCE
 
 
-def limit_passed(facts: GuardInput) -> bool:
+def has_limit_passed(facts: GuardInput) -> bool:
     """The time limit of the state has passed."""
     due_at = facts.get_request(Deadline).due_at
     return due_at is not None and facts.actor.now > due_at
@@ -98,42 +98,42 @@ def lapses(facts: GuardInput) -> bool:
     case = facts.case
     # An applicant was given the list of missing papers in writing.
     may_be_unaware = case.is_relayed and not case.awaits_papers
-    return limit_passed(facts) and not (
+    return has_limit_passed(facts) and not (
         facts.related.has_followers or case.danger.is_active or may_be_unaware
     )
 
 
 def goes_on_unanswered(facts: GuardInput) -> bool:
     """The limit has passed, but staff took the report, others follow the case, or it is a danger."""
-    return limit_passed(facts) and not lapses(facts)
+    return has_limit_passed(facts) and not lapses(facts)
 
 
-def unsigned(facts: GuardInput) -> bool:
+def is_unsigned(facts: GuardInput) -> bool:
     """No department has signed for the report, and it is not the work of a resolution."""
     return facts.case.unsigned
 
 
-def implied(facts: GuardInput) -> bool:
+def is_implied(facts: GuardInput) -> bool:
     """The step is part of another command."""
     return isinstance(facts.request, Implied)
 
 
-def main_case_of_incident(facts: GuardInput) -> bool:
+def is_incident(facts: GuardInput) -> bool:
     """The case is the main case of an incident, which a dispatcher has called off."""
     return facts.case.is_incident
 
 
-def not_following(facts: GuardInput) -> bool:
+def is_not_following(facts: GuardInput) -> bool:
     """The caller has neither reported nor supported the case."""
     return not facts.related.caller_follows
 
 
-def at_the_centre(facts: GuardInput) -> bool:
+def is_centre_staff(facts: GuardInput) -> bool:
     """The caller works at the centre; the reporting side leaves a main case by commands of its own."""
     return not facts.actor.roles.isdisjoint(CENTRE)
 
 
-def room_for_a_file(facts: GuardInput) -> bool:
+def has_room_for_file(facts: GuardInput) -> bool:
     """The case has fewer than 100 files."""
     return len(facts.case.documents) < MAX_FILES
 
@@ -143,54 +143,54 @@ def has_report_files(facts: GuardInput) -> bool:
     return bool(facts.case.report_files)
 
 
-def nobody_follows(facts: GuardInput) -> None:
+def require_no_followers(facts: GuardInput) -> None:
     """The case has no merged reports and no supporters. Raises: OthersFollow."""
     if facts.related.has_followers:
         raise OthersFollow
 
 
-def withdrawal_respected(facts: GuardInput) -> None:
+def respect_withdrawal(facts: GuardInput) -> None:
     """A dispatcher does not undo the reporter's withdrawal. Raises: Forbidden."""
     if facts.case.cancelled_for is CancelCause.WITHDRAWN and facts.by is By.DISPATCHER:
         raise Forbidden("only the reporter can undo a withdrawal")
 
 
-def reason_if_staff(facts: GuardInput) -> None:
+def require_reason_of_staff(facts: GuardInput) -> None:
     """Staff give a reason; the reporter need not. Raises: TextTooShort, TextTooLong."""
     if facts.text or facts.by is not By.REPORTER:
         check_length(facts.text)
 
 
-def reason_unless_by_rule(facts: GuardInput) -> None:
+def require_reason_of_person(facts: GuardInput) -> None:
     """A person gives a reason. Raises: TextTooShort, TextTooLong."""
     if facts.by is not By.RULE:
         check_length(facts.text)
 
 
-def classification_changed(facts: GuardInput) -> None:
+def require_changed_classification(facts: GuardInput) -> None:
     """The category or a department changes. Raises: NothingChanged."""
     if facts.get_request(Classification).changes_nothing:
         raise NothingChanged
 
 
-def within_addition_limit(facts: GuardInput) -> None:
+def check_addition_limit(facts: GuardInput) -> None:
     """A case has at most 100 additions. Raises: Invalid."""
     if len(facts.case.additions) >= MAX_ADDITIONS:
         raise Invalid(field="text", reason="too_many")
 
 
-def report_file_named(facts: GuardInput) -> None:
+def require_report_file(facts: GuardInput) -> None:
     """The file belongs to the report. Raises: Invalid."""
     if not facts.evidence:
         raise Invalid("this file is not, or no longer, attached here; reload the page", field="media")
 
 
-def in_danger(facts: GuardInput) -> bool:
+def is_in_danger(facts: GuardInput) -> bool:
     """The case counts as a danger to life."""
     return facts.case.danger.is_active
 
 
-def question_open(facts: GuardInput) -> bool:
+def is_question_open(facts: GuardInput) -> bool:
     """The reporter has not answered the last question."""
     return facts.case.question_open
 
@@ -200,34 +200,34 @@ def awaits_no_papers(facts: GuardInput) -> bool:
     return not facts.case.awaits_papers
 
 
-def danger_preserved(facts: GuardInput) -> None:
+def preserve_danger(facts: GuardInput) -> None:
     """A danger is merged only into a live danger that is no less certain. Raises: DangerWouldBeLost."""
     main = facts.get_request(MainCase)
     if facts.case.holds_danger and main.is_open and not main.covers_danger:
         raise DangerWouldBeLost
 
 
-def danger_unconfirmed(facts: GuardInput) -> bool:
+def is_danger_unconfirmed(facts: GuardInput) -> bool:
     """No dispatcher has confirmed a danger."""
     return facts.case.danger.status is not DangerStatus.CONFIRMED
 
 
-def danger_unanswered(facts: GuardInput) -> bool:
+def is_danger_unanswered(facts: GuardInput) -> bool:
     """A danger has waited five minutes for a dispatcher, or 15 for a long letter."""
-    return facts.case.danger.is_active and limit_passed(facts)
+    return facts.case.danger.is_active and has_limit_passed(facts)
 
 
-def reopening_period_over(facts: GuardInput) -> bool:
+def is_reopening_period_over(facts: GuardInput) -> bool:
     """The case was closed fifteen days ago or more."""
     return facts.case.closed_at is not None and facts.actor.now - facts.case.closed_at >= REOPENING_PERIOD
 
 
-def ready_to_archive(facts: GuardInput) -> bool:
+def is_ready_to_archive(facts: GuardInput) -> bool:
     """The reporter is satisfied or anonymous, or the case was closed fifteen days ago or more."""
-    return facts.case.closure in NOTHING_TO_ADD or reopening_period_over(facts)
+    return facts.case.closure in NOTHING_TO_ADD or is_reopening_period_over(facts)
 
 
-def place_known(facts: GuardInput) -> None:
+def require_known_place(facts: GuardInput) -> None:
     """The grid is known and exists. Raises: PlaceUnclear, UnknownGrid."""
     report = facts.get_request(NewReport)
     if not report.names_place:
@@ -236,7 +236,7 @@ def place_known(facts: GuardInput) -> None:
         raise UnknownGrid
 
 
-def not_in_future(facts: GuardInput) -> None:
+def require_past_occurrence(facts: GuardInput) -> None:
     """The matter is not dated in the future. Raises: OccurredInFuture."""
     _check_past(facts.get_request(NewReport).occurred_at, facts.actor.now)
 
@@ -254,18 +254,18 @@ def check_length(text: str, *, if_empty: str = "write a few words") -> None:
         raise TextTooLong(maximum=MAX_TEXT_LENGTH)
 
 
-def text_length(facts: GuardInput) -> None:
+def require_text(facts: GuardInput) -> None:
     """The text has 1 to 5,000 characters. Raises: TextTooShort, TextTooLong."""
     check_length(facts.text)
 
 
-def text_or_evidence(facts: GuardInput) -> None:
+def require_text_or_evidence(facts: GuardInput) -> None:
     """There is a text of 1 to 5,000 characters or an attachment. Raises: TextTooShort, TextTooLong."""
     if facts.text or not facts.evidence:
         check_length(facts.text, if_empty="write a few words, or add a photo")
 
 
-def matter_described(facts: GuardInput) -> None:
+def require_description(facts: GuardInput) -> None:
     """The report has a text of 1 to 5,000 characters, a recording, a picture with a category, or a danger.
 
     Raises: TextTooShort, TextTooLong.
@@ -277,7 +277,7 @@ def matter_described(facts: GuardInput) -> None:
         check_length(facts.text, if_empty="write a few words, or add a photo and choose a category")
 
 
-def picture_if_visible(facts: GuardInput) -> None:
+def require_picture_if_visible(facts: GuardInput) -> None:
     """A grid worker attaches a photo or video of a visible, non-urgent matter. Raises: EvidenceMissing."""
     report = facts.get_request(NewReport)
     if facts.by is not By.GRID_WORKER or report.category is None or report.is_danger:
@@ -287,7 +287,7 @@ def picture_if_visible(facts: GuardInput) -> None:
         raise EvidenceMissing(missing="photo_or_video")
 
 
-def photos_before_and_after(facts: GuardInput) -> None:
+def require_photos_before_and_after(facts: GuardInput) -> None:
     """A repair in a public place has photos from before and after. Raises: EvidenceMissing."""
     report = facts.get_request(NewReport)
     if report.category is None or not report.category.photos:
@@ -298,19 +298,19 @@ def photos_before_and_after(facts: GuardInput) -> None:
         raise EvidenceMissing(missing="photo_after")
 
 
-def resident_confirmed(facts: GuardInput) -> None:
+def require_confirmation(facts: GuardInput) -> None:
     """The resident confirms that the matter is settled. Raises: NotConfirmed."""
     if not facts.get_request(NewReport).confirmed:
         raise NotConfirmed
 
 
-def category_known(facts: GuardInput) -> None:
+def require_known_category(facts: GuardInput) -> None:
     """The category is in force. Raises: UnknownCategory."""
     if facts.get_request(Classification).category is None:
         raise UnknownCategory
 
 
-def small_matter(facts: GuardInput) -> None:
+def require_small_matter(facts: GuardInput) -> None:
     """The category is in force, and may be settled on the spot. Raises: UnknownCategory, NotSmall."""
     category = facts.get_request(NewReport).category
     if category is None:
@@ -319,61 +319,61 @@ def small_matter(facts: GuardInput) -> None:
         raise NotSmall(category=category.code)
 
 
-def reporter_to_ask(facts: GuardInput) -> None:
+def require_known_reporter(facts: GuardInput) -> None:
     """The report is not anonymous, so the reporter can be asked. Raises: ReporterUnknown."""
     if facts.case.anonymous:
         raise ReporterUnknown
 
 
-def another_case(facts: GuardInput) -> None:
+def require_another_case(facts: GuardInput) -> None:
     """The case is not being merged into itself. Raises: SameCase."""
     if facts.get_request(MainCase).is_same_case:
         raise SameCase
 
 
-def master_open(facts: GuardInput) -> None:
+def require_open_main_case(facts: GuardInput) -> None:
     """The main case, into which this case is merged, is open. Raises: MasterNotOpen."""
     if not facts.get_request(MainCase).is_open:
         raise MasterNotOpen
 
 
-def departments_known(facts: GuardInput) -> None:
+def require_known_departments(facts: GuardInput) -> None:
     """The lead and the co-handlers exist. Raises: UnknownDepartment."""
     if unknown := facts.get_request(Classification).unknown_departments:
         raise UnknownDepartment(department=unknown[0])
 
 
-def not_the_handler(facts: GuardInput) -> None:
+def exclude_handlers(facts: GuardInput) -> None:
     """The verifier has not handled the case. Raises: HandlerMayNotCheck."""
     if facts.actor.account in facts.case.workers:
         raise HandlerMayNotCheck
 
 
-def photo_if_visible(facts: GuardInput) -> None:
+def require_photo_if_visible(facts: GuardInput) -> None:
     """On site, an event or component has a photo of its condition. Raises: EvidenceMissing."""
     if facts.case.kind in VISIBLE_KINDS:
-        photo_if_on_site(facts)
+        require_photo_if_on_site(facts)
 
 
-def photo_if_on_site(facts: GuardInput) -> None:
+def require_photo_if_on_site(facts: GuardInput) -> None:
     """A check on site has a photo of the place. Raises: EvidenceMissing."""
     if facts.case.is_checked_on_site(facts.by) and not _has_photo(facts.evidence):
         raise EvidenceMissing(missing="photo")
 
 
-def within_file_limit(facts: GuardInput) -> None:
+def check_file_limit(facts: GuardInput) -> None:
     """A case has at most 100 files. Raises: Invalid."""
     if len(facts.case.documents) + len(filter_new_evidence(facts.case, facts.evidence)) > MAX_FILES:
         raise Invalid(field="evidence", reason="too_many")
 
 
-def new_file(facts: GuardInput) -> None:
+def require_new_file(facts: GuardInput) -> None:
     """At least one file is new to the case. Raises: EvidenceMissing."""
     if not facts.evidence:
         raise EvidenceMissing(missing="file")
 
 
-def since_the_check(facts: GuardInput) -> None:
+def check_attempt_time(facts: GuardInput) -> None:
     """The attempt was made between the check and now. Raises: OccurredInFuture, Invalid."""
     at = facts.get_request(CallAttempt).at
     _check_past(at, facts.actor.now)
@@ -381,7 +381,7 @@ def since_the_check(facts: GuardInput) -> None:
         raise Invalid("choose a time after the result was checked", field="at")
 
 
-def enough_attempts(facts: GuardInput) -> None:
+def require_enough_attempts(facts: GuardInput) -> None:
     """Three attempts to reach the reporter were made, at different times and on two days.
 
     Days are those of Asia/Shanghai. Raises: TooFewAttempts.
@@ -391,18 +391,18 @@ def enough_attempts(facts: GuardInput) -> None:
         raise TooFewAttempts(attempts=ATTEMPTS, days=ATTEMPT_DAYS)
 
 
-def rated(facts: GuardInput) -> bool:
+def is_rated(facts: GuardInput) -> bool:
     """The case was closed with a rating."""
     return facts.case.closure is Closure.SATISFIED
 
 
-def by_a_resident(facts: GuardInput) -> None:
+def require_resident(facts: GuardInput) -> None:
     """The reporter is a resident, not a member of staff. Raises: Forbidden."""
     if Role.RESIDENT not in facts.actor.roles:
         raise Forbidden("staff do not rate their own reports")
 
 
-def valid_score(facts: GuardInput) -> None:
+def require_valid_score(facts: GuardInput) -> None:
     """The score is 1 to 5. Raises: Invalid."""
     check_score(facts.get_request(Rating).score)
 
@@ -413,7 +413,7 @@ def check_score(score: int) -> None:
         raise Invalid(f"from {MIN_SCORE} to {MAX_SCORE}", field="score")
 
 
-def closed_recently(facts: GuardInput) -> None:
+def require_recent_closing(facts: GuardInput) -> None:
     """The case was closed fifteen days ago at most. Raises: TooLateToReopen."""
     check_recent(facts.case.closed_at, facts.actor.now)
 
@@ -424,7 +424,7 @@ def check_recent(closed_at: datetime | None, now: datetime) -> None:
         raise TooLateToReopen(days=REOPENING_PERIOD.days)
 
 
-def timeline_complete(facts: GuardInput) -> None:
+def require_complete_timeline(facts: GuardInput) -> None:
     """No entry is missing from the timeline to be sealed. Raises: EvidenceMissing."""
     if facts.get_request(Sealing).has_gaps:
         raise EvidenceMissing(missing="documents")
@@ -446,7 +446,7 @@ def is_from_afar(facts: GuardInput) -> bool:
     return own_point is None or measure_distance_m(case.point, own_point) > REACH_M
 
 
-def within_reach(facts: GuardInput) -> None:
+def check_distance(facts: GuardInput) -> None:
     """The grid worker is within 200 m of a located event or component, or gives a reason.
 
     Raises: EvidenceMissing, TooFarAway, TextTooShort, TextTooLong.
@@ -462,20 +462,20 @@ def within_reach(facts: GuardInput) -> None:
         raise TooFarAway(reach_m=REACH_M)
 
 
-def public_matter(facts: GuardInput) -> None:
+def require_public_matter(facts: GuardInput) -> None:
     """The case is an event or a component and is not confidential. Raises: NotFound."""
     if facts.case.kind not in VISIBLE_KINDS or facts.case.restriction.is_private:
         raise NotFound
 
 
-def new_grid_known(facts: GuardInput) -> None:
+def require_known_new_grid(facts: GuardInput) -> None:
     """The new grid, if any, exists. Raises: UnknownGrid."""
     place = facts.get_request(NewPlace)
     if "grid" in place.changed and place.grid is None:
         raise UnknownGrid
 
 
-def place_changed(facts: GuardInput) -> None:
+def require_changed_place(facts: GuardInput) -> None:
     """The point, the address or the grid changes. Raises: EvidenceMissing."""
     if not facts.get_request(NewPlace).changed:
         raise EvidenceMissing(missing="place")

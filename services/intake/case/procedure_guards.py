@@ -9,44 +9,44 @@ from services.intake.case.guard_input import GuardInput, Meeting
 from services.intake.case.records import get_application, get_mediation, get_petition
 
 
-def papers_missing(facts: GuardInput) -> bool:
+def lacks_papers(facts: GuardInput) -> bool:
     """The case is an application that lacks a paper."""
     application = get_application(facts.case)
     return application is not None and bool(application.missing) and not application.voided
 
 
-def certificate_in_force(facts: GuardInput) -> bool:
+def has_valid_certificate(facts: GuardInput) -> bool:
     """The window has issued a certificate, and has not voided it."""
     application = get_application(facts.case)
     return application is not None and facts.case.closure is Closure.SELF and not application.voided
 
 
-def open_dispute(facts: GuardInput) -> bool:
+def is_open_dispute(facts: GuardInput) -> bool:
     """The case is a dispute, and is not confidential."""
     return facts.case.procedure is Procedure.DISPUTE and not facts.case.confidential
 
 
-def peaceful_meeting(facts: GuardInput) -> bool:
+def is_peaceful_meeting(facts: GuardInput) -> bool:
     """The meeting reveals no violence."""
     return not facts.get_request(Meeting).reveals_violence
 
 
-def peaceful_meeting_of_open_dispute(facts: GuardInput) -> bool:
+def is_peaceful_mediation(facts: GuardInput) -> bool:
     """The case is a dispute that is not confidential, and the meeting reveals no violence."""
-    return open_dispute(facts) and peaceful_meeting(facts)
+    return is_open_dispute(facts) and is_peaceful_meeting(facts)
 
 
-def violent_meeting_of_open_dispute(facts: GuardInput) -> bool:
+def is_violent_mediation(facts: GuardInput) -> bool:
     """The case is a dispute that is not confidential, and the meeting reveals violence."""
-    return open_dispute(facts) and not peaceful_meeting(facts)
+    return is_open_dispute(facts) and not is_peaceful_meeting(facts)
 
 
-def all_consent(facts: GuardInput) -> bool:
+def has_all_consents(facts: GuardInput) -> bool:
     """The parties are known, and all accept the mediation."""
     return _has_consent(facts.case)
 
 
-def consent_given(facts: GuardInput) -> None:
+def require_consent(facts: GuardInput) -> None:
     """All parties accept the mediation (人民调解法 17). Raises: Invalid."""
     check_consent(facts.case, field="text")
 
@@ -65,37 +65,37 @@ def _has_consent(case: Case) -> bool:
     return bool(consents) and all(each.agrees for each in consents)
 
 
-def petition(facts: GuardInput) -> bool:
+def is_petition(facts: GuardInput) -> bool:
     """The case is a petition."""
     return facts.case.procedure is Procedure.PETITION
 
 
-def unaccepted_petition(facts: GuardInput) -> bool:
+def is_unaccepted_petition(facts: GuardInput) -> bool:
     """The case is a petition that its lead has neither accepted nor returned."""
-    return petition(facts) and not facts.case.returned and not get_petition(facts.case).accepted_on
+    return is_petition(facts) and not facts.case.returned and not get_petition(facts.case).accepted_on
 
 
-def first_petition(facts: GuardInput) -> bool:
+def is_first_petition(facts: GuardInput) -> bool:
     """The case is a petition, and not the review of one."""
-    return petition(facts) and get_petition(facts.case).review_of is None
+    return is_petition(facts) and get_petition(facts.case).review_of is None
 
 
-def reviewable_petition(facts: GuardInput) -> bool:
+def is_reviewable_petition(facts: GuardInput) -> bool:
     """The case is a petition that is not final, and has no review yet."""
     record = get_petition(facts.case)
-    return petition(facts) and record.stage is not PetitionStage.FINAL and record.review_id is None
+    return is_petition(facts) and record.stage is not PetitionStage.FINAL and record.review_id is None
 
 
-def order_needs_conclusion(facts: GuardInput) -> bool:
+def has_order_to_conclude(facts: GuardInput) -> bool:
     """The procedure ends with a conclusion, and the case has an order."""
     return bool(facts.case.restriction.rules.findings) and facts.case.order_id is not None
 
 
-def conclusion_missing(facts: GuardInput) -> bool:
+def lacks_conclusion(facts: GuardInput) -> bool:
     """The procedure ends with a conclusion, and the case has none yet."""
     return bool(facts.case.restriction.rules.findings) and facts.case.conclusion is None
 
 
-def conclusion_recorded(facts: GuardInput) -> bool:
+def has_conclusion(facts: GuardInput) -> bool:
     """The case has a conclusion, which the step corrects."""
     return bool(facts.case.restriction.rules.findings) and facts.case.conclusion is not None

@@ -9,18 +9,18 @@ from services.intake.case.guard_input import GuardInput
 from services.intake.case.states import UNRESOLVED, By
 
 
-def not_confidential(facts: GuardInput) -> bool:
+def is_not_confidential(facts: GuardInput) -> bool:
     """The case is not confidential."""
     return not facts.case.confidential
 
 
-def confidential(facts: GuardInput) -> None:
+def require_confidential(facts: GuardInput) -> None:
     """The case is confidential. Raises: Invalid."""
     if not facts.case.confidential:
         raise Invalid("this case is not confidential")
 
 
-def mark_may_be_lifted(facts: GuardInput) -> None:
+def require_liftable_mark(facts: GuardInput) -> None:
     """The case is no complaint, and only the reporter lifts the reporter's mark. Raises: Forbidden."""
     if facts.case.is_complaint:
         raise Forbidden("a report of wrongdoing is always confidential")
@@ -28,13 +28,13 @@ def mark_may_be_lifted(facts: GuardInput) -> None:
         raise Forbidden("the reporter has asked for confidentiality; only the reporter can lift it")
 
 
-def withheld_from_readers(facts: GuardInput) -> None:
+def require_withheld_text(facts: GuardInput) -> None:
     """The case is confidential, or a danger that the community may not read. Raises: Invalid."""
     if not (facts.case.is_personal_danger or (facts.case.danger.is_active and facts.case.audience)):
-        confidential(facts)
+        require_confidential(facts)
 
 
-def releasable(facts: GuardInput) -> bool:
+def is_releasable(facts: GuardInput) -> bool:
     """The case is not confidential, and holds later text or has an audience that a dispatcher may widen.
 
     An unread report is released by its classification instead.
@@ -54,12 +54,12 @@ def has_accused(facts: GuardInput) -> bool:
     return facts.case.is_complaint or bool(inherited.accused_role or inherited.accused_department)
 
 
-def time_claimed(facts: GuardInput) -> bool:
+def has_time_claim(facts: GuardInput) -> bool:
     """The result arrived long after its department says that the work was done."""
     return facts.case.time_claim is not None
 
 
-def listed_publicly(facts: GuardInput) -> None:
+def require_public_listing(facts: GuardInput) -> None:
     """Anybody may know of the case. Raises: NotPublic."""
     if not facts.related.is_public:
         raise NotPublic
@@ -70,18 +70,18 @@ def has_photo(facts: GuardInput) -> bool:
     return any(each.kind is MediaKind.PHOTO for each in facts.case.documents)
 
 
-def photo_released(facts: GuardInput) -> bool:
+def has_released_photo(facts: GuardInput) -> bool:
     """A photo of the case is public."""
     return facts.case.released_photo is not None
 
 
-def not_yet_answered(facts: GuardInput) -> None:
+def require_unanswered(facts: GuardInput) -> None:
     """The case is open, and no department has answered it. Raises: NoLiveDanger."""
     if facts.case.state not in UNRESOLVED:
         raise NoLiveDanger
 
 
-def somebody_to_urge(facts: GuardInput) -> None:
+def require_somebody_to_urge(facts: GuardInput) -> None:
     """The case is overdue; a dispatcher urges any department at work.
 
     Raises: NotOverdue, NotWithDepartment.
@@ -92,7 +92,7 @@ def somebody_to_urge(facts: GuardInput) -> None:
         raise NotOverdue
 
 
-def not_urged_today(facts: GuardInput) -> None:
+def check_urging_limit(facts: GuardInput) -> None:
     """The caller has not urged the case today. Raises: UrgedToday."""
     if facts.actor.account in facts.case.list_urgers_on_day(facts.actor.now):
         raise UrgedToday

@@ -48,34 +48,34 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     another_waits: bool = False
 
 
-def all_elected(facts: GuardInput) -> bool:
+def are_all_elected(facts: GuardInput) -> bool:
     """Every new community has elected its committee."""
     return not facts.committees_missing
 
 
-def not_all_elected(facts: GuardInput) -> bool:
+def awaits_elections(facts: GuardInput) -> bool:
     """A new community has no committee yet, so the old ones go on."""
     return bool(facts.committees_missing)
 
 
-def its_day_has_come(facts: GuardInput) -> bool:
+def is_due(facts: GuardInput) -> bool:
     """It is the effective day or later, and no other has come into force today."""
     return facts.today >= facts.not_before
 
 
-def comments_are_over(facts: GuardInput) -> None:
+def require_comments_over(facts: GuardInput) -> None:
     """The time for comments is over. Raises: TooEarly."""
     if facts.today < facts.not_before:
         raise TooEarly(not_before=first_moment(facts.not_before).isoformat())
 
 
-def no_other_waits(facts: GuardInput) -> None:
+def require_no_other_waiting(facts: GuardInput) -> None:
     """No other reorganisation is approved and not in force yet. Raises: AnotherReorganisation."""
     if facts.another_waits:
         raise AnotherReorganisation
 
 
-def all_handed_over(facts: GuardInput) -> None:
+def require_all_handed_over(facts: GuardInput) -> None:
     """Everything has been handed over. Raises: HandoverOpen."""
     if facts.handover_open:
         raise HandoverOpen(open=facts.handover_open)
@@ -87,7 +87,7 @@ timer = partial(Row, Trigger.TIMER)
 
 _DISTRICT = frozenset({Actor.DISPATCHER})
 _HEIRS = frozenset({Actor.DISPATCHER, Actor.CLERK, Actor.COMMITTEE})
-_APPROVAL = (comments_are_over, no_other_waits)
+_APPROVAL = (require_comments_over, require_no_other_waiting)
 WAITING = (State.APPROVED, State.ELECTED)
 IN_FORCE = (State.IN_FORCE, State.SETTLED)
 
@@ -96,19 +96,19 @@ TABLE: tuple[Row, ...] = (
     command(None, Step.DRAFT, State.DRAFT, _DISTRICT),
     command(State.DRAFT, Step.EDIT, State.DRAFT, _DISTRICT),
     command(State.DRAFT, Step.CONSULT, State.CONSULTED, _DISTRICT),
-    command(State.CONSULTED, Step.APPROVE, State.APPROVED, _DISTRICT, when=not_all_elected, guard=_APPROVAL),
-    command(State.CONSULTED, Step.APPROVE, State.ELECTED, _DISTRICT, when=all_elected, guard=_APPROVAL),
+    command(State.CONSULTED, Step.APPROVE, State.APPROVED, _DISTRICT, when=awaits_elections, guard=_APPROVAL),
+    command(State.CONSULTED, Step.APPROVE, State.ELECTED, _DISTRICT, when=are_all_elected, guard=_APPROVAL),
     command(State.CONSULTED, Step.EDIT, State.DRAFT, _DISTRICT),
-    command(State.APPROVED, Step.RECORD_ELECTION, State.APPROVED, _DISTRICT, when=not_all_elected),
-    command(State.APPROVED, Step.RECORD_ELECTION, State.ELECTED, _DISTRICT, when=all_elected),
+    command(State.APPROVED, Step.RECORD_ELECTION, State.APPROVED, _DISTRICT, when=awaits_elections),
+    command(State.APPROVED, Step.RECORD_ELECTION, State.ELECTED, _DISTRICT, when=are_all_elected),
     command(State.ELECTED, Step.RECORD_ELECTION, State.ELECTED, _DISTRICT),
     timer(State.ELECTED, Step.ENTER_INTO_FORCE, State.IN_FORCE, frozenset({Actor.SYSTEM}),
-          when=its_day_has_come, emits=ReorganisationInForce),
+          when=is_due, emits=ReorganisationInForce),
     # Representatives may be elected later than the committee.
     *list[Row](command(each, Step.RECORD_ELECTION, each, _DISTRICT, emits=RepresentativesElected)
                for each in IN_FORCE),
     command(State.IN_FORCE, Step.SIGN_HANDOVER, State.IN_FORCE, _HEIRS, limit="10d"),
-    command(State.IN_FORCE, Step.SETTLE, State.SETTLED, _HEIRS, guard=(all_handed_over,)),
+    command(State.IN_FORCE, Step.SETTLE, State.SETTLED, _HEIRS, guard=(require_all_handed_over,)),
     *list[Row](command(each, Step.WITHDRAW, State.WITHDRAWN, _DISTRICT)
                for each in (State.DRAFT, State.CONSULTED, *WAITING)),
 )

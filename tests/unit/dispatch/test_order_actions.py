@@ -13,7 +13,7 @@ from contracts.details import format_detail
 from contracts.dispatch.commands import StatementKind
 from contracts.vocabulary import SuspensionReason, Urgency
 from services.dispatch.work_order import handling, offering, requests
-from services.dispatch.work_order.actions import actions_of
+from services.dispatch.work_order.actions import list_actions
 from services.dispatch.work_order.callers import CENTRE
 from services.dispatch.work_order.lifecycle import TABLE, Step
 from services.dispatch.work_order.reads import OrderDetails, OrderDocuments
@@ -64,7 +64,7 @@ def found(order: WorkOrder, memory: CaseRecord | None = None) -> OrderDetails:
 
 
 def offered(order: WorkOrder, who: Principal, memory: CaseRecord | None = None) -> dict[str, tuple[str, ...]]:
-    return {each.step: each.needs for each in actions_of(found(order, memory), who, now=NOW)}
+    return {each.step: each.needs for each in list_actions(found(order, memory), who, now=NOW)}
 
 
 def stated(order: WorkOrder, kind: StatementKind) -> NamedStatement:
@@ -197,7 +197,7 @@ def test_a_test_order_is_for_its_department_alone() -> None:
 )
 def test_an_extension_and_its_refusal_say_the_most_that_can_be_asked(limit, most, working, said) -> None:
     order = a_signed_order(limit=limit)
-    actions = {each.step: each for each in actions_of(found(order), officer(LEAD), now=NOW)}
+    actions = {each.step: each for each in list_actions(found(order), officer(LEAD), now=NOW)}
     assert (actions["ask_extension"].most_days, actions["ask_extension"].working_days) == (most, working)
     assert extension_asked(order, days=most).extension_asked
     with pytest.raises(Refusal) as refused:

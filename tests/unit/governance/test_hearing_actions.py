@@ -7,7 +7,7 @@ import pytest
 
 from contracts.governance.views.actions import DecisionAction, DecisionLack
 from contracts.governance.views.hearings import HearingState as State
-from services.governance.hearing.actions import HearingContext, actions_of, find_next_step
+from services.governance.hearing.actions import HearingContext, find_next_step, list_actions
 from services.governance.hearing.hearing import Hearing
 from services.governance.hearing.lifecycle import HEARING, Step
 from tests.unit.governance.builders import somebody
@@ -20,7 +20,7 @@ COMMITTEE = somebody("committee", "committee", community="c01")
 def offered(
     hearing: Hearing, step: Step, people: Any = (), *, now: Any = NOW, **known: Any
 ) -> DecisionAction:
-    found = actions_of(hearing, HearingContext(people, **known), COMMITTEE, now=now)
+    found = list_actions(hearing, HearingContext(people, **known), COMMITTEE, now=now)
     return next(each for each in found if each.step == step)
 
 
@@ -72,4 +72,4 @@ def test_the_next_step_is_one_that_the_table_allows(state: State) -> None:
 
 def test_another_committee_is_offered_nothing() -> None:
     stranger = somebody("other", "committee", community="c02")
-    assert not actions_of(a_hearing(), HearingContext(), stranger, now=NOW)
+    assert not list_actions(a_hearing(), HearingContext(), stranger, now=NOW)

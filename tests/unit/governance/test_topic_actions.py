@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from contracts.governance.views.topics import TopicState as State
-from services.governance.topic.actions import actions_of
+from services.governance.topic.actions import list_actions
 from tests.unit.governance.builders import an_id, somebody
 from tests.unit.governance.neighbours import a_topic
 
@@ -13,7 +13,7 @@ from tests.unit.governance.neighbours import a_topic
 def steps(state: State, *, under_way: bool = False, community: str = "", **changes: Any) -> list[str]:
     topic = a_topic(state, **changes)
     committee = somebody("committee", "committee", community=community or topic.community)
-    return [each.step for each in actions_of(topic, committee, under_way=under_way)]
+    return [each.step for each in list_actions(topic, committee, under_way=under_way)]
 
 
 def test_a_new_topic_is_admitted_or_declined() -> None:
@@ -39,5 +39,5 @@ def test_another_community_is_offered_nothing() -> None:
 @pytest.mark.parametrize("caller", ["raiser", "neighbour"])
 def test_only_its_raiser_is_offered_to_withdraw_a_new_topic(role: str, state: State, caller: str) -> None:
     topic = a_topic(state, raised_by=an_id("raiser"))
-    offered = [each.step for each in actions_of(topic, somebody(caller, role, community=topic.community))]
+    offered = [each.step for each in list_actions(topic, somebody(caller, role, community=topic.community))]
     assert ("withdraw" in offered) is (caller == "raiser" and state is State.RAISED)

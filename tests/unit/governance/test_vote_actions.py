@@ -7,7 +7,7 @@ import pytest
 
 from contracts.governance.views.actions import DecisionAction, DecisionLack
 from services.governance.topic import wording
-from services.governance.vote.actions import VoteContext, actions_of, find_next_step
+from services.governance.vote.actions import VoteContext, find_next_step, list_actions
 from services.governance.vote.lifecycle import State, Step
 from services.governance.vote.results import ObjectionCounts
 from services.governance.vote.vote import Vote
@@ -16,7 +16,7 @@ from tests.unit.governance.builders import NOW, somebody
 
 
 def offered(vote: Vote, step: Step, **known: Any) -> DecisionAction:
-    found = actions_of(vote, VoteContext(**{"roll": a_roll(), **known}), COMMITTEE, now=NOW)
+    found = list_actions(vote, VoteContext(**{"roll": a_roll(), **known}), COMMITTEE, now=NOW)
     return next(each for each in found if each.step == step)
 
 
@@ -66,14 +66,14 @@ def test_a_result_is_certified_after_its_days() -> None:
 
 def test_answering_is_offered_while_an_objection_waits() -> None:
     vote = a_vote(State.ROLL_PUBLISHED)
-    steps = [each.step for each in actions_of(vote, VoteContext(roll=a_roll()), COMMITTEE, now=NOW)]
+    steps = [each.step for each in list_actions(vote, VoteContext(roll=a_roll()), COMMITTEE, now=NOW)]
     assert Step.ANSWER_OBJECTION not in steps
     assert offered(vote, Step.ANSWER_OBJECTION, to_roll=ObjectionCounts(open=1, all=1))
 
 
 def test_another_committee_is_offered_nothing() -> None:
     stranger = somebody("other", "committee", community="c02")
-    assert not actions_of(a_vote(State.DRAFT), VoteContext(), stranger, now=NOW)
+    assert not list_actions(a_vote(State.DRAFT), VoteContext(), stranger, now=NOW)
 
 
 @pytest.mark.parametrize("state", [State.NOTICED, State.OPEN, State.CERTIFIED, State.VOIDED])

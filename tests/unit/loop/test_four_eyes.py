@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 from msgspec.structs import replace
 
 from contracts.vocabulary import Kind, Role, Urgency
-from services.dispatch.work_order.actions import actions_of as order_actions
+from services.dispatch.work_order.actions import list_actions as order_actions
 from services.dispatch.work_order.reads import OrderDetails
 from services.intake.case.actions import list_actions
 from services.intake.case.guard_input import Related

@@ -45,7 +45,7 @@ def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now:
 
     A case without a mark is released instead. Raises: Forbidden, Invalid, StaleVersion.
     """
-    is_release = side_guards.releasable(GuardInput(Actor(By.DISPATCHER, now), case))
+    is_release = side_guards.is_releasable(GuardInput(Actor(By.DISPATCHER, now), case))
     step = Step.RELEASE if is_release else Step.LIFT_CONFIDENTIALITY
     actor = authorize_actor(case, step, principal, command.expected_version, now=now)
     row = check_step(case, step, actor)

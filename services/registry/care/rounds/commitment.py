@@ -17,7 +17,7 @@ from contracts.registry.views.rounds import Errand, Met
 from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.care.rounds.authority import Carer
-from services.registry.care.rounds.lifecycle import GuardInput, Row, Step, is_signed, transition
+from services.registry.care.rounds.lifecycle import GuardInput, Row, Step, require_signature, transition
 from services.wording import fit_text
 
 MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH = 2, 200
@@ -214,7 +214,7 @@ def correct_errand(
         **msgspec.structs.asdict(home),
     )
     if corrected != found:
-        is_signed(GuardInput(by=by.role, kind=Kind.ERRAND, signed=command.signed))
+        require_signature(GuardInput(by=by.role, kind=Kind.ERRAND, signed=command.signed))
     principal = _default_if_unset(
         command.person_id, found.person_id if home.household == found.household else None
     )

@@ -90,13 +90,13 @@ def is_help(facts: GuardInput) -> bool:
     return facts.kind is Kind.HELP
 
 
-def holds_no_originals(facts: GuardInput) -> None:
+def require_no_originals(facts: GuardInput) -> None:
     """No papers have to be given back against signature. Raises: EvidenceMissing."""
     if facts.holds_originals:
         raise EvidenceMissing(missing="signature")
 
 
-def is_signed(facts: GuardInput) -> None:
+def require_signature(facts: GuardInput) -> None:
     """The person has signed. Raises: EvidenceMissing."""
     if not facts.signed:
         raise EvidenceMissing(missing="signature")
@@ -120,11 +120,11 @@ TABLE: tuple[Row, ...] = (
     command(State.KEPT, Step.REOPEN, State.OPEN, _CARERS, when=is_promise),
     command(None, Step.PLEDGE, State.OPEN, _CLERK, when=is_pledge),
     command(State.OPEN, Step.KEEP, State.KEPT, _CLERK, when=is_pledge),
-    command(None, Step.TAKE, State.OPEN, _CARERS, when=is_errand, evidence=(is_signed,)),
+    command(None, Step.TAKE, State.OPEN, _CARERS, when=is_errand, evidence=(require_signature,)),
     command(State.OPEN, Step.HAND_IN, State.HANDED_IN, _CARERS, when=is_errand),
-    command(State.OPEN, Step.FINISH, State.KEPT, _CARERS, when=is_errand, evidence=(is_signed,)),
-    command(State.HANDED_IN, Step.FINISH, State.KEPT, _CARERS, when=is_errand, evidence=(is_signed,)),
-    command(None, Step.AGREE, State.OPEN, _CARERS, when=is_watch, evidence=(is_signed,)),
+    command(State.OPEN, Step.FINISH, State.KEPT, _CARERS, when=is_errand, evidence=(require_signature,)),
+    command(State.HANDED_IN, Step.FINISH, State.KEPT, _CARERS, when=is_errand, evidence=(require_signature,)),
+    command(None, Step.AGREE, State.OPEN, _CARERS, when=is_watch, evidence=(require_signature,)),
     timer(State.OPEN, Step.MISS, State.MISSED, _SYSTEM, when=is_watch, emits=WatchMissed),
     timer(State.MISSED, Step.CALL_WORKER, State.WORKER_CALLED, _SYSTEM, limit="1h", emits=WatchWorkerCalled),
     timer(State.WORKER_CALLED, Step.ESCALATE, State.ESCALATED, _SYSTEM, limit="1h", emits=WatchEscalated),
@@ -143,7 +143,7 @@ TABLE: tuple[Row, ...] = (
     command(State.OFFERED, Step.JOIN, State.OFFERED, _ALL),
     *(command(each, Step.RECORD, State.KEPT, _CARERS, when=is_help) for each in (State.OFFERED, State.KEPT)),
     *(
-        command(each, Step.END, State.ENDED, _CARERS, evidence=(holds_no_originals,))
+        command(each, Step.END, State.ENDED, _CARERS, evidence=(require_no_originals,))
         for each in (*_WATCHING, State.HANDED_IN, State.OFFERED)
     ),
 )
