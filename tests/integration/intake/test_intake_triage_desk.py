@@ -75,9 +75,9 @@ def test_no_suggestion_would_show_a_complaint_to_its_community(intake: Intake) -
 
 def test_a_report_that_names_a_post_can_be_made_a_complaint_with_one_key(intake: Intake) -> None:
     define_complaints(intake)
-    report(intake, text="街口的路灯不亮，网格员说不给她买水果就不给我报修")
+    report(intake, text="街口的路灯不亮，垃圾桶满了，停水了，居委会说不买水果就不管")
     (item,) = triage(intake)
-    assert (item.suggestions[0].category, item.suggestions[-1].category) == ("0202", "0702")
+    assert [each.category == "0702" for each in item.suggestions] == [False, False, True]
 
 
 def test_a_report_is_shown_whole_with_a_suggested_category_and_its_department(intake: Intake) -> None:
