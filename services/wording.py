@@ -24,6 +24,6 @@ def fit_text(text: str, field: str, at_least: int, at_most: int) -> str:
     return text
 
 
-def is_printable_line(text: str, longest: int) -> bool:
+def is_printable_line(text: str, max_length: int) -> bool:
     """Return whether `text` is one printable line of limited length, without surrounding spaces."""
-    return 1 <= len(text) <= longest and text == text.strip() and _RARE.sub("", text).isprintable()
+    return 1 <= len(text) <= max_length and text == text.strip() and _RARE.sub("", text).isprintable()

@@ -48,22 +48,26 @@ class TimelineReader:
         self._cursor = sa.select(table.c.below).with_for_update(skip_locked=True)
         self._move = sa.update(table)
 
-    def read_on(self, database: Database, take: Callable[[UnitOfWork, Window], bool], *, most: int) -> None:
-        """Pass all committed entries to `take`, in windows of about `most`, one transaction each.
+    def read_new_entries(
+        self, database: Database, take: Callable[[UnitOfWork, Window], bool], *, batch_size: int
+    ) -> None:
+        """Pass all committed entries to `take`, in windows of about `batch_size`, one transaction each.
 
         `take` returns whether it found anything. Entries committed meanwhile wait for the next run: under
         load the loop would otherwise never end, and each case would be read again after every step.
         """
         with database.reading() as connection:
             is_waiting = connection.scalar(self._is_behind)
-        while is_waiting and self._read_window(database, take, most):
+        while is_waiting and self._read_window(database, take, batch_size):
             pass
 
-    def _read_window(self, database: Database, take: Callable[[UnitOfWork, Window], bool], most: int) -> bool:
+    def _read_window(
+        self, database: Database, take: Callable[[UnitOfWork, Window], bool], batch_size: int
+    ) -> bool:
         """Pass the next window to `take` in one transaction; return whether more entries may follow."""
         context = Context.for_system()
         with database.writing(context) as uow:
-            window = self._next_window(uow.connection, most)
+            window = self._lock_next_window(uow.connection, batch_size)
             if window is None:
                 return False
             # A large transaction has a window of its own, and the one before it may be empty.
@@ -71,13 +75,13 @@ class TimelineReader:
                 uow.connection.execute(self._move, {"below": window.below})
         return window.cut
 
-    def _next_window(self, connection: Connection, most: int) -> Window | None:
+    def _lock_next_window(self, connection: Connection, batch_size: int) -> Window | None:
         """Lock the cursor and return the next window; None if another process holds the lock."""
         since = connection.scalar(self._cursor)
         if since is None:
             return None
         below = int(connection.scalar(_SETTLED) or 0)
-        cut = connection.scalar(_ENOUGH, {"since": since, "below": below, "offset": most})
+        cut = connection.scalar(_ENOUGH, {"since": since, "below": below, "offset": batch_size})
         if cut is None:
             return Window(since, below)
         # A transaction is read whole, however much it wrote.

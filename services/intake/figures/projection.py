@@ -23,7 +23,7 @@ Deltas = dict[Cell, dict[str, int]]
 def project_all(database: Database) -> None:
     """Add all committed timeline entries to the figures."""
     _count_outdated(database)
-    repository.FOLLOWER.read_on(database, _project_window, most=_BATCH_SIZE)
+    repository.FOLLOWER.read_new_entries(database, _project_window, batch_size=_BATCH_SIZE)
 
 
 def _project_window(uow: UnitOfWork, window: Window) -> bool:

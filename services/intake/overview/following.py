@@ -31,7 +31,7 @@ ON CONFLICT (case_id) DO UPDATE SET
 
 def refresh_current_cases(database: Database) -> None:
     """Copy every case that has changed since the last run."""
-    FOLLOWER.read_on(database, _copy_changed_cases, most=_BATCH_SIZE)
+    FOLLOWER.read_new_entries(database, _copy_changed_cases, batch_size=_BATCH_SIZE)
 
 
 def _copy_changed_cases(uow: UnitOfWork, window: Window) -> bool:

@@ -192,9 +192,9 @@ def count_reports_by_time(connection: Connection, time: str, *, since: date) -> 
     return {first: ReportCounts(*counts) for first, *counts in connection.execute(query)}
 
 
-def list_latest_movements(connection: Connection, most: int) -> tuple[Movement, ...]:
+def list_latest_movements(connection: Connection, limit: int) -> tuple[Movement, ...]:
     """Return the latest step of the most recently changed cases, newest first."""
-    params = {"read": most * _READ_FOR_EACH, "steps": list(_MOVES)}
+    params = {"read": limit * _READ_FOR_EACH, "steps": list(_MOVES)}
     moves: dict[object, Movement] = {}
     for case_id, at, state, category, community in connection.execute(_LATEST, params):
         if case_id not in moves:
@@ -205,7 +205,7 @@ def list_latest_movements(connection: Connection, most: int) -> tuple[Movement, 
                 category=category,
                 community=community,
             )
-    return tuple(moves.values())[:most]
+    return tuple(moves.values())[:limit]
 
 
 def list_live_dangers(connection: Connection) -> tuple[LiveDanger, ...]:

@@ -111,7 +111,7 @@ def _pick_duplicates(
         return ()
     # Merging a confidential report with an open one could give its reporter away.
     offered = (each for each in nearby if each.confidential == report.confidential)
-    ranked = find_best_matches(offered, draft, comparer=comparer, now=now, most=len(nearby))
+    ranked = find_best_matches(offered, draft, comparer=comparer, now=now, limit=len(nearby))
     matches, classified = (
         ranked[:_MAX_DUPLICATES],
         next((each for each in ranked if each.case.is_classified), None),

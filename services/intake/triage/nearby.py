@@ -66,7 +66,7 @@ def list_nearby_cases(database: Database, principal: Principal, query: ListNearb
             if not is_kept_from_session(principal, each)
         )
         # The district's rarity of a word would show whether hidden reports use it.
-        found = find_best_matches(cases, draft, comparer=TextComparer(Rarity()), now=now, most=MAX_RESULTS)
+        found = find_best_matches(cases, draft, comparer=TextComparer(Rarity()), now=now, limit=MAX_RESULTS)
         support = reads.load_support_by_case(
             connection, [each.case.case_id for each in found], principal.account
         )

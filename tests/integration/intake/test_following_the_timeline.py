@@ -19,8 +19,8 @@ def test_what_is_settled_meanwhile_waits_for_the_next_time(intake: Intake) -> No
         return True
 
     intake.ask((a_report(), WORKER))
-    FOLLOWER.read_on(intake.database, take, most=100)
+    FOLLOWER.read_new_entries(intake.database, take, batch_size=100)
     assert [len(each) for each in read] == [1]
-    FOLLOWER.read_on(intake.database, take, most=100)
+    FOLLOWER.read_new_entries(intake.database, take, batch_size=100)
     assert [len(each) for each in read] == [1, 1]
     assert read[0] != read[1]

@@ -94,7 +94,7 @@ def test_departments_are_learned_from_history_and_forgotten_with_it(intake):
     report(intake, text="仓库的屋顶漏雨")
     learn_all(intake.database)
     assert triage(intake)[0].departments[0] == "ZJJ"
-    sure = suggesting.get_suggester(intake.database).sure_department
+    sure = suggesting.get_suggester(intake.database).find_sure_department
     assert [sure(each, precision_percent=97) for each in ("屋顶漏雨", UNUSUAL)] == ["ZJJ", None]
     intake.ask((RemoveHistory(command_id=uuid4(), import_id=added.import_id), OPERATOR))
     learn_all(intake.database)

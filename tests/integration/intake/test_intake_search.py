@@ -18,6 +18,7 @@ from contracts.vocabulary import Kind, Urgency
 from services.intake.case import queries
 from services.intake.case.authority import get_visibility, may_see_location
 from services.intake.case.case import Case, CaseId
+from services.intake.case.danger_state import Danger
 from services.intake.case.disclosure import may_read
 from services.intake.case.repository import CaseStore
 from services.intake.case.search import terms
@@ -258,7 +259,7 @@ def random_cases(chance: random.Random, number: int) -> Iterator[Case]:
             seal="ab" * 32 if state is State.ARCHIVED else None,
             aside_at=at if not shut and not 1 <= SIX_STEPS[state] < 5 else None,
             due_at=at + timedelta(days=chance.choice((1, 5, 90))) if chance.random() < 0.8 else None,
-            danger=chance.random() < 0.2,
+            danger=Danger(is_active=chance.random() < 0.2),
             version=1,
             emitted=1,
         )
@@ -273,7 +274,9 @@ def is_visible(case: Case, principal: Principal) -> bool:
 def holds(case: Case, principal: Principal, typed: str) -> bool:
     place_known = may_see_location(principal, case.access_scope)
     # These dangers are of no known kind, and so are private.
-    is_read = not case.danger or may_read(principal, case) or principal.department == (case.lead or "")
+    is_read = (
+        not case.danger.is_active or may_read(principal, case) or principal.department == (case.lead or "")
+    )
 
     def stands(word: str) -> bool:
         in_number = word.isdigit() and len(word) > 2 and word in case.number
@@ -313,7 +316,7 @@ def expected(cases: list[Case], principal: Principal, typed: str, filters: dict[
     order = filters.get("order")
     chosen.sort(key=lambda case: (case.reported_at, case.case_id))
     if order is PageOrder.DUE:
-        chosen.sort(key=lambda case: (not case.danger, due_of(case)))
+        chosen.sort(key=lambda case: (not case.danger.is_active, due_of(case)))
     return [case.case_id for case in (chosen if order in (PageOrder.OLDEST, PageOrder.DUE) else chosen[::-1])]
 
 

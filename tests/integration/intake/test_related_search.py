@@ -54,7 +54,7 @@ def test_related_cases_follow_the_exact_ones_by_relevance_on_any_page(intake: In
 def test_a_search_that_names_two_matters_finds_either_but_not_all_of_a_road(
     intake: Intake, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(related, "samples_of", lambda _: {"0103": "摆摊 烧烤摊", "0105": "油烟 呛人"})
+    monkeypatch.setattr(related, "build_samples", lambda _: {"0103": "摆摊 烧烤摊", "0105": "油烟 呛人"})
     stall = filed(intake, "楼下烧烤到半夜", category="0202")
     filed(intake, "幸福路有人卖菜", category="0202")
     assert found(intake, DISPATCHER, "烧烤呛人", related=True) == [stall]

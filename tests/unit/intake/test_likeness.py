@@ -21,7 +21,7 @@ def beside(metres: float) -> Point:
 def numbers(cases: list[Case], sketch: DraftReport) -> list[str]:
     return [
         each.case.number
-        for each in find_best_matches(cases, sketch, comparer=TextComparer(Rarity()), now=NOW, most=5)
+        for each in find_best_matches(cases, sketch, comparer=TextComparer(Rarity()), now=NOW, limit=5)
     ]
 
 

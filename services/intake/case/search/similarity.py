@@ -65,13 +65,13 @@ class Match(NamedTuple, Generic[C]):
 
 
 def find_best_matches(
-    cases: Iterable[C], draft: DraftReport, *, comparer: TextComparer, now: datetime, most: int
+    cases: Iterable[C], draft: DraftReport, *, comparer: TextComparer, now: datetime, limit: int
 ) -> list[Match[C]]:
     """Return the possible duplicates of a draft report, best match first."""
     if not list_pairs(draft.text):
         draft = draft._replace(text="")
     found = [each for case in cases if (each := _score_match(case, draft, comparer, now)) is not None]
-    return sorted(found, key=lambda each: each.likeness, reverse=True)[:most]
+    return sorted(found, key=lambda each: each.likeness, reverse=True)[:limit]
 
 
 def _score_match(case: C, draft: DraftReport, comparer: TextComparer, now: datetime) -> Match[C] | None:
