@@ -9,13 +9,14 @@ import msgspec
 import pytest
 
 from chassis.data.engine import Database
-from chassis.principal import Principal
+from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.refusal import Invalid, NotFound
 from contracts.department import AskExtension, AskSuspension, ReturnOrder
 from contracts.dispatch import commands as asked
 from contracts.dispatch.commands import StatementKind
 from contracts.dispatch.queries import (
     CountDesks,
+    CountOpenOrders,
     GetLedger,
     GetOrder,
     GetResponsibilities,
@@ -29,7 +30,7 @@ from contracts.vocabulary import SuspensionReason, Urgency
 from services.dispatch.responsibility.queries import get_responsibility, get_responsibility_history
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.deadline_queries import list_deadlines_of_case
-from services.dispatch.work_order.desk_counts import count_desks
+from services.dispatch.work_order.desk_counts import count_desks, count_open_orders
 from services.dispatch.work_order.timer_handlers import run_all_due
 from services.dispatch.work_order.work_order import order_id_of
 from tests.integration.dispatch.district import (
@@ -377,3 +378,12 @@ def test_a_case_keeps_the_limit_with_which_it_was_classified(database: Database)
     hear(database, reopened())
     limits = rows(database, 'SELECT cycle, "limit" FROM work_order ORDER BY cycle')
     assert [tuple(row) for row in limits] == [(1, "3wd"), (2, "3wd")]
+
+
+def test_open_orders_are_counted_by_grid_and_for_their_own_community_only(database: Database) -> None:
+    event = classified(lead=COMMUNITY_WORK)
+    hear(database, event)
+    for community, waiting in ((event.community, 1), ("c99", 0)):
+        clerk = Principal(subject="clerk", roles=frozenset({"clerk"}), scope={"community": community})
+        assert [each.waiting for each in count_desks(database, clerk, CountDesks()).items] == [waiting]
+    assert count_open_orders(database, DISPATCHER, CountOpenOrders()).grids == {event.grid: 1}

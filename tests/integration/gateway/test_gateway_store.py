@@ -71,7 +71,7 @@ def test_a_hold_is_of_whoever_came_first_until_it_ends(database: Database) -> No
 def test_a_hold_that_is_not_renewed_ends(database: Database) -> None:
     case_id = uuid4()
     SqlHolds(database, lasts=timedelta(0)).take(case_id, "account 1", "周敏")
-    assert SqlHolds(database).of([case_id]) == {}
+    assert SqlHolds(database).find([case_id]) == {}
     held = SqlHolds(database).take(case_id, "account 2", "陈刚")
     assert held is not None
     assert held.name == "陈刚"

@@ -245,7 +245,7 @@ def test_the_order_of_a_mediation_is_signed_in_the_name_of_who_opened_it(desk):
         id=get_order(desk, write.path.removesuffix("/mediation"))["order_id"],
     )
 
-    assert signature == [("COM", desk.get(COMMITTEE, "/me")["account_id"])]
+    assert signature == [("COM", desk.get(COMMITTEE, "/me")["account"]["account_id"])]
 
 
 def test_a_conclusion_is_finished_when_dispatch_is_back(desk):

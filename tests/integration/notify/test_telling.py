@@ -9,7 +9,7 @@ from prometheus_client import REGISTRY
 
 from chassis.bus.inbound import Inbound
 from chassis.data.engine import Database
-from chassis.principal import Principal
+from chassis.principal import UNCONFIRMED, Principal
 from chassis.refusal import Invalid, MalformedCursor
 from contracts.dispatch import events as dispatch
 from contracts.intake import events as intake
@@ -20,6 +20,7 @@ from contracts.registry.events import AccountOpened, CategoryDefined, PlaceDefin
 from contracts.vocabulary import Building, Kind, Name, Role, Urgency
 from services.notify.message import queries
 from services.notify.message.repository import metadata as message_tables
+from services.notify.message.secrecy import load_confidential_since
 from services.notify.reference.queries import count_reference_data
 from services.notify.reference.repository import metadata as reference_tables
 from services.notify.service import COMMANDS, EVENTS
@@ -207,6 +208,32 @@ def test_who_was_merged_into_a_case_before_its_own_report_arrived_is_not_forgott
     hear(district, ("intake", a_fact(intake.CaseClosed)))
     assert set(templates(district, second)) == {"case.reported", "case.merged", "case.supported_answered"}
     assert "case.closed" in templates(district, REPORTER)
+
+
+@pytest.mark.parametrize("is_confidential", [True, False])
+def test_an_unconfirmed_phone_reads_nothing_of_an_earlier_confidential_report_or_its_main_case(
+    district: Database, *, is_confidential: bool
+) -> None:
+    person, other = uuid4(), UUID(int=300)
+    own = {"case_id": other, "reporter_id": person}
+    hear(
+        district,
+        ("intake", a_fact(intake.CaseReported)),
+        ("intake", a_fact(intake.CaseReported, **own, confidential=is_confidential)),
+        ("intake", a_fact(intake.CaseMerged, **own, master_id=CASE)),
+    )
+    hear(district, ("intake", a_fact(intake.CaseAnswered)))
+
+    def read(since: timedelta) -> tuple[set[UUID], int]:
+        reader = Principal(subject=str(person), scope={UNCONFIRMED: (AT + since).isoformat()})
+        page = queries.list_messages(district, reader, ListMessages())
+        return {each.case_id for each in page.items}, page.unread
+
+    with district.reading() as connection:
+        found = load_confidential_since(connection, [(person, CASE, NUMBER), (REPORTER, CASE, NUMBER)])
+    assert found == {(person, CASE): AT if is_confidential else None, (REPORTER, CASE): None}
+    assert read(timedelta(days=-1)) == ({CASE, other}, 3)
+    assert read(timedelta(days=1)) == ((set(), 0) if is_confidential else ({CASE, other}, 3))
 
 
 def test_whose_report_was_unmerged_hears_no_more_of_the_main_case(district: Database) -> None:
