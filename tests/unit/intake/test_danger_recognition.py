@@ -339,4 +339,4 @@ def test_a_saved_rule_that_does_not_say_who_reads_follows_the_built_in_one_of_it
 
 @pytest.mark.parametrize("text", ["我老公又打我了，救命", "他喝了酒就家暴，救救我"])
 def test_a_cry_for_help_from_a_beating_goes_to_the_police(text: str) -> None:
-    assert default_recogniser().recognise(text).category == "0590"
+    assert compile_default_rules().recognise(text).category == "0590"
