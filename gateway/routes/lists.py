@@ -30,7 +30,7 @@ from gateway.routes import decided
 # A list of orders is useful without excerpts.
 _EXCERPTS_TIMEOUT_S = 1.0
 # As many as intake gives at once.
-EXCERPTS_MAX = 100
+MAX_EXCERPTS = 100
 Summary = TypeVar("Summary", bound=CaseSummary)
 
 
@@ -107,7 +107,7 @@ def enrich_agenda(found: Agenda) -> Agenda:
     """
     sees_all = DISTRICT.allows(principal().roles)
     items = (*found.waiting, *(item for meeting in found.meetings for item in meeting.items))
-    excerpts = _fetch_excerpts({each.case_id for each in items[:EXCERPTS_MAX]})
+    excerpts = _fetch_excerpts({each.case_id for each in items[:MAX_EXCERPTS]})
 
     def with_excerpts(listed: Iterable[AgendaItem]) -> tuple[AgendaItem, ...]:
         return tuple(

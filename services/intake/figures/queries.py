@@ -43,7 +43,7 @@ from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 HALF_A_YEAR = timedelta(days=183)
 MAX_PERIOD = timedelta(days=3660)
 MINIMUM_VOLUME = 10
-PAGE_MAX = 500
+MAX_PAGE_SIZE = 500
 # No scope of its own: nothing is counted or published by it.
 BY_STREET = "street"
 _MAY_LOOK_BEHIND = (Role.DISPATCHER, Role.INSPECTOR, Role.ARCHIVIST, Role.OPERATOR)
@@ -193,8 +193,8 @@ def list_figure_cases(database: Database, principal: Principal, query: ListFigur
     if not principal.has(*_MAY_LOOK_BEHIND):
         raise Forbidden
     group, limit = query.group, query.limit
-    if not 1 <= limit <= PAGE_MAX:
-        raise Invalid(f"from 1 to {PAGE_MAX}", field="limit")
+    if not 1 <= limit <= MAX_PAGE_SIZE:
+        raise Invalid(f"from 1 to {MAX_PAGE_SIZE}", field="limit")
     scope, formula = _parse_scope(query.scope), _parse_formula(query.figure)
     after = _CURSORS.decode(query.cursor)
     with database.reading() as connection:
