@@ -29,7 +29,7 @@ _NO_CASE = (UUID(int=0), "000000-00000000-000000", "")
 def list_messages(database: Database, principal: Principal, query: ListMessages) -> MessagePage:
     """Return a page of the caller's messages, newest first.
 
-    Raises: NotAPerson, UnfitNumber, MalformedCursor.
+    Raises: NotAPerson, InvalidCount, MalformedCursor.
     """
     person = require_reader(principal)
     limit = query.limit
