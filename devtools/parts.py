@@ -66,7 +66,7 @@ PARTS = (
     Part("desks", Size.ALL, ("e2e/test_desk*",)),
     Part("faults", Size.ALL, ("fault/*",)),
     Part("phones", Size.ALL, ("e2e/test_phone*",)),
-    Part("chassis", Size.ALL, ("integration/chassis/*", "integration/department/*")),
+    Part("chassis", Size.ALL, ("integration/chassis/*", "integration/clients/department/*")),
     Part("stories", Size.ALL, ("e2e/*",)),
     Part("operations", Size.ALL, ("integration/ops/*", "integration/deploy/*")),
     Part("releases", Size.ALL, ("fresh/test_released_cells.py",)),

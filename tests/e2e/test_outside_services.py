@@ -96,7 +96,7 @@ def test_both_layers_of_tianditu_are_drawn_and_the_pin_stands_on_its_place(distr
 
 
 def test_inside_wechat_a_linked_resident_needs_no_code_and_is_told_how_to_save(district, browser):
-    """The gateway's side is in tests/integration/registry/test_wechat_sign_in.py."""
+    """The gateway's side is in tests/integration/registry/accounts/test_wechat_sign_in.py."""
     codes = []
 
     def authorize(route):

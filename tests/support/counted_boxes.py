@@ -16,7 +16,7 @@ from services.governance.vote.counting import count_ballots
 from tests.support import ballots
 from tests.unit.governance.a_vote import DAY, ROLL, VOTE, a_roll, a_vote
 from tests.unit.governance.builders import NOW, an_id
-from tests.unit.governance.test_box_totals import WRITTEN, an_election, sheet
+from tests.unit.governance.vote.test_box_totals import WRITTEN, an_election, sheet
 
 _SIZES = (0, 3, 9, 10, 14)
 

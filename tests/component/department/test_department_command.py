@@ -15,7 +15,7 @@ from qiaotou_department.sender import ASK_EXTENSION, ASK_SUSPENSION, COMPLETE_PA
 from qiaotou_department.terminal import Terminal
 from qiaotou_department.texts import TEXTS, language
 
-from tests.unit.department.fake_cell import SETTINGS, FakeBus, FakeCell, a_change, a_refusal
+from tests.unit.clients.department.fake_cell import SETTINGS, FakeBus, FakeCell, a_change, a_refusal
 
 
 @pytest.fixture

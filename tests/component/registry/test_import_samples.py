@@ -22,7 +22,7 @@ from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import ADDRESS, LAYOUTS
 from services.registry.residents.imports.newcomer import parse_newcomer
 from services.registry.residents.imports.sample import build_sample
-from tests.unit.registry.test_addresses import a_directory
+from tests.unit.registry.residents.test_addresses import a_directory
 
 TODAY = date(2026, 6, 1)
 KINDS = pytest.mark.parametrize("kind", list(ImportKind))

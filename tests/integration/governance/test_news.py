@@ -25,10 +25,18 @@ from services.governance.task import queries as tasks
 from services.governance.titles import get_matter_titles
 from services.governance.topic.queries import get_topic_course
 from tests.integration.governance.asking import ask, know_places, tell
-from tests.integration.governance.test_assembly_store import Room, proposing, room
-from tests.integration.governance.test_courtyards import BUILDING, DAY, IT, WORKER, consult, say, send
-from tests.integration.governance.test_hearing_store import Hall, hall, of_case
-from tests.integration.governance.test_topic_store import TOPIC, signing
+from tests.integration.governance.assembly.test_assembly_store import Room, proposing, room
+from tests.integration.governance.hearing.test_hearing_store import Hall, hall, of_case
+from tests.integration.governance.small_hearing.test_courtyards import (
+    BUILDING,
+    DAY,
+    IT,
+    WORKER,
+    consult,
+    say,
+    send,
+)
+from tests.integration.governance.topic.test_topic_store import TOPIC, signing
 from tests.support.messages import a_command, an_event, sent_of
 from tests.support.voting import now
 from tests.unit.governance.builders import an_id, somebody

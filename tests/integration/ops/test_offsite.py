@@ -28,7 +28,7 @@ from ops.recovery.backup import Backup
 from ops.runtime import offsite_schedule, period_keys
 from ops.servers import debian
 from ops.waiting import wait_until
-from tests.integration.ops.test_recovery import QUIET, databases_of, rows
+from tests.integration.ops.recovery.test_recovery import QUIET, databases_of, rows
 from tests.support.cells import own_cell
 
 pytestmark = pytest.mark.extended

@@ -12,7 +12,7 @@ from contracts.governance.events import ElectionCommitteeChanged
 from contracts.registry.commands.rulings import AddElector, RevokeRuling, StrikeElector
 from contracts.vocabulary import Role, RollKind
 from services.registry.service import COMMANDS, EVENTS
-from tests.integration.registry.test_rolls import NOW, answered, ask, entries_of
+from tests.integration.registry.residents.test_rolls import NOW, answered, ask, entries_of
 from tests.support.messages import a_command, an_event, answer_of
 
 DISTRICT = Principal(subject=str(uuid4()), roles=frozenset({Role.DISPATCHER}))

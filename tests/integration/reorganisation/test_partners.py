@@ -25,7 +25,7 @@ from services import retention
 from services.registry.care.party.handlers import end_offers_of_departed
 from services.registry.demo import derive_account_id
 from services.registry.privacy.deletion import delete_person
-from tests.integration.registry.test_people import everything
+from tests.integration.registry.residents.test_people import everything
 from tests.integration.reorganisation.town import grid, plan
 
 CLERK, SECRETARY, OFFER = "clerk-east", "clerk2-east", "会修电器，周末可以上门"

@@ -28,7 +28,7 @@ def _table(path: Path) -> Table:
 CASES: Table = defaultdict(list)
 for row in LOOP:
     CASES[row.source or "-", row.step].append(row.target)
-ORDERS = _table(UNIT / "dispatch" / "data" / "work_order.csv")
+ORDERS = _table(UNIT / "dispatch" / "work_order" / "data" / "work_order.csv")
 OPEN = {"reported", "awaiting_reporter", "classified", "in_progress", "suspended", "answered", "checked"}
 ENDS = {
     FinalState.CLOSED: {"closed", "archived"},

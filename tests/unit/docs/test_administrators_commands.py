@@ -30,7 +30,7 @@ ACCOUNTS, REFERENCE, DEPARTMENTS, RECOVERY = (
     "tests/integration/ops/test_account_command.py",
     "tests/integration/ops/test_reference_command.py",
     "tests/e2e/test_departments.py",
-    "tests/integration/ops/test_recovery.py",
+    "tests/integration/ops/recovery/test_recovery.py",
 )
 # Each command, and a test that runs it.
 RUN_BY = {

@@ -32,7 +32,7 @@ from services.intake.reference.repository import DepartmentStore
 from services.intake.reference.values import Department
 from services.intake.triage.automatic.rules import needs_dispatcher
 from services.refusals import DepartmentAccused
-from tests.unit.intake.test_danger_recognition import labelled
+from tests.unit.intake.danger.test_danger_recognition import labelled
 from tests.unit.loop.loop import (
     CATEGORY,
     CLERK,

@@ -1,0 +1,124 @@
+"""Nothing public says where a private matter is."""
+
+import json
+from datetime import UTC, datetime
+from pathlib import Path
+from runpy import run_path
+from uuid import uuid4
+
+import pytest
+import sqlalchemy as sa
+from msgspec.structs import replace
+from qiaotou_verifier.check import verify
+
+from contracts.dispatch.events import WorkOrderOffered
+from contracts.intake.commands.cases import ClassifyCase, MergeCase
+from contracts.intake.queries import GetCase, ListFigureRows, ListPublicMatters, ListPublishedCases
+from contracts.vocabulary import WRONGDOING, Kind
+from services.intake import migrations
+from services.intake.case.queries import get_case
+from services.intake.figures.rows import list_figure_rows
+from services.intake.nearby.queries import list_matters
+from services.intake.publication.queries import list_published_cases
+from tests.integration.intake.district import (
+    DISPATCHER,
+    NEIGHBOUR,
+    RESIDENT,
+    WORKER,
+    an_order,
+    categories,
+    receipt,
+    reported,
+)
+from tests.integration.intake.figures.test_figures import PERIOD, archived, assert_verified, found, published
+from tests.integration.intake.running import Intake
+
+DISPUTE, ALLOWANCE = "0601", "0804"
+
+
+@pytest.fixture
+def private(intake: Intake) -> tuple[str, ...]:
+    """Give the numbers of five cases without a public place, beside one archived repair."""
+    _, lamp = next(categories())
+    for code, kind in ((DISPUTE, Kind.DISPUTE), (ALLOWANCE, Kind.SERVICE), (WRONGDOING, Kind.SERVICE)):
+        intake.tell("registry", (f"category:{code}", replace(lamp, code=code, parent=code[:2], kind=kind)))
+    archived(intake)
+    complaint, overdue = (
+        reported(intake, category=WRONGDOING),
+        reported(intake, by=WORKER, category=ALLOWANCE),
+    )
+    classification = ClassifyCase(
+        command_id=uuid4(), case_id=complaint.case_id, category=WRONGDOING, lead="ZJJ"
+    )
+    receipt(intake.ask((classification, DISPATCHER))[0])
+    intake.tell("dispatch", an_order(WorkOrderOffered, overdue, uuid4(), due_at=datetime.now(UTC)))
+    others = (
+        reported(intake, confidential=True),
+        reported(intake, category=DISPUTE),
+        reported(intake, category=None),
+    )
+    return tuple(each.number for each in (complaint, overdue, *others))
+
+
+@pytest.mark.usefixtures("private")
+def test_complaints_and_confidential_reports_count_for_no_place(intake: Intake) -> None:
+    names = ("petitions", "reporting", "disputes")
+    assert [found(intake)["*", each][1] for each in names] == [1, 4, 1]
+    for scope, group in (("community", "c01"), ("grid", "c01-g01")):
+        figures = found(intake, scope)
+        assert [figures[group, each][1] for each in names] == [0, 3, 1]
+        assert ("-", "petitions") not in figures
+    assert ("ZJJ", "petitions") not in found(intake, "department")
+    rows = list_figure_rows(intake.database, ListFigureRows(**PERIOD._asdict())).rows
+    assert sorted(each[1] for each in rows) == [""] * 5 + ["c01"]
+
+
+def test_open311_lists_no_private_matter_and_gives_only_its_progress(
+    intake: Intake, private: tuple[str, ...]
+) -> None:
+    listed = list_published_cases(intake.database, ListPublishedCases()).items
+    assert [(each.category, each.grid) for each in listed] == [("0202", "c01-g01")]
+    named = list_published_cases(intake.database, ListPublishedCases(numbers=private)).items
+    assert [(each.community, each.grid) for each in named] == [("", "")] * 5
+    assert {each.category for each in named} == {None, DISPUTE, ALLOWANCE}
+
+
+def test_a_publication_without_private_places_still_gives_the_figures(
+    intake: Intake, private: tuple[str, ...], tmp_path: Path
+) -> None:
+    assert_verified(folder := published(intake, tmp_path))
+    lines = [
+        each
+        for each in (folder / "events.jsonl").read_text().splitlines()
+        if json.loads(each)["number"] in private
+    ]
+    assert lines
+    assert not [each for each in lines if '"c01"' in each or "c01-g" in each or "ZJJ" in each]
+    report = verify(folder)
+    groups = report.communities | {"*": report.totals}
+    recomputed = {(group, name): ratio for group, each in groups.items() for name, ratio in each.items()}
+    assert recomputed == found(intake, "community") | found(intake)
+
+    shares = folder / "unplaced.jsonl"
+    shares.write_text(shares.read_text().replace('"numerator":0', '"numerator":1'))
+    assert {each.check for each in verify(folder).findings} == {"files", "figures"}
+
+
+def test_neighbours_cannot_count_a_confidential_report_that_was_merged(intake: Intake) -> None:
+    main, secret = reported(intake), reported(intake, by=NEIGHBOUR, confidential=True)
+    merge = MergeCase(command_id=uuid4(), case_id=secret.case_id, master_id=main.case_id)
+    receipt(intake.ask((merge, DISPATCHER))[0])
+    (matter,) = list_matters(intake.database, ListPublicMatters()).items
+    view = get_case(intake.database, RESIDENT, GetCase(case_id=main.case_id))
+    assert (matter.reports, view.supporters, view.merged_count) == (1, 0, 0)
+
+
+def test_an_upgrade_takes_earlier_confidential_reports_out_of_their_places(intake: Intake) -> None:
+    reported(intake)
+    assert found(intake, "grid")["c01-g01", "reporting"] == (0, 1)
+    (migration,) = Path(migrations.__file__).parent.glob("versions/*_confidential_figures.py")
+    with intake.database.engine.begin() as connection:
+        connection.execute(sa.text("UPDATE cases SET confidential_by = 'reporter'"))
+        connection.execute(sa.text(run_path(str(migration))["MARK"]))
+    assert found(intake, "grid")["c01-g01", "reporting"] == (0, 0)
+    assert found(intake)["*", "reporting"] == (0, 1)

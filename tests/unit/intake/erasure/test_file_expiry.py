@@ -1,0 +1,36 @@
+"""Which cases keep their files beyond the district's period."""
+
+from datetime import timedelta
+
+import pytest
+from msgspec.structs import replace
+
+from contracts.vocabulary import MediaKind, Urgency
+from services.intake.case.case import Accusation
+from services.intake.case.danger_state import Danger
+from services.intake.case.states import By, State
+from services.intake.erasure.expiry import needs_files
+from tests.unit.intake.case.test_amending import FILES, NOW, a_case
+
+EARLIER = NOW - timedelta(days=1)
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"archived_at": NOW},
+        {"state": State.CLOSED, "archived_at": None},
+        {"state": State.REFUSED, "archived_at": None, "aside_at": EARLIER},
+        {"cycle": 2},
+        {"conferences": 1},
+        {"danger": Danger(is_active=True)},
+        {"accusation": Accusation()},
+        {"urgency": Urgency.PETITION},
+        {"confidential_by": By.REPORTER},
+        {"documents": (replace(FILES[0], kind=MediaKind.SOUND),)},
+    ],
+)
+def test_only_an_uncontested_archived_case_gives_up_its_files(change):
+    ordinary = a_case(state=State.ARCHIVED, archived_at=EARLIER)
+    assert not needs_files(ordinary, before=NOW)
+    assert needs_files(replace(ordinary, **change), before=NOW)
