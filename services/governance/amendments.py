@@ -6,5 +6,5 @@ from contracts.governance.views.courtyard import Amendment
 
 
 def add_amendment(known: tuple[Amendment, ...], new: Amendment, *, erase: bool) -> tuple[Amendment, ...]:
-    """Append a correction. With `erase`, also delete the earlier wordings that the corrections have kept."""
+    """Append a correction. With `erase`, also delete the earlier wordings stored in all corrections."""
     return tuple(replace(each, earlier=()) if erase else each for each in (*known, new))

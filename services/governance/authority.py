@@ -41,7 +41,7 @@ def authorize(principal: Principal, community: str, *roles: R) -> R:
     """Return the role in which the caller may act in a community. Raises: Forbidden.
 
     Dispatchers may act in any community. Other roles may act in their own community, and in any dissolved
-    community that their own has taken over.
+    community that their community has taken over.
     """
     at_home = community in principal.communities
     for role in sorted(roles):

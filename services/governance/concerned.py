@@ -17,7 +17,7 @@ def resolve_places(
 
     A single household cannot be chosen, because its answer would be public.
 
-    Raises: Invalid. A single household cannot be named, because its answer would be public.
+    Raises: Invalid.
     """
     known = {
         each.code: ConcernedPlace(code=each.code, name_zh=each.name_zh, name_en=each.name_en, grid=each.grid)
@@ -30,7 +30,7 @@ def resolve_places(
 
 
 def list_current_codes(places: Sequence[ConcernedPlace]) -> tuple[str, ...]:
-    """Return the current codes of places, which are those of their successors after a reorganisation."""
+    """Return the current codes of places. A place that was reorganised gets the code of its successor."""
     return tuple(dict.fromkeys(code for each in places for code in each.successors or (each.code,)))
 
 

@@ -1,4 +1,4 @@
-"""Publishes the events that make open browser pages reload, and those that notify turns into messages."""
+"""Publishes the events that make browser pages reload, and the events that notify turns into messages."""
 
 from uuid import UUID
 

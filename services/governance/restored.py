@@ -1,6 +1,6 @@
 """Voids the secret votes whose ballots a restore could not bring back.
 
-Usage: `python -m services.governance.restored VOTE_ID …`. Everybody on their rolls is told.
+Usage: `python -m services.governance.restored VOTE_ID …`. Everybody on the rolls of these votes is notified.
 """
 
 import sys

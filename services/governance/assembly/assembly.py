@@ -54,11 +54,13 @@ class Objection(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Assembly(msgspec.Struct, frozen=True, kw_only=True):
-    """An assembly. Once it is announced, the hash of its decision rule binds it to that rule.
+    """An assembly.
+
+    Once the assembly is announced, it is bound to its decision rule by that rule's hash.
 
     `counts` holds the numbers that the rule needs and that are known in advance. `present` is the attendance
-    counted at the meeting, and `signed_in` is how many of those signed in by name. `members` is the register
-    of representatives as it was when notice was given.
+    counted at the meeting, and `signed_in` is how many of these people signed in by name. `members` is the
+    register of representatives as it was when notice was given.
     """
 
     id: UUID

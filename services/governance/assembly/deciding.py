@@ -57,7 +57,7 @@ class Hands(NamedTuple):
 
 
 def convene(command: ConveneAssembly, *, by: Actor, now: datetime) -> Assembly:
-    """召集: convene the meeting. The caller then adds its counts with `set_number_entitled`.
+    """召集: convene the meeting. The caller then adds the counts with `set_number_entitled`.
 
     Raises: UnsuitableRule, NoticeTooShort, Invalid, TextTooShort, TextTooLong.
     """
@@ -129,7 +129,8 @@ def take_plain_step(
 ) -> Assembly:
     """Take a step whose only input is a reason.
 
-    With `as_announced`, an opening is recorded at the announced time instead of now.
+    With `as_announced`, the step that opens the meeting records the announced time instead of the current
+    time.
 
     Raises: IllegalTransition, TextTooShort, TextTooLong, or a guard's refusal.
     """
@@ -224,8 +225,8 @@ def dispatch(
 ) -> Assembly:
     """交办: record that work has been assigned for an agenda point.
 
-    `number` is the number of actions. `further` is true if they are added to an earlier dispatch. Raises:
-    IllegalTransition, UnknownPoint, NotPassed, AlreadyResolved, Invalid.
+    `number` is the number of actions. `further` is true if the actions are added to an earlier dispatch.
+    Raises: IllegalTransition, UnknownPoint, NotPassed, AlreadyResolved, Invalid.
     """
     point = get_point(assembly, point_id)
     facts = GuardInput(by=by.role, now=now, assembly=assembly, point=point, further=further)

@@ -49,9 +49,10 @@ def set_number_entitled(assembly: Assembly, command: _Command, members: Sequence
 
 
 def _choose_electorate(rule: DecisionRule, command: _Command) -> Electorate:
-    """Return the electorate that the command names, or else infer it.
+    """Return the electorate that the command names, or else infer the electorate.
 
-    It is households if the typed number equals the number of households; otherwise it is the rule's first.
+    If the typed number equals the number of households, the electorate is the households. Otherwise it is the
+    first electorate that the rule lists.
 
     Raises: Invalid.
     """

@@ -131,7 +131,9 @@ def record_attendance(message: commands.RecordAttendance, uow: UnitOfWork) -> As
 
 
 def move_assembly(message: commands.MoveAssembly, uow: UnitOfWork) -> AssemblyReceipt:
-    """Take a step whose only input is a reason; certifying also marks the topics as decided.
+    """Take a step whose only input is a reason, such as opening, adjourning or certifying an assembly.
+
+    Certifying also marks the agenda's topics as decided.
 
     Raises: Forbidden, UnknownAssembly, IllegalTransition, TextTooShort, TextTooLong, or a guard's refusal.
     """

@@ -37,7 +37,7 @@ class Register(msgspec.Struct, frozen=True, kw_only=True):
 def add_members(
     register: Register, people: Iterable[UUID], seat: Seat, *, now: datetime, vote_id: UUID | None = None
 ) -> Register:
-    """Add people to the register with this seat. An existing member keeps their other seat too.
+    """Add people to the register with this seat. A person who already has the other kind of seat keeps it.
 
     Raises: Invalid.
     """

@@ -58,7 +58,8 @@ def post_report(message: PostCommunityReport, uow: UnitOfWork) -> CommunityRepor
 def withdraw_texts(message: WithdrawReportTexts, uow: UnitOfWork) -> CommunityReportReceipt:
     """撤下文字: remove the texts of a posted report, for example because they name a person.
 
-    The figures stay, so that nobody can hide them this way. Repeating the command corrects the reason.
+    The figures stay, so that nobody can use this command to hide the figures. Repeating the command corrects
+    the reason.
 
     Raises: NotFound, Forbidden, TextTooShort, TextTooLong.
     """

@@ -29,7 +29,9 @@ class DraftText(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def compute_period(year: int, quarter: int, *, today: date) -> tuple[date, date]:
-    """Return the first day of a report's period and the day after its last, which is tomorrow at the latest.
+    """Return the first day of a report's period, and the day after its last day.
+
+    The second date is never later than tomorrow.
 
     Raises: Invalid.
     """

@@ -110,7 +110,7 @@ def correct(consultation: Consultation, command: CorrectConsultation, *, now: da
 
 
 def check_same_question(asked: Consultation, corrected: Consultation) -> None:
-    """Check that a correction only masks characters with `*`; this applies once households have answered.
+    """Check that a correction only masks characters with `*`, as required once households have answered.
 
     Raises: Conflict.
     """

@@ -88,6 +88,7 @@ def _load(consultation_id: UUID, uow: UnitOfWork, *roles: Role) -> tuple[Consult
 def _save_answer(
     message: commands.AnswerConsultation | commands.EnterDoorAnswer, uow: UnitOfWork, *roles: Role
 ) -> ConsultationReceipt:
+    """Check that the caller may answer for the household, and save the household's answer."""
     # After a reorganisation, some of the households asked may belong to another community.
     found, by = uow.store(Consultations).get(message.consultation_id), authorize_actor(uow.principal, *roles)
     if found is None:

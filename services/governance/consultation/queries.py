@@ -56,8 +56,8 @@ def list_answers(
 ) -> views.ConsultationAnswers:
     """Return the answers that the caller may see.
 
-    A resident sees their own. Staff see which households have answered, and the option only if it was
-    collected at the door.
+    A resident sees their own answer. Staff see which households have answered, but see the chosen option only
+    if the answer was collected at the door.
 
     Raises: NotFound, Forbidden.
     """

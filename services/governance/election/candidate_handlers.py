@@ -46,7 +46,10 @@ def name_candidates(command: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
 
 
 def give_mandate(command: GiveMandate, uow: UnitOfWork) -> VoteReceipt:
-    """登记委托: record a mandate. Raises: UnknownVote, and the refusals of `mandates.give_mandate`."""
+    """登记委托: record a mandate to vote by proxy.
+
+    Raises: UnknownVote, and the refusals of `mandates.give_mandate`.
+    """
     vote = load_for_command(command, uow)
     existing = uow.store(MandateStore).get(vote.id) or ()
     both = (command.giver, command.holder)
@@ -60,7 +63,10 @@ def give_mandate(command: GiveMandate, uow: UnitOfWork) -> VoteReceipt:
 
 
 def revoke_mandate(command: RevokeMandate, uow: UnitOfWork) -> VoteReceipt:
-    """撤回委托: revoke a mandate. Raises: UnknownVote, and the refusals of `mandates.revoke_mandate`."""
+    """撤回委托: revoke a mandate to vote by proxy.
+
+    Raises: UnknownVote, and the refusals of `mandates.revoke_mandate`.
+    """
     vote = load_for_command(command, uow)
     step = mandates.revoke_mandate(
         vote,

@@ -121,7 +121,7 @@ def seat_committee(
 
 
 def _build_member(person: PublishedPerson, before: Member | None, now: datetime) -> Member:
-    """Return a person's current membership, or a new one that keeps the relatives they declared before."""
+    """Return a person's current membership, or a new membership that keeps the relatives declared earlier."""
     if before is not None and before.left_at is None:
         return before
     relatives = () if before is None else before.relatives
@@ -133,7 +133,7 @@ def resolve_persons(
 ) -> list[PublishedPerson]:
     """Look up these ids among the people that registry has found, and return each person once.
 
-    Raises: Invalid for one who may not vote here.
+    Raises: Invalid for a person who may not vote here.
     """
     known, wanted = {each.person_id: each for each in found}, dict.fromkeys(persons)
     if not wanted.keys() <= known.keys():

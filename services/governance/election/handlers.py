@@ -71,7 +71,7 @@ def replace_election_committee(
 def _check_choice(
     election: Election, message: commands.ChooseCommittee, uow: UnitOfWork, *, after: datetime | None
 ) -> None:
-    """Check that an assembly chose the election committee. Only the district may appoint one without that."""
+    """Check that an assembly chose the election committee. Only the district may appoint it without one."""
     is_district, assembly_id = uow.principal.has(Role.DISPATCHER), message.assembly_id
     if assembly_id is not None or not is_district:
         assembly = None if assembly_id is None else uow.store(Assemblies).get(assembly_id)

@@ -1,6 +1,7 @@
-"""Voting by mandate 委托投票, under 居委会组织法 (2026) article 19. Pure.
+"""Voting by proxy 委托投票, under 居委会组织法 (2026) article 19. Pure.
 
-Mandates are recorded from the naming of candidates until the vote opens.
+A mandate authorizes its holder to vote for its giver. Mandates are recorded from the naming of candidates
+until the vote opens.
 """
 
 import re
@@ -112,10 +113,13 @@ def revoke_mandate(
     household: Collection[UUID] = (),
     now: datetime,
 ) -> StepOutcome:
-    """撤回委托: revoke a mandate, on behalf of staff, its giver or another adult of the household.
+    """撤回委托: revoke a mandate to vote by proxy.
 
-    `used` is true if a ballot has already been cast for the giver. `household` holds all who may use the
-    giver's entitlement. Raises: Forbidden, IllegalTransition, Participated, NotFound.
+    Staff, the elector who gave the mandate, or another adult of that elector's household may send this
+    command. `used` is true if a ballot has already been cast for the giver. `household` holds the accounts
+    that may use the giver's entitlement.
+
+    Raises: Forbidden, IllegalTransition, Participated, NotFound, Conflict.
     """
     row = check_step(vote, Step.REVOKE_MANDATE, principal, now=now, mandate_used=used)
     own = require_account(principal) in {command.giver, *household}

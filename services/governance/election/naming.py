@@ -33,9 +33,9 @@ def name_candidates(
 ) -> StepOutcome:
     """公布候选人: publish the candidates.
 
-    A run-off takes its candidates from the original `election`, and so does a repetition that names none.
-    `electors` holds the accounts on the roll, and `holders` the accounts that hold a mandate. Neither a
-    mandate holder nor the caller, who runs the election, can be a candidate.
+    A run-off takes its candidates from the original `election`, and so does a repeated election whose command
+    names no candidates. `electors` holds the accounts on the roll, and `holders` the accounts that hold a
+    mandate. Neither a mandate holder nor the caller, who runs the election, can be a candidate.
 
     Raises: Forbidden, IllegalTransition, NoElection, NamedAlready, NoRunOff, HoldsMandate, TextTooShort,
     TextTooLong, and the refusals of `slate`.
@@ -63,8 +63,9 @@ def withdraw_candidate(
 ) -> StepOutcome:
     """候选人退出: withdraw a candidate.
 
-    The name is removed from the ballot if the vote has not opened and enough candidates remain. Otherwise it
-    is only marked as withdrawn, as it always is in a vote with boxes or posts, whose papers are printed.
+    The name is removed from the ballot if the vote has not opened and enough candidates remain. Otherwise the
+    name is only marked as withdrawn. In a vote with boxes or posts, the name is always only marked, because
+    the ballot papers are printed.
 
     Raises: Forbidden, IllegalTransition, NoElection, Invalid.
     """

@@ -42,7 +42,7 @@ def get_election(database: Database, query: queries.GetElection) -> views.Electi
 def get_election_desk(
     database: Database, principal: Principal, query: queries.GetElectionDesk
 ) -> views.ElectionDesk:
-    """Return an election for those who run it, with the people that its commands refer to.
+    """Return an election to the people who run it, with the persons whom their commands can name.
 
     Raises: NotFound, Forbidden.
     """

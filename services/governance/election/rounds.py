@@ -141,7 +141,7 @@ def _begin_round(
 
 
 def _validate_posts(command: commands.PostsCommand) -> tuple[PostSeats, ...]:
-    """Validate the numbers of seats, and return the posts that have any."""
+    """Validate the numbers of seats, and return the posts that have at least one seat."""
     seats = dict(zip(Post, (command.directors, command.deputies, command.members), strict=True))
     if not 1 <= sum(seats.values()) <= MAX_SEATS or min(seats.values()) < 0 or command.directors > 1:
         raise TooManySeats(field="seats", reason="out_of_range", at_most=MAX_SEATS)
@@ -285,8 +285,8 @@ def compute_stage(election: Election, rounds: Sequence[Vote]) -> ElectionStage:
 def list_warnings(election: Election, rounds: Sequence[Vote]) -> tuple[ElectionWarning, ...]:
     """Return the warnings about an election.
 
-    The election committee may have too few members. The new residents' committee may be bound to have the
-    wrong size or no woman (article 8).
+    There is a warning if the election committee has too few members. There is also one if the new residents'
+    committee is sure to have the wrong size or no woman (article 8).
     """
     counting = list_valid_rounds(rounds)
     found = {ElectionWarning.FEW_PRESIDING: not election.is_over and len(election.sitting) < MIN_MEMBERS}
@@ -302,7 +302,7 @@ def list_warnings(election: Election, rounds: Sequence[Vote]) -> tuple[ElectionW
 
 
 def _find_open_seats(last: Vote) -> tuple[int, tuple[Nominee, ...]]:
-    """Return the number of seats that the last round or its run-off can still fill, and their candidates."""
+    """Return how many seats the last round or its run-off can still fill, and the candidates for them."""
     if last.published_at is None:
         return last.seats, tuple(each for each in last.nominees if each.code not in last.withdrawn)
     posts, slate = plan_run_off_ballot(last)

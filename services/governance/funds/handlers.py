@@ -125,7 +125,10 @@ def reverse_entry(command: commands.ReverseEntry, uow: UnitOfWork) -> LedgerRece
 
 
 def _attribute_to_heir(transfer: Transfer, principal: Principal) -> Transfer:
-    """Return a transfer with the caller's community in place of any dissolved one that it has taken over."""
+    """Return a transfer in which the caller's community replaces each dissolved community that it took over.
+
+    A budget transfer is returned unchanged.
+    """
     own = dict.fromkeys(principal.communities, principal.scope.get("community", ""))
     if transfer.kind is EntryKind.BUDGET:
         return transfer

@@ -91,7 +91,7 @@ def list_lines(
 def sum_task_money_by_day(
     connection: Connection, task_ids: Sequence[UUID]
 ) -> Sequence[tuple[UUID, date, int, int]]:
-    """Return rows of a task, a day, the change of its balance, and the money that arrived on that day."""
+    """Return one row for each task and day, with the change of the balance and the money that arrived."""
     has_arrived = sa.and_(posting.c.kind == "arrival", posting.c.reverses.is_(None), ~_IS_REVERSED)
     query = (
         sa.select(posting.c.task_id, posting.c.day, _sum_fen(), _sum_fen(has_arrived))

@@ -1,7 +1,7 @@
 """The draw for the seats of a hearing, which anyone can reproduce. Pure.
 
-The seed uses public facts only: the hearing's id, the ids of all registrations, and a value that the notice
-specifies but that becomes known only after registration has closed.
+The seed uses public facts only: the hearing's id, the ids of all registrations, and a public value. The
+notice says which value will be used, but the value becomes known only after registration has closed.
 """
 
 from collections.abc import Sequence

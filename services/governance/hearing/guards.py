@@ -72,7 +72,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def is_automatic(facts: GuardInput) -> bool:
-    """The hearing was drafted and announced at once."""
+    """The hearing is automatic: it was drafted and announced in one command."""
     return facts.existing.automatic
 
 
@@ -248,7 +248,7 @@ def require_minutes_unchanged(facts: GuardInput) -> None:
 
 
 def require_not_signed(facts: GuardInput) -> None:
-    """The person has neither signed nor refused yet, unless staff recorded that from paper.
+    """The person has neither signed nor refused yet, or staff only recorded their answer from paper.
 
     Raises: SignedBefore.
     """

@@ -185,7 +185,7 @@ def dispatch_hearing(message: commands.DispatchHearing, uow: UnitOfWork) -> Hear
 
 
 def refer_to_assembly(hearing_id: UUID, title: str, uow: UnitOfWork, *, by: Actor) -> None:
-    """提交居民会议: mark an automatic hearing as referred, because its topic is on an assembly's agenda."""
+    """提交居民会议: mark an automatic hearing as referred, once its topic is on an assembly's agenda."""
     hearing = uow.store(Hearings).get(hearing_id)
     if hearing is not None and hearing.automatic and hearing.state is HearingState.REPORT_PUBLISHED:
         facts = build_guard_input(hearing, by, uow)

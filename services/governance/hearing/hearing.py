@@ -19,10 +19,10 @@ REPRESENTING = frozenset({Capacity.INTERESTED, Capacity.PUBLIC})
 
 
 class Registration(msgspec.Struct, frozen=True, kw_only=True):
-    """A person's registration for a hearing: by account, or by name if staff entered one.
+    """A person's registration for a hearing: by account, or by a name that staff entered.
 
     `seat` starts at 1 and is None for people who were not drawn. `signed` is False if the person refused to
-    sign, and stays None if they were `absent` by then. A withdrawn registration is ignored, and
+    sign, and stays None if the person was `absent` at the signing. A withdrawn registration is ignored, and
     the person may register again.
     """
 

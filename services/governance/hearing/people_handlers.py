@@ -159,7 +159,7 @@ def sign_minutes(message: commands.SignMinutes, uow: UnitOfWork) -> HearingRecei
 
 
 def _check_ownership(registration: Registration, by: Actor) -> Registration:
-    """Return the registration, which must be the caller's own if they are a resident.
+    """Return the registration, after checking that a resident acts only on their own registration.
 
     Raises: UnknownRegistration.
     """

@@ -174,7 +174,9 @@ def take_plain_step(hearing: Hearing, step: PlainStep, reason: str, facts: Guard
 
 
 def write_minutes(hearing: Hearing, text: str, facts: GuardInput) -> StageOutcome:
-    """制作笔录: write the minutes. If they replace a version that was refused, everybody signs again.
+    """制作笔录: write the minutes.
+
+    If they replace a version that somebody refused to sign, everybody signs again.
 
     Raises: IllegalTransition, SignedBefore, Invalid, TextTooShort, TextTooLong.
     """

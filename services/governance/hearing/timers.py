@@ -1,4 +1,4 @@
-"""The timer of automatic hearings: seating when registration ends, and the check-in on their day."""
+"""The timer of automatic hearings: it assigns seats when registration ends, and starts the day's check-in."""
 
 from chassis.context import Context
 from chassis.data.clock import cell_now

@@ -157,7 +157,9 @@ def note_correction(meeting: Meeting, reason: str, earlier: str, *, now: datetim
 
 
 def reply(meeting: Meeting, command: ReplyToMeeting, *, of: tuple[str, ...], now: datetime) -> Meeting:
-    """回复: add a committee's reply. `of` lists its community, and then those that it has taken over.
+    """回复: add a committee's reply.
+
+    `of` lists the committee's own community first, and then the communities that it has taken over.
 
     Raises: Forbidden, Conflict, TextTooLong.
     """

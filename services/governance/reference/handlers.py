@@ -20,7 +20,8 @@ from services.governance.reference.repository import (
 def store_department(event: DepartmentDefined, uow: UnitOfWork) -> None:
     """Store a department.
 
-    A body that a bureau supervises is stored as removed, because a conference gives work only to the bureau.
+    A property company or street office that a bureau supervises is stored as removed, because the conference
+    gives work only to the bureau.
     """
     takes_no_work = event.removed is True or bool(event.remit)
     uow.store(Departments).put(

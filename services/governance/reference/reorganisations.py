@@ -51,7 +51,10 @@ class ChangedCommunities(TableStore[str, ChangedCommunity], table=_changed):
 
 
 def record_if_new(connection: Connection, reorganisation_id: UUID) -> bool:
-    """Record a reorganisation; return False for a duplicate, as sent by a restored registry."""
+    """Record a reorganisation; return False if it is already recorded.
+
+    Registry sends such duplicates after it has been restored from a backup.
+    """
     return bool(connection.scalar(_FIRST_TIME, {"id": reorganisation_id}))
 
 
@@ -100,7 +103,8 @@ def has_ended(community: str, uow: UnitOfWork) -> bool:
 def refuse_if_ended(community: str, uow: UnitOfWork) -> None:
     """Refuse new business in a dissolved community. Raises: Forbidden.
 
-    This is needed because a user's session learns of the dissolution a few seconds late.
+    A user's session learns of the dissolution a few seconds late, so the session alone would still allow the
+    command.
     """
     if has_ended(community, uow):
         raise Forbidden("this community has ended")

@@ -24,7 +24,7 @@ from services.governance.vote.models import vote
 
 
 class _Move(NamedTuple):
-    """A table of decisions, the condition for one to be open, and the community that finishes it."""
+    """How one kind of decision moves: its table, the condition for being open, and the new community."""
 
     table: sa.Table
     is_open: Condition
@@ -85,7 +85,7 @@ def _build_moves(event: ReorganisationInForce) -> tuple[_Move, ...]:
 
 
 def _build_heir(table: sa.Table, event: ReorganisationInForce) -> sa.ColumnElement[str]:
-    """Build the expression for the heir of a row's community; it is NULL unless that one is dissolved."""
+    """Build the expression for the heir of a row's community; NULL unless that community is dissolved."""
     return _look_up({each.community: each.heir for each in event.ended}, table.c.community)
 
 

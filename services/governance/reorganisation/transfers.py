@@ -13,8 +13,8 @@ def plan_transfers(
 ) -> list[Transfer]:
     """Return the transfers of a reorganisation, which leave every dissolved unit without money.
 
-    `undone` holds the transfers of an earlier reorganisation that this one undoes. They are reversed first,
-    as far as the money remains.
+    `undone` holds the transfers of an earlier reorganisation that this one undoes. These transfers are
+    reversed first, up to the amount that is still left.
     """
     back = list(_plan_reversals(event, balances, undone))
     left, ended = apply_transfers(balances, back), {each.community: each.heir for each in event.ended}
@@ -35,7 +35,7 @@ def plan_transfers(
 def _plan_reversals(
     event: ReorganisationInForce, balances: Mapping[Account, int], undone: Sequence[Transfer]
 ) -> Iterator[Transfer]:
-    """Yield the transfers that pay back the budget moved by `undone`, as far as the money remains."""
+    """Yield the transfers that pay back the budget moved by `undone`, up to the amount that is still left."""
     ended = {each.community for each in event.ended}
     for account in sorted({Account(each.taker, each.fund) for each in undone if each.fund in BUDGET}):
         given = defaultdict[str, int](int)

@@ -79,10 +79,12 @@ def decide_quorum(rule: DecisionRule, counts: Counts) -> Outcome:
 
 
 def check_demand(rule: DecisionRule, counts: Counts) -> Demand | None:
-    """Evaluate whether enough people demand a decision; None if the rule has no such threshold.
+    """Evaluate whether enough people have asked for a meeting or vote to be held (the rule's `demand`).
 
-    Meeting one threshold is enough, and thresholds without a count are skipped. Raises: MissingCount,
-    ImpossibleCounts.
+    Returns None if the rule has no such threshold. Meeting one threshold is enough, and thresholds without a
+    count are skipped.
+
+    Raises: MissingCount, ImpossibleCounts.
     """
     if not rule.demand:
         return None
@@ -141,10 +143,13 @@ def _evaluate_term(term: Term, counts: Counts) -> int:
 
 
 def evaluate_counts(rule: DecisionRule, counts: Counts) -> Verdict:
-    """Evaluate a rule's demand, its outcome or both, depending on which counts are given.
+    """Evaluate the given counts under a rule.
 
-    Without a count of yes votes, only the quorum is checked. Raises: UnusedCount, MissingCount,
-    ImpossibleCounts.
+    The counts can answer two questions: whether enough people have asked for a meeting or vote to be held
+    (`demand`), and what the result is (`outcome`). Each question is evaluated only if counts for it are
+    given. Without a count of yes votes, the outcome says only whether the quorum is met.
+
+    Raises: UnusedCount, MissingCount, ImpossibleCounts.
     """
     named = msgspec.to_builtins(counts).keys()
     demand, outcome = _list_count_names(rule.demand), _list_count_names((*rule.valid_if, *rule.passes_if))

@@ -4,7 +4,8 @@ CN-1990: 城市居民委员会组织法 of 1989, in force since 1990-01-01.
 
 CN-2026: the same law as rewritten on 2025-10-28, in force since 2026-01-01.
 
-CN-OWNERS: 民法典 article 278, in force since 2021-01-01, with the notice and the demand of 物业管理条例.
+CN-OWNERS: 民法典 article 278, in force since 2021-01-01. The notice period, and the number of owners who
+must ask for a meeting, come from 物业管理条例.
 """
 
 import re
@@ -69,7 +70,10 @@ def _build_rule(
     roll: tuple[int, int, int] = (0, 0, 0),
     proxies: int = 0,
 ) -> DecisionRule:
-    """Build a rule of the set `of`; `roll` holds the days for the roll, objections and rulings."""
+    """Build a rule of the set `of`.
+
+    `roll` holds three numbers of days: for showing the roll, for objections to it, and for rulings on them.
+    """
     roll_days, objection_days, ruling_days = roll
     return DecisionRule(
         code=f"{of.code}.{code}",

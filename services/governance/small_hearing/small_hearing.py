@@ -111,6 +111,7 @@ def _amend(
     *,
     now: datetime,
 ) -> SmallHearing:
+    """Return a small hearing with one more amendment, which records the reason and the earlier wording."""
     reason = fit_text(command.reason, "reason", 2, 5_000)
     amendment = Amendment(at=now, reason=reason, earlier=earlier, earlier_time=hearing.held_at)
     return replace(

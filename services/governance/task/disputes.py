@@ -37,7 +37,9 @@ def dispute(task: Task, command: DisputeTask, *, now: datetime) -> Task:
 
 
 def retract(task: Task, *, now: datetime) -> Task:
-    """撤回异议: retract a dispute. The deadline is not extended, so that disputing cannot gain time.
+    """撤回异议: retract a dispute.
+
+    The deadline is not extended, so that a committee cannot gain time by disputing a task.
 
     Raises: Conflict.
     """

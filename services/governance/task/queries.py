@@ -145,9 +145,9 @@ def _read_own(database: Database, principal: Principal, *, only: UUID | None) ->
 
 
 def _hide_earlier_files(task: OwnTask, now: datetime) -> OwnTask:
-    """Remove the files from all reports but the latest, and from that one too once it is old.
+    """Remove the files from all of a task's reports except the latest, and from the latest once it is old.
 
-    A committee can thus withdraw a wrong file by reopening the task.
+    A committee can therefore withdraw a wrong file by reopening the task.
     """
     reports = (
         each if each is task.reports[-1] and now < each.at + _FILES_OPEN_FOR else replace(each, evidence=())
@@ -190,7 +190,10 @@ def count_desks(database: Database, principal: Principal, _query: CountDesks) ->
 
 
 def check_release(database: Database, principal: Principal, query: CheckTaskRelease) -> None:
-    """Refuse a release as the command would. Raises: NotFound, Forbidden, Conflict, a text's length."""
+    """Check that a list of names may be released for a task, without releasing it.
+
+    Raises: NotFound, Forbidden, Conflict, a text's length.
+    """
     with database.reading() as connection:
         task = Tasks.find(connection, [query.release.task_id]).get(query.release.task_id)
         now = cell_now(connection)

@@ -1,4 +1,4 @@
-"""The proceedings on a topic, read from the tables of their kinds."""
+"""The hearings, assemblies, votes and other proceedings on a topic, each read from its own table."""
 
 from uuid import UUID
 

@@ -142,7 +142,8 @@ def _load_for_step(topic_id: UUID, step: Step, uow: UnitOfWork) -> tuple[Topic, 
 def _may_raise_from_case(case_id: UUID, by: Actor, uow: UnitOfWork) -> bool:
     """Return whether a case is in the actor's community; a resident must also be its reporter.
 
-    Raises: Forbidden for an unconfirmed number, which would learn who made a confidential report.
+    Raises: Forbidden if the caller's phone number is unconfirmed, because the answer could reveal who made a
+    confidential report.
     """
     if uow.principal.unconfirmed_since is not None:
         raise Forbidden("your number is not confirmed yet; raise the topic without naming a case")

@@ -60,7 +60,8 @@ def notify_of_hearing(topic_id: UUID, before: HearingState, after: HearingState,
 def track_case_end(event: CaseEvent, uow: UnitOfWork) -> None:
     """Record the end of a case. If it was a topic's last open work, notify the topic's followers.
 
-    They are not notified again when a reopened case is closed, but they are for work that was added later.
+    The followers are not notified again when a reopened case is closed. They are notified again when work
+    that was added later is finished.
     """
     item = uow.store(WorkItems).get(event.case_id)
     track_case(event, uow)

@@ -38,7 +38,7 @@ def list_subjects(_database: Database, _query: ListSubjects) -> Subjects:
 
 
 def find_doubted_subjects(_database: Database, query: FindDoubtedSubjects) -> Subjects:
-    """Return the subjects with special rules that a question's wording suggests, as an agenda shows them.
+    """Return the subjects with special rules that a question's wording suggests, as shown on an agenda.
 
     Raises: UnknownSubject.
     """

@@ -10,8 +10,9 @@ from services.governance.topic.errors import UnknownSubject
 class Subject(NamedTuple):
     """A subject that a topic can have.
 
-    `hearing` is true if topics on this subject require a hearing. `basis` cites the legal source.
-    `of_owners` is true if 民法典 278 leaves them to the owners, and `major` if these need three quarters.
+    `hearing` is true if topics on this subject require a hearing. `basis` cites the legal source. `of_owners`
+    is true if 民法典 278 reserves the subject for the owners. `major` is true if the owners need a majority
+    of three quarters.
     """
 
     code: str

@@ -60,7 +60,10 @@ def match_code(code: str) -> SubjectMatch:
 
 
 def match_code_and_text(code: str, text: str) -> SubjectMatch:
-    """Return the match for a named subject. A housing renewal also matches rebuilding if its text says so."""
+    """Return the match for a named subject.
+
+    The subject `housing_renewal` also matches `rebuilding` if the text describes rebuilding.
+    """
     named = match_code(code)
     rebuilding = SUBJECTS["rebuilding"]
     if code == "housing_renewal" and rebuilding in match_text(text).subjects:
@@ -83,10 +86,11 @@ def match_text(text: str) -> SubjectMatch:
 
 
 def list_doubted_subjects(text: str, code: str | None) -> tuple[Subject, ...]:
-    """Return the subjects with special rules that a text suggests but is not being treated under.
+    """Return the subjects that a text suggests, but whose special rules are not being applied to it.
 
     Special rules are a required hearing or a vote of the owners. `code` is the subject that the author named.
-    If it is None, subjects that the text clearly indicates are not returned, because their rules do apply.
+    If `code` is None, subjects that the text clearly indicates are not returned, because their rules do
+    apply.
     """
     recognised = match_text(text)
     treated = recognised.subjects if code is None else match_code_and_text(code, text).subjects
@@ -100,7 +104,10 @@ def list_doubted_subjects(text: str, code: str | None) -> tuple[Subject, ...]:
 
 
 def list_doubted_for_residents(text: str, code: str | None) -> tuple[Subject, ...]:
-    """Return the doubted subjects of a question for residents, who may not decide the owners' subjects."""
+    """Return `list_doubted_subjects`, plus any subject in the text that only the owners may decide.
+
+    Use this for a question that is put to residents.
+    """
     theirs = (each for each in match_text(text).subjects if each.of_owners)
     return tuple(dict.fromkeys((*list_doubted_subjects(text, code), *theirs)))
 

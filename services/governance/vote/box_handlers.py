@@ -39,7 +39,10 @@ def plan_boxes(message: commands.PlanBoxes, uow: UnitOfWork) -> VoteReceipt:
 
 
 def enter_box_totals(message: commands.EnterBoxTotals, uow: UnitOfWork) -> BoxReceipt:
-    """录入票箱: enter a tally sheet. Raises: UnknownVote, Forbidden, Conflict, and those of `sheets`."""
+    """录入票箱: enter a tally sheet.
+
+    Raises: UnknownVote, Forbidden, Conflict, and the refusals of `box_sheets`.
+    """
     vote, polling = _load_for_count(message, uow)
     box, figures = polling.get_box(message.box), box_sheets.validate_figures(vote, message)
     box_sheets.refuse_seated(figures, _list_earlier_winners(vote, uow))
@@ -96,7 +99,7 @@ def recount_box(message: commands.RecountBox, uow: UnitOfWork) -> BoxReceipt:
 def announce_result(message: commands.AnnounceResult, uow: UnitOfWork) -> VoteReceipt:
     """当场宣布结果: begin the count, finish it and publish the result, in one command.
 
-    Raises: as each of them.
+    Raises: the refusals of these three steps.
     """
     vote = load_for_command(message, uow)
     if vote.state is State.CLOSED:

@@ -152,7 +152,7 @@ def _list_replaced_sheets(box: Box) -> tuple[views.ReplacedSheet, ...]:
 
 
 def _list_write_ins(polling: Polling) -> tuple[views.WriteInVotes, ...]:
-    """Return each person written in on a settled sheet once, with the votes set to 0."""
+    """Return each write-in candidate of the settled sheets once, with the votes set to 0."""
     return tuple(
         dict.fromkeys(replace(each, votes=0) for sheet in polling.sheets for each in sheet.write_ins)
     )

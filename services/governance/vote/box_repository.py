@@ -35,7 +35,7 @@ def find_polling(connection: Connection, vote: Vote) -> Polling | None:
 
 
 def _keep_if_current(found: Polling | None, vote: Vote) -> Polling | None:
-    """Return the boxes, or None if there are none or their lists were made from an earlier roll."""
+    """Return the boxes, or None if there are no boxes or their signing lists come from an earlier roll."""
     return found if found is not None and found.boxes and found.roll_id == vote.roll_id else None
 
 

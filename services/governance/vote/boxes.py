@@ -38,7 +38,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class BoxReading(msgspec.Struct, frozen=True, kw_only=True):
-    """One count of a box: every entry that was made, and the figures on which two of them agree."""
+    """One count of a box: every entry that was made, and the figures on which two people's entries agree."""
 
     entries: tuple[Entry, ...] = ()
     settled: SheetFigures | None = None
@@ -93,7 +93,7 @@ class Box(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Polling(msgspec.Struct, frozen=True, kw_only=True):
-    """The boxes of a vote, for one of its rolls. `edition` counts the changes of their lists."""
+    """The boxes of a vote, for one of its rolls. `edition` counts the changes of the signing lists."""
 
     vote_id: UUID
     roll_id: UUID
@@ -140,7 +140,7 @@ class Polling(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def compute_lists_final_at(vote: Vote) -> datetime | None:
-    """Return when the signing lists are final, because online voting is over; None before the notice."""
+    """Return when online voting ends and the signing lists become final; None before the notice is given."""
     if vote.polls_open_at is None:
         return None
     return vote.drafted_at if vote.online_until is None else vote.online_until + _LAST_BALLOT

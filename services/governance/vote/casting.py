@@ -80,7 +80,7 @@ def cast(
     givers: Collection[UUID] = (),
     now: datetime,
 ) -> CastOutcome:
-    """投票: accept a ballot from an elector of the entitlement or the holder of their mandate.
+    """投票: accept a ballot from an elector of the entitlement, or from that elector's proxy.
 
     The vote must be open by the database's clock. `givers` holds the electors who have given the caller a
     mandate. `used` is the entitlement's existing participation, if any. `before` holds the open ballots
@@ -158,7 +158,8 @@ def _cast_open(
 ) -> CastOutcome:
     """Accept an open ballot; a second ballot is allowed only from a co-owner who contradicts the first.
 
-    If either co-owner then switches to the other's choice, the other's ballot counts.
+    If either co-owner then switches to the other's choice, only the ballot of the co-owner who did not switch
+    is counted.
     """
     # A co-owner's ballot may have arrived after the participation was read. Inserting that again fails, and
     # the transaction is retried with both.

@@ -264,8 +264,8 @@ def recount(
     """重新计票: recount the ballots; the result must then be published again.
 
     `papers` is the number of paper ballots, which must be entered again before the count finishes. That is
-    possible only if `marked` is true, meaning that they can be told from online ballots. Raises: Forbidden,
-    IllegalTransition, PapersNotMarked.
+    possible only if `marked` is true, meaning that the paper ballots can be distinguished from online
+    ballots. Raises: Forbidden, IllegalTransition, PapersNotMarked.
     """
     row = check_step(vote, Step.RECOUNT, principal, now=now, papers=papers, marked=marked)
     if row.target is State.COUNTING:

@@ -149,7 +149,7 @@ def _validate_draft(command: commands.VoteContent, before: RelatedVotes) -> dict
 
 
 def _get_office(command: commands.VoteContent, before: RelatedVotes) -> Office | None:
-    """Return the office that an election fills, if it names one. A run-off fills the same as its election."""
+    """Return the office that an election fills, if it names one. A run-off has the office of its election."""
     if before.election is not None:
         return before.election.office
     return (command.office or None) if command.subject is Subject.ELECTION else None

@@ -70,7 +70,7 @@ def is_outdated(facts: GuardInput) -> bool:
 
 
 def require_voiding_period_over(facts: GuardInput) -> None:
-    """The ten days in which the district can void the vote after upholding a complaint have passed.
+    """If the district has upheld a complaint, its ten days for voiding the vote have passed.
 
     Raises: TooEarly.
     """

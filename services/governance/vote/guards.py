@@ -47,8 +47,8 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     `left` is the run-off that the earlier election requires. `differs` names the field in which the draft
     departs from that election.
 
-    `papers` is the number of paper ballots. `marked` is true if they can be told from online ballots, and so
-    can be entered again.
+    `papers` is the number of paper ballots. `marked` is true if the paper ballots can be distinguished from
+    online ballots, and so can be entered again.
 
     `is_round` is true in the election of a whole committee, and `shares_roll` in its later rounds.
     """
@@ -215,7 +215,7 @@ def require_suitable_rule(facts: GuardInput) -> None:
 
 
 def require_strict_enough_rule(facts: GuardInput) -> None:
-    """The owners decide what 民法典 278 leaves to them, and items 6 to 8 by three quarters.
+    """Owners decide the subjects that 民法典 278 reserves for them, and need three quarters for items 6 to 8.
 
     Raises: UnsuitableRule.
     """

@@ -259,7 +259,7 @@ def _load_for_objection(command: commands.ObjectToVote, uow: UnitOfWork) -> tupl
 
 
 def _notify_of_objection(vote: Vote, objection: results.Objection, uow: UnitOfWork) -> None:
-    """In an election, notify those who must answer an objection, since they do not check the vote daily."""
+    """In an election, notify the people who must answer an objection, because they do not check daily."""
     if vote.election_id is not None:
         event = ElectionContested(
             election_id=vote.election_id,

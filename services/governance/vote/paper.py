@@ -271,7 +271,10 @@ def resolve(vote: Vote, slip: Slip | None, command: ResolveSlip, principal: Prin
 
 
 def refuse_to_open(vote: Vote, *, opened: bool) -> None:
-    """Refuse a secret vote's first slip while late envelopes wait. Raises: LatePapersWaiting."""
+    """Refuse to enter the first slip of a secret vote. Call this while late envelopes await confirmation.
+
+    Raises: LatePapersWaiting.
+    """
     if vote.mode is BallotMode.SECRET and not opened:
         raise LatePapersWaiting
 

@@ -142,7 +142,7 @@ def list_objections(
 ) -> list[ObjectionView]:
     """Return the objections to a vote, oldest first.
 
-    Only those raised by the account `of` are returned, and those whose subject is in `all_about`. The
+    An objection is returned only if the account `of` raised it, or if its subject is in `all_about`. The
     objectors' ids are included only if `answers` is true.
     """
     rows = connection.execute(_OBJECTIONS, {"vote_id": vote_id}).mappings()

@@ -202,8 +202,8 @@ def _save_and_create_cases(
 def _decide_topic(topic_id: UUID, community: str, uow: UnitOfWork) -> None:
     """Mark a topic as decided, adopted or not, on behalf of the committee that holds the vote.
 
-    If the vote has moved with its grid, that committee belongs to another community than the topic. Raises:
-    UnknownTopic, Forbidden, IllegalTransition.
+    If a reorganisation has moved the vote with its grid, the committee and the topic belong to different
+    communities. Raises: UnknownTopic, Forbidden, IllegalTransition.
     """
     topic = uow.store(Topics).get(topic_id)
     if topic is None:

@@ -68,7 +68,7 @@ class Objection(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ObjectionCounts(NamedTuple):
-    """The numbers of unanswered and of all objections, and the time at which the last was upheld."""
+    """The number of unanswered objections, the number of all objections, and when one was last upheld."""
 
     open: int = 0
     all: int = 0
@@ -140,7 +140,7 @@ def void(vote: Vote, command: commands.VoidVote, principal: Principal, *, now: d
 
 
 def void_for_lost_ballots(vote: Vote, *, now: datetime) -> StepOutcome | None:
-    """Void a vote whose ballots a restore has lost; return None if it no longer needs them."""
+    """Void a vote whose ballots were lost in a restore; None if the vote no longer needs its ballots."""
     row = transition(vote.state, Step.VOID, build_guard_input(vote, by=By.SYSTEM, now=now), kind=Trigger.FACT)
     return None if row is None else apply_row(vote, row, void_reason=_BALLOTS_LOST, ended_at=now, swept=False)
 
@@ -154,7 +154,9 @@ def object_to(
     elector: bool,
     now: datetime,
 ) -> tuple[StepOutcome, Objection]:
-    """提出异议: a local resident or any elector objects to the roll or the result, or staff record it.
+    """提出异议: object to the roll or the result.
+
+    A local resident or any elector may send this command. Staff may also record an objection for them.
 
     Raises: Forbidden, IllegalTransition, TooLate, TextTooShort, TextTooLong.
     """
@@ -194,7 +196,7 @@ def complain(
 def is_for_district(vote: Vote, about: About) -> bool:
     """Return whether the district must answer an objection.
 
-    In an election it answers all objections except those to the roll (article 22).
+    In an election, the district answers all objections except those to the roll (article 22).
     """
     return vote.election_id is not None and about is not About.ROLL
 
@@ -202,7 +204,7 @@ def is_for_district(vote: Vote, about: About) -> bool:
 def answer_for_district(
     objection: Objection, command: commands.AnswerObjection, principal: Principal, *, now: datetime
 ) -> Objection:
-    """答复申诉: record the district's answer, which is possible in any state of the vote.
+    """答复申诉: record the district's answer to a complaint. This is possible in any state of the vote.
 
     Raises: Forbidden, AlreadyResolved.
     """

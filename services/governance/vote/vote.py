@@ -71,11 +71,12 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
     """One question put to one roll. Its texts never leave this database.
 
     `withdrawn` holds the codes of candidates who withdrew but are still on the ballot. `rolls` counts
-    requests for the roll, and `readings` the times that the paper ballots were entered. `swept` means that
-    the ballot box's file holds no trace of this vote.
+    requests for the roll, and `readings` counts the times that the paper ballots were entered. `swept` means
+    that the ballot box's file holds no trace of this vote.
 
-    A round of a committee's election is led by those `presiding`. Its `slate` has the candidates with their
-    posts, and after the count the write-ins too. `representatives` are its electors, if they elect.
+    A round of a committee's election is led by the members in `presiding`. The round's `slate` has the
+    candidates with their posts, and after the count the write-ins too. `representatives` are the round's
+    electors if the election is by representatives.
     """
 
     id: UUID
@@ -133,7 +134,7 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def led_by(self) -> str:
-        """The body that leads the vote, as a correction names it."""
+        """The committee that leads the vote, under the name that a correction uses for it."""
         return By.COMMITTEE if self.election_id is None else "election_committee"
 
     @property
@@ -236,7 +237,8 @@ def authorize_in_community(principal: Principal, community: str, step: Step, sta
 def authorize_in_vote(vote: Vote, principal: Principal, step: Step) -> By:
     """Return the role in which the caller may take a step of a vote. Raises: Forbidden.
 
-    In a round of an election, the election committee has the committee's role, and the committee has none.
+    In a round of an election, the election committee takes the place of the residents' committee, which has
+    no role there.
     """
     if vote.election_id is None:
         return authorize_in_community(principal, vote.community, step, vote.state)

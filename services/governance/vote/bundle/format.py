@@ -48,7 +48,7 @@ class CandidateName(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PostCandidate(CandidateName, frozen=True, kw_only=True):
-    """A candidate or a write-in, in the second format. `person` is the same person's first code."""
+    """A candidate or a write-in, in the bundle's second format. `person` is the first code of that person."""
 
     post: Post | None
     write_in: bool

@@ -41,6 +41,10 @@ def sign_all(database: Database, key: SigningKey) -> int:
 
 
 def _try_sign(database: Database, key: SigningKey, vote_id: UUID) -> bool:
+    """Build and save a vote's signed bundle, and return whether that succeeded.
+
+    A failure is logged, not raised, unless it is an infrastructure error.
+    """
     try:
         with database.writing(Context.for_system()) as uow:
             vote = uow.store(Votes).get(vote_id)

@@ -102,10 +102,11 @@ def decide(
     taken: Collection[UUID],
     now: datetime,
 ) -> Batch:
-    """确认补登: confirm late envelopes as a second clerk, or decline them as any clerk.
+    """确认补登: confirm or decline late envelopes.
 
-    `taken` are the entitlements that have voted. Raises: Forbidden, UnknownBatch, AlreadyResolved,
-    LatePapersNotTaken, AnotherClerk, Participated.
+    Any clerk may decline them, but the clerk who registered them may not confirm them. `taken` are the
+    entitlements that have voted. Raises: Forbidden, UnknownBatch, AlreadyResolved, LatePapersNotTaken,
+    AnotherClerk, Participated.
     """
     authorize_clerk(vote, principal)
     account = require_account(principal)
