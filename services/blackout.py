@@ -60,7 +60,7 @@ def black_out_case(
     wording: Wording,
     marks: Sequence[Mark],
 ) -> tuple[Mark, ...]:
-    """Black out a wording and earlier marks in a case's texts.
+    """Black out a wording, and the places given by earlier marks, in a case's texts.
 
     Returns the marks of everything that is blacked out, so a repeated call returns the same marks.
     """

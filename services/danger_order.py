@@ -38,7 +38,7 @@ def build_rank(*, danger: Condition, possible: Condition, denied: Condition | No
 def get_cursor_rank(rank: DangerRank | None, *, danger: bool | None) -> int:
     """Return the danger rank at which a list continues after a cursor.
 
-    A cursor of 0.4.0 or earlier says only whether it ended at a danger. The list then continues among the
-    certain dangers, so a possible danger may be listed again, but none is skipped.
+    A cursor of 0.4.0 or earlier records only whether its page ended at a danger. The list then continues
+    among the dangers rated as certain, so a possible danger may be listed again, but none is skipped.
     """
     return int(rank_danger(danger=bool(danger), certain=True) if rank is None else rank)

@@ -7,6 +7,9 @@ from contracts.procedures import Restriction
 
 
 def adjust_roles(restriction: Restriction, principal: Principal) -> Principal:
-    """Return the caller with the roles that apply to a case: none if accused, more if standing in."""
+    """Return the caller with the roles that apply to a restricted case.
+
+    An accused caller has no roles. A caller who stands in for an accused role gains that role.
+    """
     roles = restriction.roles_of(principal.roles, principal.scope.get("department"))
     return principal if roles == principal.roles else replace(principal, roles=roles)

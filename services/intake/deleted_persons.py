@@ -22,12 +22,12 @@ def list_accounts(person: DeletedPerson) -> list[UUID]:
 
 
 def add_stated_wording(known: Wording, said: str) -> Wording:
-    """Add the numbers in a person's own text, and the name by which they introduce themselves."""
+    """Return `known`, plus the numbers in a person's own text and the name they introduce themselves by."""
     return Wording(
         passages=(*known.passages, *_INTRODUCED.findall(said)), numbers=(*known.numbers, *find_numbers(said))
     )
 
 
 def list_distinct_names(person: DeletedPerson, known: Wording) -> list[str]:
-    """Return the names to look for in other people's texts; none for a guest, whose name is unchecked."""
+    """Return the names to search for in other people's texts; none for a guest, whose name is unverified."""
     return [each for each in known.passages if person.community and len(each) >= _MIN_DISTINCT_NAME_CHARS]

@@ -1,4 +1,4 @@
-"""The hooks to which intake's features attach what they do when a person is deleted or words are erased."""
+"""The hooks through which intake's features react when a person is deleted or text is erased."""
 
 from collections.abc import Callable
 

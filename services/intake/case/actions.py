@@ -41,7 +41,7 @@ def list_procedure_actions(case: Case, principal: Principal) -> list[CaseAction]
 def _list_allowed(
     case: Case, steps: Iterable[Step], principal: Principal, related: Related, now: datetime
 ) -> list[CaseAction]:
-    """Try each step with an empty form, and keep those that are refused for nothing but missing input."""
+    """Try each step with an empty form, and keep the steps that are allowed or only lack input."""
     actions = []
     for step in steps:
         try:

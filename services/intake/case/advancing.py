@@ -82,13 +82,13 @@ class Actor(NamedTuple):
     def after(self, case: Case) -> "Actor":
         """Return a copy of the actor whose time is no earlier than the case's last timeline entry.
 
-        This is needed because a transaction that waited for the case's lock began before that entry was
-        written.
+        A transaction that waited for the case's lock may have begun before that entry was written. Without
+        this adjustment, the times in the timeline would be out of order.
         """
         return self._replace(now=max(self.now, case.updated_at))
 
     def since(self, done_at: datetime | UnsetType | None, case: Case) -> "Actor":
-        """Return a copy of the actor backdated to `done_at`, if the case was already in its state then.
+        """Return a copy of the actor backdated to `done_at`, if the case had its present state at `done_at`.
 
         The time never precedes the last timeline entry, which may be a reminder sent in the meantime.
         """
@@ -139,7 +139,7 @@ def advance(
 def record_late_fact(
     case: Case, actor: Actor, *, kind: Trigger, step: Step, detail: dict[str, str]
 ) -> Outcome:
-    """Record a fact that arrived too late to count: it only adds a timeline entry."""
+    """Add a timeline entry for a fact that arrived too late to affect the case."""
     actor = actor.after(case)
     updated = msgspec.structs.replace(case, updated_at=actor.now, version=case.version + 1)
     return Outcome(

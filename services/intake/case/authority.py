@@ -39,7 +39,7 @@ def authorize(principal: Principal, roles: frozenset[By], at: AccessScope) -> By
     """Return the role in which the caller may act on a case.
 
     Raises: ForeignGrid if the caller has the role at another place; Forbidden without any of the roles;
-    NotFound if the case is kept from the caller.
+    NotFound if the case is hidden from the caller.
     """
     own, principal = principal, adjust_roles(at.restriction, principal)
     held = [role for role in sorted(roles) if _has_role(principal, role, at)]
@@ -128,7 +128,7 @@ def get_visibility(principal: Principal) -> Visibility:
 
 
 def is_staff_for(principal: Principal, at: AccessScope) -> bool:
-    """Return whether the caller sees a case as a member of staff, rather than as or for its reporter."""
+    """Return whether the caller sees a case as staff, rather than as its reporter or on their behalf."""
     return msgspec.structs.replace(get_visibility(principal), reporter_id=None, calls=False).sees(at)
 
 
@@ -165,5 +165,8 @@ def may_see_location(principal: Principal, at: AccessScope) -> bool:
 
 
 def keep_reading_roles(principal: Principal, restriction: Restriction = UNRESTRICTED) -> Principal:
-    """Return the caller with only those roles that read the words of a case, by default of a repair."""
+    """Return a copy of the caller with only the roles that may read a case's text under `restriction`.
+
+    The default restriction is that of an ordinary repair.
+    """
     return msgspec.structs.replace(principal, roles=principal.roles & restriction.rules.reads)

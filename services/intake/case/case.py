@@ -72,7 +72,7 @@ class Document(Evidence, frozen=True, kw_only=True):
 
 
 class Urging(msgspec.Struct, frozen=True, kw_only=True):
-    """催办: how often a case was urged in all, when last, and by which accounts on that day."""
+    """催办: how often a case was urged, when it was last urged, and which accounts urged it on that day."""
 
     times: int
     at: datetime
@@ -80,9 +80,10 @@ class Urging(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Accusation(msgspec.Struct, frozen=True, kw_only=True):
-    """That a report is, or by its words may be, a complaint about staff, and about whom.
+    """Records that a report is, or may be, a complaint about staff, and who is accused.
 
-    `declared` means that the reporter has said so, and was promised that no local staff would see it.
+    `declared` is true if the reporter called it a complaint, and was promised that no local staff would see
+    it.
     """
 
     role: Role | None = None
@@ -107,8 +108,9 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     `signed` is true once any department has signed for the case, and `returned` while its order is back with
     the dispatcher. `review_on` is the last day of its latest suspension.
 
-    `incident_id` is the case's own id if it is an incident's main case. On a report it is the last incident
-    joined, and stays after leaving, so that no rule attaches the report again.
+    `incident_id` is the case's own id if it is an incident's main case. For a report, it is the last incident
+    that the report joined. The value is kept when the report leaves the incident, so that no rule attaches
+    the report again.
     """
 
     case_id: CaseId
@@ -182,32 +184,35 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def current_incident(self) -> UUID | None:
-        """The incident whose main case this is, or into which it is merged now."""
+        """The id of the incident that has this case as its main case or as a merged report."""
         return self.incident_id if self.incident_id in {self.case_id, self.master_id} else None
 
     @property
     def current_alarm(self) -> Alarm:
-        """The alarm; a danger without one has been certain since its report."""
+        """The alarm of the case's danger.
+
+        If no alarm is stored, the danger counts as having been certain since the time of the report.
+        """
         return self.danger.alarm or Alarm(since=self.reported_at)
 
     @property
     def certain(self) -> bool:
-        """Whether the case is a danger that is more than possible."""
+        """Whether the case has an active danger that is rated as certain, not merely as possible."""
         return self.danger.is_active and not self.current_alarm.possible
 
     @property
     def danger_denied(self) -> bool:
-        """Whether the reporter of a possible danger has said that it is none."""
+        """Whether the reporter has answered that a possible danger is not a danger."""
         return self.danger.is_active and self.current_alarm.denied
 
     @property
     def holds_danger(self) -> bool:
-        """Whether the case is a danger whose rescue is not a case of its own."""
+        """Whether the case has an active danger, and no separate rescue case was created for it."""
         return self.danger.is_active and self.danger.rescue_id is None
 
     @property
     def later_words(self) -> tuple[str, ...]:
-        """The answer to the last question, and the additions."""
+        """The texts added after the report: the answer to the last question, and the additions."""
         return tuple(filter(None, (self.answer, *(each.text for each in self.additions))))
 
     @property
@@ -247,12 +252,15 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_relayed(self) -> bool:
-        """Whether staff took the report for somebody, who may have no way to read a question."""
+        """Whether the hotline or a clerk entered the report for somebody.
+
+        That person may have no way to read a question.
+        """
         return self.reported_by in {By.HOTLINE, By.CLERK}
 
     @property
     def unsigned(self) -> bool:
-        """Whether the case is a person's report, not a resolution's work, and nobody has signed for it."""
+        """Whether no department has signed for the case. Always false for work created by a resolution."""
         return not self.signed and self.cycle == 1 and self.reported_by is not By.GOVERNANCE
 
     @property
@@ -262,7 +270,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def unheard(self) -> bool:
-        """Whether the report has a recording, and no staff have added words to it yet."""
+        """Whether the report has a voice recording, and staff have not added any text to the report yet."""
         is_spoken = self.danger.rescue_of is None and any(
             each.kind is MediaKind.SOUND for each in self.report_files
         )
@@ -282,7 +290,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def conclusion(self) -> Conclusion | None:
-        """The conclusion of the current cycle, which counts once the case is answered."""
+        """The conclusion of the current cycle. It becomes valid once the case is answered."""
         return None if self.proceeding is None else self.proceeding.conclusion
 
     @property
@@ -312,7 +320,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def lasting_audience(self) -> CaseAudience:
-        """Who may read the case once the centre has read the report."""
+        """Who may read the case after the centre has read the report and released it."""
         own = PROCEDURES[self.procedure].audience
         if self.is_personal_danger:
             own = pick_narrowest(own, CaseAudience.HIDDEN if self.privacy.names_post else CaseAudience.CENTRE)
@@ -320,7 +328,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def audience(self) -> CaseAudience | None:
-        """Who may read the case now, or None if those are the usual readers of its procedure."""
+        """Who may read the case now; None if the usual readers of its procedure may."""
         is_waiting = self.privacy.unread and not self.is_pressing
         found = pick_narrowest(
             self.lasting_audience, CaseAudience.CENTRE if is_waiting else CaseAudience.COMMUNITY
@@ -329,7 +337,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def kept_for(self) -> KeptFor | UnsetType:
-        """Why the community may read less than usual; UNSET if nothing is withheld."""
+        """The reason why part of the case is withheld from the community; UNSET if nothing is withheld."""
         if self.privacy.held is not None and not self.privacy.unread:
             return KeptFor.LATER_WORDS
         if self.audience is None:
@@ -340,18 +348,18 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def may_accuse_unread(self) -> bool:
-        """Whether text that names a post is still unread, in which case no rule may move the case."""
+        """Whether text that mentions a staff post is still unread. If so, no rule may advance the case."""
         held = self.privacy.held
         return (self.privacy.unread and self.privacy.names_post) or (held is not None and held.name_post)
 
     @property
     def is_private_matter(self) -> bool:
-        """Whether the case is confidential or about people, rather than only waiting to be read."""
+        """Whether the case is confidential or about people, as opposed to merely unread by the centre."""
         return self.confidential or self.lasting_audience is not CaseAudience.COMMUNITY
 
     @property
     def restriction(self) -> Restriction:
-        """What limits access to the case."""
+        """The limits on access to the case."""
         accused, inherited, audience = self.accusation or Accusation(), self.privacy.inherited, self.audience
         is_rescue = audience is CaseAudience.HIDDEN and (
             self.holds_danger or self.danger.rescue_of is not None
@@ -378,7 +386,10 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def verifiers(self) -> tuple[By, ...]:
-        """The roles that may check the result, by which time the centre has read the report."""
+        """The roles that may check the result.
+
+        An unread report is treated as read, because the centre will have read it before the check.
+        """
         if self.privacy.unread:
             return msgspec.structs.replace(
                 self, privacy=msgspec.structs.replace(self.privacy, unread=False)
@@ -392,7 +403,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def next_roles(self) -> tuple[By, ...]:
-        """The roles for whose check or return visit the case waits, if it does."""
+        """The roles that may make the check or return visit that the case is waiting for, if any."""
         if self.state is State.ANSWERED:
             return self.verifiers
         return self.callers if self.state is State.CHECKED else ()
@@ -408,7 +419,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return urging.by if urging is not None and local_day(urging.at) == local_day(at) else ()
 
     def is_checked_on_site(self, by: By) -> bool:
-        """Return whether a check in this role needs a visit to the place; a stand-in asks instead."""
+        """Return whether a verifier in this role must visit the place. A stand-in only asks about it."""
         rules = self.restriction.rules
         return rules.on_site and by is By(rules.verifier)
 
@@ -460,7 +471,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         )
 
     def receipt_with_danger(self) -> CaseReceipt:
-        """Return the receipt for words that were checked for a danger."""
+        """Return the receipt, with the flags `danger` and `certain` set if the case has an active danger."""
         receipt = self.receipt()
         return (
             msgspec.structs.replace(receipt, danger=True, certain=self.certain)
@@ -485,7 +496,7 @@ def filter_new_evidence(case: Case, evidence: Iterable[Evidence]) -> tuple[Evide
 
 
 def copy_fields(case: Case, view: type[msgspec.Struct]) -> dict[str, Any]:
-    """Return the values of the fields that a view shares with a case or its danger."""
+    """Return the values of the fields that a view shares with a case or with the case's danger."""
     return {name: get(case) for name, get in _find_shared_fields(view)}
 
 

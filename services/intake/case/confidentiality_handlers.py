@@ -27,13 +27,16 @@ _ENDINGS = ("退回市平台：", "热线答复：", "撤回：")
 
 
 def mark_for_caller(case_id: UUID, uow: UnitOfWork) -> CaseReceipt:
-    """Mark a case and those split from it, because its caller has asked for secrecy."""
+    """Mark a case and the cases split from it as confidential, in the name of the reporter."""
     actor = Actor(By.REPORTER, uow.now, uow.principal.account)
     return save(confidentiality.apply_mark(load_for_command(uow, case_id), actor), uow)
 
 
 def wrap_with_secrecy_check(handler: _Handler) -> _Handler:
-    """Return a handler that also marks the case if a caller asks for that, or the words accuse staff."""
+    """Wrap a handler so that it also marks the case as confidential where the new text requires that.
+
+    This happens if a caller asks the hotline or a clerk for secrecy, or if the text accuses staff.
+    """
 
     def handle(said: Any, uow: UnitOfWork) -> CaseReceipt:
         receipt = handler(said, uow)

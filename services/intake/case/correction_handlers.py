@@ -1,4 +1,4 @@
-"""Command handlers for the steps that put a mistake in a case right."""
+"""Command handlers for the steps that correct a mistake in a case."""
 
 from operator import attrgetter
 
@@ -50,9 +50,9 @@ def unmerge(command: commands.UnmergeCase, uow: UnitOfWork) -> CaseReceipt:
 
 
 def leave_master(case: Case, uow: UnitOfWork) -> tuple[str, tuple[EndedSupport, ...]]:
-    """Take a case's supporters out of its main case, and of the cases into which that one was merged.
+    """Remove a merged case's supporters from its main case, and from each main case further up the chain.
 
-    Returns the number of the main case, and the support that has ended.
+    Returns the number of the main case, and the supports that have ended.
     """
     if case.master_id is None:
         return "", ()
@@ -70,7 +70,7 @@ def leave_master(case: Case, uow: UnitOfWork) -> tuple[str, tuple[EndedSupport, 
 
 
 def _recount_supporters(master: Case, uow: UnitOfWork) -> tuple[EndedSupport, ...]:
-    """Save who still supports a main case, and return who no longer does."""
+    """Save the remaining supporters of a main case, and return the supporters who were removed."""
     supporters, ids = uow.store(SupporterStore), uow.store(MergedStore).get(master.case_id) or ()
     uow.store(CaseStore).prefetch(ids)
     supporters.prefetch(ids)

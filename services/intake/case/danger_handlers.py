@@ -1,4 +1,4 @@
-"""Dangers to life: the answers of dispatchers and reporters, and the list of those that are open."""
+"""Handlers for dangers to life: the answers of dispatchers and reporters, and the list of open dangers."""
 
 from contextlib import suppress
 from operator import attrgetter

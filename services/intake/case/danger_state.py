@@ -29,11 +29,12 @@ class Routing(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Alarm(msgspec.Struct, frozen=True, kw_only=True):
-    """What is known of a danger: since when, and its `kind`, the name of the rule that recognised it.
+    """The details of a danger.
 
-    `denied` is the reporter's No to a `possible` danger. `routed_to` is a category that only the danger gave
-    the case. `escalated_at` is when it last climbed the duty list, which one `in_flood` does not.
-    `public` is as in `Recognition`.
+    `since` is when it was raised, and `kind` is the name of the rule that recognised it. `denied` is true if
+    the reporter answered No to a `possible` danger. `routed_to` is a category that the case got only because
+    of the danger. `escalated_at` is when the duty list was last alerted. A danger that is `in_flood` never
+    alerts the duty list. `public` has the same meaning as in `Recognition`.
     """
 
     since: datetime
@@ -50,10 +51,10 @@ class Danger(msgspec.Struct, frozen=True, kw_only=True):
     """Whether a case is a danger to life, and how far its rescue has come.
 
     A danger that no dispatcher has answered by `due_at` counts as confirmed. `status` and `alarm` remain
-    after a dismissal. A repair names the case of its rescue in `rescue_id`, and that case names the repair in
-    `rescue_of`. A guest's report is `beyond_limit` if it came after the day's limit. A recording may tell of
-    a danger, so one that is still unheard at `listen_by` wakes the dispatchers. `former_routing` is where a
-    repair was going before release 0.3.1 or earlier turned it into a rescue.
+    after a dismissal. A repair names the case of its rescue in `rescue_id`, and the rescue case names the
+    repair in `rescue_of`. A guest's report is `beyond_limit` if it came after the day's limit. A recording
+    may describe a danger, so the dispatchers are alerted if nobody has listened to it by `listen_by`.
+    `former_routing` is where a repair was going before release 0.3.1 or earlier turned it into a rescue.
     """
 
     is_active: bool = False

@@ -35,7 +35,7 @@ def confirm_overdue(case: Case, uow: UnitOfWork) -> Outcome:
 
 
 def alert_for_all_unheard(database: Database) -> None:
-    """Wake the dispatchers for the recordings that have waited too long."""
+    """Alert the dispatchers to each recording that nobody has listened to in time."""
     _process_overdue(database, _UNHEARD, lambda case, uow: escalation.alert_if_unheard(case, now=uow.now))
 
 

@@ -41,8 +41,9 @@ class Access(Enum):
 class Disclosure(NamedTuple):
     """How much of a case a caller may see.
 
-    `exactly` is true if the caller may see the address and coordinates, `results` if the departments'
-    files, and `held_words` if what was added to the report and is held at the centre.
+    `exactly` is true if the caller may see the address and coordinates. `results` is true if they may see the
+    departments' files. `held_words` is true if they may read additions to the report that are held at the
+    centre.
     """
 
     exactly: bool = False
@@ -55,7 +56,7 @@ OF_OTHER_RESIDENTS = Disclosure(access=Access.PROGRESS)
 
 
 def is_kept_from_session(principal: Principal, case: Case) -> bool:
-    """Return whether a case is hidden from its own reporter, because staff may hold this session."""
+    """Return whether a case is hidden from its own reporter, because staff may be using this session."""
     is_secret = case.confidential or Role.CLERK not in case.restriction.rules.reads
     return is_secret and not _is_own_session(principal, case)
 
@@ -106,10 +107,10 @@ def find_department_disclosure(principal: Principal, case: Case) -> Disclosure |
 
 
 def find_merged_disclosure(principal: Principal, merged: Case, main: Case) -> Disclosure | None:
-    """Return how much of a merged report the reader of its main case may see; None for nothing.
+    """Return how much of a merged report a reader of the main case may see; None if nothing.
 
-    The main case's departments read it as they read the main report, unless either is confidential or the
-    merged one may be about more than the main one.
+    The departments of the main case get the same access to both reports. The exceptions are that either
+    report is confidential, or that the merged report may cover more than the main report does.
     """
     if (own := find_disclosure(principal, merged)) is not None:
         return own
@@ -121,7 +122,7 @@ def find_merged_disclosure(principal: Principal, merged: Case, main: Case) -> Di
 
 
 def add_merged_files(principal: Principal, main: Case, merged: Iterable[Case]) -> Case:
-    """Return a copy of a main case whose files are followed by the visible ones of its merged reports."""
+    """Return a copy of a main case, with the visible files of its merged reports appended to its files."""
     own = {each.media_id for each in main.documents}
     more = {
         file.media_id: file
@@ -167,7 +168,7 @@ def hide_unreadable(case: Case, disclosure: Disclosure) -> Case:
 def _apply_redaction(case: Case) -> Case:
     """Return a copy of a case whose report text and files are those of the dispatcher's redaction.
 
-    A voice tells who speaks, so the only recordings in it are those of a department's own result.
+    A voice identifies the speaker, so the copy keeps only the recordings of a department's own result.
     """
     redaction = case.redaction
     files = () if redaction is None else redaction.files
@@ -192,6 +193,7 @@ def _build_placeholder(case: Case) -> str:
 
 
 def _hide_held_text(case: Case) -> Case:
+    """Return a copy of a case with a placeholder for each held text, and without the held files."""
     if (held := case.privacy.held) is None:
         return case
     return msgspec.structs.replace(
@@ -214,7 +216,7 @@ def _hide_text(case: Case) -> Case:
 
 
 def _is_reader(principal: Principal, case: Case) -> bool:
-    """Return whether the caller is in a case's audience, and so reads it or its redaction."""
+    """Return whether the caller is in a case's audience, and so may read the report or its redaction."""
     reader = keep_reading_roles(principal, case.restriction_for(principal.account))
     return get_visibility(reader).sees(case.access_scope)
 
@@ -235,7 +237,7 @@ def _may_read_held_text(principal: Principal, case: Case) -> bool:
 
 
 def _is_called_out(principal: Principal, case: Case) -> bool:
-    """Return whether the caller is the grid worker whom a danger has woken."""
+    """Return whether the caller is the grid worker who was alerted to the case's danger."""
     is_in_force = case.holds_danger and case.danger.status is not DangerStatus.SUSPECTED
     is_live = is_in_force and case.state in UNRESOLVED and not case.restriction.is_hidden
     return is_live and principal.has(Role.GRID_WORKER) and case.grid in principal.grids

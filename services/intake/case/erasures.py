@@ -45,9 +45,10 @@ _DOCUMENTS = sa.text(
 
 
 class Erasure(ErasureFacts, frozen=True, kw_only=True):
-    """An erasure in one case. It has a `wording` only until it is done or declined.
+    """An erasure in one case. Its `wording` is deleted once the erasure is done or declined.
 
-    The `copies` of a proposal are the cases split from the same report that its proposer may read.
+    The `copies` of a proposal are the cases that were split from the same report and that the proposer may
+    read.
     """
 
     state: ErasureState = ErasureState.QUEUED
@@ -70,7 +71,7 @@ def find_copies(connection: Connection, case: Case) -> list[Case]:
 
 
 def queue(erasure: Erasure, copies: Iterable[Case], uow: UnitOfWork) -> None:
-    """Save an erasure, and one like it for each copy of the report that it can concern."""
+    """Save an erasure, and a matching erasure for each copy of the report that it may affect."""
     store = uow.store(ErasureStore)
     store.put(erasure.erasure_id, erasure)
     for case in copies:
@@ -96,12 +97,12 @@ def queue_removed_files(before: Case, case: Case, uow: UnitOfWork) -> None:
 
 
 def may_accuse(case: Case) -> bool:
-    """Return whether a case is of a kind in which somebody may be accused."""
+    """Return whether a case may contain an accusation: it is confidential, a complaint or a petition."""
     return case.confidential or case.procedure in {Procedure.COMPLAINT, Procedure.PETITION}
 
 
 def list_blacked_out_files(connection: Connection, case_id: UUID) -> tuple[UUID, ...]:
-    """Return the files that two people have erased from a case."""
+    """Return the files that were erased from a case by one person's proposal and another's confirmation."""
     return tuple(connection.scalars(_FILES, {"case_id": case_id}))
 
 

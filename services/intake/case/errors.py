@@ -40,7 +40,7 @@ class NotConfirmed(Refusal):
 
 
 class NoLiveDanger(Refusal):
-    """The case is no danger to life, or a department has answered it."""
+    """The case is not a danger to life, or a department has already answered the case."""
 
     code = "no_live_danger"
 
@@ -76,7 +76,7 @@ class UrgedToday(Refusal):
 
 
 class NotPublic(Refusal):
-    """The case is no public matter."""
+    """The case is not a public matter."""
 
     code = "not_public"
 
@@ -106,7 +106,7 @@ class OthersFollow(Refusal):
 
 
 class NothingChanged(Refusal):
-    """A correction names the category and the departments that the case has."""
+    """A correction names the same category and departments that the case already has."""
 
     code = "nothing_changed"
 
@@ -138,7 +138,7 @@ class DangerWouldBeLost(Refusal):
 
 
 class GuestLimit(Refusal):
-    """A guest's report is beyond the day's limit, and no life is in danger."""
+    """A guest's report exceeds the daily limit, and does not report a danger to life."""
 
     code = "guest_limit"
 
@@ -156,12 +156,15 @@ class MainCaseOfIncident(Forbidden):
 
 
 class JoinedByReport(Forbidden):
-    """A supporter of an incident's main case would be neither counted nor asked at the end."""
+    """An incident's main case cannot be supported.
+
+    A supporter would not be counted, and would not be asked at the end whether the problem is fixed.
+    """
 
     says = "this is an incident; send a report of your own, which joins it"
 
 
 class PrivateCategory(Invalid):
-    """The category is about particular people, so it cannot be that of an incident."""
+    """The category is about particular people, so it cannot be used for an incident."""
 
     says = "an incident is public; choose a category of repairs or public services"

@@ -19,7 +19,7 @@ OPEN_CASES = metrics.OpenCases()
 
 
 def _escalate(database: Database) -> None:
-    """Wake the duty list for unsigned dangers, and the dispatchers for unheard recordings."""
+    """Alert the duty list to dangers without a rescuer's signature, and dispatchers to unheard recordings."""
     danger_timers.escalate_all(database)
     danger_timers.alert_for_all_unheard(database)
 

@@ -1,4 +1,4 @@
-"""Four eyes: who checks a result and who asks the reporter, given who has an interest in the case. Pure."""
+"""The four-eyes rule: who may check a result and ask the reporter without a conflict of interest. Pure."""
 
 from uuid import UUID
 
@@ -15,7 +15,11 @@ VISITS = APPROVALS | {Step.RECORD_DISSATISFIED}
 
 
 class Interests(msgspec.Struct, frozen=True, kw_only=True):
-    """The accounts that did the work in any cycle, their staff roles, and those of the reporter."""
+    """Who has an interest in a case.
+
+    These are the accounts that did the work in any cycle, the staff roles of these accounts, and the staff
+    roles of the reporter.
+    """
 
     workers: tuple[UUID, ...] = ()
     worker_roles: tuple[Role, ...] = ()
@@ -23,7 +27,7 @@ class Interests(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def list_verifiers(restriction: Restriction, urgency: Urgency | None, interests: Interests) -> tuple[By, ...]:
-    """Return the roles that may check the result; the last one answers for the time limit."""
+    """Return the roles that may check the result. The last role is responsible for the time limit."""
     usual = _choose_usual_role(
         restriction.rules.verifier, at_centre=restriction.keeps_result_at_centre(urgency)
     )
@@ -31,7 +35,7 @@ def list_verifiers(restriction: Restriction, urgency: Urgency | None, interests:
 
 
 def list_callers(restriction: Restriction, interests: Interests) -> tuple[By, ...]:
-    """Return the roles that may make the return visit; the last one answers for the time limit."""
+    """Return the roles that may make the return visit. The last role is responsible for the time limit."""
     usual = _choose_usual_role(restriction.rules.caller, at_centre=restriction.confidential)
     return _add_stand_ins(usual, restriction, (*interests.worker_roles, *interests.reporter_roles))
 
@@ -43,8 +47,8 @@ def _choose_usual_role(role: Role, *, at_centre: bool) -> Role:
 def _add_stand_ins(usual: Role, restriction: Restriction, interested: tuple[Role, ...]) -> tuple[By, ...]:
     """Return the usual role, followed by the centre's roles that may stand in for it.
 
-    A stand-in is added if somebody in the role did the work or made the report, because that person may have
-    no colleague.
+    A stand-in is added if somebody in the role did the work or made the report, because that person may not
+    do this step and may have no colleague who could.
     """
     roles = []
     for role in dict.fromkeys(map(restriction.acting, (usual, Role.DISPATCHER, Role.INSPECTOR))):

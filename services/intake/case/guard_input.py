@@ -15,7 +15,8 @@ R = TypeVar("R")
 class Related(NamedTuple):
     """What is known of a case from other tables.
 
-    `has_followers` means merged reports or supporters. `caller_follows` is also true for the reporter.
+    `has_followers` is true if the case has merged reports or supporters. `caller_follows` is also true for
+    the reporter.
     """
 
     has_followers: bool = False
@@ -31,8 +32,8 @@ UNRELATED = Related()
 class GuardInput(NamedTuple):
     """The input of every guard.
 
-    Most steps need only the `text` and `evidence` that were sent. The others add one of the values below as
-    their `request`. `stored` is None for a step that creates the case.
+    Most steps need only the `text` and `evidence` that were sent. The other steps also pass one of the
+    classes below as `request`. `stored` is None for a step that creates the case.
     """
 
     actor: Actor
@@ -54,7 +55,7 @@ class GuardInput(NamedTuple):
         return self.stored
 
     def get_request(self, kind: type[R]) -> R:
-        """Return the step's request, or an empty one while the step is only being offered."""
+        """Return the step's request; an empty one if the step is only being listed as a possible action."""
         if self.request is None:
             return kind()
         assert isinstance(self.request, kind), f"this guard reads a {kind.__name__}"
@@ -62,7 +63,7 @@ class GuardInput(NamedTuple):
 
 
 class NewReport(NamedTuple):
-    """A report. One that is settled on the spot has photos from `before` the work, and is `confirmed`."""
+    """A new report. If it is settled on the spot, it has photos from `before` the work and is `confirmed`."""
 
     grid: Grid | None = None
     occurred_at: datetime | None = None
@@ -82,7 +83,10 @@ class Classification(NamedTuple):
 
 
 class MainCase(NamedTuple):
-    """The case into which another is merged. It `covers_danger` if it brings a rescuer just as surely."""
+    """The case into which another case is merged.
+
+    `covers_danger` is true if the main case is at least as sure to get a rescuer as the merged case.
+    """
 
     is_open: bool = False
     is_same_case: bool = False

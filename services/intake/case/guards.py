@@ -94,7 +94,7 @@ def has_limit_passed(facts: GuardInput) -> bool:
 
 
 def lapses(facts: GuardInput) -> bool:
-    """The limit has passed, the reporter could read the question, nobody follows, and it is no danger."""
+    """The limit has passed, the reporter could read the question, and the case has no followers or danger."""
     case = facts.case
     # An applicant was given the list of missing papers in writing.
     may_be_unaware = case.is_relayed and not case.awaits_papers
@@ -104,7 +104,7 @@ def lapses(facts: GuardInput) -> bool:
 
 
 def goes_on_unanswered(facts: GuardInput) -> bool:
-    """The limit has passed, but staff took the report, others follow the case, or it is a danger."""
+    """The limit has passed, but staff entered the report, others follow the case, or the case is a danger."""
     return has_limit_passed(facts) and not lapses(facts)
 
 
@@ -129,7 +129,10 @@ def is_not_following(facts: GuardInput) -> bool:
 
 
 def is_centre_staff(facts: GuardInput) -> bool:
-    """The caller works at the centre; the reporting side leaves a main case by commands of its own."""
+    """The caller works at the centre.
+
+    Reporters and those who act for them use other commands to take a report out of a main case.
+    """
     return not facts.actor.roles.isdisjoint(CENTRE)
 
 
@@ -162,7 +165,7 @@ def require_reason_of_staff(facts: GuardInput) -> None:
 
 
 def require_reason_of_person(facts: GuardInput) -> None:
-    """A person gives a reason. Raises: TextTooShort, TextTooLong."""
+    """A reason is given if a person takes the step. Raises: TextTooShort, TextTooLong."""
     if facts.by is not By.RULE:
         check_length(facts.text)
 
@@ -201,7 +204,7 @@ def awaits_no_papers(facts: GuardInput) -> bool:
 
 
 def preserve_danger(facts: GuardInput) -> None:
-    """A danger is merged only into a live danger that is no less certain. Raises: DangerWouldBeLost."""
+    """A danger is merged only into a live danger that is at least as certain. Raises: DangerWouldBeLost."""
     main = facts.get_request(MainCase)
     if facts.case.holds_danger and main.is_open and not main.covers_danger:
         raise DangerWouldBeLost
@@ -213,7 +216,7 @@ def is_danger_unconfirmed(facts: GuardInput) -> bool:
 
 
 def is_danger_unanswered(facts: GuardInput) -> bool:
-    """A danger has waited five minutes for a dispatcher, or 15 for a long letter."""
+    """A danger has waited five minutes for a dispatcher, or 15 minutes if the report is a long letter."""
     return facts.case.danger.is_active and has_limit_passed(facts)
 
 
@@ -350,7 +353,7 @@ def exclude_handlers(facts: GuardInput) -> None:
 
 
 def require_photo_if_visible(facts: GuardInput) -> None:
-    """On site, an event or component has a photo of its condition. Raises: EvidenceMissing."""
+    """A check on site of an event or component has a photo of its condition. Raises: EvidenceMissing."""
     if facts.case.kind in VISIBLE_KINDS:
         require_photo_if_on_site(facts)
 
@@ -439,7 +442,7 @@ def _has_photo_or_video(evidence: tuple[Evidence, ...]) -> bool:
 
 
 def is_from_afar(facts: GuardInput) -> bool:
-    """Return whether an event or component is checked from too far away, or from an unknown position."""
+    """Return whether the verifier of an event or component is too far away, or at an unknown position."""
     case, own_point = facts.case, facts.get_request(SiteVisit).point
     if not case.is_checked_on_site(facts.by) or case.kind not in VISIBLE_KINDS or case.point is None:
         return False

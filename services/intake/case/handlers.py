@@ -167,7 +167,7 @@ def merge(command: commands.MergeCase, uow: UnitOfWork) -> CaseReceipt:
 
 
 def split(command: commands.SplitCase, uow: UnitOfWork) -> CaseReceipt:
-    """分件: split off a second case; it inherits the time limit if the original is still unclassified."""
+    """分件: split off a second case, which inherits the time limit if the original is still unclassified."""
     check_id_unused(uow, command.second_id)
     case, waits = load_for_command(uow, command.case_id), uow.store(WaitStore)
     grid = get_current_grid(uow, case)
@@ -243,7 +243,7 @@ def _make_command_handler(decision: Callable[..., Outcome]) -> Callable[[Any, Un
 
 
 def _collect_decisions() -> dict[type[commands.CaseCommand], Callable[..., Outcome]]:
-    """Return the `DECISIONS` of all modules in `steps/`: the commands that need no handler of their own."""
+    """Return the `DECISIONS` of all modules in `steps/`. These commands need no handler of their own."""
     modules = (import_module(each.name) for each in iter_modules(steps.__path__, f"{steps.__name__}."))
     return {kind: step for module in modules for kind, step in getattr(module, "DECISIONS", {}).items()}
 
@@ -264,7 +264,7 @@ def check_id_unused(uow: UnitOfWork, case_id: UUID) -> None:
 
 
 def load_report_context(uow: UnitOfWork, grid_code: str | None, category_code: str | None) -> ReportContext:
-    """Look up the grid and the category of a new case, and take its number."""
+    """Look up the grid and the category of a new case, and allocate its case number."""
     grid = None if grid_code is None else find_grid(uow, grid_code)
     number = "" if grid is None else take_case_number(uow, grid.district)
     return ReportContext(number=number, grid=grid, category=find_category(uow, category_code))

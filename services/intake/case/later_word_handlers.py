@@ -1,4 +1,4 @@
-"""Command handlers for answers, additions and objections, whose words may tell of a danger to life."""
+"""Command handlers for answers, additions and objections, whose text may describe a danger to life."""
 
 from operator import attrgetter
 
@@ -26,7 +26,7 @@ from services.intake.danger.repository import get_recogniser
 
 
 def add_text(command: AddText, uow: UnitOfWork) -> CaseReceipt:
-    """补充说明: add words to a report."""
+    """补充说明: add text to a report."""
     case = load_for_command(uow, command.case_id)
     found = _recognise_danger(command.text, uow, is_disputed=later_danger.is_disputed(case, uow.principal))
     step = corrections.add_text(case, command, uow.principal, recognised=found, now=uow.now)
@@ -43,19 +43,22 @@ def answer_question(command: AnswerQuestion, uow: UnitOfWork) -> CaseReceipt:
 
 
 def record_dissatisfied(command: RecordDissatisfied, uow: UnitOfWork) -> CaseReceipt:
-    """回访不满意: send a checked case back."""
+    """回访不满意: send a checked case back for more work, because the reporter is dissatisfied."""
     case = load_for_command(uow, command.case_id)
     return save_objection(return_visit.record_dissatisfied(case, command, uow.principal, now=uow.now), uow)
 
 
 def reopen(command: ReopenCase, uow: UnitOfWork) -> CaseReceipt:
-    """重新办理: send a closed case back."""
+    """重新办理: reopen a closed case."""
     case = load_for_command(uow, command.case_id)
     return save_objection(return_visit.reopen(case, command, uow.principal, now=uow.now), uow)
 
 
 def _recognise_danger(text: str, uow: UnitOfWork, *, is_disputed: bool = False) -> Recognition | None:
-    """Return the danger found in a text. An objection to the result of a rescue is always a certain one."""
+    """Return the danger found in a text, if any.
+
+    With `is_disputed`, the text objects to the result of a rescue, and always counts as a certain danger.
+    """
     found = get_recogniser(uow).recognise(text[:MAX_TEXT_LENGTH])
     return (found or Recognition(""))._replace(certain=True) if is_disputed else found
 
@@ -63,6 +66,7 @@ def _recognise_danger(text: str, uow: UnitOfWork, *, is_disputed: bool = False) 
 def _notify_rescuer(
     case: Case, said: AddText | AnswerQuestion, found: Recognition | None, uow: UnitOfWork
 ) -> None:
+    """Copy an addition or answer to the case's separate rescue case, unless the case is a complaint."""
     if case.is_complaint:
         return
     addition = AddText(
@@ -102,7 +106,10 @@ def _save_text(
 def _save_danger(
     step: Outcome, found: Recognition, text: str, evidence: tuple[Evidence, ...], uow: UnitOfWork
 ) -> CaseReceipt:
-    """Save a step whose words tell of a danger, and report that unless somebody is dealing with it."""
+    """Save a step whose text describes a danger, and report the danger as a new case.
+
+    No new case is created if this case, its main case or a case split from it is already a live danger.
+    """
 
     def covers(case: Case) -> bool:
         return later_danger.is_live(case) and not case.danger_denied

@@ -23,7 +23,10 @@ timer = partial(Row, Trigger.TIMER, effects=_USUAL)
 
 
 def in_each(states: Iterable[State], step: Step, roles: frozenset[By], **options: Any) -> list[Row]:
-    """Return a row for each state, for a step that changes none. A step of the system is a timer."""
+    """Return one row for each state, for a step that leaves the state unchanged.
+
+    If the system takes the step, the rows are timer rows.
+    """
     kind = Trigger.TIMER if roles == _SYSTEM else Trigger.COMMAND
     return [
         Row(kind, state, step, state, roles, **options) for state in sorted(states, key=list(State).index)

@@ -130,14 +130,14 @@ def check_timer_step(case: Case, step: Step, now: datetime) -> Row:
 
 
 def is_lead(case: Case, principal: Principal) -> bool:
-    """Return whether the caller acts for the case's lead, which has not returned it."""
+    """Return whether the caller acts for the case's lead department, and that has not returned the order."""
     return (
         case.lead is not None and principal.department_at(case.community) == case.lead and not case.returned
     )
 
 
 def is_window(case: Case, principal: Principal) -> bool:
-    """Return whether the caller is a clerk of the case's community, and may read it."""
+    """Return whether the caller is a clerk of the case's community, and may read the case."""
     return principal.has(By.CLERK) and principal.working_community == case.community and not case.confidential
 
 
@@ -168,14 +168,20 @@ def _list_petition_roles(case: Case, principal: Principal, related: Related) -> 
 
 
 def _list_concluding_roles(case: Case, principal: Principal, related: Related) -> Iterator[By]:
-    """Yield the verifier's role, unless the lead has written the conclusion itself, and then the lead's."""
+    """Yield the roles in which the caller may record a conclusion: first as verifier, then as lead.
+
+    The verifier may not record one if the lead has already written its own conclusion.
+    """
     if (case.conclusion is None or case.conclusion.copied) and (by := find_verifier_role(case, principal)):
         yield by
     yield from _list_lead_roles(case, principal, related)
 
 
 def _list_speaker_roles(case: Case, principal: Principal, _related: Related) -> Iterator[By]:
-    """Yield the role of the reporter, or of the staff who took the call, even a confidential one."""
+    """Yield the role in which the caller may speak for the reporter, even in a confidential case.
+
+    The reporter may do so, and so may the hotline or clerk role that entered the report.
+    """
     if case.is_reported_by(principal.account):
         yield By.REPORTER
     elif case.is_relayed:
@@ -183,7 +189,12 @@ def _list_speaker_roles(case: Case, principal: Principal, _related: Related) -> 
 
 
 def _list_urging_roles(case: Case, principal: Principal, related: Related) -> Iterator[By]:
-    """Yield the role of staff who watch the case or serve its caller, or of a follower. Raises: NotFound."""
+    """Yield the role in which the caller may urge a case.
+
+    Staff who oversee the case or serve its caller may urge it, and so may its followers.
+
+    Raises: NotFound.
+    """
     principal = adjust_roles(case.restriction, principal)
     if principal.has(By.DISPATCHER) and not (principal.has(By.INSPECTOR) and related.is_overdue):
         yield By.DISPATCHER

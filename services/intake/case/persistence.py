@@ -67,7 +67,7 @@ def get_current_grid(uow: UnitOfWork, case: Case) -> Grid:
 
 
 def take_case_number(uow: UnitOfWork, district: str) -> str:
-    """Take the day's next case number."""
+    """Allocate the day's next case number."""
     day = local_day(uow.now)
     return f"{district}-{day:%Y%m%d}-{uow.store(NumberStore).next_on(day):06d}"
 
@@ -75,7 +75,8 @@ def take_case_number(uow: UnitOfWork, district: str) -> str:
 def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
     """Save an outcome: the case, its timeline entries, time limit, seal and events.
 
-    Every step ends here, so this is where later words are screened and privacy is passed on.
+    Every step ends here, so this function also screens text added after the report, and copies new privacy
+    limits to linked cases.
     """
     before = uow.store(CaseStore).get(outcome.case.case_id)
     case = _write(outcome, before, uow)
@@ -87,8 +88,8 @@ def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
 def _pass_on_privacy(case: Case, before: Case, uow: UnitOfWork) -> None:
     """Apply a case's new privacy to the cases linked to it.
 
-    Cases made from it inherit its audience. A confidential mark reaches the case that it was split from too,
-    because they share their files.
+    Cases that were made from this case inherit its audience. A confidential mark is also copied to the case
+    from which this one was split, because the two share their files.
     """
     is_marked = case.confidential and (
         case.confidential_by != before.confidential_by or not before.confidential
@@ -117,6 +118,10 @@ def _pass_on_privacy(case: Case, before: Case, uow: UnitOfWork) -> None:
 
 
 def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
+    """Store an outcome's case, time limit, timeline entries and seal, and emit its events.
+
+    This also screens added text, flags reused photos, and queues the erasure of removed files.
+    """
     if before is not None:
         outcome = readers.update_readers(outcome, before, now=uow.now)
     outcome = note_photos(outcome, before, uow)

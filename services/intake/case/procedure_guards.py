@@ -10,7 +10,7 @@ from services.intake.case.records import get_application, get_mediation, get_pet
 
 
 def lacks_papers(facts: GuardInput) -> bool:
-    """The case is an application that lacks a paper."""
+    """The case is an application for which a required document is missing."""
     application = get_application(facts.case)
     return application is not None and bool(application.missing) and not application.voided
 
@@ -76,7 +76,7 @@ def is_unaccepted_petition(facts: GuardInput) -> bool:
 
 
 def is_first_petition(facts: GuardInput) -> bool:
-    """The case is a petition, and not the review of one."""
+    """The case is an original petition, not the review of a petition."""
     return is_petition(facts) and get_petition(facts.case).review_of is None
 
 

@@ -140,7 +140,7 @@ def get_reporter_to_call(
 def get_reporter_of_danger(
     database: Database, principal: Principal, query: GetReporterInDanger
 ) -> ReporterToCall:
-    """Return the reporter's account to those who send or bring help.
+    """Return the reporter's account to staff who send or bring help in a danger.
 
     Raises: NotFound, Forbidden, ForeignGrid, NoLiveDanger, ReporterUnknown, PhoneWithheld.
     """
@@ -153,7 +153,7 @@ def get_reporter_of_danger(
 def get_caller_to_ask(
     database: Database, principal: Principal, query: GetCallerWithQuestion
 ) -> ReporterToCall:
-    """Return a caller's account to those who may enter the answer to an open question.
+    """Return a phone caller's account to staff who may enter the answer to an open question.
 
     Raises: NotFound, Forbidden, ForeignGrid, PhoneWithheld, ReporterUnknown.
     """
@@ -197,7 +197,7 @@ def get_case_for_department(
 
 
 def get_evidence(database: Database, principal: Principal, query: GetEvidence) -> Evidence:
-    """Return the reference to one evidence file, if the caller may see it. Raises: NotFound."""
+    """Return the reference to one evidence file, if the caller may see the file. Raises: NotFound."""
     case, disclosure = _load_for_evidence(database, principal, query.case_id)
     found = next(
         (each for each in list_visible_evidence(case, disclosure) if each.media_id == query.media_id), None
@@ -271,7 +271,7 @@ def list_cases(database: Database, principal: Principal, query: ListCases) -> Ca
 
 
 def find_calls(database: Database, principal: Principal, query: FindCalls) -> CasePage:
-    """Return the cases of the hotline or of a clerk's community by number, words or caller, newest first.
+    """Search the cases of the hotline or of a clerk's community by number, text or caller, newest first.
 
     Raises: Forbidden, Invalid.
     """

@@ -64,7 +64,7 @@ _SUPPORTED = sa.text(
 
 
 class Support(NamedTuple):
-    """A summary of a case's supporters: their number, since when, and whether they include the caller."""
+    """A summary of a case's supporters: how many there are, since when, and whether the caller is one."""
 
     number: int
     since: datetime | None
@@ -97,7 +97,7 @@ def load_extras(connection: Connection, case_id: UUID, account_id: UUID | None) 
 
 
 def list_merged(connection: Connection, case_id: UUID) -> list[Case]:
-    """Return the cases that were merged into a case, then those merged into them; earliest merge first."""
+    """Return the cases merged into a case, then the cases merged into those; earliest merge first."""
     found: list[Case] = []
     ids = [case_id]
     while ids:
@@ -155,7 +155,8 @@ def list_open_near(
 ) -> list[Case]:
     """Return the open cases in the grid or near the point of a draft report.
 
-    They are event and component cases; with `of_any_kind` also the others, and unclassified ones.
+    Only event and component cases are returned. With `of_any_kind`, other kinds and unclassified cases are
+    returned too.
     """
     west, east, south, north = (
         (None,) * 4 if sketch.point is None else compute_bounding_box(sketch.point, NEAR_M)

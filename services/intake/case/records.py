@@ -17,7 +17,7 @@ def get_record(case: Case) -> CaseProceeding:
 
 
 def get_application(case: Case) -> Application | None:
-    """Return a case's application, unless its category has made it another kind of matter."""
+    """Return a case's application; None if its category has turned the case into another kind of matter."""
     return get_record(case).application if case.procedure is Procedure.APPLICATION else None
 
 
@@ -32,9 +32,11 @@ def get_petition(case: Case) -> Petition:
 
 
 def clear_outdated(before: Case, after: Case) -> Case:
-    """Clear the conclusion of a former cycle, lead or procedure, and the waiting day of a former state.
+    """Clear the parts of a case's record that a step has made obsolete.
 
-    A step that writes the record itself is left alone.
+    The conclusion and `waits_until` are cleared if the cycle, lead or procedure changes, or the order is
+    returned. `waits_until` is also cleared if the state changes. Nothing is cleared if the step itself has
+    written the record.
     """
     record = after.proceeding
     if record is None or record is not before.proceeding:
@@ -48,7 +50,11 @@ def clear_outdated(before: Case, after: Case) -> Case:
 
 
 def judge_agreement(before: Case, after: Case) -> Case:
-    """Record a mediated agreement as kept or broken by its check, or as undecided if the case is reopened."""
+    """Record whether a mediated agreement was kept.
+
+    A passed check marks the agreement as kept, and a failed check as broken. Reopening the case makes it
+    undecided again.
+    """
     agreement, is_redone = before.conclusion, after.cycle != before.cycle
     is_check = before.state is State.ANSWERED
     if agreement is None or agreement.finding not in AGREEMENTS or not (is_check or is_redone):

@@ -1,4 +1,4 @@
-"""Keeps property companies and street offices within their remits while a case changes."""
+"""Reassigns a case when a change means that its property company or street office may no longer lead it."""
 
 from collections.abc import Iterable
 
@@ -22,7 +22,10 @@ _WITH_A_LEAD = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
 
 
 def find_category_for(case: Case, code: str, uow: UnitOfWork) -> Category | None:
-    """Return a category in force, without the local bodies that a report merged into the case blames."""
+    """Return a category that is in force, without the local leads that the case's merged reports blame.
+
+    A local lead is a property company or a street office.
+    """
     category = find_category(uow, code)
     if category is None or not category.local_leads:
         return category
@@ -49,9 +52,9 @@ def check_named(case: Case, lead: str | None, co_handlers: Iterable[str], uow: U
 
 
 def reassign_if_blamed(receipt: CaseReceipt, text: str, uow: UnitOfWork) -> CaseReceipt:
-    """Reassign a saved case if `text` blames the local body that leads it; return the last receipt.
+    """Reassign a saved case if `text` blames the property company or street office that leads it.
 
-    If the work cannot be reassigned, the case becomes confidential.
+    If the work cannot be reassigned, the case becomes confidential. Returns the receipt of the last step.
     """
     case = load_for_command(uow, receipt.case_id)
     while case.master_id is not None and case.current_incident is None:
@@ -65,7 +68,10 @@ def reassign_if_blamed(receipt: CaseReceipt, text: str, uow: UnitOfWork) -> Case
 
 
 def reassign_if_moved(receipt: CaseReceipt, uow: UnitOfWork) -> CaseReceipt:
-    """Reassign a saved case if it has moved out of its local body's area; return the last receipt."""
+    """Reassign a saved case if it has moved out of the area of its property company or street office.
+
+    Returns the receipt of the last step.
+    """
     case = load_for_command(uow, receipt.case_id)
     if (local := _find_local_body(case.lead, uow)) is None or covers(local, case):
         return receipt
@@ -74,7 +80,10 @@ def reassign_if_moved(receipt: CaseReceipt, uow: UnitOfWork) -> CaseReceipt:
 
 
 def _reassign(case: Case, uow: UnitOfWork, *, to: str | None = None) -> bool:
-    """Give open work to another lead, by default that of its place; return whether that was possible."""
+    """Give open work to another lead, and return whether that was possible.
+
+    The default is the lead for the case's place.
+    """
     category = find_category(uow, case.category)
     if category is None or case.state not in _WITH_A_LEAD:
         return False

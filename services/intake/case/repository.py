@@ -237,10 +237,10 @@ class MergedStore(Store[UUID, tuple[UUID, ...]]):
 
 
 class SeparatedStore(Store[UUID, tuple[UUID, ...]]):
-    """Read-only access to the reports that left each main case because it had not fixed their matter."""
+    """The reports that left each main case because their own problem was not fixed; read-only."""
 
     def load_many(self, keys: list[UUID]) -> dict[UUID, tuple[UUID, ...]]:
-        """Read their ids."""
+        """Read the ids of the reports that left these main cases."""
         return {key: tuple(ids) for key, ids in direct.rows(self.connection, _SEPARATED, {"ids": keys})}
 
 

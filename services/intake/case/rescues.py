@@ -1,4 +1,4 @@
-"""Saves the steps that send a rescuer or call one off, and keeps a rescue in step with its repair."""
+"""Saves the steps that send or call off a rescuer, and copies a repair's changes to its rescue case."""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -22,15 +22,17 @@ from services.intake.reference.repository import find_category
 
 
 def recognise_danger(case: Case, recogniser: Recogniser) -> Recognition | None:
-    """Return the danger in all that a case's reporter has said."""
+    """Return the danger found in all the texts of a case's reporter, if any."""
     return recogniser.recognise(case.text, case.address, *case.later_words)
 
 
 def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> Outcome:
-    """Give a confirmed danger a rescuer, and return the extended step. A second case is saved here.
+    """Give a confirmed danger a rescuer, and return the extended step.
 
-    If a dispatcher has chosen the category (`is_chosen`), any rescue category is accepted, whatever the text
-    says. Raises: Invalid.
+    If the rescue needs a second case, this function saves that case. If a dispatcher has chosen the category
+    (`is_chosen`), any rescue category is accepted, whatever the text says.
+
+    Raises: Invalid.
     """
     case = step.case
     if not (is_live(case) and danger.is_confirmed(case)):
@@ -55,7 +57,7 @@ def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
 
 
 def save_or_merge_back(step: Outcome, uow: UnitOfWork) -> CaseReceipt:
-    """Save a step; if it ends a rescue that was called off, merge that into its repair."""
+    """Save a step. If the case is a rescue that was called off and has ended, merge it into its repair."""
     case, receipt = step.case, save(step, uow)
     if case.danger.rescue_of is None or not rescue.is_called_off(case):
         return receipt
@@ -67,7 +69,7 @@ def save_or_merge_back(step: Outcome, uow: UnitOfWork) -> CaseReceipt:
 
 
 def repeat_on_rescue(repair: Case, step: Callable[[Case], Outcome], uow: UnitOfWork) -> None:
-    """Repeat new words or a corrected place on the repair's rescue, where the rescuer reads them."""
+    """Copy new text or a corrected place from a repair to its rescue case, so that the rescuer sees it."""
     if repair.danger.rescue_id is not None and is_live(
         case := load_for_command(uow, repair.danger.rescue_id)
     ):

@@ -61,7 +61,7 @@ def entry_document(entry: TimelineEntry) -> bytes:
 
 
 def blinding(salt: bytes, position: int) -> bytes:
-    """Return the secret without which nobody can test a guess at the document at `position`."""
+    """Return the secret that blinds the document at `position`; without it nobody can test a guessed text."""
     return hmac.digest(salt, position.to_bytes(8, "big"), "sha256")
 
 

@@ -21,7 +21,10 @@ def require_confidential(facts: GuardInput) -> None:
 
 
 def require_liftable_mark(facts: GuardInput) -> None:
-    """The case is no complaint, and only the reporter lifts the reporter's mark. Raises: Forbidden."""
+    """The case is not a complaint, and a mark that the reporter set is lifted by the reporter.
+
+    Raises: Forbidden.
+    """
     if facts.case.is_complaint:
         raise Forbidden("a report of wrongdoing is always confidential")
     if facts.case.confidential_by is By.REPORTER and facts.by is not By.REPORTER:
@@ -35,7 +38,7 @@ def require_withheld_text(facts: GuardInput) -> None:
 
 
 def is_releasable(facts: GuardInput) -> bool:
-    """The case is not confidential, and holds later text or has an audience that a dispatcher may widen.
+    """The case is not confidential, and has held text or an audience that a dispatcher may widen.
 
     An unread report is released by its classification instead.
     """
@@ -49,13 +52,13 @@ def is_releasable(facts: GuardInput) -> bool:
 
 
 def has_accused(facts: GuardInput) -> bool:
-    """The case is a complaint, or has inherited an exclusion that may have to be corrected."""
+    """The case is a complaint, or has inherited an accused role or department from another case."""
     inherited = facts.case.privacy.inherited
     return facts.case.is_complaint or bool(inherited.accused_role or inherited.accused_department)
 
 
 def has_time_claim(facts: GuardInput) -> bool:
-    """The result arrived long after its department says that the work was done."""
+    """The result arrived long after the time at which the department says it did the work."""
     return facts.case.time_claim is not None
 
 
@@ -82,7 +85,7 @@ def require_unanswered(facts: GuardInput) -> None:
 
 
 def require_somebody_to_urge(facts: GuardInput) -> None:
-    """The case is overdue; a dispatcher urges any department at work.
+    """The case is overdue, or a dispatcher urges a department that is working on it.
 
     Raises: NotOverdue, NotWithDepartment.
     """
@@ -99,6 +102,6 @@ def check_urging_limit(facts: GuardInput) -> None:
 
 
 def has_urging_screen(facts: GuardInput) -> bool:
-    """The caller urges as staff, as a resident or as a grid worker."""
+    """The caller urges in a staff role, or has the role of a resident or a grid worker."""
     is_follower = facts.by in {By.REPORTER, By.RESIDENT}
     return not (is_follower and facts.actor.roles.isdisjoint({Role.RESIDENT, Role.GRID_WORKER}))

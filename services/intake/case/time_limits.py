@@ -44,8 +44,8 @@ class CurrentDeadline(NamedTuple):
 class Wait(msgspec.Struct, frozen=True, kw_only=True):
     """The time limit of a case's current state.
 
-    `card` is the last reminder card (yellow or red) that was issued, if any. The roles `also_for` may act
-    too; None in a limit that release 0.3.1 or earlier has set.
+    `card` is the last reminder card (yellow or red) that was issued, if any. `also_for` lists the other roles
+    that may act. It is None if release 0.3.1 or earlier set the limit.
     """
 
     case_id: UUID
@@ -102,7 +102,7 @@ def find_responsible_role(case: Case) -> By:
 
 
 def reassign_wait(wait: Wait, case: Case) -> Wait:
-    """Return a time limit with the roles for which its case waits now."""
+    """Return a copy of a time limit, with its roles updated to those that the case now waits for."""
     return msgspec.structs.replace(wait, waits_for=find_responsible_role(case), also_for=case.next_roles[:-1])
 
 

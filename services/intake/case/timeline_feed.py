@@ -53,8 +53,8 @@ class TimelineReader:
     ) -> None:
         """Pass all committed entries to `take`, in windows of about `batch_size`, one transaction each.
 
-        `take` returns whether it found anything. Entries committed meanwhile wait for the next run: under
-        load the loop would otherwise never end, and each case would be read again after every step.
+        `take` returns whether it found anything. Entries committed during the run wait for the next run.
+        Otherwise the loop would never end under load, and each case would be read again after every step.
         """
         with database.reading() as connection:
             is_waiting = connection.scalar(self._is_behind)

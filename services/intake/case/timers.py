@@ -57,12 +57,17 @@ def enforce_limits(database: Database) -> int:
 
 
 def adopt_all_orphans(database: Database) -> None:
-    """Give an owner and a due time to the cases that earlier releases left without, in batches."""
+    """Repair, in batches, the cases that earlier releases left without an owner or a due time."""
     while _adopt_orphans(database) == _BATCH_SIZE:
         pass
 
 
 def _adopt_orphans(database: Database) -> int:
+    """Repair one batch of cases, and return the size of the largest of the three groups.
+
+    Cases without a time limit get one, checks and return visits get their roles, and cases that are merged
+    into a cancelled case are unmerged.
+    """
     with database.writing(Context.for_system()) as uow:
         cases, waits = uow.store(CaseStore), uow.store(WaitStore)
         untimed = cases.lock_without_time_limit(limit=_BATCH_SIZE)
@@ -80,6 +85,7 @@ def _adopt_orphans(database: Database) -> int:
 
 
 def _try_archive(case: Case, uow: UnitOfWork) -> bool:
+    """Archive a case if it is due, and return whether it was archived. A refusal is logged, not raised."""
     entries = uow.store(Timeline).timeline_of(case)
     try:
         outcome = archiving.archive_if_due(case, entries, salt=token_bytes(SALT_BYTES), now=uow.now)

@@ -107,8 +107,8 @@ def build_timeline_view(
 ) -> tuple[TimelineEntry, ...]:
     """Return a case's timeline without the details that the caller may not read.
 
-    Those who read the redaction of a confidential report also read what a grid worker found at a check, if
-    that worker had no more than the redaction either.
+    A caller who reads only the redaction of a confidential report may still read a grid worker's findings
+    from a check, provided that this worker also saw only the redaction.
     """
     if case.state in UNRESOLVED:
         # A conclusion counts only once its order is completed.

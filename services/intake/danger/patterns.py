@@ -89,9 +89,9 @@ def parse_line(text: str, lists: Lists) -> Line:
 
 
 def _list_clues(word: str, lists: Lists) -> set[str]:
-    """Return fragments of which a text must contain at least one to match a valid alternative.
+    """Return text fragments, at least one of which occurs in any text that matches a valid alternative.
 
-    They are taken from the most distinctive piece of the alternative.
+    The fragments are taken from the most distinctive piece of the alternative.
     """
     pieces = (each.strip() for each in _PIECE.split(word))
     choices = (lists[each[1:-1]] if each[0] == "{" else (each,) for each in pieces if each not in {"", "*"})

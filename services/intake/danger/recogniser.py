@@ -54,8 +54,8 @@ class UnreadableRule(Refusal):
 class Recognition(NamedTuple):
     """The words that indicate a danger, and the matching rule; `rule` is None if the model found them.
 
-    It is `certain` if a rule matches in a short text, or if a long one also calls for help.
-    `public` is false if any matching rule says so, and None if none says.
+    `certain` is true if a rule matches in a short text, or in a long text that also calls for help. `public`
+    is false if any matching rule sets it to false, and None if no matching rule sets it.
     """
 
     words: str
@@ -110,7 +110,8 @@ class Recogniser:
     def recognise(self, *texts: str) -> Recognition | None:
         """Return the danger that the texts describe, or None.
 
-        A certain match is preferred to a possible one, and that to a passage that resembles the examples.
+        A match rated as certain comes first, then a match rated as possible, and last a passage that
+        resembles the example emergencies.
         """
         plain = [normalise(each) for each in texts if each]
         readings = dict.fromkeys(_BLANKS.sub(joint, each) for each in plain for joint in (",", ""))

@@ -1,1 +1,1 @@
-"""Erasure of words and files from cases: after a deletion, a removal, or a decision of two people."""
+"""Erases text and files from cases when a person is deleted, a file is removed, or two staff agree."""

@@ -52,7 +52,7 @@ def erase_in_case(database: Database, context: Context, query: EraseInCase) -> E
 
 
 def repeat_erasure(database: Database, context: Context, query: RepeatErasure) -> ErasedInCase:
-    """Repeat an erasure from its stored marks after a restore brought the text back, and record it."""
+    """Repeat and record an erasure, using its stored marks, after a restore has brought the text back."""
     record = query.record
     erasure = msgspec.convert(record, Erasure, from_attributes=True)
     with database.writing(context) as uow:

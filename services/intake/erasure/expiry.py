@@ -46,10 +46,10 @@ def list_expired_files(database: Database, _context: Context, query: FindExpired
 
 
 def needs_files(case: Case, *, before: datetime) -> bool:
-    """Return whether a case must keep its files when those of cases that ended `before` expire.
+    """Return whether a case must keep its files, although files of cases that ended `before` are expiring.
 
-    A refused or withdrawn report keeps them, because a single member of staff can end it that way, and it can
-    be restored.
+    A refused or withdrawn report keeps its files, because one member of staff alone can end a report in these
+    ways, and the report can be restored.
     """
     ended_at = case.aside_at if case.state is State.MERGED else case.archived_at
     if ended_at is None or ended_at >= before:

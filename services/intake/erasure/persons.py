@@ -40,8 +40,8 @@ c, _INDEX = models.cases.c, models.words.c
 def erase_person(database: Database, context: Context, query: ErasePerson) -> bool:
     """Queue the erasures for a deleted person; return whether some must wait for an open case to end.
 
-    The person's own open cases wait, so that a deletion cannot remove text from a running inquiry. Other
-    people's open dangers wait too.
+    Erasure in the person's own open cases is postponed, so that a deletion cannot remove text from a running
+    inquiry. Erasure in other people's open dangers is postponed too.
     """
     person, known = query.person, query.person.wording or Wording()
     with database.writing(context) as uow:
@@ -97,7 +97,10 @@ def _find_own_wording(connection: Connection, case: Case, known: Wording) -> Wor
 
 
 def _find_mentions(connection: Connection, person: DeletedPerson, known: Wording) -> Iterator[Case]:
-    """Yield other people's cases that contain one of the person's numbers or, in their community, name."""
+    """Yield other people's cases that contain one of the person's numbers or the person's name.
+
+    The name is searched for only in the person's own community.
+    """
     is_own = equals_any(c.reporter_id, list_accounts(person))
     of_others = CaseStore.select().where(c.reported_at <= person.deleted_at, is_own.is_not(sa.true()))
     of_others = of_others.limit(MAX_MENTIONS + 1)

@@ -1,4 +1,4 @@
-"""涂黑: one member of staff proposes an erasure, and another, of the centre, confirms it."""
+"""涂黑: one member of staff proposes an erasure, and a second one, who works at the centre, confirms it."""
 
 from msgspec.structs import replace
 
@@ -44,8 +44,8 @@ _PROPOSED = "WHERE state = 'proposed' ORDER BY at, erasure_id LIMIT 200"
 def propose(command: ProposeErasure, uow: UnitOfWork) -> ErasureReceipt:
     """Record a proposed erasure. Raises: NotFound, Forbidden, Invalid.
 
-    It does not check that the passage occurs, because a refusal would reveal the content of an address that
-    the caller may not read.
+    This does not check that the passage occurs in the case, because a refusal would reveal the content of an
+    address that the caller may not read.
     """
     case, principal = load_for_command(uow, command.case_id), uow.principal
     _authorize(principal, case)

@@ -1,6 +1,6 @@
 """Makes sure that nobody can test a guessed text against the seal of an erased document.
 
-The case's salt is replaced by one blinding value for each document, and that of an erased document is
+The case's salt is replaced by one blinding value for each document, and the value of an erased document is
 deleted. The commitments and the seal never change.
 """
 

@@ -1,8 +1,9 @@
 """A limit that a report missed before it was merged counts against its main case.
 
-The figures count one matter once, and leave merged cases out. So the main case gets two timeline entries:
-one takes the missed limit over, and the other ends it late and restores the case's own. Released verifiers
-read `lead`, `due_at` and `ended_at` from any step, and so come to the same figures.
+The figures count one matter once, and leave merged cases out. So the main case gets two timeline entries. The
+first takes over the missed limit. The second records that this limit ended late, and restores the main case's
+own limit. Released verifiers read `lead`, `due_at` and `ended_at` from any step, and so come to the same
+figures.
 """
 
 from collections.abc import Iterable, Iterator
@@ -54,7 +55,7 @@ class _Miss(NamedTuple):
 
 
 def carry_over_misses(database: Database) -> None:
-    """Record on open main cases the limits that their merged reports missed, once for each department."""
+    """Copy the limits that merged reports missed to their open main cases, once for each department."""
     with database.writing(Context.for_system()) as uow:
         found = uow.connection.execute(_NOT_CARRIED, {"no_place": NO_PLACE})
         late_report: dict[UUID, UUID] = {row.main_id: row.case_id for row in found}

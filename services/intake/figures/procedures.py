@@ -1,4 +1,4 @@
-"""Counts disputes, backlog petitions and applications: matters, never persons."""
+"""Counts disputes, backlog petitions and applications. Matters are counted, never persons."""
 
 from datetime import datetime
 

@@ -48,7 +48,7 @@ def _count_cases(connection: Connection, ids: list[UUID]) -> None:
 
 
 def _count_outdated(database: Database) -> None:
-    """Count the cases again that a migration has marked, in batches."""
+    """Recount, in batches, the cases that a migration has marked as outdated."""
     while True:
         with database.reading() as connection:
             ids = repository.list_outdated(connection, limit=_BATCH_SIZE)

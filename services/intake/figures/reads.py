@@ -26,7 +26,11 @@ HAS_MISSED_LIMIT = f.missed_by != inline("[]")
 
 
 def _select_sums() -> Query:
-    """Select each group's counters: whole months, corrected by the days that they lack or exceed."""
+    """Select each group's counters for a period.
+
+    The query sums whole months, then adds the period's days outside these months and subtracts the months'
+    days outside the period.
+    """
 
     def select_range(time: sa.Column[date], start: str, end: str, *, subtract: bool = False) -> Query:
         row = time.table.c
@@ -192,7 +196,7 @@ def build_contribution(
 
 
 def add_counters(names: tuple[str, ...], now: datetime | Expression) -> Expression:
-    """Return the SQL sum of these counters in a row of `figure_case`. No case adds to `capacity`."""
+    """Return the SQL sum of these counters in a row of `figure_case`. No case contributes to `capacity`."""
     is_overdue = sa.cast(sa.and_(f.runs, f.due_at < now), sa.Integer)
     terms: list[Expression] = [
         is_overdue if name == OVERDUE else f[name] for name in names if name != "capacity"

@@ -57,7 +57,8 @@ def load_tallies(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID,
 def load_attributions(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, Attribution]:
     """Return the place for which each case counts.
 
-    A confidential case counts for none, because a place's daily count would show where its reporter lives.
+    A confidential case counts for no place, because a place's daily count would show where its reporter
+    lives.
     """
     found = connection.execute(_PLACES, {"ids": list(case_ids)})
     return {

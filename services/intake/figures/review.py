@@ -95,7 +95,7 @@ def _load_counters(
 
 
 def _count_returns(connection: Connection, period: Period) -> dict[str, Share]:
-    """Return the share of its offered cases that each department has returned."""
+    """Return, for each department, the share of the cases offered to it that it has returned."""
     steps = {"offered": Step.ORDER_OFFERED.value, "returned": Step.ORDER_RETURNED.value}
     return {
         department: Share(numerator=returned, denominator=offered)

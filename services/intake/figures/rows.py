@@ -31,7 +31,10 @@ _HEADLINE = {
 
 
 def _list_rate_columns() -> Iterator[tuple[str, Expression]]:
-    """Yield the name and the SQL of each numerator and denominator. No case adds to that of `intensity`."""
+    """Yield the name and the SQL of each numerator and denominator.
+
+    `intensity` is left out, because no case contributes to its denominator.
+    """
     rates = [(figure.value, FORMULAS[figure]) for figure in Figure if figure is not Figure.INTENSITY]
     missed = {"on_time": HAS_MISSED_LIMIT, "lead_on_time": has_key(f.missed_by, f.department)}
     for name, formula in (*rates, ("lead_on_time", FORMULAS[Figure.ON_TIME])):

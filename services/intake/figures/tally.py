@@ -40,7 +40,10 @@ NO_PLACE = "-"
 
 
 class Attribution(NamedTuple):
-    """Where a case counts. One that is `district_only` does not count for its department either."""
+    """The place for which a case is counted.
+
+    A `district_only` case is not counted for its department either.
+    """
 
     community: str
     grid: str
@@ -51,7 +54,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
     """The state of one case for the figures; `position` is the last timeline entry counted.
 
     `missed_by` lists the departments that were overdue when they returned the case or it was recalled.
-    `contact_kept` is true if `contacted_in_time` rests on an earlier answer than the last.
+    `contact_kept` is true if `contacted_in_time` comes from an earlier answer, not from the latest one.
     """
 
     case_id: UUID
@@ -128,7 +131,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         return changes | _read_carried_limit(entry)
 
     def _was_overdue(self, ended_at: str | None, due_at: datetime | None) -> bool:
-        """Return whether the lead had missed its limit when its order ended; older entries do not say."""
+        """Return whether the lead had missed its limit when its order ended; older entries omit this fact."""
         is_running = self.lead is not None and self.state is not State.SUSPENDED
         return is_running and ended_at is not None and not _is_in_time(ended_at, due_at)
 
@@ -191,7 +194,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def runs(self) -> bool:
-        """Whether the lead has a running deadline that can make it overdue for the first time."""
+        """Whether the lead's deadline is running, and the lead has not yet missed a limit in this case."""
         is_running = not self.closed and self.due_at is not None and self.state is not State.SUSPENDED
         return self.is_timed and is_running and self.lead not in self.missed_by
 
@@ -246,7 +249,7 @@ COUNTERS = (
 
 
 def compute_counters(tally: Tally | None) -> dict[str, int]:
-    """Return what a case adds to each counter, missed limits apart; nothing if it is merged or cancelled."""
+    """Return what a case adds to each counter, except missed limits; nothing if it is merged or cancelled."""
     if tally is None or not tally.valid:
         return {}
     closed = int(tally.closed)

@@ -94,7 +94,10 @@ def raise_danger(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
 
 
 def _get_or_report_numbered(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
-    """Return the case of a ticket with a number. Its row may have got that case before it had a number."""
+    """Return the case of a numbered ticket, creating the case if there is none.
+
+    If the ticket's row was reported as a danger before it had a number, the ticket is attached to that case.
+    """
     row, earlier = command.row, uow.store(RaisedDangers).get(command.fingerprint)
     if earlier is not None and uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket)) is None:
         case = load_for_command(uow, earlier.case_id)
@@ -108,8 +111,8 @@ def _get_or_report_numbered(command: RaiseTicketDanger, uow: UnitOfWork) -> Tick
 def _get_or_report_unnumbered(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
     """Return the case for a row without its own number.
 
-    If the row repeats the number of a ticket at the same place, it is that ticket's case; otherwise a new
-    one.
+    If the row repeats the number of a ticket at the same place, that ticket's case is returned. Otherwise a
+    new case is reported.
     """
     row, store = command.row, uow.store(RaisedDangers)
     if (known := uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket))) is not None:
@@ -130,7 +133,7 @@ def _was_raised(passage: str, case: Case) -> bool:
 
 
 def _was_blacked_out(passage: str, case: Case) -> bool:
-    """Return whether a passage was reported before, and an erasure has since changed it and its digest."""
+    """Return whether a passage was reported before, and an erasure has since changed its text and digest."""
     ends = (each[-len(passage) :] for each in _list_raised_texts(case))
     # A part that is wholly blacked out would match any new danger.
     partly_black = (each for each in ends if BLACK in each and each.strip(BLACK))
@@ -144,13 +147,13 @@ def _list_raised_texts(case: Case) -> list[str]:
 
 
 def _join_passages(passages: Sequence[str], uow: UnitOfWork) -> Sequence[str]:
-    """Join passages into one text, unless that would be too long or no longer be recognised as a danger."""
+    """Join passages into one text, unless the result would be too long or not be recognised as a danger."""
     text = REMARKS.join(passages)
     return [text] if len(text) <= MAX_TEXT_LENGTH and get_recogniser(uow).recognise(text) else passages
 
 
 def _add_or_report(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork) -> UUID:
-    """Add a text to a case, or report it as a new case at the same place; return the case that has it."""
+    """Add a text to a case, or report it as a new case at the same place; return the case with the text."""
     case = load_for_command(uow, case_id)
     if _takes_additions(case):
         later_word_handlers.add_text(AddText(command_id=row.command_id, case_id=case_id, text=text), uow)
@@ -187,7 +190,7 @@ def recognise_dangers(database: Database, principal: Principal, query: Recognise
 
 
 def find_raised(database: Database, principal: Principal, query: FindRaisedDangers) -> tuple[str, ...]:
-    """Return the digests that were raised before. Raises: Forbidden."""
+    """Return the digests of the passages that were already reported as dangers. Raises: Forbidden."""
     _check_hotline(principal)
     with database.reading() as connection:
         return tuple(RaisedDangers.find(connection, list(query.digests)))

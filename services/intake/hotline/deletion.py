@@ -48,7 +48,7 @@ def erase_in_questions(person: DeletedPerson, uow: UnitOfWork) -> None:
 
 
 def erase_in_history(person: DeletedPerson, uow: UnitOfWork) -> None:
-    """Black out names in historical cases, whose numbers the import has masked."""
+    """Black out names in historical cases. Their numbers were already masked by the import."""
     connection, known = uow.connection, person.wording or Wording()
     for name in list_distinct_names(person, known):
         params = {

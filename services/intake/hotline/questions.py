@@ -1,4 +1,4 @@
-"""Questions that are answered on the spot 当场答复, and the district's answers that grow from them."""
+"""Questions answered on the spot 当场答复, and the answers that staff share across the district for reuse."""
 
 from collections.abc import Iterable
 from operator import attrgetter
@@ -72,7 +72,7 @@ WHERE shared AND withdrawn_at IS NULL AND words LIKE ANY(%(patterns)s::text[]) O
 
 
 class Question(AnsweredQuestion, frozen=True, kw_only=True):
-    """An answered question. `community` is that of the window; None if the hotline answered."""
+    """An answered question. `community` is the window's community, or None if the hotline answered."""
 
     by: UUID
     community: str | None
@@ -86,9 +86,11 @@ class Questions(TableStore[UUID, Question], table=questions, lock="UPDATE"):
 
 
 def record_question(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt:
-    """当场答复: record a question with its answer, and report a danger in it.
+    """当场答复: record a question with its answer, and report any danger in the question.
 
-    The answer is not checked, since safety advice names dangers. Raises: Forbidden, Conflict, Invalid.
+    The answer is not checked for dangers, because safety advice mentions dangers.
+
+    Raises: Forbidden, Conflict, Invalid.
     """
     principal, store = uow.principal, uow.store(Questions)
     _check_takes_calls(principal)
@@ -116,7 +118,7 @@ def record_question(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt
 
 
 def _report_danger(question: Question, command: RecordQuestion, uow: UnitOfWork) -> CaseReceipt:
-    """Report a question as a danger, in the likeliest grid among those for which its desk may report."""
+    """Report a question as a danger. Of the grids for which the desk may report, the likeliest is used."""
     allowed = [each.code for each in list_grids(uow) if question.community in {None, each.community}]
     named = command.named_grids or ()
     likely = (*sorted(named, key=lambda each: each != command.grid), command.grid or None, *allowed)
@@ -138,7 +140,7 @@ def _report_danger(question: Question, command: RecordQuestion, uow: UnitOfWork)
 def withdraw_answer(command: WithdrawQuestion, uow: UnitOfWork) -> QuestionReceipt:
     """Mark the answer to a question as wrong. Raises: Forbidden, NotFound.
 
-    Staff may do so for the questions of their own desk, and the hotline also for all shared ones.
+    Staff may mark the questions of their own desk. The hotline may also mark any shared question.
     """
     principal, store = uow.principal, uow.store(Questions)
     _check_takes_calls(principal)
@@ -221,7 +223,7 @@ def _check_takes_calls(principal: Principal) -> None:
 
 
 def _can_manage(principal: Principal, question: Question) -> bool:
-    """Return whether a question is of the caller's desk; shared ones also belong to the hotline."""
+    """Return whether a question belongs to the caller's desk. Shared questions also belong to the hotline."""
     return question.community in _list_own_communities(principal) or (
         principal.has(Role.HOTLINE) and (question.community is None or question.shared)
     )

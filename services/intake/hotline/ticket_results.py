@@ -1,4 +1,4 @@
-"""Reads how the cases of tickets stand, for the workbook that goes back to the city."""
+"""Reads the state of the tickets' cases, for the workbook that is sent back to the city."""
 
 from collections import defaultdict
 from collections.abc import Collection, Sequence
@@ -44,7 +44,10 @@ def find_ticket_results(database: Database, principal: Principal, query: FindTic
 
 
 def find_withdrawal(entries: Sequence[TimelineEntry]) -> TicketWithdrawal | None:
-    """Return the text that the hotline added just before it withdrew a case, since a withdrawal has none."""
+    """Return the text that the hotline added just before it withdrew a case.
+
+    This text serves as the reason, because the withdrawal step has no text of its own.
+    """
     steps = [
         each
         for each in entries

@@ -139,7 +139,10 @@ def build_report(command: ImportTicket, *, now: datetime) -> ReportCase:
 
 
 def _renumber(known: Ticket, command: ImportTicket, store: Tickets) -> bool:
-    """Give a displaced ticket its right number, unless that is taken; return whether it was done."""
+    """Give a ticket its correct number, because an imported ticket takes its present one.
+
+    Returns whether the ticket was renumbered. It is not if the correct number is already in use.
+    """
     if command.displaces is msgspec.UNSET or command.displaces.case_id != known.case_id:
         return False
     number = clean_text(command.displaces.ticket, "ticket")

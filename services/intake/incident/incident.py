@@ -18,8 +18,9 @@ _WITHOUT_ESTIMATE = timedelta(hours=2)
 class Incident(JoinTarget, frozen=True, kw_only=True):
     """An incident 突发事件. From `opened_at` on it has a main case with the same id and `number`.
 
-    `communities` are all that its places touch. `ended_at` is also the time of a dismissal. `reminded_at` is
-    when a new estimate was last asked for. `version` counts the log's entries, and `emitted` events.
+    `communities` are all communities that its places touch. `ended_at` is also the time of a dismissal.
+    `reminded_at` is when a new estimate was last asked for. `version` counts the log's entries, and `emitted`
+    counts the events.
     """
 
     title: str
@@ -36,7 +37,7 @@ class Incident(JoinTarget, frozen=True, kw_only=True):
 
     @property
     def is_public(self) -> bool:
-        """Whether the incident was ever announced. A proposal never is, even if it was dismissed."""
+        """Whether the incident was ever announced. A proposal, dismissed or not, was never announced."""
         return self.latest is not None
 
     @property
@@ -46,7 +47,7 @@ class Incident(JoinTarget, frozen=True, kw_only=True):
 
     @property
     def update_due_at(self) -> datetime | None:
-        """When a new estimate is due: when the last one passes, or soon after an update without one."""
+        """When a new estimate is due: at the estimated time, or soon after an update without an estimate."""
         if self.latest is None:
             return None
         return self.latest.estimate or max(self.latest.at, self.starts_at) + _WITHOUT_ESTIMATE

@@ -1,1 +1,1 @@
-"""Public matters 身边事: what anybody may see of the cases in a neighbourhood, and do about them."""
+"""Public matters 身边事: the cases in a neighbourhood that anybody may see, and the actions on them."""

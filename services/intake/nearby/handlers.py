@@ -52,7 +52,7 @@ def release_picture(command: commands.ReleasePicture, uow: UnitOfWork) -> CaseRe
 
 
 def save_categories(command: commands.SavePublicCategories, uow: UnitOfWork) -> PublicCategoriesReceipt:
-    """Save a new version of the list. Raises: Forbidden, NeverPublic, StaleVersion."""
+    """Save a new version of the list of public categories. Raises: Forbidden, NeverPublic, StaleVersion."""
     if not uow.principal.has(Role.OPERATOR):
         raise Forbidden
     if refused := sorted({*command.categories}.difference(list_eligible_codes(uow.connection))):

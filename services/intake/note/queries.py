@@ -60,7 +60,7 @@ def list_earlier_cases(
 ) -> views.EarlierCases:
     """Return earlier cases at the same place, and earlier cases by the same reporter.
 
-    The latter are included only if the caller may know who the reporter is. Raises: NotFound.
+    The reporter's cases are included only if the caller may know who the reporter is. Raises: NotFound.
     """
     with database.reading() as connection:
         case = _load_for_staff(connection, principal, query.case_id)

@@ -209,5 +209,5 @@ def list_latest_movements(connection: Connection, limit: int) -> tuple[Movement,
 
 
 def list_live_dangers(connection: Connection) -> tuple[LiveDanger, ...]:
-    """Return the dangers that no rescuer has answered, except suspicions that their reporters deny."""
+    """Return the dangers that no rescuer has answered, except possible dangers that their reporters deny."""
     return tuple(fetch_values(connection, LiveDanger, _DANGERS))

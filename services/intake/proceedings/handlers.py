@@ -86,7 +86,7 @@ def get_proceeding(database: Database, principal: Principal, query: GetProceedin
 
 
 def _filter_record(case: Case, principal: Principal, disclosure: Disclosure) -> CaseProceeding:
-    """Return the record without a conclusion that is not yet valid, and without a former procedure's part."""
+    """Return the record without a conclusion that is not yet valid, and without a former procedure's data."""
     record = get_record(case)
     counts = SIX_STEPS[case.state] >= SIX_STEPS[State.ANSWERED]
     if not (disclosure.results and (counts or is_lead(case, principal))):

@@ -97,7 +97,8 @@ def build_case_lines(entries: Iterable[Entry], origin: Origin) -> list[Line]:
     """Return the published lines of a case's timeline.
 
     If a later step amends an entry, that entry's line has the amended facts, and the original ones under
-    `recorded`. This is because released verifiers skip the steps that they do not know.
+    `recorded`. Released verifiers skip steps that they do not know, so they would otherwise miss the
+    amendment.
     """
     lines: list[Line] = []
     latest: dict[Step, tuple[Line, Line]] = {}

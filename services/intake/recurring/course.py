@@ -15,7 +15,7 @@ def count_recurrences(reported: Sequence[datetime], closed: Sequence[datetime]) 
 
 
 def measure_effect(problem: Problem, reported: Sequence[datetime], *, now: datetime) -> ProblemEffect | None:
-    """Compare the reports before and after the latest decision; None unless the problem was taken up."""
+    """Count a problem's reports before and after the latest decision; None if undecided or dismissed."""
     if problem.status in {None, ProblemStep.DISMISSED}:
         return None
     since = max(each.at for each in problem.decisions if each.step is problem.status)

@@ -84,7 +84,10 @@ class _Matters:
 
 
 def regroup(reports: Sequence[Report], earlier: Sequence[Problem] = ()) -> list[Problem]:
-    """Return all problems. Earlier ones keep their ids, and those with a decision their pinned cases."""
+    """Return all problems after grouping the cases again.
+
+    Existing problems keep their ids. A problem with a decision also keeps its pinned cases.
+    """
     decided = {each.problem_id: list(each.pinned) for each in earlier if each.decisions}
     pinned = {case: each.problem_id for each in earlier for case in each.pinned}
     former = {case: each.problem_id for each in earlier if not each.decisions for case in each.case_ids}

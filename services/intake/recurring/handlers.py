@@ -30,7 +30,10 @@ def decide_problem(message: commands.DecideProblem, uow: UnitOfWork) -> ProblemR
 
 
 def link_topic(message: commands.LinkProblemTopic, uow: UnitOfWork) -> ProblemReceipt:
-    """Record a topic; a problem that waits for the conference keeps waiting. Raises: Forbidden, NotFound."""
+    """Link a problem to a topic. A problem that waits for the joint conference keeps that status.
+
+    Raises: Forbidden, NotFound.
+    """
     problem = _load(uow, message.problem_id, (Role.COMMITTEE,))
     reads.get_summary(uow.connection, uow.principal, message.problem_id)
     linked = decide(problem, _build_decision(uow, ProblemStep.TOPIC, message.topic_id))

@@ -16,7 +16,10 @@ PERIOD = timedelta(days=30)
 
 
 class Problem(msgspec.Struct, frozen=True, kw_only=True):
-    """A group of cases. `pinned` are those that it had at its latest decision: no grouping moves them."""
+    """A group of cases.
+
+    `pinned` are the cases that the problem had at its latest decision. Regrouping never moves them.
+    """
 
     problem_id: UUID
     place: str

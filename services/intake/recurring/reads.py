@@ -1,4 +1,7 @@
-"""Counts recurring problems when they are read, so a case that turns confidential leaves them at once."""
+"""Counts the cases of recurring problems at read time.
+
+A case that becomes confidential therefore disappears from its problem at once.
+"""
 
 from collections.abc import Callable
 from functools import partial
@@ -141,8 +144,9 @@ def _list_largest(
 ) -> list[ProblemSummary]:
     """Return a page of the largest problems, without counting the many small ones if possible.
 
-    No problem is larger than its stored list of cases, so those with shorter lists cannot be on a full page
-    whose last problem has `shortest` cases. Twice the page is counted, in case some have shrunk.
+    A problem never has more cases than its stored list. So if the last problem of a full page has `shortest`
+    cases, problems with shorter lists need not be counted. Twice as many problems as fit on the page are
+    counted, because some may have shrunk.
     """
     read = partial(_read_summaries, connection, principal, _VIEWS["largest"], limit=limit, offset=offset)
     shortest = connection.scalar(_NTH_LONGEST, {"offset": 2 * (offset + limit)}) or 0

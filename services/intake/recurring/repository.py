@@ -48,8 +48,9 @@ IS_CENTRE = sa.bindparam("centre", type_=sa.Boolean)
 def _select_eligible() -> sa.Subquery:
     """Select the cases that may belong to a problem. `load_eligibility_params` returns the parameters.
 
-    A merged report counts, with the category of its main case. Resolutions and watches are no reports. Of the
-    cases with a narrower audience, the centre counts those that only wait for their category.
+    A merged report counts, with the category of its main case. Cases from resolutions and watches do not
+    count, because they are not reports. A case with a narrower audience counts only for the centre, and only
+    if it is merely waiting for its category.
     """
     c, main = cases.c, cases.alias("main")
     category = sa.func.coalesce(main.c.category, c.category)
@@ -79,7 +80,8 @@ _IS_RECENT = ELIGIBLE.c.reported_at > sa.bindparam("since")
 def _select_reports() -> Query:
     """Select the cases to group.
 
-    The same text from one person, or from anonymous ones, counts once a day. Each call is another person's.
+    The same text from one person, or from anonymous ones, counts once a day. Each hotline call is treated as
+    coming from a different person.
     """
     c = ELIGIBLE.c
     day = sa.func.date(sa.func.timezone(inline("Asia/Shanghai"), c.reported_at))

@@ -26,7 +26,8 @@ def map_destinations(
 ) -> dict[tuple[str, str], Grid]:
     """Map each (community, grid) changed by a reorganisation to the grid that takes its cases.
 
-    Place and reorganisation events arrive in any order, so a destination is used only once both agree.
+    Place and reorganisation events arrive in any order, so a destination is used only when both kinds of
+    event agree on it.
     """
     found = {}
     for each in changes:

@@ -54,6 +54,6 @@ def list_eligible_codes(connection: Connection) -> tuple[str, ...]:
 
 
 def list_public_codes(connection: Connection) -> frozenset[str]:
-    """Return the public categories; one that was redefined after it was listed may no longer be eligible."""
+    """Return the public categories, except any that became ineligible through a later redefinition."""
     listed = CategoryStore.find(connection, load_latest_list(connection).categories)
     return frozenset(code for code, each in listed.items() if each.may_be_public)

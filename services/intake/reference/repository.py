@@ -119,7 +119,10 @@ class GridChanges(TableStore[tuple[date, str], GridChange], table=grid_change, u
 
 
 def load_categories_with_leads(connection: Connection, codes: Iterable[str]) -> dict[str, Category]:
-    """Return categories by code, each with the bodies that lead it in their own places."""
+    """Return categories by code, each with its local leads.
+
+    A local lead is a property company or street office that leads the category's cases in its own area.
+    """
     found = direct.values(connection, Category, _CATEGORIES, {"codes": list(codes)})
     return {each.code: each for each in found}
 
@@ -130,7 +133,7 @@ def load_grid_changes(connection: Connection) -> list[GridChange]:
 
 
 def find_district_code(connection: Connection) -> str | None:
-    """Return the district's code, None until it is named."""
+    """Return the district's code, or None if it has not been set yet."""
     found: str | None = connection.scalar(_DISTRICT)
     return found
 

@@ -61,8 +61,8 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     """A second-level category.
 
     `department` is the default lead. `small` is true if the category's cases may be settled on the spot.
-    `photos` is true if settling on the spot requires pictures from before and after the work.
-    `local_leads` replace the department in their own places.
+    `photos` is true if settling on the spot requires pictures from before and after the work. `local_leads`
+    are the property companies and street offices that lead instead of `department` in their own areas.
     """
 
     code: str

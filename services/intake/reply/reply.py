@@ -47,7 +47,7 @@ def delete(existing: Reply | None, principal: Principal) -> Reply:
 
 
 def is_editable(owner: UUID | None, principal: Principal) -> bool:
-    """Return whether the caller may edit a reply: its owner may, and operators may edit shared replies."""
+    """Return whether the caller may edit a reply. The owner may, and operators may edit shared replies."""
     return principal.has(Role.OPERATOR) if owner is None else owner == principal.account
 
 

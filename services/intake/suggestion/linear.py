@@ -1,6 +1,6 @@
 """A linear classifier of texts over TF-IDF of one and two characters. Pure.
 
-It needs no numerical library, so a service can use a model without loading what has trained it.
+It needs no numerical library, so a service can use a model without loading the library that trained it.
 """
 
 import math
@@ -89,7 +89,7 @@ def extract_features(text: str) -> list[int]:
 
 
 def build_from_samples(samples: Mapping[str, str]) -> LinearModel:
-    """Return a model that needs no training: a label scores the cosine between a text and its sample."""
+    """Return a model that needs no training: a label's score is the cosine between a text and its sample."""
     counts = [Counter(extract_features(text)) for text in samples.values()]
     uses = Counter(chain.from_iterable(counts))
     rows = {feature: row for row, feature in enumerate(sorted(uses))}

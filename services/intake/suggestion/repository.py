@@ -22,7 +22,10 @@ SET marker = EXCLUDED.marker, trained_at = EXCLUDED.trained_at, models = EXCLUDE
 
 
 class Threshold(msgspec.Struct, frozen=True, kw_only=True):
-    """The margin by which a department's score must exceed the next, and the share of cases that reach it."""
+    """The margin by which the best department's score must exceed the next best.
+
+    It also holds the share of cases that reach this margin.
+    """
 
     margin: float
     share: float
@@ -31,7 +34,8 @@ class Threshold(msgspec.Struct, frozen=True, kw_only=True):
 class Models(msgspec.Struct, frozen=True, kw_only=True):
     """What was learned, and from how many cases. A model without labels has learned nothing.
 
-    `thresholds` are by precision in percent; one that the district's cases do not reach is missing.
+    `thresholds` is keyed by precision in percent. It omits any precision that the district's cases do not
+    reach.
     """
 
     categories: LinearModel = LinearModel()

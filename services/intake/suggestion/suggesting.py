@@ -78,7 +78,7 @@ class Suggester:
         return tuple(islice(found, MAX_SUGGESTIONS))
 
     def find_fitting_category(self, text: str, *, lead: str) -> str | None:
-        """Return the likeliest category for a report that goes to a department; never that of wrongdoing."""
+        """Return the likeliest category for a report that goes to `lead`; never the wrongdoing category."""
         weights = {
             each.label: each.share * (_OWN_CATEGORY if category.department == lead else 1)
             for each in self._model.guess_labels(text)
@@ -87,7 +87,7 @@ class Suggester:
         return max(weights, key=weights.__getitem__, default=None)
 
     def suspects_wrongdoing(self, text: str) -> bool:
-        """Return whether a text may report wrongdoing, by what was learned or by the sample words."""
+        """Return whether a text may report wrongdoing, according to the trained model or the sample words."""
         learned = (each.category for each in self.suggest_categories(text) if each.share >= _SUSPICIOUS_SHARE)
         return WRONGDOING in learned or WRONGDOING in dict(self.rank_by_sample_words(text)[:1])
 

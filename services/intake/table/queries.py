@@ -87,7 +87,9 @@ def get_table_page(database: Database, principal: Principal, query: GetTablePage
 
 
 def list_table_ids(database: Database, principal: Principal, query: ListTableIds) -> TableIds:
-    """Return the ids of a whole view, so that its export neither repeats nor misses a case that moves.
+    """Return the ids of all cases in a view.
+
+    An export uses this fixed list, so that it neither repeats nor misses a case whose position changes.
 
     Raises: Forbidden, Invalid.
     """
@@ -141,8 +143,8 @@ def _read_page_by_groups(
 def _skip_old_archived(selection: Selection, *, keep: int) -> Selection:
     """Narrow a view to its unarchived cases and the `keep` newest archived ones.
 
-    No index has the state or the due time. But archived cases are all alike in both, so only the newest of
-    them can be on a page that is sorted by either.
+    No index covers the state or the due time. But all archived cases have the same state and due time, so
+    only the newest of them can be on a page that is sorted by one of these columns.
     """
     unarchived = sa.select(c.case_id).where(_IS_UNARCHIVED)
     archived = _select(selection, c.case_id).where(~_IS_UNARCHIVED)
@@ -169,7 +171,7 @@ def _count_cases(connection: Connection, selection: Selection) -> int:
 
 
 def _count_open_and_late(connection: Connection, selection: Selection, *, now: datetime) -> tuple[int, int]:
-    """Count a view's open and late cases. They have their own index, and only they need time limits."""
+    """Count a view's open and late cases. Open cases have their own index, and only they need time limits."""
     query = _select(selection, sa.func.count(), sa.func.count().filter(now > DUE_AT)).where(IS_OPEN)
     still_open, late = execute_unprepared(connection, query).one()
     return still_open, late
@@ -182,9 +184,10 @@ def _select(selection: Selection, *columns: Expression) -> Query:
 
 
 def _join_waits_if_used(selection: Selection, *expressions: Expression) -> sa.FromClause:
-    """Return the tables of a view, with the time limits if its condition or the expressions use them.
+    """Return the tables of a view, joined with the time limits only if the condition or expressions use them.
 
-    An index alone can count or sort the cases, but not once the time limits are joined, even if unused.
+    An index alone can count or sort the cases. Joining the time limits prevents that, even if they are
+    unused.
     """
     is_used = models.waits in sa.select(selection.condition, *expressions).columns_clause_froms
     return selection.tables.outerjoin(models.waits, IS_CURRENT_WAIT) if is_used else selection.tables

@@ -197,8 +197,9 @@ def _apply_local_leads(
 def _suggest_categories(suggester: Suggester, case: Case) -> tuple[Suggestion, ...]:
     """Suggest categories for a case.
 
-    A complaint gets only the category for complaints, because any other would show it to the community.
-    A report that names a post may be a complaint in any words, so it gets that category as its last.
+    A complaint gets only the category for complaints, because any other category would show it to the
+    community. A report that mentions a staff post may be a complaint however it is worded, so the category
+    for complaints is added as its last suggestion.
     """
     guessed = () if case.is_complaint else suggester.suggest_categories(case.text, named=case.category)
     if not (case.is_complaint or case.may_accuse_unread) or any(

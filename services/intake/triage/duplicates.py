@@ -31,7 +31,8 @@ def _select_nearby() -> Query:
     """Select the open cases near several reports, which are given as one array for each of their columns.
 
     Only a report's own community is searched, because its open cases have an index. Classified and
-    unclassified cases have separate limits, so that a crowd of new reports cannot displace the former.
+    unclassified cases have separate limits, so that a crowd of new reports cannot displace the classified
+    cases.
     """
     types: dict[str, Any] = {"id": sa.Uuid, "community": sa.Text, "grid": sa.Text}
     types |= dict.fromkeys(_SIDES, sa.Double)
@@ -87,8 +88,8 @@ def find_duplicates(
 ) -> dict[UUID, tuple[SimilarCase, ...]]:
     """Return up to three possible duplicates for each report, best match first.
 
-    The best match among the classified cases is always one of them. A case of a report's likely category
-    matches even if it is worded differently.
+    The best match among the classified cases is always included. A case of a report's likely category matches
+    even if it is worded differently.
     """
     reports = list(reports)
     nearby = _load_open_cases_near(connection, reports, since=now - LATELY)

@@ -41,7 +41,8 @@ def list_nearby_cases(database: Database, principal: Principal, query: ListNearb
 
     Only text that the caller may read is compared; otherwise a match could confirm a guessed name. Staff who
     take calls also get unclassified cases and those of other kinds, if they may see them. A resident gets
-    only public matters, because a category and a distance could reveal a complaint about them.
+    only public matters, because a category and a distance could reveal that somebody has complained about
+    that resident.
     """
     if not principal.has(*roles_of(Step.REPORT, None)):
         raise Forbidden
@@ -76,7 +77,7 @@ def list_nearby_cases(database: Database, principal: Principal, query: ListNearb
 
 
 def _is_unlisted(case: Case) -> bool:
-    """Return whether a case is left out even for staff, who must not learn its distance."""
+    """Return whether a case is left out even for staff, because they must not learn how far away it is."""
     return case.confidential or case.is_personal_danger or case.restriction.is_hidden
 
 

@@ -13,7 +13,8 @@ from services.intake.case.steps.screening import mark_as_read
 def attach(case: Case, incident: JoinTarget, actor: Actor, *, is_chosen: bool = False) -> Outcome:
     """并案: merge a report into an incident's main case, which is neither read nor changed.
 
-    The report stays unread unless a dispatcher attaches it, or its incident `is_chosen` by the reporter.
+    The report is marked as read only if a dispatcher attaches it, or if the reporter chose the incident
+    (`is_chosen`).
     """
     main_id = incident.incident_id
     known = mark_as_read(case) if is_chosen or actor.by is By.DISPATCHER else {}

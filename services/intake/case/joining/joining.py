@@ -33,7 +33,7 @@ _Reports = tuple[tuple[UUID | None, UUID], ...]
 
 
 class JoinedReports(Store[_Key, _Reports]):
-    """The reporters and ids of residents' joined reports, by incident and grid."""
+    """The reporter and case id of each resident's report in an incident, by incident and grid."""
 
     def load_many(self, keys: list[_Key]) -> dict[_Key, _Reports]:
         """Read the joined reports without locking them."""
@@ -74,7 +74,7 @@ def join_by_rule(
 
 
 def find_repeated_report(new: Case, uow: UnitOfWork) -> Outcome | None:
-    """Return the joined report that a resident's new, unsaved report repeats word for word, if any."""
+    """Return the resident's earlier report in the incident, if a new, unsaved report repeats it exactly."""
     is_own = new.reported_by is By.RESIDENT and uow.principal.window_reports is None
     if new.incident_id is None or not is_own or new.anonymous or new.documents:
         return None

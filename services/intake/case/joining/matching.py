@@ -25,7 +25,7 @@ def match_incident(
     *,
     chosen: UUID | None = None,
 ) -> JoinTarget | None:
-    """Return the one incident that a report joins: the `chosen` one, or else that of its category."""
+    """Return the incident that a report joins: the `chosen` incident, or else the one with its category."""
     covering = [each for each in incidents if each.covers(case)]
     needs_person = case.danger.is_active or case.may_accuse_unread or must_stay_separate(case)
     if not covering or case.state not in UNRESOLVED or needs_person:

@@ -25,8 +25,8 @@ SELECT CASE WHEN state = 'ended' THEN ended_at END, latest ->> 'text' FROM incid
 class JoinTarget(msgspec.Struct, frozen=True, kw_only=True):
     """The part of an incident that decides which reports join it.
 
-    `places` are the chosen communities, grids and buildings; `grids` are all that they touch. No rule
-    attaches the `excluded` reports.
+    `places` are the chosen communities, grids and buildings; `grids` are all grids that these places touch.
+    No rule attaches the `excluded` reports.
     """
 
     incident_id: UUID
@@ -42,7 +42,10 @@ class JoinTarget(msgspec.Struct, frozen=True, kw_only=True):
         return self.covers_place(case.community, case.grid, case.building.code if case.building else None)
 
     def covers_place(self, community: str, grid: str, building: str | None) -> bool:
-        """Return whether a building, or without one any part of a grid, lies in the area."""
+        """Return whether a building lies in the area.
+
+        If no building is given, return whether any part of the grid lies in the area.
+        """
         if building is None:
             return grid in self.grids
         return not {building, grid, community}.isdisjoint(self.places)
@@ -71,6 +74,6 @@ def find_incident_number(connection: Connection, incident_id: UUID) -> str | Non
 def find_incident_ending(
     connection: Connection, incident_id: UUID
 ) -> tuple[datetime | None, str | None] | None:
-    """Return when an incident ended, if it has, and its latest update; None if there is no such incident."""
+    """Return an incident's end time (None until it ends) and latest update; None for an unknown incident."""
     row = connection.execute(_ENDING, {"id": incident_id}).first()
     return None if row is None else (row[0], row[1])

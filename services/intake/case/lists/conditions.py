@@ -204,7 +204,7 @@ def passes_filters(listing: Listing, behind: Cursor | None = None) -> Condition:
 
 
 def collect_column_filters(filters: Filters) -> dict[str, Any]:
-    """Return the filters that are set and compare one column with a value, by column."""
+    """Return the filters that are set and compare one column with a value, keyed by the column."""
     return {name: value for name in _FILTERED_COLUMNS if (value := getattr(filters, name)) is not None}
 
 
@@ -301,7 +301,11 @@ def is_taken_by(account: UUID | None) -> Condition:
 
 
 def _list_confidentiality_conditions(listing: Listing) -> Iterator[Condition]:
-    """Yield the filter for confidential cases, and the limits of a window session or unconfirmed phone."""
+    """Yield the conditions on confidential cases.
+
+    They apply the `confidential` filter, and hide secret cases from a session that uses a window code or an
+    unconfirmed phone number.
+    """
     filters = listing.filters
     if filters.confidential is not None:
         yield IS_CONFIDENTIAL if filters.confidential else ~IS_CONFIDENTIAL
@@ -317,7 +321,7 @@ def _is_secret_until(until: datetime) -> Condition:
 
 
 def select_joined_in_secret(account: UUID | None, until: datetime) -> Query:
-    """Select the cases that an account follows because its secret report, made by `until`, was merged."""
+    """Select the main cases into which an account's secret reports, made up to `until`, were merged."""
     return (
         sa.select(supporters.c.case_id)
         .join(cases, c.case_id == supporters.c.from_case)
@@ -327,7 +331,7 @@ def select_joined_in_secret(account: UUID | None, until: datetime) -> Query:
 
 
 def _list_procedure_conditions(listing: Listing) -> Iterator[Condition]:
-    """Yield conditions that hide complaints from the accused, and unreadable cases from a search."""
+    """Yield conditions that hide complaints from the accused, and hide unreadable cases from a search."""
     roles, department = listing.visibility.roles, listing.visibility.department
     account, sought = listing.seen.reporter_id, listing.filters.sought
     is_own = equals(c.reporter_id, account)

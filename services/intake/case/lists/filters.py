@@ -31,12 +31,13 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
 
     `unfinished` selects cases that are neither closed nor set aside. `archivable` selects cases that the
     archivist can archive now. `handed_to` selects cases last handed over to that colleague. `follow_up`
-    selects those that this account may check or ask about. `ever_in` selects cases that are, or once were, in
-    that community or grid. `to_redact` selects confidential cases that are assigned to a department but not
-    yet redacted. `callers` selects what the hotline took from these people. `street` selects the cases of the
-    communities that belong to the street office of this name. `window_reports`, unless None, leaves out all
-    confidential cases but these. `related` adds related cases after the exact matches of a search.
-    `unconfirmed_since` leaves out confidential reports up to that time.
+    selects cases that this account may check or make the return visit for. `ever_in` selects cases that are,
+    or once were, in that community or grid. `to_redact` selects confidential cases that are assigned to a
+    department but not yet redacted. `callers` selects the reports that the hotline took from these people.
+    `street` selects the cases of the communities that belong to the street office of this name.
+    `window_reports`, unless None, leaves out all confidential cases except those with these ids. `related`
+    adds related cases after the exact matches of a search. `unconfirmed_since` leaves out confidential
+    reports that were made up to that time.
     """
 
     state: State | None = None

@@ -104,7 +104,7 @@ def _build_view(case: Case) -> OwnReport:
 
 
 def _add_ratings(connection: Connection, reports: Sequence[Case]) -> list[Case]:
-    """Return the reports, with the reporter's latest answer as the rating of each merged one."""
+    """Return the reports, with each merged report's rating set from the reporter's latest answer."""
     ids = [each.case_id for each in reports if each.master_id]
     rows = connection.execute(_RATINGS, {"ids": ids}).all() if ids else []
     said = {case_id: {"resolved": fixed, "score": score} for case_id, fixed, score in rows}

@@ -1,4 +1,4 @@
-"""Reconstructs from their timelines the state that cases had at an earlier moment."""
+"""Reconstructs the state that cases had at an earlier moment, from their timelines."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -89,7 +89,7 @@ class PastCase(NamedTuple):
 def compute_standing(life: Iterable[Change], at: datetime) -> Standing:
     """Return where a case stood just before `at`. Pure.
 
-    The due time of a waiting state is known from its reminders, which may have been sent later.
+    The due time of a waiting state is read from the state's reminders, even if they were sent after `at`.
     """
     standing = Standing()
     for entry in takewhile(lambda each: each.at < at or each.step is Step.REMIND, life):

@@ -125,7 +125,7 @@ def _select_in_order(listing: Listing, behind: Cursor | None, limit: int, furthe
 
 @lru_cache(_CACHED_QUERIES)
 def _select_by_due(listing: Listing, behind: Cursor | None, limit: int, further: tuple[str, ...]) -> Query:
-    """Select a page by due time. Such a list has only open cases, which are few enough to be sorted."""
+    """Select a page by due time. Such a list has only open cases, so there are few enough to sort."""
     query = filter_cases(_select_rows(cases, further), listing, behind).where(conditions.is_visible(listing))
     return query.outerjoin_from(cases, waits, IS_CURRENT_WAIT).order_by(*conditions.BY_DUE).limit(limit)
 
@@ -193,7 +193,7 @@ class _PageReader:
     def _read_by_keys(self, limit: int, time_range: TimeRange | None = None) -> _Rows:
         """Return the next matches from the search index, within one time range or all of them.
 
-        They are sorted before the join, so that PostgreSQL reads no more cases than the page needs.
+        The matches are sorted before the join, so that PostgreSQL reads no more cases than the page needs.
         """
         listing = self._listing
         matches = sa.select(words.c.case_id, words.c.reported_at).where(

@@ -56,7 +56,7 @@ S = TypeVar("S", bound=CaseSummary)
 
 
 class Scope(NamedTuple):
-    """The cases that the caller may see and that pass every filter but the words.
+    """The cases that the caller may see and that pass every filter except the search words.
 
     `tables` are the cases, joined with whatever else the `condition` needs.
     """
@@ -66,7 +66,7 @@ class Scope(NamedTuple):
 
 
 class _Clause(NamedTuple):
-    """A condition on the index keys, and the same one on the text that the caller may read."""
+    """A search condition in two forms: on the index keys, and on the text that the caller may read."""
 
     on_keys: Condition
     on_text: Condition
@@ -141,7 +141,10 @@ class _WiderSearch:
         )
 
     def list_alternatives(self, meaning: Meaning) -> Iterator[list[_Clause]]:
-        """Yield each way of being related; each has its own limit, so that new cases hide no closer one."""
+        """Yield the clauses for each way in which a case can be related to the search.
+
+        Each alternative is queried with its own limit, so that new cases cannot displace a closer match.
+        """
         required = [self._match_word(word) for word in meaning.required]
         # A word of two characters cannot be taken apart.
         if required or set(meaning.characters) != {meaning.typed}:
@@ -162,7 +165,7 @@ class _WiderSearch:
         return _Clause(_has_any_key(pairs), self._contains_any_word(pairs))
 
     def _match_matter(self, meaning: Meaning) -> _Clause:
-        """Match the cases of the search's categories, and those with an everyday word for one of them."""
+        """Match the cases that have one of the search's categories, or a sample word of such a category."""
         tags = [build_tag("category", code) for code in meaning.categories]
         return _Clause(
             sa.or_(KEYS.overlap(tags), *(KEYS.contains(list_index_keys(each)) for each in meaning.everyday)),

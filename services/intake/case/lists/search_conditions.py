@@ -29,7 +29,10 @@ _CONFIDENTIAL_TAGS = [CONFIDENTIAL, build_tag("category", WRONGDOING)]
 
 
 class IndexRow(NamedTuple):
-    """A case's row in the search index, and the condition that it is a call, for which there is no key."""
+    """A case's row in the search index, and the condition that the hotline took the case.
+
+    The condition is needed because the index has no key for hotline calls.
+    """
 
     table: sa.FromClause
     is_call: Condition
@@ -39,7 +42,7 @@ _ROW = IndexRow(words, sa.exists().where(IS_INDEX_ROW, IS_CALL).correlate(words)
 
 
 class Searchable(NamedTuple):
-    """The expressions for as much of a case's text, number and address as the caller may search."""
+    """The SQL expressions for the parts of a case's text, number and address that the caller may search."""
 
     text: Expression
     number: Expression
@@ -60,7 +63,10 @@ def build_searchable(listing: Listing, row: IndexRow = _ROW) -> Searchable:
 def _build_readable(
     visibility: Visibility, row: IndexRow, column: Expression, *, redacted: Expression
 ) -> Expression:
-    """Return as much of a column as `disclosure.py` lets the caller read; a match would reveal the rest."""
+    """Return the part of a column that `disclosure.py` lets the caller read.
+
+    The rest must not be searched, because a match would reveal its content.
+    """
     if visibility.confidential:
         return column
     keys = row.table.c["keys"]
@@ -78,7 +84,11 @@ def _build_readable(
 
 
 def _covers(visibility: Visibility, row: IndexRow, tags: list[str]) -> Condition:
-    """Return the condition that a visibility covers a row: as the district, by a tag, or as a call."""
+    """Return the condition that a visibility covers a row of the index.
+
+    It does if it grants the whole district, if the row has one of `tags`, or if it grants hotline calls and
+    the row is one.
+    """
     if visibility.district:
         return sa.true()
     has_tag: Condition = row.table.c["keys"].overlap(tags)
@@ -98,7 +108,8 @@ def contains_words(listing: Listing, row: IndexRow = _ROW) -> Condition:
 def has_search_keys(listing: Listing, within: TimeRange | None = None) -> Condition:
     """Return the condition that a row has the keys of the search words, in its text or visible address.
 
-    The index answers it quickly, but it also matches some rows that `contains_words` rejects.
+    The index evaluates this condition quickly, but the condition also matches some rows that `contains_words`
+    rejects.
     """
     always = [] if within is None else [KEYS.overlap(within.tags)]
     if filter_tags := _list_filter_tags(listing.filters):
@@ -136,7 +147,7 @@ def may_be_visible(listing: Listing) -> Condition:
 
 
 def _list_tags(visibility: Visibility, *columns: str) -> list[str]:
-    """Return the index keys of a visibility's rules: of all, or only of those on the given columns."""
+    """Return the index keys of a visibility's rules, limited to the rules on `columns` if any are given."""
     return [
         build_tag(*rule)
         for rule in list_visibility_rules(visibility)
@@ -145,6 +156,6 @@ def _list_tags(visibility: Visibility, *columns: str) -> list[str]:
 
 
 def _list_filter_tags(filters: Filters) -> list[str]:
-    """Return the index keys of the filters. Of the states, only those that are set aside have a key."""
+    """Return the index keys of the filters. A state has a key only if it is merged, refused or cancelled."""
     found = collect_column_filters(filters).items()
     return [build_tag(name, value) for name, value in found if name != "state" or value in SET_ASIDE]

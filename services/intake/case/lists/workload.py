@@ -136,7 +136,7 @@ def compute_workload(connection: Connection, *, since: date, until: date, now: d
 def build_count_condition(
     connection: Connection, count: str, query: GetWorkload, *, lead: str | None, now: datetime
 ) -> Condition:
-    """Return the SQL condition for the cases behind one count, of all or of one department.
+    """Return the SQL condition for the cases behind one count, for one department or for all.
 
     Raises: Invalid.
     """
@@ -157,7 +157,7 @@ def build_count_condition(
 def _build_current_condition(
     count: str, *, lead: str | None, begin: datetime, end: datetime, now: datetime
 ) -> Condition:
-    """Return the condition for one count of `_COUNTED`. That for `late` needs the case's time limit."""
+    """Return the condition for one count of `_COUNTED`. The count `late` needs the case's time limit."""
     c = models.cases.c
     is_handled = equals_any(c.state, WITH_A_DEPARTMENT)
     is_running = sa.and_(is_handled, c.state != inline(State.SUSPENDED))
@@ -194,7 +194,7 @@ def _parse_period(query: GetWorkload, *, today: date) -> tuple[date, date]:
 
 
 def _count_for_department(counts: _CaseCounts) -> _CaseCounts:
-    """Return the counts for the lead department, for which answered cases no longer count as open."""
+    """Return the counts as they apply to the lead department: an answered case no longer counts as open."""
     return counts if counts.handled else counts._replace(open=0, late=0)
 
 

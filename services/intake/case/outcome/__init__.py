@@ -1,1 +1,1 @@
-"""The reporter of a merged case has the last word on whether it is fixed."""
+"""The outcome of merged reports: each reporter decides whether their own problem is fixed."""

@@ -94,7 +94,7 @@ def redirect_to_answer(handler: _Handler) -> _Handler:
 
 
 def _has_own_rating(case: Case, uow: UnitOfWork) -> bool:
-    """Return whether the reporter has answered the latest question in person."""
+    """Return whether the reporter, rather than staff, has confirmed the outcome since last being asked."""
     timeline = reversed(uow.store(Timeline).timeline_of(case))
     last = next(
         each for each in timeline if each.step in {Step.MERGE, Step.ASK_OUTCOME, Step.CONFIRM_OUTCOME}
@@ -103,7 +103,10 @@ def _has_own_rating(case: Case, uow: UnitOfWork) -> bool:
 
 
 def _separate(case: Case, command: AnswerOutcome, actor: Actor, uow: UnitOfWork) -> None:
-    """Unmerge a case and add the reason to it, where it may raise an alarm or make the case confidential."""
+    """Unmerge a case, and add the reason to the case as text.
+
+    Like any addition, the reason may raise an alarm or make the case confidential.
+    """
     number, ended = leave_master(case, uow)
     save(restoring.unmerge_unfixed(case, actor, master_number=number, ended=ended), uow)
 

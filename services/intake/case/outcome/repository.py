@@ -46,7 +46,7 @@ _ASKED = OPEN_QUESTIONS.where(equals_any(_ANSWER.case_id, "ids"))
 
 
 class Answer(msgspec.Struct, frozen=True, kw_only=True):
-    """What the reporter of a merged case has said; `fixed` is None until then."""
+    """The answer of a merged case's reporter; `fixed` is None until the reporter has answered."""
 
     asked_at: datetime
     answered_at: datetime | None = None
@@ -76,12 +76,12 @@ class Finishes(Store[UUID, Finish]):
     """Read-only access to how the work on merged reports ended, by the id of each report."""
 
     def load_many(self, keys: list[UUID]) -> dict[UUID, Finish]:
-        """Read the finishes of those reports that have one."""
+        """Read the `Finish` of each report whose work has ended."""
         cases = reads.find_cases(self.connection, keys)
         return {key: finish for key, case in cases.items() if (finish := find_finish(self.connection, case))}
 
     def of(self, case: Case) -> Finish | None:
-        """Return the finish of a case, if it is merged and has one."""
+        """Return the `Finish` of a merged case; None if the case is not merged or the work has not ended."""
         return None if case.master_id is None else self.get(case.case_id)
 
 

@@ -44,8 +44,8 @@ def has_caller(case: Case) -> bool:
 def authorize_answer(case: Case, main: Case, principal: Principal, *, fixed: bool | None) -> By:
     """Return the role in which the caller may give an answer. Raises: NotFound, Forbidden, OwnMatter.
 
-    Staff may record a No for any reporter. They may record other answers only for a report that was phoned
-    in, and not about their own work.
+    Staff may record a No for any reporter. Staff may record other answers only if the report was phoned in
+    and they did not do the work themselves.
     """
     if (disclosure := find_disclosure(principal, case)) is None:
         raise NotFound
@@ -79,7 +79,7 @@ def ask(case: Case, *, now: datetime) -> Outcome:
 def confirm(case: Case, command: AnswerOutcome, actor: Actor) -> Outcome:
     """Record that a merged report's problem is fixed.
 
-    The figures do not count this as a return visit, because they count the matter only once.
+    The figures count each matter only once, so they do not count this step as a return visit.
     """
     rating = {} if command.score is None else {"resolved": "true", "score": str(command.score)}
     row = check_step(case, Step.CONFIRM_OUTCOME, actor)

@@ -1,1 +1,1 @@
-"""What keeps a case from local staff, and the posts whose mention holds a report back."""
+"""The facts that hide a case from local staff, and the staff posts whose mention holds a report back."""

@@ -1,4 +1,7 @@
-"""Finds the posts and bodies of a community in a text. `posts.json` has a pattern for each group. Pure."""
+"""Finds mentions of a community's staff posts and local organisations in a text. Pure.
+
+`posts.json` has a pattern for each group.
+"""
 
 import json
 import re
@@ -12,6 +15,6 @@ _FILLERS = re.compile(r"(?<=[\u4e00-\u9fff])[\s*·._\-\u200b-\u200d]+(?=[\u4e00-
 
 
 def names_post(text: str) -> bool:
-    """Return whether a text names a post or a body in the community, whatever it says of them."""
+    """Return whether a text mentions a staff post or a local organisation, whatever it says about them."""
     plain = unicodedata.normalize("NFKC", text).lower()
     return any(_POSTS.search(each) for each in (plain, _FILLERS.sub("", plain)))

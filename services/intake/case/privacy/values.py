@@ -10,11 +10,11 @@ from contracts.vocabulary import Role
 
 
 class HeldWords(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """Additions from the reporter's side that are withheld: texts `since` a time, and `files`.
+    """The withheld additions to a report: the texts added from the time `since` on, and the `files`.
 
-    `answer` is true if they include the latest answer. If `name_post` is true, they name a post, and wait for
-    a dispatcher. Otherwise they describe a danger to a person, and are withheld only from local staff.
-    `taken_by` is the member of staff who entered them, if one person entered all of them.
+    `answer` is true if the texts include the latest answer. If `name_post` is true, the texts mention a staff
+    post and wait for a dispatcher. Otherwise they describe a danger to a person, and are withheld only from
+    local staff. `taken_by` is the member of staff who entered the additions, if one person entered them all.
     """
 
     since: datetime
@@ -35,9 +35,10 @@ class Inheritance(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
 class Privacy(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """Why a case has fewer readers than its procedure allows.
 
-    An `unread` report waits for the centre. `names_post` stays true once its reporter has named a post or a
-    local body. `taken_by` is the clerk who took it down for a caller. A danger that is `shared` is the
-    community's business, whatever its kind: a watch's alarm, or one that a dispatcher has released.
+    An `unread` report waits for the centre. `names_post` stays true once its reporter has mentioned a staff
+    post or a local organisation. `taken_by` is the clerk who entered the report for a caller. `shared` is
+    true if the community may read a danger of any kind, because a neighbour watch raised it or a dispatcher
+    has released it.
     """
 
     unread: bool = False

@@ -1,1 +1,1 @@
-"""What has been sent before: the same report, or the same photo."""
+"""Detects reports and photos that have been sent before."""

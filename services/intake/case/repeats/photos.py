@@ -34,7 +34,7 @@ def list_fingerprints(files: Iterable[Evidence]) -> list[str]:
 
 
 def note_photos(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Outcome:
-    """Record the photos that a step adds, and flag its entry if a result's photo was used before."""
+    """Record the photos that a step adds, and flag the timeline entry if a result's photo was used before."""
     case, held = outcome.case, () if before is None else before.documents
     if case.documents is held or not outcome.entries:
         return outcome

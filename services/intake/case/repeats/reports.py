@@ -42,7 +42,7 @@ class SameWords(Store[str, _Reports]):
         return found
 
     def save_many(self, changes: list[Change[str, _Reports]]) -> None:
-        """Write nothing: an index of the cases has the hash."""
+        """Write nothing, because a database index on the cases already holds the hash."""
 
 
 def list_prefetch_keys(command: ReportCase) -> list[str]:
@@ -53,8 +53,8 @@ def list_prefetch_keys(command: ReportCase) -> list[str]:
 def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
     """Return the open case that an unsaved report repeats, with any new files added; otherwise None.
 
-    A danger is never joined. Nor is a report that staff enter for somebody, because they could otherwise test
-    guesses about that person's reports.
+    A danger is never joined to an earlier case. Neither is a report that staff enter for somebody, because
+    staff could then find out what that person has reported by guessing the text.
     """
     is_own = new.reported_by in {By.RESIDENT, By.GRID_WORKER} and uow.principal.window_reports is None
     if not is_own or new.anonymous or new.danger.is_active or command.separate is True:
@@ -95,8 +95,9 @@ def _is_same_matter(new: Case, case: Case) -> bool:
 def _can_take(case: Case, files: tuple[Evidence, ...]) -> bool:
     """Return whether new files may be added to a case as illustrations of the same text.
 
-    A recording may not, because it could say anything. Nor may a grid worker's files, because a grid worker
-    uses the same text for every heap of rubbish.
+    A recording may not be added, because it may be about something else. A grid worker's files may not be
+    added either, because a grid worker uses the same text for different matters, such as every heap of
+    rubbish.
     """
     is_illustration = bool(case.text) and all(each.kind is not MediaKind.SOUND for each in files)
     return (

@@ -25,15 +25,15 @@ Pairs = tuple[str, ...]
 class Meaning(NamedTuple):
     """The interpretation of a search, by which related cases are found.
 
-    `required` are the numbers and separate words that name no matter; a related case must contain them as
-    typed. `characters` has, for each other character, the pairs that it forms with its neighbours.
+    `required` are the numbers and separate words that indicate no category; a related case must contain them
+    as typed. `characters` has, for each other character, the pairs that it forms with its neighbours.
 
     `categories` are those that the search seems to mean, and `everyday` are their sample words. `vocabulary`
     matches the sample words of any category. `particulars` are the characters that the categories do not
     explain, such as a road's name.
 
     `second_matter` is true if the particulars make up half the search and belong to one other category. A
-    case that contains them is then related even without the rest.
+    case that contains the particulars is then related, even if it lacks the rest of the search.
     """
 
     typed: tuple[str, ...]
@@ -86,7 +86,7 @@ def score_relevance(meaning: Meaning, text: str, address: str, category: str | N
 
 
 def find_matches(meaning: Meaning, text: str) -> tuple[str, ...]:
-    """Return the words to highlight in a text: the typed ones if it has them all, else also related ones."""
+    """Return the words to highlight: the typed words, plus related words if the text lacks a typed word."""
     plain = normalise(text)
     if all(word in plain for word in meaning.typed):
         return meaning.typed
@@ -96,7 +96,7 @@ def find_matches(meaning: Meaning, text: str) -> tuple[str, ...]:
 
 
 def cut_excerpt(text: str, words: Collection[str]) -> str:
-    """Return an excerpt that starts just before the first of the words, so that one line shows it."""
+    """Return an excerpt that starts just before the first matching word, so that one line shows the match."""
     first = min((at for word in words if (at := text.lower().find(word)) >= 0), default=0)
     shown = text if first <= 2 * _BEFORE_MATCH else f"…{text[first - _BEFORE_MATCH :]}"
     return shown[:EXCERPT_CHARACTERS]

@@ -57,7 +57,7 @@ class DraftReport(NamedTuple):
 
 
 class Match(NamedTuple, Generic[C]):
-    """A possible duplicate with its score; `measure_distance_m` is None if either position is unknown."""
+    """A possible duplicate with its score; `distance_m` is None if either position is unknown."""
 
     case: C
     likeness: float

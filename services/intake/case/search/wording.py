@@ -48,7 +48,11 @@ _MIN_CONTAINED = 0.4
 
 
 class Wording(NamedTuple):
-    """The weighted words of a report's matter, of its named places, and its spots, such as 3号楼 or 东门."""
+    """The parts of a report's text that are compared.
+
+    These are the weighted words of its matter, the weighted words of its named places, and spots such as
+    3号楼 or 东门.
+    """
 
     matter: dict[str, float]
     place: dict[str, float]
@@ -62,7 +66,7 @@ class Rarity:
     """
 
     def __init__(self, groups: Iterable[Sequence[str]] = ()) -> None:
-        """Count the words of groups of texts; no group, however large, can make its own words common."""
+        """Count the words in groups of texts. A single group, however large, cannot make a word common."""
         counts, batches = Counter[str](), 0
         for words in _split_batches(groups):
             counts.update(words)
@@ -89,7 +93,8 @@ class TextComparer:
     def measure_likeness(self, text: str, other_text: str, *, same_place: bool = False) -> float:
         """Return how alike two texts are, up to about 1; 0 unless they seem to concern one matter.
 
-        With `same_place`, coordinates have shown that different names mean one place.
+        `same_place` is true if the coordinates show that both texts are about one place, whatever they call
+        it.
         """
         one, other = self._wording(text), self._wording(other_text)
         if not (matter := _compute_cosine(one.matter, other.matter)):
@@ -104,7 +109,7 @@ class TextComparer:
         return matter * (1 + _SPOT_WEIGHT * len(one.spots & other.spots)) + _PLACE_WEIGHT * place
 
     def measure_containment(self, beginning: str, text: str) -> float:
-        """Return the share of an unfinished text's matter that another text contains; 0 if it is small."""
+        """Return the share of an unfinished text's matter that another text contains; 0 for a small share."""
         typed, whole = self._wording(beginning).matter, self._wording(text).matter
         share = sum(weight * weight for word, weight in typed.items() if word in whole)
         return share if share >= _MIN_CONTAINED else 0.0

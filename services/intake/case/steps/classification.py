@@ -26,8 +26,8 @@ from services.refusals import DepartmentAccused
 def waits_for_dispatcher(case: Case) -> bool:
     """Return whether a report needs a dispatcher, and must not be classified by rule.
 
-    A complaint always does. So does a danger, or a confidential, spoken or accusing report, unless it is
-    urgent.
+    A complaint always needs a dispatcher. A danger, a confidential or spoken report, and a report that may
+    accuse staff need one unless they are urgent.
     """
     is_delicate = case.danger.is_active or case.confidential or case.unheard or case.may_accuse_unread
     return case.is_complaint or (is_delicate and case.urgency not in {None, Urgency.URGENT})
@@ -43,7 +43,8 @@ def classify_by_rule(
 ) -> Outcome:
     """分类 by rule: the department responsible for the category and the place takes the lead.
 
-    `lead` replaces that department, and may return the order. `due_on` replaces the category's limit.
+    If `lead` is given, it leads instead, and may return the order. `due_on` replaces the category's time
+    limit.
     """
     return apply_classification(
         case, Classification(category), Actor(By.RULE, now), lead=lead, co_handlers=(), due_on=due_on
@@ -51,7 +52,10 @@ def classify_by_rule(
 
 
 def classify_automatically(case: Case, category: Category, *, lead: str, now: datetime) -> Outcome:
-    """自动派单: classify by what was learned. The lead is not designated, so it can return the order."""
+    """自动派单: classify a case as the trained model suggests.
+
+    The lead is not designated, so it may return the order.
+    """
     actor = Actor(By.RULE, now)
     lead = choose_lead(case, category, usual=lead)
     return advance(
@@ -73,7 +77,7 @@ def apply_classification(
     co_handlers: tuple[str, ...],
     due_on: date | None = None,
 ) -> Outcome:
-    """Classify a case as `choice.category`; `lead` defaults to whoever has it in the case's place."""
+    """Classify a case as `choice.category`; `lead` defaults to the category's lead at the case's place."""
     row = check_step(case, Step.CLASSIFY, actor, request=choice)
     category = choice.category
     assert category is not None, "a classification without a known category is refused"
@@ -100,7 +104,7 @@ def apply_classification(
 
 
 def _get_review_due(case: Case) -> date | None:
-    """Return the day for the answer if the case reviews a petition, which the law gives less time."""
+    """Return the last day for answering a petition's review, for which the law gives less time; else None."""
     petition = case.proceeding.petition if case.proceeding else None
     return petition.answer_by if petition and petition.review_of else None
 
@@ -124,7 +128,11 @@ def correct_category(
 
 
 def correct_by_rule(case: Case, category: Category, *, lead: str | None = None, now: datetime) -> Outcome:
-    """更正类别 by rule, because a danger was dismissed or a local body may not keep the case."""
+    """更正类别: correct the category by rule.
+
+    This happens when a danger is dismissed, or when a property company or street office may not keep the
+    case.
+    """
     return _apply_correction(case, Classification(category), Actor(By.RULE, now), lead=lead, co_handlers=None)
 
 

@@ -40,7 +40,8 @@ def find_accusation(text: str) -> Accusation | None:
 def flag_report(case: Case, command: ReportCase) -> Case:
     """Hold a new report for the centre if it is, or reads like, a complaint about staff.
 
-    Urgent work with such words only becomes confidential, so that it does not wait.
+    An urgent report that reads like a complaint is marked as confidential instead, so that the work is not
+    delayed.
     """
     found = find_accusation(case.text)
     if command.complaint or command.accused_role or case.is_complaint:

@@ -41,9 +41,12 @@ def apply_mark(case: Case, actor: Actor) -> Outcome:
 
 
 def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now: datetime) -> Outcome:
-    """取消保密: lift the mark. The reporter may lift any mark, a dispatcher only one set by staff.
+    """取消保密: lift the confidential mark.
 
-    A case without a mark is released instead. Raises: Forbidden, Invalid, StaleVersion.
+    The reporter may lift any mark. A dispatcher may lift only a mark that staff have set. If the case has no
+    mark, the command releases its held text or widens its audience instead.
+
+    Raises: Forbidden, Invalid, StaleVersion.
     """
     is_release = side_guards.is_releasable(GuardInput(Actor(By.DISPATCHER, now), case))
     step = Step.RELEASE if is_release else Step.LIFT_CONFIDENTIALITY
@@ -56,7 +59,7 @@ def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now:
 
 
 def _release(case: Case, row: Row, actor: Actor) -> Outcome:
-    """交经办人查看: pass held words on, or else give the case the audience of its procedure."""
+    """交经办人查看: release the held text. If there is none, give the case its procedure's usual audience."""
     if case.kept_for is KeptFor.LATER_WORDS:
         privacy, cause = msgspec.structs.replace(case.privacy, held=None), ReadersChange.WORDS_RELEASED
     else:

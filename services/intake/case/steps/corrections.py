@@ -1,4 +1,4 @@
-"""Changes to a case's place 更正地点, files 补充佐证 删除照片, words 补充说明 and result 更正答复. Pure."""
+"""Changes to a case's place 更正地点, files 补充佐证 删除照片, text 补充说明 and result 更正答复. Pure."""
 
 from datetime import datetime
 from uuid import UUID
@@ -99,16 +99,17 @@ def add_text(
     recognised: Recognition | None = None,
     now: datetime,
 ) -> Outcome:
-    """补充说明: add words to the report; `recognised` is the danger in them.
+    """补充说明: add text to the report; `recognised` is the danger found in that text.
 
-    What staff write down of a report that was only spoken becomes its text too, for lists and departments.
+    If the report was only spoken, what staff write down also becomes the report's text, so that lists and
+    departments can show it.
     """
     actor = authorize_actor(case, Step.ADD_TEXT, principal, command.expected_version, now=now)
     return apply_addition(case, command, actor, recognised=recognised)
 
 
 def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Recognition | None) -> Outcome:
-    """Add the words of an actor who is already authorized."""
+    """Add text to a report, for an actor who is already authorized."""
     now, actor = actor.now, actor.after(case)
     text = validation.clean_text(command.text, "text")
     evidence = validation.clean_evidence(command.evidence)
@@ -160,7 +161,10 @@ def correct_result(case: Case, command: CorrectResult, principal: Principal, *, 
 
 
 def _find_removable(case: Case, documents: tuple[Document, ...], media_id: UUID) -> Document:
-    """Return a file of the latest result that the result can do without. Raises: Invalid, EvidenceMissing."""
+    """Return the file to remove from the latest result, checking that the result does not need it.
+
+    Raises: Invalid, EvidenceMissing.
+    """
     own = [each for each in documents if (each.stage, each.cycle) == (Stage.RESULT, case.cycle)]
     wrong = next((each for each in own if each.media_id == media_id), None)
     if wrong is None:

@@ -29,9 +29,9 @@ _IN_FORCE = frozenset({DangerStatus.ALERTED, DangerStatus.CONFIRMED})
 def flag_report(
     case: Case, found: Recognition | None, *, ticked: bool = False, is_rescue: bool = False, now: datetime
 ) -> Case:
-    """Flag a new case as a danger if the reporter ticked the box or its words were recognised.
+    """Flag a new case as a danger if the reporter ticked the box or a danger was recognised in the text.
 
-    One whose urgent category `is_rescue` has its rescuer at once, and so needs no timer.
+    If the case has an urgent rescue category (`is_rescue`), it gets a rescuer at once and needs no timer.
     """
     if ticked:
         found = (found or Recognition(""))._replace(certain=True)
@@ -48,7 +48,10 @@ def flag_report(
 
 
 def add_recognition(case: Case, found: Recognition | None, *, now: datetime) -> Danger:
-    """Return the case's danger with what was `found` in later text, which outweighs an earlier No."""
+    """Return the case's danger, updated with the danger `found` in text that was added later.
+
+    The new finding overrides the reporter's earlier answer that there is no danger.
+    """
     if found is None or case.state not in UNRESOLVED:
         return case.danger
     due_at, alarm = now + _get_time_to_answer(found), case.current_alarm
@@ -125,7 +128,10 @@ def dismiss(
     is_only_rescue: bool = False,
     now: datetime,
 ) -> Outcome:
-    """排除危险: dismiss the danger. A repair goes on as `named`, and a rescue is called off."""
+    """排除危险: dismiss the danger.
+
+    A repair continues with the category and lead in `named`, and a rescue is called off.
+    """
     actor = authorize_actor(case, Step.DISMISS_DANGER, principal, command.expected_version, now=now)
     row = check_step(case, Step.DISMISS_DANGER, actor)
     was_routed = case.category is not None and case.category == case.current_alarm.routed_to
@@ -160,7 +166,7 @@ def can_be_dispatched(case: Case) -> bool:
 
 
 def dispatch_if_possible(outcome: Outcome, category: Category | None, *, now: datetime) -> Outcome:
-    """Follow a step with the classification by rule, if the case waits for one."""
+    """After a step, classify the case by rule if it is waiting to be classified."""
     if category is None or not can_be_dispatched(outcome.case):
         return outcome
     return chain_step(outcome, lambda case: classify_by_rule(case, category, now=now))
@@ -180,7 +186,10 @@ def _get_time_to_answer(found: Recognition) -> timedelta:
 
 
 def _compute_due_at(case: Case, *, latest: datetime) -> datetime | None:
-    """Return when a danger is confirmed automatically; None if it is confirmed, or past a guest's limit."""
+    """Return when a danger is confirmed automatically.
+
+    Returns None if the danger is already confirmed, or if the report exceeded a guest's daily limit.
+    """
     return (
         None if is_confirmed(case) or case.danger.beyond_limit else min(latest, case.danger.due_at or latest)
     )

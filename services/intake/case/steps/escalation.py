@@ -1,4 +1,4 @@
-"""Waking people when a danger has no rescuer, or a recording has no listener. Pure."""
+"""Alerts people when a danger has no rescuer, or nobody has listened to a recording. Pure."""
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
@@ -20,7 +20,8 @@ UNSIGNED = (State.REPORTED, State.AWAITING_REPORTER, State.CLASSIFIED)
 def escalate(case: Case, levels: Iterable[DutyLevel], *, now: datetime) -> Outcome | None:
     """上报值班领导: alert the levels of the duty list whose time has come; None if there is none.
 
-    A danger that comes back after a rescuer had signed starts again at the bottom.
+    If a danger's order comes back after a rescuer had signed for it, the alerts start again at the lowest
+    level.
     """
     alarm = case.current_alarm
     if not case.holds_danger or case.state not in UNSIGNED or alarm.in_flood:
@@ -34,13 +35,13 @@ def escalate(case: Case, levels: Iterable[DutyLevel], *, now: datetime) -> Outco
 
 
 def start_listening_clock(case: Case, before: Case | None, *, now: datetime) -> Case:
-    """Start the clock of a recording that has just arrived, with the report or after it."""
+    """Set the deadline for listening to a recording that has just arrived, with the report or later."""
     is_new = case.unheard and not (before is not None and before.unheard) and not case.danger.beyond_limit
     return case.with_danger(listen_by=now + LISTEN_WITHIN) if is_new else case
 
 
 def alert_if_unheard(case: Case, *, now: datetime) -> Outcome:
-    """End the clock of a recording, and wake the dispatchers if it is still unheard."""
+    """Clear a recording's deadline, and alert the dispatchers if nobody has listened to it yet."""
     case = case.with_danger(listen_by=None)
     if not case.unheard or case.state not in STILL_OPEN:
         return Outcome(case, (), ())

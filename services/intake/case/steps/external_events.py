@@ -161,7 +161,10 @@ def _copy_deadline(
 
 
 def _extend_petition(case: Case, fact: WorkOrderEvent) -> dict[str, object]:
-    """Return how an extension moves the day for a petition's first answer: by 30 days in all."""
+    """Return the field changes that postpone a petition's first answer when its order is extended.
+
+    All extensions together postpone the answer by at most 30 days.
+    """
     if not isinstance(fact, WorkOrderExtended) or case.procedure is not Procedure.PETITION or not case.due_at:
         return {}
     record = case.proceeding or CaseProceeding()

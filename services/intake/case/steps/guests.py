@@ -14,8 +14,8 @@ from services.intake.case.steps.danger import ANSWER_WITHIN
 def hold_for_dispatcher(case: Case, exceeded: Allowance | None, *, now: datetime) -> Case:
     """Return a guest's new case, in which even an urgent danger goes to a dispatcher first.
 
-    Beyond the limit only a danger is taken. It loses its category and its timer, so that a flood reaches no
-    department by itself. Raises: GuestLimit.
+    Beyond the daily limit, only a danger is accepted. Such a case loses its category and its timer, so that a
+    flood of guest reports cannot reach a department without a dispatcher. Raises: GuestLimit.
     """
     if exceeded is None:
         return (

@@ -11,7 +11,7 @@ from services.intake.case.states import By
 def inherit(case: Case, source: Case) -> Case:
     """Return a case with the confidential mark, the audience and the accused of its `source`.
 
-    `Case.restriction` leaves out of a rescue whatever would bar the rescuer.
+    `Case.restriction` ignores, for a rescue, any limit that would keep the rescuer from reading the case.
     """
     own, passed = case.privacy.inherited, _get_inheritance(source)
     # A department that already has the work must be able to finish it.
@@ -52,7 +52,7 @@ def has_more_to_pass_on(case: Case, before: Case) -> bool:
 
 
 def is_made_from(case: Case, source: Case) -> bool:
-    """Return whether a case is the later of two that are linked as split."""
+    """Return whether a case was created later than another case to which a split links it."""
     return case.split_with[:1] == (source.case_id,) and _get_serial(case) > _get_serial(source)
 
 
@@ -67,5 +67,5 @@ def _get_inheritance(source: Case) -> Inheritance:
 
 
 def _get_serial(case: Case) -> list[str]:
-    """Return the day and the count of a case's number; the district's code before them may change."""
+    """Return the day and the serial of a case's number, without the district's code, which may change."""
     return case.number.rsplit("-", 2)[1:]

@@ -1,4 +1,4 @@
-"""A danger in later words, for which their case has no order: it becomes a report of its own. Pure."""
+"""Reports a danger found in later text as a new case, if no order of the original case covers it. Pure."""
 
 from datetime import datetime
 
@@ -19,14 +19,15 @@ from services.intake.danger.recogniser import Recognition
 
 
 def is_live(case: Case) -> bool:
-    """Return whether a case is a danger that the dispatcher or a department still has."""
+    """Return whether a case is a danger that a dispatcher or a department is still handling."""
     return case.holds_danger and case.state in UNRESOLVED
 
 
 def is_disputed(case: Case, principal: Principal) -> bool:
     """Return whether an addition by this caller objects to the unchecked result of a danger.
 
-    "Still not fixed" names no danger, so no rule would recognise it. Raises: ForeignGrid, Forbidden.
+    Such an addition is treated as a danger, because no rule would recognise one in a text like "still not
+    fixed". Raises: ForeignGrid, Forbidden.
     """
     is_answered = case.holds_danger and case.state is State.ANSWERED
     return is_answered and find_role(case, principal, Step.ADD_TEXT) is not By.DISPATCHER
@@ -35,7 +36,7 @@ def is_disputed(case: Case, principal: Principal) -> bool:
 def report(
     step: Outcome, second: SecondCase, found: Recognition, evidence: tuple[Evidence, ...], *, now: datetime
 ) -> SplitOutcome:
-    """Report the words of a step as a new danger, and link both cases."""
+    """Create a new danger case from the text of a step, and link the two cases."""
     case = step.case
     second = second._replace(text=_append_first_report(second.text, case))
     new = splitting.build_second_case(replace(case, reported_at=now, occurred_at=now), second)
@@ -60,7 +61,7 @@ def add_link(step: Outcome, to: Case) -> Outcome:
 
 
 def _append_first_report(text: str, case: Case) -> str:
-    """Return new words followed by the earlier ones, which may say what the danger is and where."""
+    """Return the new text followed by the earlier text, which may say what and where the danger is."""
     said = (case.text, *case.later_words)
     earlier = "\n".join(each for each in said if each and each != text)
     label = "First report: " if text.isascii() else "原上报："

@@ -21,9 +21,11 @@ _BLAME = re.compile(
 
 
 def choose_lead(case: Case, category: Category, *, usual: str | None = None) -> str:
-    """Return who leads a case: the body of its building, grid or community, or else the `usual` department.
+    """Return the department that leads a case.
 
-    That defaults to the category's. A complaint about the body goes to its supervisor.
+    This is the property company or street office of the case's building, grid or community, if there is one.
+    Otherwise it is `usual`, which defaults to the category's department. A complaint about the property
+    company or street office goes to its supervisor.
     """
     # A reorganisation can leave two bodies with the same place.
     ranked = sorted(category.local_leads, key=lambda each: (each.remit.kind is RemitKind.STREET, each.code))
@@ -37,7 +39,10 @@ def choose_lead(case: Case, category: Category, *, usual: str | None = None) -> 
 
 
 def may_lead(local: LocalLead, case: Case, category: Category) -> bool:
-    """Return whether a case of a category is within a body's remit, and safe to show to it."""
+    """Return whether a property company or street office may lead a case of this category.
+
+    The case must be within its remit, and safe to show to it.
+    """
     return (
         covers(local, case)
         and category.code in local.remit.categories
@@ -47,12 +52,15 @@ def may_lead(local: LocalLead, case: Case, category: Category) -> bool:
 
 
 def covers(local: LocalLead, case: Case) -> bool:
-    """Return whether a case lies in one of a body's places."""
+    """Return whether a case lies in one of the places of a property company or street office."""
     return any(place in local.remit.places for place in _list_places(case))
 
 
 def is_blamed(local: LocalLead, texts: Iterable[str]) -> bool:
-    """Return whether any text may be a complaint about a body. Asking it for a repair is none."""
+    """Return whether any of the texts may be a complaint about a property company or street office.
+
+    Asking it for a repair does not count as a complaint.
+    """
     called = _CALLED[local.remit.kind]
     return any(
         complains_about(text, local.name)

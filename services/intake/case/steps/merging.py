@@ -22,7 +22,8 @@ class Supporter(msgspec.Struct, frozen=True, kw_only=True):
     """A person who follows a case that somebody else reported.
 
     `from_case` is the supporter's own case, which was merged into the followed case. If the supporter joined
-    directly, it is the followed case itself. Somebody who is not `affected` only follows, and is not counted.
+    directly, `from_case` is the followed case itself. Somebody who is not `affected` only follows, and is not
+    counted.
     """
 
     account_id: UUID
@@ -93,7 +94,7 @@ def merge(
 
 
 def _covers_danger(master: Case, case: Case) -> bool:
-    """Return whether a main case brings a rescuer as surely as the merged one would."""
+    """Return whether a main case is at least as sure to get a rescuer as the case that is merged into it."""
     is_as_sure = master.certain >= case.certain and master.danger_denied <= case.danger_denied
     return master.holds_danger and master.state in UNRESOLVED and is_as_sure
 

@@ -16,7 +16,8 @@ _STATED = re.compile(r"(?:具体位置：|Exact place: )(.+)", re.DOTALL)
 def compute_place(chosen: ChosenPlace | None, address: str, point: Point | None) -> dict[str, object]:
     """Return the fields of a case that say where it is.
 
-    The chosen place is named in the address, so that lists, searches and the software of departments have it.
+    The chosen place is named in the address, so that it reaches lists, searches and the software of
+    departments.
     """
     if chosen is None:
         return {"building": None, "household": None, "address": address, "point": point}

@@ -26,7 +26,7 @@ FOLLOWERS = roles_of(Step.SUPPORT, State.CLASSIFIED)
 
 
 def is_public(case: Case, categories: Collection[str]) -> bool:
-    """Return whether anybody may know of a case, given the district's public categories."""
+    """Return whether a case is visible to the public, given the district's public categories."""
     is_listed = case.category in categories and case.kind in VISIBLE_KINDS
     return is_listed and case.state in PUBLIC_STATES and not case.restriction.is_private
 
@@ -34,7 +34,7 @@ def is_public(case: Case, categories: Collection[str]) -> bool:
 def follow(
     joined: SupportedCase, principal: Principal, categories: Collection[str], *, now: datetime
 ) -> MergeOutcome | None:
-    """关注: add the caller as a follower; None if they hear of the case already.
+    """关注: add the caller as a follower; None if the caller already gets news of the case.
 
     Raises: NotFound, Forbidden, ForeignGrid, IllegalTransition.
     """
@@ -52,7 +52,9 @@ def follow(
 
 
 def unfollow(joined: SupportedCase, principal: Principal, *, now: datetime) -> MergeOutcome:
-    """取消关注: remove the caller. The timeline, which has recorded a support, also records its end.
+    """取消关注: remove the caller from the followers.
+
+    If the caller was a supporter of an open case, the timeline records that the support ended.
 
     Raises: NotFound for somebody who does not follow; Forbidden for one who follows by a merged report.
     """

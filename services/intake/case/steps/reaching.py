@@ -1,4 +1,4 @@
-"""How those who help reach the reporter: by phone where that is safe, or by a question. Pure."""
+"""How staff reach the reporter: by phone where that is safe, or by asking a question. Pure."""
 
 import re
 from collections.abc import Sequence
@@ -30,7 +30,7 @@ _COMPLAINT = re.compile("投诉|举报|控告|告状")
 
 
 def ask(case: Case, command: AskByDepartment, principal: Principal, *, now: datetime) -> Outcome:
-    """询问上报人: a department asks the reporter a question, while its work and its clock go on."""
+    """询问上报人: a department asks the reporter a question. The work and its time limit are not paused."""
     actor = authorize_actor(case, Step.ASK_BY_DEPARTMENT, principal, command.expected_version, now=now)
     question = validation.clean_text(command.question, "question")
     return advance(
@@ -46,8 +46,9 @@ def ask(case: Case, command: AskByDepartment, principal: Principal, *, now: date
 def get_reporter_to_ring(case: Case, *, department_name: str, is_responsible: bool) -> UUID:
     """Return the account of a reporter whom a department may ring.
 
-    `is_responsible` is true if the case's category is the department's own. A petition goes to any other
-    department because it is about that department. Raises: ReporterUnknown, PhoneWithheld.
+    `is_responsible` is true if the case's category is the department's own. If a petition has gone to any
+    other department, the petition is about that department, so the number is withheld. Raises:
+    ReporterUnknown, PhoneWithheld.
     """
     if case.reporter_id is None:
         raise ReporterUnknown
@@ -63,9 +64,9 @@ def is_kept_from_department(case: Case, *, department_name: str, is_responsible:
 
 
 def find_stated_phone(case: Case, timeline: Sequence[Entry]) -> str | None:
-    """Return the last number that an answer gives, or else the one that the reporter has named as a contact.
+    """Return the last phone number in the reporter's answers, or else a contact number in their own text.
 
-    Departments read both without the number.
+    Departments see these texts without the number.
     """
     answers = (each.detail.get("answer", "") for each in timeline if each.step is Step.ANSWER_QUESTION)
     own = "\n".join((case.text, *(each.text for each in case.additions if each.role == By.REPORTER)))
@@ -74,9 +75,10 @@ def find_stated_phone(case: Case, timeline: Sequence[Entry]) -> str | None:
 
 
 def get_reporter_in_danger(case: Case, principal: Principal) -> UUID:
-    """Return the account of a reporter who may be rung until a department has answered the danger to life.
+    """Return the reporter's account, so that they can be rung until a department has answered the danger.
 
-    A dispatcher may ring them, and the grid's worker unless the report is private.
+    A dispatcher may ring the reporter. The grid's worker may too, unless the report is private.
+
     Raises: Forbidden, ForeignGrid, NoLiveDanger, ReporterUnknown, PhoneWithheld.
     """
     by = authorize(principal, frozenset({By.DISPATCHER, By.GRID_WORKER}), case.access_scope)
@@ -90,9 +92,11 @@ def get_reporter_in_danger(case: Case, principal: Principal) -> UUID:
 
 
 def get_caller_with_question(case: Case, principal: Principal) -> UUID:
-    """Return the account of a caller who may be rung, since they may have no way to read an open question.
+    """Return the account of a phone caller who has an open question, so that staff can ring them.
 
-    Whoever may enter the answer may ring. Raises: Forbidden, ForeignGrid, PhoneWithheld, ReporterUnknown.
+    Such a caller may have no way to read the question. Any member of staff who may enter the answer may ring.
+
+    Raises: Forbidden, ForeignGrid, PhoneWithheld, ReporterUnknown.
     """
     authorize(
         principal,
@@ -107,9 +111,9 @@ def get_caller_with_question(case: Case, principal: Principal) -> UUID:
 
 
 def complains_about(words: str, department_name: str) -> bool:
-    """Return whether words may be a complaint about a department; a doubt counts as yes.
+    """Return whether a text may be a complaint about a department; in doubt, return True.
 
-    People shorten a name to its first character and a later one, as 城管 for 城市管理局.
+    Short forms of the name match too: its first character and a later one, as 城管 for 城市管理局.
     """
     first, rest = department_name[:1], department_name[1:]
     is_named = not rest or any(f"{first}{each}" in words for each in rest)

@@ -68,8 +68,9 @@ class ReportContext(NamedTuple):
 def report(command: ReportCase, principal: Principal, context: ReportContext, *, now: datetime) -> Outcome:
     """上报: create a case, and classify it by rule if the reporter chose a category.
 
-    A danger to life, a confidential or a spoken report, and one that names a post, goes to a dispatcher first
-    unless it is urgent. A guest's report always does, unless it joins an incident.
+    A report goes to a dispatcher first if it is a danger to life, is confidential or spoken, or mentions a
+    staff post, unless it is urgent. A guest's report always goes to a dispatcher first, unless it joins an
+    incident.
     """
     is_confidential = command.confidential is True or command.category == WRONGDOING
     by = authorize(principal, roles_of(Step.REPORT, None), _build_access_scope(context.grid))

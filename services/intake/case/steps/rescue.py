@@ -22,7 +22,7 @@ from services.intake.reference.values import Category
 
 
 class RescuePlan(NamedTuple):
-    """The case's own category, and the rescuer's if that is another; each is None unless it is in force."""
+    """The case's own category, and the rescuer's category if it differs. Each is None if not in force."""
 
     named: Category | None = None
     rescuer: Category | None = None
@@ -40,7 +40,7 @@ def plan_rescue(
     recogniser: Recogniser,
     category: Callable[[str], Category | None],
 ) -> RescuePlan:
-    """Return who would rescue: the case's own department, that of the rule, or the district's fallback."""
+    """Choose who rescues: the case's department, the danger rule's department, or the district's fallback."""
     codes = (case.category, found and found.category, recogniser.other_category)
     named, of_rule, other = (category(code) if code else None for code in codes)
     # The community answers a neighbour watch, whose address registry shows beside this case alone.
@@ -62,7 +62,7 @@ def rescue_in_own_case(step: Outcome, plan: RescuePlan, *, now: datetime) -> Out
 def rescue_beside_repair(
     step: Outcome, plan: RescuePlan, second: SecondCase, *, now: datetime
 ) -> SplitOutcome:
-    """Dispatch the rescue as a second case, and the repair as if it had no danger."""
+    """Dispatch the rescue as a second case, and let the repair proceed as if it had no danger."""
     case, rescuer = step.case, plan.rescuer
     assert rescuer is not None, "the plan needs a second case"
     new = replace(
@@ -92,7 +92,7 @@ def rescue_beside_repair(
 
 
 def is_called_off(case: Case) -> bool:
-    """Return whether the second case of a dismissed danger has nothing left to do: its order has ended."""
+    """Return whether a rescue case is finished because its danger was dismissed and its order has ended."""
     return (
         case.danger.rescue_of is not None
         and not case.danger.is_active

@@ -103,7 +103,10 @@ def _describe_merge(case: Case, master_number: str, reason: str) -> dict[str, st
 def _return_to_triage(
     case: Case, row: Row, actor: Actor, *, detail: dict[str, str], ended: tuple[EndedSupport, ...]
 ) -> Outcome:
-    """Apply a restoring row; a danger that no dispatcher classifies in five minutes is dispatched by rule."""
+    """Apply a row that returns a case to the dispatcher.
+
+    If the case is a danger and no dispatcher classifies it within five minutes, it is dispatched by rule.
+    """
     due_at = actor.now + ANSWER_WITHIN if case.danger.is_active else None
     changes = _UNASSIGNED | {"danger": replace(case.danger, due_at=due_at, former_routing=None)}
     fields = {"from_state": case.state, "ended": ended}

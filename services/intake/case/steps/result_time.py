@@ -14,7 +14,7 @@ from services.intake.case.states import Step
 
 
 def rule(case: Case, command: RuleOnResultTime, principal: Principal, *, now: datetime) -> Outcome:
-    """Count the latest result from the time that its department claims, or from its arrival."""
+    """Decide when the latest result counts as done: at the time the department claims, or on arrival."""
     actor = authorize_actor(case, Step.RULE_ON_RESULT_TIME, principal, command.expected_version, now=now)
     reason = validation.clean_text(command.reason, "reason")
     row, claim = check_step(case, Step.RULE_ON_RESULT_TIME, actor, text=reason), case.time_claim

@@ -115,7 +115,7 @@ def correct_rating(case: Case, command: CorrectRating, principal: Principal, *, 
 
 
 def _describe_former_rating(case: Case) -> dict[str, str]:
-    """Return the timeline detail by which the figures take a rating back."""
+    """Return timeline details with the case's previous rating, so that the figures can subtract it."""
     if case.score is None:
         return {}
     return {"was_resolved": str(case.resolved).lower(), "was_score": str(case.score)}

@@ -1,4 +1,4 @@
-"""中心先看: what residents, guests and callers say reaches the centre before local staff. Pure."""
+"""中心先看: the centre reads the texts of residents, guests and callers before local staff do. Pure."""
 
 from msgspec.structs import replace
 
@@ -42,8 +42,8 @@ def get_reporter_texts(entry: Entry) -> dict[str, str]:
 def screen_step(step: Outcome, before: Case, *, tells_of_person: bool = False) -> Case:
     """Return the case after a step, with the step's text held for the centre where that is needed.
 
-    Text is held if it names a post, or follows text that is still held. In urgent work and dangers it is not.
-    With `tells_of_person`, the text reports a danger to a person and is held in any case.
+    Text is held if it mentions a staff post or follows text that is still held, except in urgent work and
+    dangers. With `tells_of_person`, the text reports a danger to a person and is always held.
     """
     case, said = step.case, [each for each in step.entries if get_reporter_texts(each)]
     if not (said or case.privacy.held):
@@ -67,9 +67,9 @@ def screen_step(step: Outcome, before: Case, *, tells_of_person: bool = False) -
 
 
 def mark_as_read(case: Case) -> dict[str, object]:
-    """Return the field changes that release a report, and later text that named a post, to the community.
+    """Return the field changes that release a report to the community, with later text that mentions staff.
 
-    Text held because it reports a danger to a person stays held.
+    Text that is held because it reports a danger to a person stays held.
     """
     held = case.privacy.held
     privacy = replace(case.privacy, unread=False, held=None if held is None or held.name_post else held)
@@ -79,6 +79,7 @@ def mark_as_read(case: Case) -> dict[str, object]:
 def _extend_held(
     held: HeldWords, step: Outcome, before: Case, said: list[Entry], *, waits: bool
 ) -> HeldWords:
+    """Return the held additions, extended by the texts and files of a step."""
     known = {*held.files, *(each.media_id for each in before.documents)}
     return replace(
         held,

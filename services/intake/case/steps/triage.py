@@ -84,7 +84,7 @@ def answer_question(
 ) -> Outcome:
     """上报人补充: record the reporter's answer, so that triage resumes.
 
-    `recognised` is the danger in the answer.
+    `recognised` is the danger found in the answer.
     """
     actor = authorize_actor(case, Step.ANSWER_QUESTION, principal, command.expected_version, now=now)
     answer = validation.clean_text(command.text, "text")
@@ -115,8 +115,8 @@ def resume_triage(case: Case, command: ResumeTriage, principal: Principal, *, no
 def give_up(case: Case, wait: Wait, *, followed: bool = False, now: datetime) -> Outcome | None:
     """逾期未补充: stop waiting for a reporter who has not answered in time; None if time remains.
 
-    The case is cancelled, unless it is `followed` by others, a danger, or a caller's, who may never have
-    heard the question: then it goes back to the dispatcher.
+    The case is normally cancelled. It goes back to the dispatcher instead if others follow it (`followed`),
+    if it is a danger, or if staff entered it for a caller, who may never have heard the question.
     """
     deadline, related = Deadline(wait.due_at), Related(has_followers=followed)
     row = find_timer_row(case, Step.RESUME_TRIAGE, now, request=deadline, related=related)
@@ -163,7 +163,8 @@ def classify(
 ) -> Outcome:
     """分类: a dispatcher sets the category, and optionally lead and co-handlers.
 
-    That confirms a certain danger, and a possible one if the category `is_rescue`.
+    Classifying also confirms a danger that is rated as certain. It confirms a merely possible danger only if
+    the category is a rescue category (`is_rescue`).
     """
     actor = authorize_actor(case, Step.CLASSIFY, principal, command.expected_version, now=now)
     choice = Classification(category, unknown_departments)

@@ -1,4 +1,4 @@
-"""催办: urging an overdue case, or as dispatcher any order. Pure."""
+"""催办: urging an overdue case. A dispatcher may also urge an order that is not overdue. Pure."""
 
 from datetime import datetime
 from uuid import UUID
@@ -43,7 +43,9 @@ def may_urge(case: Case, wait: Wait | None, account: UUID | None, *, follows: bo
 def urge(
     joined: SupportedCase, wait: Wait | None, command: UrgeCase, principal: Principal, *, now: datetime
 ) -> Outcome:
-    """催办: urge as reporter, follower, hotline, clerk, dispatcher or inspector.
+    """催办: urge a case.
+
+    The reporter, a follower, the hotline, a clerk, a dispatcher or an inspector may send this command.
 
     Raises: NotFound, NotOverdue, NotWithDepartment, UrgedToday, StaleVersion.
     """

@@ -1,4 +1,4 @@
-"""What a window code's session may do to a case, and how that is marked. Pure."""
+"""Limits what a session that signed in with a window code may do to a case, and flags its steps. Pure."""
 
 from msgspec.structs import replace
 
@@ -22,7 +22,10 @@ def flag_window_code(entry: Entry, principal: Principal | None) -> Entry:
 
 
 def remove_flag(entry: Entry) -> Entry:
-    """Remove the flag from an entry; it would tell the clerk who gave out the code who the reporter is."""
+    """Remove the window-code flag from an entry.
+
+    In an anonymous case, the flag would reveal the reporter to the clerk who gave out the code.
+    """
     return replace(entry, detail={name: value for name, value in entry.detail.items() if name != MARK})
 
 
@@ -34,7 +37,10 @@ def filter_actions(view: CaseView, principal: Principal) -> CaseView:
 
 
 def check_statement(statement: StateDanger, principal: Principal) -> None:
-    """Refuse to deny the danger of an earlier report. Raises: Forbidden."""
+    """Check that a session with a window code does not deny the danger of an earlier report.
+
+    Raises: Forbidden.
+    """
     if not (statement.in_danger or principal.may_alter(statement.case_id)):
         raise Forbidden(
             "a window code cannot change an earlier report; make a new report, or sign in by phone"

@@ -87,7 +87,7 @@ def list_reports(database: Database, principal: Principal, query: ListIncidentRe
 
 
 def add_note(message: NoteOnIncident, uow: UnitOfWork) -> IncidentReceipt:
-    """Add a note to the log, also after the end. Raises: NotFound, Invalid."""
+    """Add a note to the incident's log, even after the incident has ended. Raises: NotFound, Invalid."""
     incident = uow.store(IncidentStore).get(message.incident_id)
     if incident is None or not incident.is_public or not _is_staff(uow.principal, incident):
         raise NotFound

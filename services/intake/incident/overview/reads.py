@@ -108,7 +108,7 @@ def count_households(
 
 
 def count_recalled_orders(connection: Connection, main_id: UUID) -> tuple[RecalledOrders, ...]:
-    """Return the orders that the joined reports had, by department."""
+    """Return how many orders the joined reports had, by department."""
     rows = connection.execute(_RECALLED, {"main_id": main_id})
     return tuple(RecalledOrders(lead=lead, orders=orders, overdue=overdue) for lead, orders, overdue in rows)
 
@@ -132,7 +132,7 @@ def load_log(connection: Connection, main_id: UUID) -> list[IncidentLogEntry]:
 
 
 def list_dangers(connection: Connection, incident: Incident) -> list[Case]:
-    """Return the dangers of the incident's grids and period, each with its repair until that is done."""
+    """Return the dangers in the incident's grids and period, each with its repair if that is unfinished."""
     return CaseStore.fetch(connection, _DANGERS.where(_is_in_area_and_period(incident)))
 
 
@@ -150,7 +150,7 @@ def list_reports(
     offset: int,
     limit: int,
 ) -> list[Case]:
-    """Return a page of the joined reports, or of the area's other unresolved ones."""
+    """Return a page of the joined reports, or a page of the other unresolved reports in the area."""
     query = CaseStore.select().where(_may_be_visible(visibility))
     if unjoined:
         is_no_incident = c.incident_id.is_distinct_from(c.case_id)

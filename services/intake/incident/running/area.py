@@ -58,7 +58,7 @@ def areas_overlap(one: Incident, other: Incident, uow: UnitOfWork) -> bool:
 def apply_grid_changes(incident: Incident, changes: Sequence[GridChange], uow: UnitOfWork) -> Incident:
     """Return an incident with its area updated after a reorganisation.
 
-    It is unchanged until the successors of its grids are known.
+    The incident is returned unchanged while the successors of its grids are not yet known.
     """
     moved = (
         each.grid

@@ -102,7 +102,10 @@ def change(command: ChangeIncident, uow: UnitOfWork) -> IncidentReceipt:
 
 
 def post_update(command: PostIncidentUpdate, uow: UnitOfWork) -> IncidentReceipt:
-    """Replace the latest update; only a new estimate is announced. Raises: Forbidden, Invalid."""
+    """Replace the latest update. The update is announced only if its estimate is new.
+
+    Raises: Forbidden, Invalid.
+    """
     incident, main = _load(command.incident_id, uow)
     role, department = _authorize_update(incident, main, uow)
     _check_state(incident, "update", *_ANNOUNCED)

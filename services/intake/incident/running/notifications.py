@@ -24,7 +24,7 @@ _REPORTERS = sa.union(
 
 
 def notify_staff(incident: Incident, news: IncidentNews, uow: UnitOfWork) -> None:
-    """Emit the event from which notify informs the staff whom the news concerns."""
+    """Emit the event that makes the notify service inform the staff concerned."""
     event = IncidentChanged(
         incident_id=incident.incident_id,
         news=news,
@@ -38,7 +38,7 @@ def notify_staff(incident: Incident, news: IncidentNews, uow: UnitOfWork) -> Non
 
 
 def announce(incident: Incident, uow: UnitOfWork) -> None:
-    """Emit the events from which registry announces the state and estimate of a just-saved incident."""
+    """Emit the events that make registry announce a just-saved incident's state and estimate."""
     reporters = uow.connection.scalars(_REPORTERS, {"main_id": incident.incident_id}).all()
     subject, emitted = f"incident:{incident.incident_id}", incident.emitted
     for first in range(0, len(reporters) or 1, BATCH_SIZE):

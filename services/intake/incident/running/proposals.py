@@ -125,7 +125,10 @@ def list_proposals(
 
 
 def find_first_report_time(incident: Incident, uow: UnitOfWork) -> datetime:
-    """Return when an incident's category was first reported in its area in the last two hours, or now."""
+    """Return the time of the first report of an incident's category in its area in the last two hours.
+
+    If there is no such report, return the current time.
+    """
     found = _load_recent_reports(uow.connection, uow.now - _WINDOW)
     return min(
         (each.reported_at for each in found if _is_part_of(incident, each, each.category)), default=uow.now
@@ -190,6 +193,7 @@ def _select_burst(reports: Sequence[_Report]) -> list[_Report]:
 
 
 def _propose(code: str, reports: Sequence[_Report], uow: UnitOfWork) -> None:
+    """Save a proposed incident for a burst of reports, and notify staff."""
     if (category := find_category(uow, code)) is None:
         return
     proposal = Incident(

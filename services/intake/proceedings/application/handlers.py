@@ -55,7 +55,10 @@ def take(command: TakeApplication, uow: UnitOfWork) -> CaseReceipt:
 
 
 def supply(command: SupplyPapers, uow: UnitOfWork) -> CaseReceipt:
-    """补交材料: record papers; if the service's department is gone by now, a dispatcher chooses another."""
+    """补交材料: record the documents that an applicant has supplied.
+
+    If the service's department no longer exists, a dispatcher chooses another department.
+    """
     case = load_for_command(uow, command.case_id)
     application = get_application(case)
     is_routable = application is not None and not find_unknown_departments(uow, [application.item.department])
@@ -90,7 +93,7 @@ def list_applications(database: Database, principal: Principal, query: ListAppli
 
 
 def _build_summary(case: Case, application: Application, principal: Principal) -> ApplicationSummary:
-    """Return an application's progress, with its details only if the caller works at its window."""
+    """Return an application's progress. Details are included only for a clerk of the window that took it."""
     needs_papers = case.state in UNRESOLVED and (bool(application.missing) or case.question_open)
     progress = ApplicationSummary(
         case_id=case.case_id, number=case.number, state=case.state, needs_papers=needs_papers

@@ -35,7 +35,10 @@ TIME_FOR_PAPERS = timedelta(days=30)
 
 
 class Destination(NamedTuple):
-    """What an application needs to go on; without a `category`, a dispatcher has to choose one."""
+    """The category and calendar needed to pass an application on.
+
+    If `category` is None, a dispatcher has to choose the category.
+    """
 
     category: Category | None
     calendar: Calendar
@@ -50,7 +53,10 @@ def take(
     *,
     now: datetime,
 ) -> Outcome:
-    """Report an application in its applicant's name. Raises: Forbidden, Invalid, and as a report does."""
+    """Create the case of an application in its applicant's name.
+
+    Raises: Forbidden, Invalid, and the refusals of a report.
+    """
     if not principal.has(Role.CLERK):
         raise Forbidden
     application = Application(

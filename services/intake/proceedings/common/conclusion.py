@@ -27,7 +27,10 @@ _USUAL_FOLLOW_UP, _MAX_FOLLOW_UP = timedelta(days=7), timedelta(days=366)
 
 
 def conclude(case: Case, command: ConcludeCase, principal: Principal, *, now: datetime) -> Outcome:
-    """作出结论: record or correct the conclusion as the lead, or copy it from the result as its verifier."""
+    """作出结论: record a conclusion.
+
+    The lead may record or correct the conclusion. The verifier may copy it from the lead's result.
+    """
     actor = authorize_actor(case, Step.CONCLUDE, principal, command.expected_version, now=now)
     is_copied = actor.by is not By.DEPARTMENT
     return record_conclusion(
@@ -85,7 +88,7 @@ def _compute_follow_up_day(case: Case, command: ConcludeCase, today: date) -> da
 
 
 def follow_up(case: Case, command: FollowUpCase, principal: Principal, *, now: datetime) -> Outcome:
-    """回访: fail the check, or pass it and enter the rating if the caller may do that too."""
+    """回访: fail or pass the check. After a pass, also enter the rating if the caller may rate the case."""
     command_id, case_id, version = command.command_id, command.case_id, command.expected_version
     find_role(case, principal, Step.PASS_CHECK)
     if not case.restriction.rules.findings:
@@ -110,7 +113,10 @@ def follow_up(case: Case, command: FollowUpCase, principal: Principal, *, now: d
 
 
 def list_follow_up(case: Case, principal: Principal) -> list[CaseAction]:
-    """Offer the follow-up to a caller who may check the result; one who may also rate needs a score."""
+    """Return the follow-up action if the caller may check the result.
+
+    If the caller may also enter the rating, the action requires a score.
+    """
     if find_verifier_role(case, principal) is None:
         return []
     return [CaseAction(step=FOLLOW_UP, needs=("score",) if _may_rate(case, principal) else ())]

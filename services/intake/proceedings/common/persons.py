@@ -28,7 +28,8 @@ def list_visible_parties(
 ) -> PersonsOfCase:
     """Return the parties whose names the caller may see. Raises: NotFound.
 
-    A department may see them until the case closes, because it prints its answer after giving it.
+    A department may see the names until the case closes, because it prints its answer only after recording
+    it.
     """
     disclosure = find_disclosure(principal, case) or find_department_disclosure(principal, case)
     if disclosure is None:

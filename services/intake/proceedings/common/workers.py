@@ -8,7 +8,7 @@ from services.intake.case.case import Case
 
 
 def add_worker(case: Case, principal: Principal) -> Case:
-    """Add the caller to those who worked on a case, and who therefore may not approve its result."""
+    """Record the caller as having worked on a case. Such a person may not approve the case's result."""
     workers = {*case.interests.workers, *filter(None, [principal.account])}
     roles = {*case.interests.worker_roles, *(each for each in STAFF if principal.has(each))}
     interests = replace(case.interests, workers=tuple(sorted(workers)), worker_roles=tuple(sorted(roles)))

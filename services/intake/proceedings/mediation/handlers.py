@@ -63,7 +63,10 @@ def record_meeting(command: RecordMediationMeeting, uow: UnitOfWork) -> CaseRece
 
 
 def report_violence(step: Outcome, text: str, uow: UnitOfWork) -> Outcome:
-    """Report the violence that came up in a dispute's step, which is still to be saved. Raises: Invalid."""
+    """Report the violence that came up in a step of a dispute; the step has not been saved yet.
+
+    Raises: Invalid.
+    """
     if step.case.procedure is not Procedure.DISPUTE:
         raise Invalid("not one of the choices", field="violence")
     _report_separately(step.case, uow, text=text, found=get_recogniser(uow).recognise(text[:MAX_TEXT_LENGTH]))

@@ -26,13 +26,19 @@ def get_visible_part(case: Case, principal: Principal) -> Mediation | None:
 
 
 def _can_be_mediated(case: Case) -> bool:
-    """Return whether a dispute is with its lead, which may know the parties."""
+    """Return whether a dispute is with its lead and is not confidential, so the lead may know the parties."""
     is_with_lead = case.state in {State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED}
     return case.procedure is Procedure.DISPUTE and is_with_lead and not case.confidential
 
 
 def check_conclusion(case: Case, command: ConcludeCase) -> None:
-    """Check that an agreement has consent, which a bureau may keep in its own files. Raises: Invalid."""
+    """Check that all parties to an agreement have consented to mediation.
+
+    The consent need not be recorded here if a bureau leads the case, because a bureau may keep it in its own
+    files.
+
+    Raises: Invalid.
+    """
     if command.finding not in AGREEMENTS:
         return
     if get_mediation(case).consents or (case.lead == COMMUNITY_WORK and _can_be_mediated(case)):

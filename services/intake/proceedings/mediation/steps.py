@@ -40,7 +40,10 @@ from services.refusals import OccurredInFuture
 def record_dispute(
     command: RecordDispute, principal: Principal, context: ReportContext, *, now: datetime
 ) -> Outcome:
-    """登记纠纷: report a dispute, and give it to the community unless it is settled or the centre's."""
+    """登记纠纷: report a dispute.
+
+    The dispute goes to the community, unless it is already settled or the centre has to handle it.
+    """
     terms = validation.clean_text(command.terms, "terms")
     if terms:
         guards.check_length(terms)
@@ -71,7 +74,10 @@ def record_dispute(
 
 
 def _grant_recorder_role(principal: Principal) -> Principal:
-    """Return the caller for recording a dispute, which the committee does as its window would."""
+    """Return the caller with the clerk's role added if they are on the committee and not a grid worker.
+
+    The committee records a dispute in the same way as a clerk at its window.
+    """
     if principal.has(Role.COMMITTEE) and not principal.has(Role.GRID_WORKER):
         return replace(principal, roles=principal.roles | {Role.CLERK})
     return principal

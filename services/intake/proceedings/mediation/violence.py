@@ -1,4 +1,7 @@
-"""Violence is never only mediated (人民调解法 25): it becomes a case of its own, as does a danger. Pure."""
+"""Reports violence or a danger in a dispute as a separate case. Pure.
+
+Violence must never be handled by mediation alone (人民调解法 25).
+"""
 
 from datetime import datetime
 

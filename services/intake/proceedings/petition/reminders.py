@@ -1,4 +1,4 @@
-"""The timer job that reminds of a petition's notice of acceptance, before its last day and after it."""
+"""The timer job that sends reminders before and after the last day for a petition's notice of acceptance."""
 
 from datetime import timedelta
 

@@ -48,7 +48,12 @@ def check_reviewer(case: Case) -> None:
 
 
 def check_conclusion(case: Case, _command: ConcludeCase) -> None:
-    """Check that an answer follows the notice, unless it is urgent or already given. Raises: Conflict."""
+    """Check that a petition was accepted before it is answered.
+
+    The check is skipped if the case is urgent, is a danger, or has already been answered.
+
+    Raises: Conflict.
+    """
     if case.state is State.ANSWERED or case.danger.is_active or case.urgency is Urgency.URGENT:
         return
     check_reviewer(case)

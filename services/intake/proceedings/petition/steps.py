@@ -25,7 +25,10 @@ from services.wording import fit_text
 
 
 def accept(case: Case, row: Row, actor: Actor, leader_post: str) -> Outcome:
-    """受理: set the day for the answer; a late notice gains no time. Raises: Conflict, Invalid."""
+    """受理: accept a petition and set the last day for the answer. Accepting late does not postpone that day.
+
+    Raises: Conflict, Invalid.
+    """
     petition, today = get_petition(case), local_day(actor.now)
     rules.check_reviewer(case)
     leader = fit_text(leader_post, "leader_post", 0, MAX_POST_LENGTH) or petition.leader_post
@@ -56,14 +59,14 @@ def remind(case: Case, card: Card, due_at: datetime, *, now: datetime) -> Outcom
 
 
 def name_leader(case: Case, row: Row, actor: Actor, leader_post: str) -> Outcome:
-    """领导包案: name who answers for the petition. Raises: TextTooShort, TextTooLong."""
+    """领导包案: name the leader who is responsible for the petition. Raises: TextTooShort, TextTooLong."""
     leader = fit_text(leader_post, "leader_post", 1, MAX_POST_LENGTH)
     changes = {"proceeding": _change_petition(case, leader_post=leader)}
     return advance(case, row, actor, changes=changes, detail={"leader_post": leader})
 
 
 def link(case: Case, row: Row, actor: Actor, origin: Case | None) -> Outcome:
-    """Name the dispute from which the petition arose, or take that back. Raises: Invalid."""
+    """Link a petition to the dispute from which it arose, or remove the link. Raises: Invalid."""
     if origin is not None and (
         origin.procedure is not Procedure.DISPUTE or origin.reported_at > case.reported_at
     ):
@@ -75,7 +78,12 @@ def link(case: Case, row: Row, actor: Actor, origin: Case | None) -> Outcome:
 
 
 def build_review_case(case: Case, actor: Actor, request: SecondCase, *, answer: str) -> Case:
-    """Build the case of a review, which quotes what its lead could not read otherwise. Raises: Conflict."""
+    """Build the case for a petition's review.
+
+    Its text quotes the original petition and answer, because the new lead could not read them otherwise.
+
+    Raises: Conflict.
+    """
     petition, today = get_petition(case), local_day(actor.now)
     if actor.by is By.REPORTER and today > local_day(case.closed_at or actor.now) + rules.REVIEW_WITHIN:
         raise Conflict("the 30 days for a review are over; ask the guidance centre if the answer came late")
