@@ -13,7 +13,7 @@ _PLACES = ("community", "grid", "department")
 
 
 class Standing(msgspec.Struct, frozen=True, kw_only=True):
-    """An account's effective roles and place on one day. Without a role, it has no permissions.
+    """An account's effective roles and place on one day. An account without a role has no permissions.
 
     `further_grids` are the grids that a grid worker covers besides `grid`, standing in for a colleague.
     """

@@ -144,7 +144,7 @@ def _build_component_schemas(messages: Messages) -> Document:
 
 
 def _add_date_time_formats(struct: type[Any], schema: Document) -> None:
-    """Add the `format` of each timestamp field to a schema, because msgspec leaves it out."""
+    """Add the `format` of each timestamp field to a schema, because msgspec omits the format."""
     for field, annotation in get_type_hints(struct).items():
         if annotation is datetime:
             schema["properties"][field]["format"] = "date-time"

@@ -204,7 +204,7 @@ class CompletePart(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
 
 class Reconcile(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """对账: the department asks for all its open orders again."""
+    """对账: the department asks to be sent all of its open orders again."""
 
     type: ClassVar[str] = "department.orders.reconcile.v1"
 

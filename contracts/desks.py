@@ -32,7 +32,7 @@ class DeskCount(msgspec.Struct, frozen=True, kw_only=True):
 class DeskCounts(msgspec.Struct, frozen=True, kw_only=True):
     """The caller's desks. A desk is omitted while its service is unavailable.
 
-    `handed_over` is present only if a colleague has handed a case over, and `tasks` only if one is open.
+    `handed_over` is present only if a colleague has handed a case over, and `tasks` only if a task is open.
     """
 
     items: tuple[DeskCount, ...]

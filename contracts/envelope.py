@@ -40,7 +40,7 @@ class CloudEvent(msgspec.Struct, frozen=True, kw_only=True):
 
     `sequence` numbers the events of `source` for the aggregate `subject`, from 1 and without gaps.
     `orderingkey` selects the partition. `epoch` is absent until the cell is restored from a backup. After
-    that, another event can have the same sequence; the one with the higher epoch is valid.
+    that, another event can have the same sequence; the event with the higher epoch is valid.
     """
 
     specversion: str = "1.0"
@@ -59,7 +59,10 @@ class CloudEvent(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MalformedEvent(ValueError):  # noqa: N818 - the name describes the message
-    """The body is not a valid event; `attribute` names one that has the right type but a wrong value."""
+    """The body is not a valid event.
+
+    If an attribute has the right type but a wrong value, `attribute` is its name.
+    """
 
     def __init__(self, message: str = "", *, attribute: str | None = None) -> None:
         super().__init__(message)

@@ -37,7 +37,7 @@ def length(least: int, most: int) -> dict[str, int]:
 
 
 def one_of(*values: str) -> Meta:
-    """Restrict a client to these values; the services accept more."""
+    """Publish the values that a client may send in a field. The services also accept other values."""
     return Meta(extra={"values": values})
 
 

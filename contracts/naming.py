@@ -18,7 +18,10 @@ SHARED_REPLIES_QUEUE = "dispatch.replies"
 
 
 def name_live_queue(host_number: int) -> str:
-    """Return the name of a host's queue of changes. Each host needs every change, for the pages it serves."""
+    """Return the name of a host's queue of changes.
+
+    Each host has its own queue, because it needs every change to update the pages that it serves.
+    """
     return f"{LIVE_QUEUE}.{host_number}" if host_number > 1 else LIVE_QUEUE
 
 

@@ -61,7 +61,8 @@ class Rules(msgspec.Struct, frozen=True, kw_only=True):
     Roles in `sees` get a case's category and progress; roles in `reads` also get its text, files and result.
     A role applies only within its own place, and reporters and departments always have their own cases. The
     `verifier` checks the result, with a photo and a position if `on_site`. The `caller` makes the return
-    visit. The place of a case is published only if it is `public`. `findings` are its possible conclusions.
+    visit. The place of a case is published only if `public` is true. `findings` are the procedure's possible
+    conclusions.
     """
 
     audience: CaseAudience
@@ -182,7 +183,7 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
     def keeps_result_at_centre(self, urgency: str | None) -> bool:
         """Return whether only the guidance centre may read the result, as for urgent confidential work.
 
-        Such work needs the informer's address, so its result could reveal it.
+        Such work needs the informer's address, so its result could reveal that address.
         """
         return self.confidential and urgency == Urgency.URGENT
 
@@ -197,13 +198,16 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
         )
 
     def acting(self, role: Role) -> Role:
-        """Return the role that acts for `role` in this case: its stand-in if it is accused, else itself."""
+        """Return the role that acts for `role` in this case.
+
+        That is the stand-in of `role` if the case accuses `role`, and otherwise `role` itself.
+        """
         return STAND_INS.get(role, role) if role == self.accused_role else role
 
     def roles_of(self, held: AbstractSet[str], department: str | None = None) -> frozenset[str]:
         """Return the effective roles in this case of somebody who holds the roles `held`.
 
-        The accused have none. A stand-in also gets the accused role.
+        Somebody who is accused has no roles in the case. A stand-in also gets the role of the accused.
         """
         accused = self.accused_role
         if accused in held or (department is not None and department == self.accused_department):

@@ -4,10 +4,10 @@ import msgspec
 
 
 class TableChoice(msgspec.Struct, frozen=True, kw_only=True):
-    """The chosen sheet, counted from 0, and the heading chosen for each field; an empty one skips the field.
+    """The user's choice of a sheet, counted from 0, and of the column heading for each field.
 
-    With `ask`, a file whose sheet or columns are unclear is not refused; the answer shows how they were
-    matched.
+    A field with an empty heading is skipped. With `ask`, a file whose sheet or columns are unclear is not
+    refused; the answer shows how they were matched.
     """
 
     sheet: int | None = None
@@ -28,7 +28,7 @@ class MatchedColumn(msgspec.Struct, frozen=True, kw_only=True):
 class TableMatch(msgspec.Struct, frozen=True, kw_only=True):
     """How a file is read. Nothing is imported while `sheet` is null or one of the `fields` is `missing`.
 
-    `sheets` names those that have rows, and `sheet` is an index into them.
+    `sheets` names the sheets that have rows, and `sheet` is an index into `sheets`.
     """
 
     sheets: tuple[str, ...]

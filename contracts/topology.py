@@ -207,8 +207,8 @@ def list_bindings(departments: tuple[str, ...], hosts: tuple[int, ...] = ONE_HOS
 def list_policies() -> list[Policy]:
     """Return the policies of a cell.
 
-    Only departments' queues have a delivery limit. A service parks what it cannot handle in its database, and
-    a message must survive any number of restarts.
+    Only departments' queues have a delivery limit. The services' queues have none, because a service parks a
+    message that it cannot handle in its database, and a message must survive any number of restarts.
     """
     unlimited = {"delivery-limit": UNLIMITED_DELIVERIES}
     return [Policy("unlimited-deliveries", r"^(?!department\.[^.]+$)", unlimited)]

@@ -55,7 +55,7 @@ class Reception(StrEnum):
 class ReceivedMessage(msgspec.Struct, frozen=True, kw_only=True):
     """A received message, its processing state and the time when it reached that state.
 
-    `tries` counts the first one and each replay; `reason` is why it was parked.
+    `tries` counts the first attempt and each replay; `reason` is why the message was parked.
     """
 
     id: UUID

@@ -48,7 +48,7 @@ class Role(StrEnum):
 
 
 class CourtyardNews(StrEnum):
-    """What the households concerned hear of a consultation or a small hearing."""
+    """The kind of news that households get about a consultation or a small hearing."""
 
     ASKED = "asked"
     INVITED = "invited"

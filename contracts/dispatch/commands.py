@@ -116,8 +116,8 @@ class AskExtension(OrderCommand):
 class AskSuspension(OrderCommand):
     """申请挂起: request that the clock stop, for one of the listed reasons, until `review_on` at the latest.
 
-    A statement is optional. `planned` asks for a plan 列入计划, which may wait up to 366 days for a season or
-    a budget.
+    A statement is optional. `planned` asks for a plan 列入计划, under which the work may wait up to 366 days
+    for a season or a budget.
     """
 
     method: ClassVar[str] = "ask_suspension"
@@ -153,7 +153,7 @@ class CompleteOrder(OrderCommand):
 
 
 class ConcludeOrder(OrderCommand):
-    """Sign for an order if necessary, store a conclusion as its result, and complete it.
+    """Sign for an order if necessary, store a conclusion as its result, and complete the order.
 
     `case` is the receipt with which intake has recorded the conclusion. Nothing changes if the order has
     ended, or belongs to another cycle of the case.
@@ -208,8 +208,8 @@ class DenyExtension(OrderCommand):
 class GrantSuspension(OrderCommand):
     """准予挂起: stop the clock until the review date at the latest, thirty days ahead at most.
 
-    With a `public_reason`, which the reporter reads, it is a plan 列入计划; a case can have only one.
-    Ordinary work may then wait up to 366 days for a season or a budget.
+    With a `public_reason`, which the reporter reads, the suspension is a plan 列入计划. A case can have only
+    one plan. Under a plan, ordinary work may wait up to 366 days for a season or a budget.
     """
 
     method: ClassVar[str] = "grant_suspension"
@@ -245,7 +245,7 @@ class ExcusePart(OrderCommand):
 class MakeSandboxOrder(OrderCommand):
     """演练工单: make an order for the sandbox department `SBX`, to test a department's software.
 
-    It belongs to no case, and nobody else sees it.
+    The order belongs to no case, and only that department and dispatchers can see it.
     """
 
     method: ClassVar[str] = "make_sandbox_order"

@@ -36,10 +36,10 @@ class WorkOrderEvent(msgspec.Struct, frozen=True, kw_only=True):
 class WorkOrderOffered(WorkOrderEvent, frozen=True, kw_only=True):
     """派遣: the order is on the department's queue.
 
-    `due_at` is the due time of the lead. It is `provisional` if a year has no published calendar yet.
-    A `designated` order cannot be returned. `reason` tells first work from a rework or a reopening.
-    `returned_by` is the department that returned the order which this one replaces.
-    `danger` is true if a life may be in danger.
+    `due_at` is the due time of the lead. It is `provisional` if a year has no published calendar yet. A
+    `designated` order cannot be returned. `reason` says whether this is the first attempt, a rework or a
+    reopening. `returned_by` is the department that returned the order which this one replaces. `danger` is
+    true if a life may be in danger.
     """
 
     type: ClassVar[str] = "dispatch.work_order.offered.v1"
@@ -66,7 +66,7 @@ class WorkOrderOfferedAgain(WorkOrderEvent, frozen=True, kw_only=True):
 class WorkOrderSigned(WorkOrderEvent, frozen=True, kw_only=True):
     """签收: the lead department has accepted the order.
 
-    If it did so offline, `done_at` is the actual time and `at` the time when the message arrived.
+    If the department signed offline, `done_at` is the actual time and `at` the time when the message arrived.
     """
 
     type: ClassVar[str] = "dispatch.work_order.signed.v1"
@@ -178,9 +178,9 @@ class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
 
     `handler_id` is the account that handled the case, if known; that account may not check the result, nor
     may the other `workers`, whose staff roles are `worker_roles`. `contacted_at` is when the department spoke
-    to the reporter; it is None if that was before the department had the order. If the work was reported
-    offline, `done_at` is the time of that report, and `at` is the time when the report arrived.
-    `claimed_at` replaces a `done_at` that needs a dispatcher's ruling.
+    to the reporter; it is None if they spoke before the department had the order. If the work was reported
+    offline, `done_at` is the time of that report, and `at` is the time when the report arrived. `claimed_at`
+    replaces a `done_at` that needs a dispatcher's ruling.
     """
 
     type: ClassVar[str] = "dispatch.work_order.completed.v1"
@@ -204,7 +204,8 @@ class WorkOrderUrged(WorkOrderEvent, frozen=True, kw_only=True):
 class WorkOrderProgressReported(WorkOrderEvent, frozen=True, kw_only=True):
     """反馈进展: `party` has reported its progress.
 
-    The report answers an urging if `urged` is true, and the `supervisor` if there is one.
+    If `urged` is true, the report answers a reminder 催办. If `supervisor` is set, it answers that
+    supervisor.
     """
 
     type: ClassVar[str] = "dispatch.work_order.progress_reported.v1"
@@ -216,7 +217,7 @@ class WorkOrderProgressReported(WorkOrderEvent, frozen=True, kw_only=True):
 class WorkOrderSupervised(WorkOrderEvent, frozen=True, kw_only=True):
     """督办: the case has an instruction, to be carried out by `due_on`.
 
-    `co_handlers` are those that have not finished.
+    `co_handlers` are the co-handlers that have not finished their parts.
     """
 
     type: ClassVar[str] = "dispatch.work_order.supervised.v1"
@@ -227,8 +228,8 @@ class WorkOrderSupervised(WorkOrderEvent, frozen=True, kw_only=True):
 class WorkOrderSupervisionDue(WorkOrderEvent, frozen=True, kw_only=True):
     """督办提醒: the work is not done, and `due_on` is near or has `passed`.
 
-    `co_handlers` are those that have not finished. If `at_centre` is true, the order is back with the
-    guidance centre and no longer with the lead.
+    `co_handlers` are the co-handlers that have not finished their parts. If `at_centre` is true, the order is
+    back with the guidance centre and no longer with the lead.
     """
 
     type: ClassVar[str] = "dispatch.work_order.supervision_due.v1"

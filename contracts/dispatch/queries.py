@@ -40,9 +40,10 @@ class GetOrder(DispatchQuery[OrderView]):
 class ListOrders(DispatchQuery[OrderPage]):
     """A page of the orders that a department leads or co-handles; the guidance centre may list all.
 
-    `case_ids` restricts it to the cases that the gateway's text search has found. `or_number` adds to these
-    the cases whose number contains it, since that search misses cases that a department has given up.
-    `communities` restricts it to these communities; the gateway fills it in from a street office.
+    `case_ids` restricts the list to the cases that the gateway's text search has found. `or_number` adds the
+    cases whose number contains this value, because the text search misses cases that a department has given
+    up. `communities` restricts the list to these communities; when the caller filters by a street office, the
+    gateway fills in its communities.
     """
 
     method: ClassVar[str] = "list_orders"
@@ -76,7 +77,7 @@ class ListOrdersOfCase(DispatchQuery[OrderPage]):
 class FindOrderToConclude(DispatchQuery[UUID | None]):
     """The id of the order that the caller's conclusion of a case would complete, if there is one.
 
-    It is refused if that order cannot be completed yet.
+    The query is refused if that order cannot be completed yet.
     """
 
     method: ClassVar[str] = "order_to_conclude"
@@ -177,7 +178,10 @@ class CountDepartmentOrders(DispatchQuery[DepartmentOrders]):
 
 
 class EraseInOrders(DispatchQuery[tuple[Mark, ...]], WritingQuery[tuple[Mark, ...]]):
-    """Black out a wording and marked spans in the texts of a case's orders, and return all their marks."""
+    """Black out a wording and marked spans in the texts of a case's orders.
+
+    The answer lists all blacked-out spans of these orders.
+    """
 
     method: ClassVar[str] = "erase_in_orders"
     case_id: UUID

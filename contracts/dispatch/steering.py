@@ -36,7 +36,10 @@ class EndSupervision(OrderCommand):
 
 
 class ReportProgress(OrderCommand):
-    """反馈进展: answer an urging or a supervision. The guidance centre reads it, the reporter does not."""
+    """反馈进展: answer an urging or a supervision.
+
+    The guidance centre can read the report, but the reporter of the case cannot.
+    """
 
     method: ClassVar[str] = "report_progress"
     text: _Text
@@ -71,7 +74,10 @@ class EndCaseSupervision(DispatchCommand[SupervisionReceipt]):
 
 
 class ReportCentreProgress(DispatchCommand[SupervisionReceipt]):
-    """反馈进展: answer a supervision for the guidance centre. Only inspectors and dispatchers read it."""
+    """反馈进展: report progress on a supervised case, in the name of the guidance centre.
+
+    Only inspectors and dispatchers can read the report.
+    """
 
     method: ClassVar[str] = "report_centre_progress"
     command_id: UUID
@@ -80,7 +86,7 @@ class ReportCentreProgress(DispatchCommand[SupervisionReceipt]):
 
 
 class SupervisionEntry(msgspec.Struct, frozen=True, kw_only=True):
-    """An instruction to the guidance centre or, without `due_on`, its report of progress.
+    """An instruction to the guidance centre or, if `due_on` is absent, the centre's report of progress.
 
     The gateway adds the author's `name` when one case is read.
     """
@@ -96,7 +102,8 @@ class SupervisionEntry(msgspec.Struct, frozen=True, kw_only=True):
 class CentreSupervision(msgspec.Struct, frozen=True, kw_only=True):
     """A supervision. `at_centre` is true while it is active and no department has the case.
 
-    `entries` are oldest first. In the list of all, the gateway adds the `excerpt` of the case's text.
+    `entries` are oldest first. In the list of all supervisions, the gateway adds the `excerpt` of the case's
+    text.
     """
 
     case_id: UUID
@@ -129,9 +136,9 @@ class GetCaseSupervision(DispatchQuery[CentreSupervisions]):
 
 
 class AssignOrder(OrderCommand):
-    """指派: give your department's part to a colleague, a crew 班组 or both. Omit both to unassign it.
+    """指派: give your department's part to a colleague, a crew 班组 or both.
 
-    Every officer of the department can still act on it.
+    Omit both to remove the assignment. Every officer of the department can still act on the order.
     """
 
     method: ClassVar[str] = "assign_order"
@@ -140,7 +147,10 @@ class AssignOrder(OrderCommand):
 
 
 class AddOrderNote(OrderCommand):
-    """内部备注: write a note that only your own department reads, on every order of this case."""
+    """内部备注: write a note that only your own department can read.
+
+    The note is shown on every order of this case.
+    """
 
     method: ClassVar[str] = "add_order_note"
     text: _Text
@@ -154,7 +164,10 @@ class DutyPhone(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SetDutyPhone(DispatchCommand[DutyPhone]):
-    """Set the number at which the guidance centre reaches your unit. A dispatcher may set anybody's."""
+    """Set the phone number at which the guidance centre reaches your department or community.
+
+    A dispatcher may set the number of any department or community.
+    """
 
     method: ClassVar[str] = "set_duty_phone"
     command_id: UUID
@@ -169,7 +182,11 @@ class DutyPhones(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ListDutyPhones(DispatchQuery[DutyPhones]):
-    """Duty numbers. District staff get all; those who handle orders get their own unit's."""
+    """The duty phone numbers that the caller may see.
+
+    District staff get all numbers. Staff who handle orders get the number of their own department or
+    community.
+    """
 
     method: ClassVar[str] = "duty_phones"
 

@@ -40,8 +40,8 @@ class PartView(msgspec.Struct, frozen=True, kw_only=True):
     `state` is `open`, `done` or `excused`. `due_at` is None while the clock is stopped. `card` is the last
     warning 黄牌/红牌. `result_text` and `evidence` are present if the part has its own result.
 
-    `urged_at` is the time of an urging that the department has not answered, and `progress` its latest
-    answer. Only the departments of the order and district staff get these.
+    `urged_at` is the time of an urging that the department has not answered, and `progress` is the
+    department's latest answer. Only the departments of the order and district staff get these two fields.
     """
 
     department: str
@@ -59,7 +59,7 @@ class PartView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SupervisionView(msgspec.Struct, frozen=True, kw_only=True):
-    """督办: an instruction that was given `at` some time, to be carried out by the end of `due_on`."""
+    """督办: a supervisor's instruction, given at the time `at`, to be carried out by the end of `due_on`."""
 
     text: str
     due_on: date
@@ -172,7 +172,8 @@ class OrderEntry(msgspec.Struct, frozen=True, kw_only=True):
     `department` is the one that made the request, got the answer, completed its part or was excused. `detail`
     can have `text`, `days`, `cause` (of a suspension), `review_on`, `due_on` (of a supervision),
     `contact_channel`, `contact_at` and `contact_note`. A supervision and its end have the supervisor's
-    `role`; district staff also get the `account`, and among the orders of a case its `name`.
+    `role`; district staff also get the supervisor's `account` and, when they list the orders of a case, the
+    supervisor's `name`.
 
     A `redirect` of this order has the new lead in `to`, and the new order in `next` if the lead is the same.
     The `redirect` that created this order is listed if the dispatcher gave a reason, and has only `text`.
@@ -191,10 +192,10 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     the clock is stopped. `asked` is a pending request to the dispatcher. `denied_text` says why the last
     request was denied. `ending` says why the order was returned or recalled. If `sandbox` is true, the order
     has no case. `actions` are the steps that the caller may take now. If `danger` is true, a life may be in
-    danger; only then is there `certain`, which is false while the danger is merely possible. `history` has
-    the requests, denials and results that the caller may read, oldest first; it is empty in lists of several
-    cases. `designates` tells a dispatcher that whichever department the order is redirected to becomes the
-    designated lead.
+    danger; `certain` is present only in that case, and is false while the danger is merely possible.
+    `history` has the requests, denials and results that the caller may read, oldest first; it is empty in
+    lists of several cases. `designates` tells a dispatcher that whichever department the order is redirected
+    to becomes the designated lead.
 
     `supervision` is on the latest order of a supervised case, for its departments and district staff.
     `assignee` and `crew` say who does the part of the caller's own department. `plan` remains set after the

@@ -18,7 +18,7 @@ class ListElections(GovernanceQuery[Elections]):
 
 
 class ListOwnElections(GovernanceQuery[Elections]):
-    """The elections on whose election committee you are."""
+    """The elections in which you are a member of the election committee."""
 
     method: ClassVar[str] = "own_elections"
 
@@ -31,7 +31,10 @@ class GetElection(GovernanceQuery[ElectionView]):
 
 
 class GetElectionDesk(GovernanceQuery[ElectionDesk]):
-    """An election with its members and candidates, for its committee, the staff and the district."""
+    """An election with the members of its election committee and its candidates.
+
+    The election committee, the staff and the district may send this query.
+    """
 
     method: ClassVar[str] = "election_desk"
     election_id: UUID

@@ -60,8 +60,9 @@ class ResolutionCertified(msgspec.Struct, frozen=True, kw_only=True):
 class RollRequested(msgspec.Struct, frozen=True, kw_only=True):
     """A vote needs the roll 名册 of `place` (a community or a grid) on the day `as_of`.
 
-    If `places` names parts of it, the roll has their electors alone. The roll of an election follows its
-    committee's rulings. A roll of representatives has those of `representatives` who may vote.
+    If `places` names parts of `place`, the roll lists only the electors of those parts. The roll of an
+    election follows its committee's rulings. A roll of representatives lists the persons in `representatives`
+    who may vote.
     """
 
     type: ClassVar[str] = "governance.roll.requested.v1"
@@ -98,9 +99,10 @@ class ElectedMember(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CommitteeElected(msgspec.Struct, frozen=True, kw_only=True):
-    """就职: these persons take office on `first_day`; after a by-election, beside the other members.
+    """就职: the elected `members` take office on `first_day`.
 
-    `presiding` are the members of the election committee, which ends with this.
+    After a by-election, they serve beside the existing members. `presiding` are the members of the election
+    committee, which is dissolved by this event.
     """
 
     type: ClassVar[str] = "governance.election.committee_elected.v1"
@@ -116,8 +118,9 @@ class CommitteeElected(msgspec.Struct, frozen=True, kw_only=True):
 class ElectionContested(msgspec.Struct, frozen=True, kw_only=True):
     """An election has a new objection.
 
-    Those `presiding` are notified of an objection to the roll, and the district of any other. If the district
-    upholds one, the event is sent again with `upheld`, for those `presiding`.
+    The election committee (`presiding`) is notified of an objection to the roll. The district is notified of
+    any other objection. If the district upholds an objection, the event is sent again with `upheld`, to
+    notify the election committee.
     """
 
     type: ClassVar[str] = "governance.election.contested.v1"
@@ -144,7 +147,7 @@ class VoteObjectionAnswered(msgspec.Struct, frozen=True, kw_only=True):
 class VoteNotCounted(msgspec.Struct, frozen=True, kw_only=True):
     """A vote of `community` closed a day ago, and nobody has begun to count it. Sent once for each vote.
 
-    In an election, those `presiding` are notified.
+    In an election, the members of the election committee (`presiding`) are notified.
     """
 
     type: ClassVar[str] = "governance.vote.not_counted.v1"
@@ -156,7 +159,7 @@ class VoteNotCounted(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class VoterEvent(msgspec.Struct, frozen=True, kw_only=True):
-    """The base class of events of which everyone on a vote's roll is notified."""
+    """The base class of events that lead to a message to everyone on a vote's roll."""
 
     type: ClassVar[str]
     vote_id: UUID
@@ -189,7 +192,7 @@ class VoteVoided(VoterEvent, frozen=True, kw_only=True):
 
 
 class VoteResultPublished(VoterEvent, frozen=True, kw_only=True):
-    """公示结果: objections are possible from now on. It is sent again after a recount."""
+    """公示结果: objections are possible from now on. The event is sent again after a recount."""
 
     type: ClassVar[str] = "governance.vote.result_published.v1"
 
@@ -256,7 +259,7 @@ class TaskNews(StrEnum):
 class TaskChanged(msgspec.Struct, frozen=True, kw_only=True):
     """The account `by` has assigned or changed a task.
 
-    `for_clerks` is true if it asks for a check or a list.
+    `for_clerks` is true if the task asks for a check or a list.
     """
 
     type: ClassVar[str] = "governance.task.changed.v1"

@@ -99,7 +99,7 @@ class ListSubjects(GovernanceQuery[Subjects]):
 
 
 class FindDoubtedSubjects(GovernanceQuery[Subjects]):
-    """The subjects that a question's wording suggests and that need a hearing or the owners' vote."""
+    """The subjects that a question seems to be about, if they need a hearing or the owners' vote."""
 
     method: ClassVar[str] = "find_doubted_subjects"
     text: Annotated[str, limited(maxLength=6_000)]
@@ -218,7 +218,7 @@ class GetDraw(GovernanceQuery[Draw]):
 
 
 class ListRegistrations(GovernanceQuery[Registrations]):
-    """The caller's own registration for a hearing; all of them for those who run it."""
+    """The registrations for a hearing. Organisers get all of them; anybody else gets only their own."""
 
     method: ClassVar[str] = "hearing_registrations"
     hearing_id: UUID
@@ -283,7 +283,7 @@ class GetOwnTask(GovernanceQuery[OwnTask]):
 
 
 class CheckTaskRelease(GovernanceQuery[None]):
-    """Refuse a release of names as the command would, without changing anything."""
+    """Check whether `ReleaseTaskNames` would be refused, without changing anything."""
 
     method: ClassVar[str] = "check_task_release"
     release: ReleaseTaskNames

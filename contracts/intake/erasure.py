@@ -29,7 +29,11 @@ class DeletedPerson(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DueErasures(msgspec.Struct, frozen=True, kw_only=True):
-    """The deleted `persons` to erase from reports, and the erasures that a restore has `undone`."""
+    """The erasures that still have to be carried out.
+
+    `persons` are deleted persons whose data must be erased from reports. `undone` are erasures that must be
+    repeated, because restoring a backup has undone them.
+    """
 
     persons: tuple[DeletedPerson, ...] = ()
     undone: tuple[ErasureRecord, ...] = ()

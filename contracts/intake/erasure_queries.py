@@ -23,7 +23,10 @@ class ListProposedErasures(IntakeQuery[Erasures]):
 
 
 class ErasePerson(IntakeQuery[bool], WritingQuery[bool]):
-    """Queue an erasure for each case that may name a person. Returns true if an open case must wait."""
+    """Queue an erasure for each case that may name a person.
+
+    The answer is true if the erasure in some case has to wait because that case is still open.
+    """
 
     method: ClassVar[str] = "erase_person"
     person: DeletedPerson
@@ -57,7 +60,10 @@ class FinishErasure(IntakeQuery[None], WritingQuery[None]):
 
 
 class FindExpiredFiles(IntakeQuery[tuple[UUID, ...]]):
-    """The files among `media_ids` that are no longer needed: all their cases were archived `days` ago."""
+    """The files among `media_ids` that are no longer needed.
+
+    A file is no longer needed if all cases that use it were archived at least `days` days ago.
+    """
 
     method: ClassVar[str] = "expired_files"
     media_ids: tuple[UUID, ...]

@@ -102,8 +102,9 @@ class CaseReported(WordsEvent, frozen=True, kw_only=True):
 
     `suspected` is true if a danger was detected only in the report's text, and a dispatcher has yet to
     confirm the danger. A report `by_guest` waits for a dispatcher even with a category. `in_flood` marks a
-    danger in a burst of many; it alerts nobody, because an earlier one just has. A `wordless` report has no
-    text that could be checked for a danger. One that `joins_incident` is merged at once and waits for nobody.
+    danger in a burst of many; it alerts nobody, because an earlier report of the burst has just raised an
+    alert. A `wordless` report has no text that could be checked for a danger. A report with `joins_incident`
+    is merged into an incident at once, and needs no dispatcher.
     """
 
     type: ClassVar[str] = "intake.case.reported.v1"
@@ -147,7 +148,7 @@ class CaseDepartmentAsked(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseProceeded(OpenCaseEvent, frozen=True, kw_only=True):
-    """办理进展: an application, a mediation or a petition has news for its reporter; a code says which.
+    """办理进展: an application, a mediation or a petition has news for its reporter; `news` says what kind.
 
     Opening a mediation signs for the order. Then `department` is the lead, and `signed_by` the account.
     """
@@ -179,9 +180,10 @@ class CaseTextAdded(WordsEvent, frozen=True, kw_only=True):
 
 
 class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):
-    """确认危险: a dispatcher confirmed a danger, or none responded in time. The state is unchanged.
+    """确认危险: a danger was confirmed, by a dispatcher or because no dispatcher responded in time.
 
-    If `alerted`, the grid worker and the `lead` have already been notified of the danger.
+    The state of the case is unchanged. If `alerted` is true, the grid worker and the `lead` have already been
+    notified of the danger.
     """
 
     type: ClassVar[str] = "intake.case.danger_confirmed.v1"
@@ -212,7 +214,7 @@ class CaseDangerStated(OpenCaseEvent, frozen=True, kw_only=True):
 class CaseDangerEscalated(OpenCaseEvent, frozen=True, kw_only=True):
     """上报值班领导: no rescuer has signed for a danger.
 
-    The accounts in `to` are alerted, or else inspectors.
+    The accounts in `to` are alerted. If `to` is empty, the inspectors are alerted.
     """
 
     type: ClassVar[str] = "intake.case.danger_escalated.v1"
@@ -228,7 +230,7 @@ class CaseRecordingUnheard(OpenCaseEvent, frozen=True, kw_only=True):
 class CaseCancelled(OpenCaseEvent, frozen=True, kw_only=True):
     """撤销: the reporter has withdrawn the case, or has not answered in time.
 
-    With `incident_id`, it is the main case of that incident, which was called off.
+    If `incident_id` is set, the case is the main case of that incident, which was called off.
     """
 
     type: ClassVar[str] = "intake.case.cancelled.v1"
@@ -286,8 +288,8 @@ class CaseRefused(OpenCaseEvent, frozen=True, kw_only=True):
 class CaseReminded(OpenCaseEvent, frozen=True, kw_only=True):
     """The limit of a waiting state is near or has passed; the state does not change.
 
-    `waits_for` is the role that has to act. With a `lead`, the limit is that of a petition's notice of
-    acceptance, which this department can give too.
+    `waits_for` is the role that has to act. If `lead` is set, the limit is for giving a petition's notice of
+    acceptance, and the `lead` department can also give that notice.
     """
 
     type: ClassVar[str] = "intake.case.reminded.v1"
@@ -372,7 +374,7 @@ class CasePictureChanged(OpenCaseEvent, frozen=True, kw_only=True):
 class CaseConfidentialityChanged(OpenCaseEvent, frozen=True, kw_only=True):
     """保密: who may read the case has changed.
 
-    Without a `cause`, it was marked confidential, the mark was lifted, or the accused were named.
+    Without a `cause`, the case was marked confidential, the mark was lifted, or the accused were named.
     """
 
     type: ClassVar[str] = "intake.case.confidentiality_changed.v1"
@@ -473,7 +475,8 @@ class CaseAnswered(AcceptedCaseEvent, frozen=True, kw_only=True):
 class CaseChecked(AcceptedCaseEvent, frozen=True, kw_only=True):
     """核查通过: the check passed, and the return visit 回访 is next.
 
-    The `next_roles` may make it; without them a clerk does, or a dispatcher if it is `confidential`.
+    The roles in `next_roles` may make the return visit. If `next_roles` is empty, a clerk makes it, or a
+    dispatcher if the case is `confidential`.
     """
 
     type: ClassVar[str] = "intake.case.checked.v1"

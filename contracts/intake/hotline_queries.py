@@ -35,7 +35,10 @@ class ListOwnQuestions(IntakeQuery[AnsweredQuestions]):
 
 
 class GetAsker(IntakeQuery[UUID]):
-    """The person who asked a question whose answer is marked as wrong, for staff who may call them back."""
+    """The person who asked a question whose answer was marked as wrong.
+
+    Staff who may call that person back may send this query.
+    """
 
     method: ClassVar[str] = "asker"
     question_id: UUID

@@ -18,14 +18,20 @@ class GetOutcome(IntakeQuery[MergedOutcome]):
 
 
 class GetOutcomeCaller(IntakeQuery[ReporterToCall]):
-    """The account of a merged case's caller, for those who may ask whether it is fixed."""
+    """The account of the person who phoned in a merged report.
+
+    Staff who may ask that person whether the matter is fixed may send this query.
+    """
 
     method: ClassVar[str] = "get_outcome_caller"
     case_id: UUID
 
 
 class ListCallBacks(IntakeQuery[CallersToAsk]):
-    """The callers whom you can ask whether their matter is fixed; with `main`, of one case or incident."""
+    """The callers whom you can ask whether their matter is fixed.
+
+    `main` restricts the list to the callers of one main case or incident.
+    """
 
     method: ClassVar[str] = "list_call_backs"
     main: UUID | None = None

@@ -15,7 +15,10 @@ class ListOpenPetitions(IntakeQuery[OpenPetitions]):
 
 
 class GetProceeding(IntakeQuery[ProceedingView]):
-    """The record of a case's procedure; it is empty for those who see only the case's progress."""
+    """The record of a case's application, mediation or petition.
+
+    The record is empty if the caller may see only the case's progress.
+    """
 
     method: ClassVar[str] = "case_proceeding"
     case_id: UUID

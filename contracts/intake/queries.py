@@ -136,8 +136,8 @@ class ListOwnReports(IntakeQuery[OwnReports]):
 class ListTriage(IntakeQuery[TriagePage]):
     """The reports that await classification, with suggested categories and similar cases.
 
-    Certain dangers to life come first, then possible ones, then the oldest or, with `order=due`, the
-    earliest due.
+    Reports in which a danger to life is certain come first, then those in which it is only possible. The
+    other reports follow, oldest first or, with `order=due`, earliest due first.
     """
 
     method: ClassVar[str] = "list_triage"
@@ -160,7 +160,10 @@ class ListDangers(IntakeQuery[OpenDangers]):
 
 
 class GetAutomaticDispatch(IntakeQuery[AutomaticDispatch]):
-    """Whether reports are dispatched automatically, and what share would be at each precision."""
+    """Whether reports are dispatched automatically.
+
+    The answer also gives, for each precision, the share of reports that would be dispatched automatically.
+    """
 
     method: ClassVar[str] = "automatic_dispatch"
 
@@ -172,7 +175,7 @@ class ListAutomaticCases(IntakeQuery[AutomaticCases]):
 
 
 class GetDutyList(IntakeQuery[DutyList]):
-    """The duty list 值班表: who is woken, and when, while no rescuer has signed for a danger."""
+    """The duty list 值班表: who is alerted, and after how long, if no rescuer has signed for a danger."""
 
     method: ClassVar[str] = "duty_list"
 
@@ -233,7 +236,10 @@ class ListPublicMatters(IntakeQuery[PublicMatters]):
 
 
 class GetPublicMatter(IntakeQuery[PublicMatters]):
-    """One public matter, in a list of one item. For a merged report, the matter that it was merged into."""
+    """One public matter, as a list of one item.
+
+    For a merged report, the answer is the matter into which the report was merged.
+    """
 
     method: ClassVar[str] = "public_matter"
     case_id: UUID
@@ -317,7 +323,8 @@ class GetCallerWithQuestion(IntakeQuery[ReporterToCall]):
 class GetReporterForDepartment(IntakeQuery[ReporterToCall]):
     """The reporter of a case that the caller's department handles.
 
-    `department_name` is the department's Chinese name, by which a complaint about it is recognised.
+    `department_name` is the department's Chinese name, by which a complaint about the department is
+    recognised.
     """
 
     method: ClassVar[str] = "reporter_for_department"
@@ -326,7 +333,10 @@ class GetReporterForDepartment(IntakeQuery[ReporterToCall]):
 
 
 class GetCasePersons(IntakeQuery[PersonsOfCase]):
-    """The applicant, parties or petitioner of a case; `department_name` as in `GetReporterForDepartment`."""
+    """The applicant, the parties or the petitioner of a case.
+
+    `department_name` means the same as in `GetReporterForDepartment`.
+    """
 
     method: ClassVar[str] = "case_persons"
     case_id: UUID
@@ -407,8 +417,8 @@ class RankCommunities(IntakeQuery[Ranking]):
 class GetWorkload(IntakeQuery[Workload]):
     """How many cases were reported and closed in a period, and how many were open and late at its end.
 
-    For each community and each department. For a period that is still running, open and late ones are those
-    of now.
+    The counts are given for each community and each department. If the period has not ended, the open and
+    late cases are counted as of now.
     """
 
     method: ClassVar[str] = "workload"
@@ -419,7 +429,8 @@ class GetWorkload(IntakeQuery[Workload]):
 class GetProcedureCounts(IntakeQuery[ProcedureCounts]):
     """Count the disputes, backlog petitions and applications reported from `since` to before `until`.
 
-    Confidential cases count for the district, but for no `community`. The period has 366 days at most.
+    Confidential cases are included in the district's counts, but not in the counts of a `community`. The
+    period has 366 days at most.
     """
 
     method: ClassVar[str] = "get_procedure_counts"
@@ -440,7 +451,7 @@ class ReviewPeriod(IntakeQuery[PeriodReview]):
 
 
 class CountReportedCases(IntakeQuery[CaseTotals]):
-    """How many cases the public rates of a period count, and what has become of them."""
+    """How many cases the public rates of a period are based on, and what has become of those cases."""
 
     method: ClassVar[str] = "case_totals"
     since: date

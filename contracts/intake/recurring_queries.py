@@ -9,7 +9,10 @@ from contracts.limits import described, limited, one_of
 
 
 class ListRecurringProblems(IntakeQuery[RecurringProblems]):
-    """Groups of cases about one matter at one place. `referred` ones wait for the joint conference."""
+    """Groups of cases about one matter at one place.
+
+    The view `referred` lists the groups that wait for the joint conference.
+    """
 
     method: ClassVar[str] = "recurring_problems"
     view: Annotated[str, one_of("largest", "growing", "referred", "taken_up", "dismissed")] = "largest"

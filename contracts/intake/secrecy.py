@@ -29,6 +29,6 @@ _NO_REQUEST = re.compile(
 
 
 def asks_for_secrecy(*texts: str) -> bool:
-    """Return whether one of the texts asks to keep secret who has reported."""
+    """Return whether any of the texts asks that the reporter's identity be kept secret."""
     plain = ("".join(normalize("NFKC", each).lower().split()) for each in texts)
     return any(_REQUEST.search(_NO_REQUEST.sub("", each)) for each in plain)

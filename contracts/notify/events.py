@@ -18,9 +18,9 @@ class Notice(msgspec.Struct, frozen=True, kw_only=True):
     `template` names the text, for channels that send only approved texts. `path` is the message's page in the
     client. If `mandatory` is true, the next channel is tried after a failure. If `urgent` is true, the
     message is sent on all channels at once, also at night. For an announcement, registry supplies the text.
-    `subject_zh` is the place and category of a case; it is empty if only the number may be given. If it
-    concerns a confidential report, `secret_since` is the time of that report. The message is then not sent to
-    an unconfirmed phone number that was entered later.
+    `subject_zh` is the place and category of a case; it is empty if only the number may be given. If the
+    message concerns a confidential report, `secret_since` is the time of that report. The message is then not
+    sent to an unconfirmed phone number that was entered later.
     """
 
     notice_id: UUID

@@ -19,7 +19,7 @@ class NotificationSettings(msgspec.Struct, frozen=True, kw_only=True):
 
     `channels` lists the channels in the order in which they are tried. `reached_by` lists the channels that
     can reach the person now; the others lack an address or are not set up here. If `optional` is false, only
-    messages that need an answer or have legal effect are sent. If `daily` is true, the other messages are
+    messages that need an answer or have legal effect are sent. If `daily` is true, the optional messages are
     combined into one message in the evening.
     """
 

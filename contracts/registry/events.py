@@ -48,8 +48,8 @@ class PlaceDefined(msgspec.Struct, frozen=True, kw_only=True):
 class DepartmentDefined(msgspec.Struct, frozen=True, kw_only=True):
     """A department of the district; `former` names its predecessors.
 
-    A `removed` one gets no new orders. One that is `browser_only` has no queue, and is sent no messages.
-    One with a `remit` works in some places only.
+    A `removed` department gets no new orders. A `browser_only` department has no queue, and is sent no
+    messages. A department with a `remit` works in some places only.
     """
 
     type: ClassVar[str] = "registry.department.defined.v1"
@@ -114,7 +114,7 @@ class PersonDeleted(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CalendarPublished(msgspec.Struct, frozen=True, kw_only=True):
-    """The working days of a year: Monday to Friday, except `holidays`, and `working_weekends`.
+    """The working days of a year: Monday to Friday without the `holidays`, plus the `working_weekends`.
 
     `version` is a hash of the year. The calendar of a `provisional` year 暂定 is not published yet.
     """
@@ -227,20 +227,20 @@ class WatchEvent(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WatchMissed(WatchEvent, frozen=True, kw_only=True):
-    """The agreed hour has passed without a sign; these `neighbours` should check on the person."""
+    """The agreed hour has passed without a sign of life; these `neighbours` should check on the person."""
 
     type: ClassVar[str] = "registry.watch.missed.v1"
     neighbours: tuple[UUID, ...]
 
 
 class WatchWorkerCalled(WatchEvent, frozen=True, kw_only=True):
-    """There is still no sign one hour after the agreed time; the grid worker should visit."""
+    """There is still no sign of life one hour after the agreed time; the grid worker should visit."""
 
     type: ClassVar[str] = "registry.watch.worker_called.v1"
 
 
 class WatchEscalated(WatchEvent, frozen=True, kw_only=True):
-    """There is still no sign two hours after the agreed time; the watch becomes an urgent case."""
+    """There is still no sign of life two hours after the agreed time; an urgent case is created."""
 
     type: ClassVar[str] = "registry.watch.escalated.v1"
     case_id: UUID
@@ -291,9 +291,10 @@ class RegisterUpdateChanged(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class GridChange(msgspec.Struct, frozen=True, kw_only=True):
-    """A grid that is created, ended or moved. Its cases go to `successor`: the grid itself unless it ends.
+    """A grid that is created, ended or moved.
 
-    For a new grid, `community_before` is the community from which most of its buildings come.
+    The grid's cases go to `successor`, which is the grid itself unless the grid ends. For a new grid,
+    `community_before` is the community from which most of its buildings come.
     """
 
     grid: str

@@ -14,13 +14,13 @@ _PROPERTY_SERVICE = "0305"
 
 
 class RemitKind(StrEnum):
-    """The kind of body that is responsible for some places only."""
+    """The kind of local organisation: a property company or a street office."""
 
     PROPERTY = "property"  # 物业公司
     STREET = "street"  # 街道办事处
 
     def may_lead(self, category: str, kind: str | None, urgency: str | None) -> bool:
-        """Return whether such a body may lead a category.
+        """Return whether a property company or a street office may lead a category.
 
         Urgent work is excluded, because it cannot wait for the order to be returned and sent elsewhere.
         """

@@ -27,7 +27,10 @@ class RollCallBuilding(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RollCall(msgspec.Struct, frozen=True, kw_only=True):
-    """A roll call in the reader's area of work. `households` counts all in the incident's area."""
+    """A roll call in the reader's area of work.
+
+    `households` counts all households in the incident's area.
+    """
 
     started_at: datetime | None
     households: int

@@ -32,8 +32,8 @@ class PlainAssemblyStep(StrEnum):
 class Action(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """Work that a decision assigns, in one grid, to the department responsible for the category.
 
-    `due_on` is the decided date, which becomes the department's limit. Without it, the date of an assembly's
-    resolution applies, or else the category's limit.
+    `due_on` is the decided date, which becomes the department's limit. Without `due_on`, the due date of the
+    assembly's resolution applies, or else the category's limit.
     """
 
     grid: Code
@@ -64,9 +64,10 @@ class AssemblyCommand(GovernanceCommand[AssemblyReceipt]):
 class ConveneAssembly(AssemblyCommand):
     """召集: convene residents or their representatives under a decision rule in force.
 
-    `counts` are the numbers that the rule needs in advance: n eligible, or m members and reps. If they are
-    empty, they come from the roster or the register of representatives. Numbers that contradict it need
-    `counts_reason` and `confirmed`, and are published beside it.
+    `counts` are the numbers that the rule needs in advance: `n` (the eligible voters), or `m` (the members)
+    and `reps` (the representatives). If `counts` is empty, the numbers come from the roster or the register
+    of representatives. Numbers that contradict the roster or register need `counts_reason` and `confirmed`,
+    and are published beside the registered numbers.
     """
 
     method: ClassVar[str] = "convene_assembly"
@@ -86,8 +87,8 @@ class ConveneAssembly(AssemblyCommand):
 class CorrectEntitled(AssemblyCommand):
     """更正应到人数: before the assembly opens, recalculate the number entitled to attend, or type it in.
 
-    The fields mean the same as when it is convened. Sign-ins that are no longer valid are cancelled, and a
-    typed attendance is cleared.
+    The fields mean the same as when the assembly is convened. Sign-ins that are no longer valid are
+    cancelled, and a typed attendance is cleared.
     """
 
     method: ClassVar[str] = "correct_entitled"
@@ -125,7 +126,10 @@ class SignInAttendee(AssemblyCommand):
 
 
 class WriteAssemblyMinutes(AssemblyCommand):
-    """会议记录: write or correct the minutes. Earlier versions are kept; none is published."""
+    """会议记录: write or correct the minutes.
+
+    Earlier versions are kept. The minutes are never published.
+    """
 
     method: ClassVar[str] = "write_assembly_minutes"
     text: Annotated[str, words(2, 20_000)]
@@ -151,7 +155,10 @@ class RecordAppraisal(AssemblyCommand):
 
 
 class MoveAssembly(AssemblyCommand):
-    """Advance an assembly to its next stage; none can be skipped. `adjourn` and `cancel` need a reason."""
+    """Advance an assembly to its next stage.
+
+    No stage can be skipped. `adjourn` and `cancel` need a reason.
+    """
 
     method: ClassVar[str] = "move_assembly"
     step: PlainAssemblyStep
@@ -196,7 +203,7 @@ class CorrectHands(AssemblyCommand):
 
 
 class ObjectToAssembly(AssemblyCommand):
-    """提出异议: object to a result of your community while it is published.
+    """提出异议: object to a result of your community while the result is on public display.
 
     Your text is published as it stands, without your name: do not name anybody in it. The committee and
     the service centre record the objections that residents make in person.
@@ -210,7 +217,7 @@ class ObjectToAssembly(AssemblyCommand):
 class AnswerAssemblyObjection(AssemblyCommand):
     """答复异议: answer an objection; no result is certified before every objection has its answer.
 
-    If it is upheld, the numbers have to be corrected first, or the assembly is cancelled.
+    If the objection is upheld, the numbers have to be corrected first, or the assembly is cancelled.
     """
 
     method: ClassVar[str] = "answer_assembly_objection"

@@ -29,10 +29,10 @@ class PlannedBox(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
 
 
 class PlanBoxes(VoteCommand):
-    """设置票箱: set the boxes of a secret vote, after its roll is frozen and until the polls open.
+    """设置票箱: set the ballot boxes of a secret vote.
 
-    The first box is a polling place, and takes everybody who is on no other list. Whether a vote has boxes
-    at all is fixed by its notice.
+    This is possible after the roll is frozen and until the polls open. The first box is a polling place, and
+    takes everybody who is on no other list. Whether a vote has boxes at all is fixed by its notice.
     """
 
     method: ClassVar[str] = "plan_boxes"
@@ -68,8 +68,8 @@ class WriteIn(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 class EnterBoxTotals(BoxCommand):
     """录入票箱: enter the totals of a box from its signed tally sheet, with a photo of the sheet.
 
-    The box is settled when two people have entered the same; neither sees the other's figures. Until then,
-    you can replace your own entry. The first entry begins the count.
+    The box is settled when two people have entered the same figures; neither sees the other's figures. Until
+    then, you can replace your own entry. The first entry begins the count.
     """
 
     method: ClassVar[str] = "enter_box_totals"
@@ -97,7 +97,7 @@ class MixBoxes(BoxCommand):
 class RecountBox(BoxCommand):
     """重新计票: count one box again. Its earlier totals stay on record, and the reason is published.
 
-    A result that was announced is withdrawn until two people have entered the box again.
+    A result that was announced is withdrawn until two people have entered the box's totals again.
     """
 
     method: ClassVar[str] = "recount_box"

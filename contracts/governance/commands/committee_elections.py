@@ -60,7 +60,10 @@ class ReplaceElectionCommittee(ChooseCommittee):
 
 
 class LeaveElectionCommittee(ElectionCommand):
-    """退出居民选举委员会: record that a member leaves, as that member, the chair or the district."""
+    """退出居民选举委员会: record that a member leaves the election committee.
+
+    That member, the chair and the district may send this command.
+    """
 
     method: ClassVar[str] = "leave_election_committee"
     person_id: UUID
@@ -68,9 +71,10 @@ class LeaveElectionCommittee(ElectionCommand):
 
 
 class DeclareRelatives(NamingCommand):
-    """申报近亲属: set a member's close relatives among the electors, as that member or the chair.
+    """申报近亲属: record which electors are close relatives of a member of the election committee.
 
-    If one of the relatives is already a candidate, the member leaves the election committee.
+    That member and the chair may send this command. If one of the relatives is already a candidate, the
+    member leaves the election committee.
     """
 
     method: ClassVar[str] = "declare_relatives"
@@ -135,21 +139,27 @@ class NominateCandidates(NamingCommand):
 class BeginNextRound(ElectionCommand):
     """另行选举: begin the run-off for the seats that are left, or repeat a round in which too few voted.
 
-    It has the same roll and boxes, and needs only its notice.
+    The new round keeps the roll and the ballot boxes, so only its notice remains to be given.
     """
 
     method: ClassVar[str] = "begin_next_round"
 
 
 class TakeOffice(ElectionCommand):
-    """就职: put those elected in office, once every round is certified. The old members' rights end."""
+    """就职: put the elected members in office, once every round is certified.
+
+    The former members lose their permissions.
+    """
 
     method: ClassVar[str] = "take_office"
     confirmed: Annotated[bool, described("Seats stay empty although a run-off could fill them.")] = False
 
 
 class CallOffElection(ElectionCommand):
-    """终止选举: end an election that has no running round, as the district."""
+    """终止选举: end an election that has no running round.
+
+    A dispatcher of the district may send this command.
+    """
 
     method: ClassVar[str] = "call_off_election"
     reason: _Reason

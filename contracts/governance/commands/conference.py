@@ -22,8 +22,8 @@ _Codes = Annotated[tuple[Code, ...], limited(maxItems=100)]
 class ConveneMeeting(GovernanceCommand[MeetingReceipt]):
     """Convene a joint conference; the waiting items are put on its agenda.
 
-    The committees of their communities are invited, and those of `communities`. `venue` says where and at
-    what hour it meets.
+    The committees of the items' communities are invited, as are the committees of `communities`. `venue` says
+    where and at what hour the conference meets.
     """
 
     method: ClassVar[str] = "convene_meeting"
@@ -124,8 +124,8 @@ class DeclineItem(GovernanceCommand[ResolutionReceipt]):
 class CertifyResolution(GovernanceCommand[CertifiedReceipt]):
     """Certify a resolution that a department has to carry out in a grid: it becomes a case.
 
-    The account that records it is responsible for it. The text is published; `due_on` is the date that was
-    agreed.
+    The account that records the resolution is responsible for the resolution. The text is published; `due_on`
+    is the date that was agreed.
     """
 
     method: ClassVar[str] = "certify_resolution"

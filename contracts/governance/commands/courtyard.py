@@ -67,7 +67,7 @@ class EnterDoorAnswer(ConsultationCommand):
 class CorrectConsultation(ConsultationCommand):
     """更正: correct the wording or the closing time.
 
-    A time in the past closes it now. The earlier version stays public.
+    A time in the past closes the consultation now. The earlier version stays public.
     """
 
     method: ClassVar[str] = "correct_consultation"
@@ -93,7 +93,7 @@ class SmallHearingCommand(GovernanceCommand[SmallHearingReceipt]):
 
 
 class AnnounceSmallHearing(SmallHearingCommand):
-    """通知: invite the residents of some places to a small hearing. Nobody registers for it."""
+    """通知: invite the residents of some places to a small hearing. No registration is needed."""
 
     method: ClassVar[str] = "announce_small_hearing"
     worked_out: ClassVar[tuple[str, ...]] = ("found_places",)
@@ -124,7 +124,8 @@ class CorrectSmallHearing(SmallHearingCommand):
 class RecordSmallHearing(SmallHearingCommand):
     """记录: publish what was said and agreed, from the hearing's day on. Each action becomes a case.
 
-    A second record needs a `reason`. It replaces the first, which stays public, and adds its actions.
+    A second record needs a `reason`. It replaces the first record, which stays public. The actions of the
+    second record are added to those of the first.
     """
 
     method: ClassVar[str] = "record_small_hearing"

@@ -32,10 +32,10 @@ class Candidate(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 class NameCandidates(VoteCommand):
     """公布候选人: publish the candidates once the roll is frozen; there must be more candidates than seats.
 
-    Their codes are the options of a ballot. For a run-off, send an empty list: the candidates are those
-    remaining from the election who are still on the roll. In an election that `repeats` another, an empty
-    list keeps those who stood there and did not withdraw. No two names may be the same, ignoring case, width
-    and spacing.
+    The candidates' codes are the options of a ballot. For a run-off, send an empty list: the candidates are
+    those remaining from the election who are still on the roll. In an election that `repeats` another, an
+    empty list keeps the candidates of the earlier election who did not withdraw. No two names may be the
+    same, ignoring case, width and spacing.
     """
 
     method: ClassVar[str] = "name_candidates"
@@ -65,7 +65,10 @@ class GiveMandate(VoteCommand):
 
 
 class RevokeMandate(VoteCommand):
-    """撤回委托: revoke an unused mandate, as staff or as an elector of its entitlement."""
+    """撤回委托: revoke a proxy's mandate that has not been used.
+
+    Staff may send this command, and so may an elector of the entitlement that the mandate is for.
+    """
 
     method: ClassVar[str] = "revoke_mandate"
     giver: Annotated[UUID, described("The account of the elector who gave the mandate.")]
@@ -74,8 +77,9 @@ class RevokeMandate(VoteCommand):
 class WithdrawCandidate(VoteCommand):
     """候选人退出: record that a candidate withdraws after the notice.
 
-    Until the vote opens, the candidate is taken off the ballot if enough others stand, and afterwards
-    marked as withdrawn. Once a round of a committee's election has opened, the district records it.
+    Until the vote opens, the candidate is taken off the ballot if enough others stand. After the vote has
+    opened, the candidate is marked as withdrawn. Once a round of a committee's election has opened, the
+    district records the withdrawal.
     """
 
     method: ClassVar[str] = "withdraw_candidate"

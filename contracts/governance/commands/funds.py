@@ -80,7 +80,7 @@ class ReverseEntry(GovernanceCommand[LedgerReceipt]):
 
 
 class PauseTask(GovernanceCommand[TaskReceipt]):
-    """Stop working on a task whose money is late, until it has arrived."""
+    """Pause a task whose funding is overdue, until the money has arrived."""
 
     method: ClassVar[str] = "pause_task"
     command_id: UUID

@@ -74,7 +74,7 @@ class EditHearing(HearingCommand):
 
 
 class NoticeHearing(HearingCommand):
-    """公告: announce a hearing at least ten days ahead; after an adjournment, announce it again."""
+    """公告: announce a hearing at least ten days ahead; after an adjournment, give new notice."""
 
     method: ClassVar[str] = "notice_hearing"
     held_at: datetime
@@ -119,7 +119,7 @@ class AnnounceHearing(HearingCommand):
 
 
 class MoveHearing(HearingCommand):
-    """Advance a hearing to its next stage; none can be skipped.
+    """Advance a hearing to its next stage; no stage can be skipped.
 
     `adjourn`, `cancel` and the outcomes need a reason.
     """
@@ -173,7 +173,7 @@ class UndoCheckIn(HearingCommand):
 
 
 class AskFloor(HearingCommand):
-    """申请发言: ask for the floor, for yourself or as a clerk for somebody else."""
+    """申请发言: ask to speak. A clerk may ask for somebody else."""
 
     method: ClassVar[str] = "ask_floor"
     registration_id: UUID
@@ -182,7 +182,7 @@ class AskFloor(HearingCommand):
 class GiveFloor(HearingCommand):
     """请发言: give the floor to somebody who has asked for it.
 
-    While both sides wait, they take turns.
+    While speakers of both sides are waiting, the sides take turns.
     """
 
     method: ClassVar[str] = "give_floor"
@@ -197,7 +197,10 @@ class SubmitEvidence(HearingCommand):
 
 
 class RecordOpinion(HearingCommand):
-    """记录意见: record a panel member's opinion, before the report is published; it must be answered."""
+    """记录意见: record a panel member's opinion, before the report is published.
+
+    Every recorded opinion must be answered.
+    """
 
     method: ClassVar[str] = "record_opinion"
     opinion_id: UUID
@@ -208,7 +211,8 @@ class RecordOpinion(HearingCommand):
 class CorrectOpinion(HearingCommand):
     """更正意见: correct the wording of an opinion, before the report is published.
 
-    Once signing has begun, it is marked as `after_signing`, and its earlier wording stays public.
+    Once signing has begun, a corrected opinion is marked as `after_signing`, and its earlier wording stays
+    public.
     """
 
     method: ClassVar[str] = "correct_opinion"
@@ -230,8 +234,8 @@ class SignMinutes(HearingCommand):
     """签署笔录: sign the minutes, or refuse to sign and give a reason; the refusal is recorded.
 
     A clerk signs on behalf of participants who registered at the service window, and can record any
-    participant's refusal, signature on paper, or absence. The last two can be replaced until the minutes are
-    complete.
+    participant's refusal, signature on paper, or absence. A record of a paper signature or an absence can be
+    replaced until the minutes are complete.
     """
 
     method: ClassVar[str] = "sign_minutes"

@@ -22,7 +22,8 @@ from contracts.limits import described, limited, words
 class RecordHandOut(GovernanceCommand[HandOutReceipt]):
     """发出选票: record the total number of paper ballots handed out, at any time before the count ends.
 
-    The number replaces an earlier one. It is refused if more ballots have already been handed in.
+    The number replaces any earlier number. The command is refused if more ballots than that have already been
+    handed in.
     """
 
     method: ClassVar[str] = "record_hand_out"
@@ -60,9 +61,9 @@ class CorrectHandIn(GovernanceCommand[HandInReceipt]):
 class RegisterLatePapers(GovernanceCommand[LatePapersReceipt]):
     """补登信封: between the close and the first result, register envelopes that were cast in time.
 
-    They count once another clerk has confirmed them, and the count cannot finish before. After the first slip
-    of a secret vote has been entered, only batches of ten or more are accepted. A refusal names the
-    `entitlement_id` that it is about.
+    The envelopes are valid only once another clerk has confirmed them. The count cannot be finished while
+    they await confirmation. After the first slip of a secret vote has been entered, only batches of ten or
+    more are accepted. A refusal names the `entitlement_id` that it is about.
     """
 
     method: ClassVar[str] = "register_late_papers"
@@ -73,7 +74,10 @@ class RegisterLatePapers(GovernanceCommand[LatePapersReceipt]):
 
 
 class DecideLatePapers(GovernanceCommand[LatePapersReceipt]):
-    """确认补登: confirm late envelopes that another clerk has registered, or decline any that wait."""
+    """确认补登: confirm or decline a batch of envelopes that was registered after the vote closed.
+
+    You can confirm only a batch that another clerk has registered, but can decline any pending batch.
+    """
 
     method: ClassVar[str] = "decide_late_papers"
     command_id: UUID
@@ -85,8 +89,8 @@ class DecideLatePapers(GovernanceCommand[LatePapersReceipt]):
 class SlipEntry(GovernanceCommand[SlipReceipt]):
     """The content of a slip as a clerk has read it.
 
-    A slip of a secret vote has the `number` that was stamped on it after mixing, a slip of an open vote its
-    `entitlement_id`.
+    A slip of a secret vote has the `number` that was stamped on it after mixing, and a slip of an open vote
+    has its `entitlement_id`.
     """
 
     command_id: UUID
@@ -102,7 +106,10 @@ class SlipEntry(GovernanceCommand[SlipReceipt]):
 
 
 class EnterSlip(SlipEntry):
-    """录票: enter a slip, as the first clerk or, without seeing the first entry, as the second."""
+    """录票: enter what a paper ballot says.
+
+    Two clerks enter each slip. The second clerk does not see the first clerk's entry.
+    """
 
     method: ClassVar[str] = "enter_slip"
 

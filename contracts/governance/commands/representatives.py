@@ -15,7 +15,10 @@ class RegisterCommand(GovernanceCommand[RepresentativeRegister]):
 
 
 class AddRepresentative(RegisterCommand):
-    """登记居民代表: add an adult resident of your community to its register; any other seat stays."""
+    """登记居民代表: add an adult resident of your community to the register of its representative assembly.
+
+    A person who already has another kind of seat keeps that seat too.
+    """
 
     method: ClassVar[str] = "add_representative"
     worked_out: ClassVar[tuple[str, ...]] = ("found_adults",)
@@ -34,7 +37,8 @@ class RemoveRepresentative(RegisterCommand):
 class AddElectedRepresentatives(RegisterCommand):
     """登记当选代表: add those elected in a certified election and its earlier rounds.
 
-    Those elected to the committee are added as committee members; a representative stays one too.
+    Those elected to the committee are added as committee members; a representative who is elected to the
+    committee also remains a representative.
     """
 
     method: ClassVar[str] = "add_elected_representatives"

@@ -46,7 +46,10 @@ class ReportTaskDone(GovernanceCommand[TaskReceipt]):
 
 
 class ReopenTask(GovernanceCommand[TaskReceipt]):
-    """Reopen a task with a reason, as its community or its department. Earlier reports are kept."""
+    """Reopen a task, giving a reason. Earlier reports are kept.
+
+    The task's community and its department may send this command.
+    """
 
     method: ClassVar[str] = "reopen_task"
     command_id: UUID

@@ -18,7 +18,8 @@ class TopicCommand(GovernanceCommand[TopicReceipt]):
 class RaiseTopic(TopicCommand):
     """提出: raise a topic in your own community.
 
-    A resident can promote a case of their own, the residents' committee any case of its community.
+    A topic can be made from a case. A resident can use one of their own cases, and the residents' committee
+    can use any case of its community.
     """
 
     method: ClassVar[str] = "raise_topic"

@@ -147,8 +147,8 @@ class BindRule(VoteCommand):
 class RequestRoll(VoteCommand):
     """编制名册: request the roll as of the day of the vote, up to 90 days ahead.
 
-    The roll lists the current residents who will be eighteen by then, and is published as soon as it is
-    complete.
+    The roll lists the current residents who will be eighteen on the day `as_of`, and is published as soon as
+    it is complete.
 
     The roll can be requested again after an objection or a fault. For a day more than a month in the past,
     `confirmed` must be true.
@@ -170,8 +170,8 @@ class GiveNotice(VoteCommand):
 
     If voting lasts less than an hour, or ends more than half a year ahead, `confirmed` must be true.
 
-    A vote with ballot boxes is not extended. It takes online ballots only with `online_until`, and then its
-    polls open at `polls_open_at`; otherwise at `opens_at`.
+    A vote with ballot boxes is not extended. Such a vote takes online ballots only if `online_until` is set.
+    Its polls then open at `polls_open_at`; without `online_until` they open at `opens_at`.
     """
 
     method: ClassVar[str] = "give_notice"
@@ -245,7 +245,7 @@ class AddWork(VoteRequest[CertifiedVote]):
 class VoidVote(VoteCommand):
     """宣告无效: declare a vote void; the reason is published.
 
-    The committee itself can do so until the vote opens, afterwards only the guidance centre.
+    The committee may send this command until the vote opens. After that, only the guidance centre may.
     """
 
     method: ClassVar[str] = "void_vote"
@@ -269,8 +269,8 @@ class ObjectToVote(GovernanceCommand[ObjectionReceipt]):
 class ComplainOfElection(ObjectToVote):
     """选举申诉: complain to the district of how an election is run, until its round is certified.
 
-    Only you and the district can read it; the answer is published. The window records a complaint that is
-    made in person.
+    Only you and the district can read the complaint; the answer is published. The window records a complaint
+    that is made in person.
     """
 
     method: ClassVar[str] = "complain_of_election"
@@ -279,7 +279,7 @@ class ComplainOfElection(ObjectToVote):
 class AnswerObjection(VoteRequest[ObjectionReceipt]):
     """答复异议: uphold or dismiss an objection; the reason is published.
 
-    If it is upheld, the fault has to be corrected before the vote goes on.
+    If the objection is upheld, the fault has to be corrected before the vote goes on.
     """
 
     method: ClassVar[str] = "answer_objection"
@@ -291,8 +291,8 @@ class AnswerObjection(VoteRequest[ObjectionReceipt]):
 class CastBallot(GovernanceCommand[BallotReceipt]):
     """投票: cast a ballot. Choose `ballot_id` and `nonce` at random and keep them: your receipt needs them.
 
-    It needs no `Idempotency-Key`: no hash and no answer is stored with a ballot, and a repeat is refused as
-    `participated`.
+    This command needs no `Idempotency-Key`: no hash and no answer is stored with a ballot, and a repeat is
+    refused as `participated`.
     """
 
     method: ClassVar[str] = "cast_ballot"

@@ -29,7 +29,7 @@ class Seat(StrEnum):
 
 
 class AssemblyMember(msgspec.Struct, frozen=True, kw_only=True):
-    """A member of the representative assembly. Their name is at `POST /people/names`."""
+    """A member of the representative assembly. `POST /people/names` returns the name."""
 
     person_id: UUID
     seat: Seat
@@ -38,7 +38,8 @@ class AssemblyMember(msgspec.Struct, frozen=True, kw_only=True):
 class RegisterEntry(AssemblyMember, frozen=True, kw_only=True):
     """A member's entry in the register. `vote_id` is the latest election that gave them a seat.
 
-    A representative who is `on_committee` too counts once, as a representative.
+    A representative who is also on the residents' committee (`on_committee`) counts once, as a
+    representative.
     """
 
     added_at: datetime

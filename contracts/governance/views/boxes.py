@@ -32,7 +32,7 @@ class BoxView(msgspec.Struct, frozen=True, kw_only=True):
     """A ballot box as published; `listed` electors are on its signing list.
 
     The first box takes everybody who is on no other list. A box that is `mixed_into` another is counted on
-    that one's tally sheet.
+    the tally sheet of the other box.
     """
 
     number: int
@@ -45,11 +45,11 @@ class BoxView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Subtotal(msgspec.Struct, frozen=True, kw_only=True):
-    """The published totals of the `boxes` with these numbers, or of the online ballots if there are none.
+    """The published totals of one or more ballot boxes.
 
-    Small boxes are combined until they hold at least ten papers. `online` is the number of online ballots
-    that are included in the other figures. `sheets` has the SHA-256 (hex) of the photos of the signed tally
-    sheets.
+    `boxes` has the numbers of the boxes; if it is empty, these are the totals of the online ballots. Small
+    boxes are combined until they hold at least ten papers. `online` is the number of online ballots that are
+    included in the other figures. `sheets` has the SHA-256 (hex) of the photos of the signed tally sheets.
     """
 
     boxes: tuple[int, ...]
@@ -85,7 +85,10 @@ class Boxes(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class BoxReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """A box after a step. `differences` names the figures in which two entries disagree, without values."""
+    """The state of a ballot box after a command.
+
+    `differences` names the figures on which the two entries disagree, but does not give their values.
+    """
 
     vote_id: UUID
     box: int
@@ -173,7 +176,7 @@ class CountDesk(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ListedEntitlements(msgspec.Struct, frozen=True, kw_only=True):
-    """The entitlements on a box's signing list, and the names of the proxies of some."""
+    """The entitlements on a box's signing list, and the proxy's name for each that has a proxy."""
 
     roll_id: UUID
     edition: int

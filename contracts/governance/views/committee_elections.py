@@ -55,8 +55,8 @@ class Winner(msgspec.Struct, frozen=True, kw_only=True):
 class ElectionView(msgspec.Struct, frozen=True, kw_only=True):
     """An election as published; `rounds` are oldest first.
 
-    `assembly_id` is the assembly that chose the election committee; null if the district has recorded it.
-    `next_round` says whether a `run_off` or a `repetition` is due.
+    `assembly_id` is the assembly that chose the election committee; it is null if the district has recorded
+    the committee. `next_round` says whether a `run_off` or a `repetition` is due.
     """
 
     election_id: UUID
@@ -105,9 +105,10 @@ class NamedCandidate(NamedElector, frozen=True, kw_only=True):
 
 
 class ElectionDesk(ElectionView, frozen=True, kw_only=True):
-    """An election for those who run or oversee it. `presides` says whether the caller is a member.
+    """An election as its organisers and overseers see it.
 
-    Only members and the district see relatives.
+    `presides` says whether the caller is a member of the election committee. Only those members and the
+    district see the declared relatives.
     """
 
     presides: bool

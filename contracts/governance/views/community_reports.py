@@ -61,9 +61,10 @@ class ReportContent(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CommunityReport(msgspec.Struct, frozen=True, kw_only=True):
-    """A posted report. It is among the current notices until `posted_until`, and public afterwards too.
+    """A posted report.
 
-    With a `withdrawal_reason`, its texts have been removed.
+    The report is listed among the current notices until `posted_until`, and stays public afterwards. If it
+    has a `withdrawal_reason`, its texts have been removed.
     """
 
     report_id: UUID

@@ -41,7 +41,7 @@ class AgendaItem(msgspec.Struct, frozen=True, kw_only=True):
     """An escalated case on the agenda; `meeting_id` is None while it waits for a meeting.
 
     `excerpt` is how the report begins. The gateway adds it to the first hundred items; it is None for others.
-    With it comes `is_private`, which is false only for a repair that is not confidential.
+    The gateway adds `is_private` to the same items; it is false only for a repair that is not confidential.
     """
 
     item_id: UUID
@@ -73,7 +73,10 @@ class CertifiedView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MeetingNote(msgspec.Struct, frozen=True, kw_only=True):
-    """A committee's reply or, without `community`, a correction with its reason and the earlier values."""
+    """A committee's reply to the notice of a meeting, or a correction of the meeting's record.
+
+    A correction has no `community`. Its `text` is the reason, and `earlier` has the replaced values.
+    """
 
     at: datetime
     text: str

@@ -26,7 +26,7 @@ class SmallHearingState(StrEnum):
 
 
 class ConcernedPlace(msgspec.Struct, frozen=True, kw_only=True):
-    """A place whose residents are concerned, by the name that it had then.
+    """A place whose residents are concerned, under the name that the place had when it was chosen.
 
     `grid` is the grid that it lies in. If a reorganisation has ended or divided it, `successors` are the
     places that replace it.
@@ -93,7 +93,7 @@ class ConsultationPage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ConsultationAnswer(msgspec.Struct, frozen=True, kw_only=True):
-    """A household's answer. Staff see `option` only of answers that were given at the door."""
+    """A household's answer. Staff see `option` only if the answer was given at the door."""
 
     household: str
     option: int | None

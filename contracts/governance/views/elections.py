@@ -48,7 +48,7 @@ class MandateView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnMandate(msgspec.Struct, frozen=True, kw_only=True):
-    """An unused mandate for an entitlement of the caller; `giver` names it in a revocation."""
+    """An unused mandate for an entitlement of the caller; send `giver` to revoke the mandate."""
 
     giver: UUID
     giver_name: str

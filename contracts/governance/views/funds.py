@@ -100,7 +100,10 @@ class Balance(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Balances(msgspec.Struct, frozen=True, kw_only=True):
-    """The balance of every community that has had money. They add up to `received_fen` - `paid_fen`."""
+    """The balance of every community that has had money.
+
+    The balances add up to `received_fen` minus `paid_fen`.
+    """
 
     year: int
     received_fen: int

@@ -91,8 +91,8 @@ class SpeechView(msgspec.Struct, frozen=True, kw_only=True):
 class OpinionView(msgspec.Struct, frozen=True, kw_only=True):
     """A panel member's opinion, and its answer.
 
-    `after_signing`: it was added or corrected after signing had begun. `earlier` has the wordings that
-    were replaced after signing had begun.
+    `after_signing` is true if the opinion was added or corrected after signing had begun. `earlier` has the
+    wordings that were replaced after signing had begun.
     """
 
     opinion_id: UUID
@@ -147,9 +147,10 @@ class HearingSummary(msgspec.Struct, frozen=True, kw_only=True):
 class HearingView(HearingSummary, frozen=True, kw_only=True):
     """A hearing as it is published. Minutes appear once they are signed, the report once it is published.
 
-    `signed_at_window` counts those whose signature staff recorded, and `absent_at_signing` those who had
-    left. `automatic`: it was begun by `announce_hearing`. `without_draw`: all who registered were seated.
-    `earlier_venues` and `earlier_titles` are what the notice said before it was corrected.
+    `signed_at_window` counts the participants whose signature staff recorded, and `absent_at_signing` counts
+    those who had left. `automatic` is true if the hearing was created by `announce_hearing`. `without_draw`
+    is true if everybody who registered was seated. `earlier_venues` and `earlier_titles` are what the notice
+    said before it was corrected.
     """
 
     speech_minutes: int
@@ -243,7 +244,8 @@ class RegistrationView(msgspec.Struct, frozen=True, kw_only=True):
     """A registration for a hearing, as the registered person or the organisers see it.
 
     Only the registered person sees `code`. Only the organisers see `name`, or a resident's `person_id`. Both
-    see `refusal`, the person's reason for refusing to sign the minutes. `absent`: not there to sign them.
+    see `refusal`, the person's reason for refusing to sign the minutes. `absent` is true if the person was
+    not there to sign the minutes.
     """
 
     registration_id: UUID

@@ -91,9 +91,10 @@ class LatePapersReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class LatePapers(LatePapersReceipt, frozen=True, kw_only=True):
-    """Envelopes that were registered after the close. `mine` says whether the caller has registered them.
+    """A batch of ballot envelopes that a clerk registered after the vote had closed.
 
-    `after_opening` says that slips had been entered by then.
+    `mine` is true if the caller registered the batch. `after_opening` is true if clerks had already begun to
+    enter the vote's paper ballots when the batch was registered.
     """
 
     entitlement_ids: tuple[UUID, ...]
@@ -109,7 +110,8 @@ class Slips(msgspec.Struct, frozen=True, kw_only=True):
 
     `corrected` lists the envelopes that had been registered for somebody else. `invalid` counts the settled
     slips without a valid choice. `handed_out` is null until it is recorded. `envelopes` are the entitlements
-    that have voted on paper in an open vote. Of the `late` envelopes, `handed_in` has the confirmed ones.
+    that have voted on paper in an open vote. `late` lists the envelopes that were registered after the close;
+    `handed_in` counts them only once they are confirmed.
     """
 
     vote_id: UUID

@@ -10,7 +10,7 @@ class OwnVote(msgspec.Struct, frozen=True, kw_only=True):
     """A vote whose roll lists a person.
 
     `used` says whether anyone has voted with this entitlement; several people may share one. `choice` is the
-    person's own open ballot once the votes are counted. It cannot be known for a secret vote.
+    person's own open ballot once the votes are counted. In a secret vote, the choice cannot be known.
     """
 
     vote_id: UUID
@@ -36,8 +36,8 @@ class OwnHome(msgspec.Struct, frozen=True, kw_only=True):
 class OwnStatement(msgspec.Struct, frozen=True, kw_only=True):
     """A text that a person has written: a `topic`, an `opinion` at a hearing, or an `objection`.
 
-    An `answer` is the option that they chose in a consultation, and a `door_answer` one that staff entered
-    for their household. `about` is the id of the matter, and `title` its title.
+    An `answer` is the option that they chose in a consultation, and a `door_answer` is an option that staff
+    entered for their household. `about` is the id of the matter, and `title` its title.
     """
 
     kind: str

@@ -60,8 +60,8 @@ class Inequality(msgspec.Struct, frozen=True, kw_only=True):
 class DecisionRule(msgspec.Struct, frozen=True, kw_only=True):
     """A decision rule 议事规则.
 
-    A decision can be demanded if any inequality in `demand` holds. The decision is valid if all inequalities
-    in `valid_if` hold, and passes if all in `passes_if` hold.
+    Residents can require that a decision be held if any inequality in `demand` holds. The decision is valid
+    if all inequalities in `valid_if` hold, and passes if all in `passes_if` hold.
 
     Periods are in calendar days, and 0 if the law requires none. The roll is published `roll_days` before
     voting. Residents can object to the roll for `objection_days`, and are answered within `ruling_days`. A
@@ -132,7 +132,10 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Demand(msgspec.Struct, frozen=True, kw_only=True):
-    """Whether enough people demand a decision, which is so if any one of the inequalities holds."""
+    """Whether enough people have asked for a decision to be held.
+
+    `met` is true if at least one of the rule's `inequalities` holds.
+    """
 
     met: bool
     decided_by: str

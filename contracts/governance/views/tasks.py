@@ -74,7 +74,10 @@ class TaskRuling(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TaskDispute(msgspec.Struct, frozen=True, kw_only=True):
-    """A committee's objection, with the funding at that time. Each ruling corrects the one before it."""
+    """A committee's objection to a task, with the task's funding at that time.
+
+    Each of the `rulings` corrects the ruling before it.
+    """
 
     at: datetime
     ground: TaskGround
@@ -86,7 +89,7 @@ class TaskDispute(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TaskRelease(msgspec.Struct, frozen=True, kw_only=True):
-    """The release of a list of names to the department by the account `by`; `people` is its length."""
+    """The release of a list of names to the department by the account `by`; `people` counts the names."""
 
     release_id: UUID
     at: datetime
@@ -121,9 +124,10 @@ class EntryList(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TaskView(msgspec.Struct, frozen=True, kw_only=True):
-    """A task that a department has given to a residents' committee; `paused` while its money is late.
+    """A task that a department has given to a residents' committee.
 
-    `disputed_at` is set while a dispute awaits its ruling.
+    `paused` is true while the task is paused because its funding is late. `disputed_at` is set while a
+    dispute awaits its ruling.
     """
 
     task_id: UUID
@@ -167,7 +171,7 @@ class OwnTask(TaskView, frozen=True, kw_only=True):
 
 
 class OwnTasks(msgspec.Struct, frozen=True, kw_only=True):
-    """The open tasks, the most pressing first, and then those done last; at most 500."""
+    """At most 500 tasks: the open ones, most pressing first, and then the most recently finished ones."""
 
     items: tuple[OwnTask, ...]
 

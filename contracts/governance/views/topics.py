@@ -71,8 +71,8 @@ class TopicPage(msgspec.Struct, frozen=True, kw_only=True):
 class SubjectView(msgspec.Struct, frozen=True, kw_only=True):
     """A subject that a topic can have.
 
-    `hearing` is true if a decision on this subject requires a hearing first, `of_owners` if only the owners
-    can take it, and `major` if three quarters of them must agree.
+    `hearing` is true if a decision on this subject requires a hearing first, `of_owners` is true if only the
+    owners can take the decision, and `major` is true if three quarters of them must agree.
     """
 
     code: str

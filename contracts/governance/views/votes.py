@@ -185,8 +185,8 @@ class AnsweredObjection(msgspec.Struct, frozen=True, kw_only=True):
 class ObjectionView(AnsweredObjection, frozen=True, kw_only=True):
     """An objection with its text, for the author and for those who answer it.
 
-    Only the committee, which answers it, sees the `objector_id`. An objection made `in_person` has none, and
-    is `mine` for whoever recorded it.
+    Only the committee, which answers it, sees the `objector_id`. An objection that was made `in_person` has
+    no `objector_id`, and `mine` is true for the account that recorded it.
     """
 
     text: str
@@ -306,8 +306,9 @@ class VotePage(msgspec.Struct, frozen=True, kw_only=True):
 class EntitlementView(msgspec.Struct, frozen=True, kw_only=True):
     """An entitlement that the caller can use. `participated` says whether any elector has used it already.
 
-    `by_mandate` says whether it belongs to an absent elector. If `co_owner` is set, you can still vote.
-    `read_as` is what the clerks have read from its paper ballot in an open vote; empty for an invalid one.
+    `by_mandate` says whether the entitlement belongs to an absent elector. If `co_owner` is set, you can
+    still vote. `read_as` is what the clerks have read from its paper ballot in an open vote; it is empty if
+    that ballot is invalid.
     """
 
     entitlement_id: UUID
@@ -319,9 +320,10 @@ class EntitlementView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Entitlements(msgspec.Struct, frozen=True, kw_only=True):
-    """The caller's entitlements in a vote. With `phone_unconfirmed`, they can only be used on paper.
+    """The caller's entitlements in a vote.
 
-    `box` is the number of the ballot box on whose list the caller is.
+    If `phone_unconfirmed` is true, the caller can vote only on paper. `box` is the number of the ballot box
+    on whose list the caller is.
     """
 
     vote_id: UUID

@@ -16,7 +16,10 @@ _Received = Annotated[_Papers, described("All papers that the window has seen, a
 
 
 class SaveCatalogueItem(IntakeCommand[CatalogueReceipt]):
-    """Add a service, or with its `code` change or withdraw one. Running applications keep their terms."""
+    """Add a service to the catalogue, or give a `code` to change or withdraw an existing service.
+
+    Applications that are under way keep the terms under which they were taken.
+    """
 
     method: ClassVar[str] = "save_catalogue_item"
     command_id: UUID
@@ -34,8 +37,8 @@ class SaveCatalogueItem(IntakeCommand[CatalogueReceipt]):
 class TakeApplication(CaseCommand):
     """一口受理: take an application for a service of the catalogue; give the `household`, or else a `grid`.
 
-    If its papers are complete, it is passed on for a decision, or its certificate is issued. Otherwise it
-    waits 30 days for the missing papers, unless its category is urgent.
+    If the papers are complete, the application is passed on for a decision, or the certificate is issued.
+    Otherwise the application waits 30 days for the missing papers, unless its category is urgent.
     """
 
     method: ClassVar[str] = "take_application"

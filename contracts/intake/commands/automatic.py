@@ -9,7 +9,10 @@ from contracts.limits import limited
 
 
 class SetAutomaticDispatch(IntakeCommand[AutomaticReceipt]):
-    """Switch automatic dispatch on or off for reports from now on; its precision is measured afresh."""
+    """Switch automatic dispatch on or off for all later reports.
+
+    The measurement of its precision starts again.
+    """
 
     method: ClassVar[str] = "set_automatic_dispatch"
     command_id: UUID

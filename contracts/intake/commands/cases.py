@@ -65,9 +65,10 @@ class ReportCase(CaseCommand):
 
     Without a `grid`, the grid is taken from the first of these that is available: the `household` or
     `building` (`GET /reference/places`), the `point`, the position in a photo, your home. A household or
-    building is stored and named in the address, and replaces a `point` that is more than 300 m away.
-    A place that `address` or `text` names counts before your home, and before a position in its grid.
-    A danger to life that the hotline reports without any of these gets a provisional grid.
+    building is stored and named in the address, and replaces a `point` that is more than 300 m away. A place
+    that `address` or `text` names takes precedence over your home, and over a position that lies in the same
+    grid as that place. A danger to life that the hotline reports without any of these gets a provisional
+    grid.
     """
 
     method: ClassVar[str] = "report_case"
@@ -237,8 +238,8 @@ class AnswerQuestion(CaseCommand):
 class AddEvidence(CaseCommand):
     """补充佐证: add photos, videos or documents to a case that is not archived; it keeps its state.
 
-    For the reporter, the grid worker and the clerk of the place, the dispatcher, and the departments that
-    handle the case.
+    The reporter, the grid worker and the clerk of the case's place, a dispatcher, and the departments that
+    handle the case may send this command.
     """
 
     method: ClassVar[str] = "add_evidence"
@@ -249,8 +250,8 @@ class AddEvidence(CaseCommand):
 class CorrectPlace(CaseCommand):
     """更正地点: correct the point, address, grid or building of an open case.
 
-    Omitted fields are left unchanged, except that they follow a new `building`. The former building is
-    dropped if the grid changes, or if the new address does not name it.
+    Omitted fields are left unchanged, unless a new `building` is given, in which case they are taken from
+    that building. The former building is dropped if the grid changes, or if the new address does not name it.
     """
 
     method: ClassVar[str] = "correct_place"
@@ -280,10 +281,13 @@ class SupportCase(CaseCommand):
 
 
 class MarkConfidential(CaseCommand):
-    """设为保密: from now on only the reporter, dispatchers and inspectors read the report.
+    """设为保密: mark a case as confidential.
 
-    For the reporter, the grid worker and the clerk of the place, dispatchers and inspectors, in any state.
-    The cases that were split from the same report are marked too.
+    From then on, only the reporter, dispatchers and inspectors can read the report. Cases that were split
+    from the same report are marked too.
+
+    The reporter, the grid worker and the clerk of the case's place, dispatchers and inspectors may send this
+    command, whatever the state of the case.
     """
 
     method: ClassVar[str] = "mark_confidential"
@@ -291,7 +295,10 @@ class MarkConfidential(CaseCommand):
 
 
 class NameAccused(CaseCommand):
-    """设定回避: say which role and department a complaint is about; neither sees it from then on."""
+    """设定回避: record which role and which department a complaint accuses.
+
+    From then on, neither that role nor that department can see the case.
+    """
 
     method: ClassVar[str] = "name_accused"
     accused_role: _AccusedRole | None = None
@@ -302,9 +309,9 @@ class NameAccused(CaseCommand):
 class LiftConfidentiality(CaseCommand):
     """取消保密: remove the confidential mark.
 
-    The reporter may do so, and a dispatcher if staff set the mark. It is never removed from a report of
-    wrongdoing 检举控告. If the case has no mark, a dispatcher releases what its `kept_for` names; the
-    timeline calls that step `release`.
+    The reporter may send this command. A dispatcher may send it if staff set the mark. The mark is never
+    removed from a report of wrongdoing 检举控告. If the case has no mark, a dispatcher can use this command
+    to lift the restriction that the case's `kept_for` names; the timeline calls that step `release`.
     """
 
     method: ClassVar[str] = "lift_confidentiality"
@@ -407,7 +414,8 @@ class RecordSatisfied(CaseCommand):
 class RecordDissatisfied(CaseCommand):
     """回访不满意: record that the reporter is not satisfied.
 
-    A new cycle begins; the third time, the case goes to the joint conference.
+    A new cycle of work begins. If the reporter is dissatisfied for the third time, the case goes to the joint
+    conference instead.
     """
 
     method: ClassVar[str] = "record_dissatisfied"
@@ -427,14 +435,20 @@ class RecordAttempt(CaseCommand):
 
 
 class RecordUnreachable(CaseCommand):
-    """三次未联系上: close a case after three attempts on two days; it is left out of satisfaction rates."""
+    """三次未联系上: close a case after three failed attempts to reach the reporter, spread over two days.
+
+    The case is left out of satisfaction rates.
+    """
 
     method: ClassVar[str] = "record_unreachable"
     expected_version: Version | None = None
 
 
 class ReopenCase(CaseCommand):
-    """重新办理: reopen a case within fifteen days of closing, for a new fact. An inspector may, too."""
+    """重新办理: reopen a case within fifteen days of its closing, because of a new fact.
+
+    An inspector may also send this command.
+    """
 
     method: ClassVar[str] = "reopen_case"
     reason: _Words

@@ -13,9 +13,10 @@ _Reason = Annotated[str, words(1, MAX_TEXT_LENGTH, more=", shown on the timeline
 class CorrectCategory(CaseCommand):
     """更正类别: give a classified case another category or other departments.
 
-    Without a `lead`, the category's own department leads; without `co_handlers`, they stay. If a department
-    changes, the order is recalled and offered again. If the lead stays, its order gets the category's time
-    limit, unless it is overdue already. Once the department has answered, only the category changes.
+    Without a `lead`, the category's own department leads; without `co_handlers`, the present co-handlers
+    stay. If a department changes, the order is recalled and offered again. If the lead stays, its order gets
+    the category's time limit, unless the order is overdue already. Once the department has answered, only the
+    category changes.
     """
 
     method: ClassVar[str] = "correct_category"
@@ -43,7 +44,8 @@ class LeaveIncident(CaseCommand):
 class RestoreCase(CaseCommand):
     """恢复受理: undo a refusal, a lapse or a withdrawal; the case waits to be classified again.
 
-    A dispatcher undoes a refusal or a lapse, the reporter a lapse or a withdrawal.
+    A dispatcher may undo a refusal or a lapse. The reporter may undo a lapse or a withdrawal. A case lapses
+    when its reporter does not answer a question in time.
     """
 
     method: ClassVar[str] = "restore_case"
@@ -62,7 +64,8 @@ class ResumeTriage(CaseCommand):
 class AddText(CaseCommand):
     """补充说明: add text, and optionally files, to a report that is neither archived nor cancelled.
 
-    For the reporter. A dispatcher, and the hotline or clerk who took the report, enter what a caller says.
+    The reporter may send this command. A dispatcher, and the hotline or clerk who took the report, may send
+    it to enter what a caller says.
     """
 
     method: ClassVar[str] = "add_text"
@@ -74,7 +77,8 @@ class AddText(CaseCommand):
 class RemoveEvidence(CaseCommand):
     """删除照片: remove a wrong file from a report that is not archived.
 
-    For the reporter, and for a dispatcher, who gives a reason. For a result, see `CorrectResult`.
+    The reporter may send this command, and so may a dispatcher, who must give a reason. To remove a file from
+    a department's result, use `CorrectResult`.
     """
 
     method: ClassVar[str] = "remove_evidence"
@@ -86,8 +90,9 @@ class RemoveEvidence(CaseCommand):
 class CorrectResult(CaseCommand):
     """更正答复: say what is wrong in a result or its photos, until the case is closed.
 
-    For the departments of the case. The result's text is not changed; the correction is added to the
-    timeline. The lead may remove a wrong file, but must replace the last photo or document with another.
+    The departments that handle the case may send this command. The result's text is not changed; the
+    correction is added to the timeline. The lead may remove a wrong file, but must replace the last photo or
+    document with another.
     """
 
     method: ClassVar[str] = "correct_result"
@@ -98,9 +103,10 @@ class CorrectResult(CaseCommand):
 
 
 class CorrectRating(CaseCommand):
-    """修改评价: replace the rating of your own closed case, whoever entered it, until the case is archived.
+    """修改评价: replace the rating of your own closed case, until the case is archived.
 
-    The case stays closed; reopen it to have the work done again.
+    It does not matter who entered the earlier rating. The case stays closed; reopen it to have the work done
+    again.
     """
 
     method: ClassVar[str] = "correct_rating"

@@ -11,8 +11,8 @@ from contracts.limits import Version, limited
 class ConfirmDanger(CaseCommand):
     """确认危险: confirm that a life is in danger, even if neither the reporter nor a rule said so.
 
-    The grid worker and a rescuer are alerted, even at night. If the case's category is not a rescue, it goes
-    on as it is, and the rescue is a second case: its `rescue_id`.
+    The grid worker and a rescuer are alerted, even at night. If the case's category is not a rescue, the case
+    goes on unchanged and a second case is created for the rescue. The first case names it in `rescue_id`.
     """
 
     method: ClassVar[str] = "confirm_danger"
@@ -27,9 +27,11 @@ class DismissDanger(CaseCommand):
 
 
 class StateDanger(CaseCommand):
-    """答复有无危险: say whether a possible danger is real, as its reporter or whoever took the call.
+    """答复有无危险: say whether a possible danger is real.
 
-    Yes makes the danger certain. No only stops its automatic confirmation, and can later be changed to yes.
+    The reporter, or the member of staff who took the call, may send this command. The answer yes makes the
+    danger certain. The answer no only stops the danger from being confirmed automatically, and can later be
+    changed to yes.
     """
 
     method: ClassVar[str] = "state_danger"
@@ -37,7 +39,10 @@ class StateDanger(CaseCommand):
 
 
 class SaveDutyList(IntakeCommand[DutyList]):
-    """Replace the duty list 值班表: who is woken, and when, while no rescuer has signed for a danger."""
+    """Replace the duty list 值班表.
+
+    The list says who is alerted, and after how many minutes, if no rescuer has signed for a danger.
+    """
 
     method: ClassVar[str] = "save_duty_list"
     command_id: UUID

@@ -12,7 +12,10 @@ CAUSES = ("requested", "third_party", "mistake")
 
 
 class ProposeErasure(IntakeCommand[ErasureReceipt]):
-    """申请涂黑: propose to black out either a passage or a file, in a case and in those split from it."""
+    """申请涂黑: propose to black out a passage or a file.
+
+    The erasure applies to the case and to the cases that were split from it.
+    """
 
     method: ClassVar[str] = "propose_erasure"
     secrets: ClassVar[tuple[str, ...]] = ("passage",)

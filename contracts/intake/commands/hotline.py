@@ -61,7 +61,8 @@ class Renumbering(Struct, frozen=True, kw_only=True):
 class ImportTicket(IntakeCommand[TicketReceipt]):
     """Create a case from a ticket of the city's 12345 platform, unless the ticket already has one.
 
-    With `displaces`, the case that has this number by mistake gets its right one in the same step.
+    If another case was imported under this ticket number by mistake, `displaces` gives that case its correct
+    number in the same step.
     """
 
     method: ClassVar[str] = "import_ticket"
@@ -126,7 +127,10 @@ class RememberColumns(IntakeCommand[ColumnMapping]):
 
 
 class AddHistory(IntakeCommand[HistoryReceipt]):
-    """Add a part of a file of historical cases; those whose number is known stay as they are."""
+    """Import one part of a file of historical cases.
+
+    A case whose number has already been imported is left unchanged.
+    """
 
     method: ClassVar[str] = "add_history"
     command_id: UUID

@@ -32,10 +32,12 @@ class IncidentCommand(IntakeCommand[IncidentReceipt]):
 
 
 class OpenIncident(IncidentCommand):
-    """Open an incident: its lead gets one order, its area is notified, and matching reports join it.
+    """Open an incident.
 
-    Anybody can read the title and `text`. With `starts_at` in the future it is announced now and opens then.
-    Reports join from `starts_at` on, which is by default the time of the first recent one.
+    The lead department gets a single order, the residents of the area are notified, and matching reports join
+    the incident. Anybody can read the title and `text`. If `starts_at` is in the future, the incident is
+    announced now and opens at that time. Reports join from `starts_at` on, which is by default the time of
+    the first recent report.
     """
 
     method: ClassVar[str] = "open_incident"
@@ -68,9 +70,10 @@ class PostIncidentUpdate(IncidentCommand):
 
 
 class EndIncident(IncidentCommand):
-    """End an incident whose order is completed. Each reporter reads `text` and is asked if it is fixed.
+    """End an incident whose order is completed.
 
-    If the incident has already ended, this only corrects the text.
+    Each reporter is shown `text` and is asked whether the problem is fixed. If the incident has already
+    ended, this only corrects the text.
     """
 
     method: ClassVar[str] = "end_incident"

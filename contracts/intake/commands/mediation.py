@@ -20,9 +20,9 @@ Violence = Annotated[
 class RecordDispute(CaseCommand):
     """登记纠纷: record a dispute for the community to mediate, or one that you have just settled.
 
-    With `terms` it is an oral agreement, which a colleague follows up. A dispute with violence, a danger to
-    life or a request for secrecy is never settled like this. A clerk records it for the first party.
-    Its place is found as for a report.
+    With `terms`, the dispute is recorded as settled by an oral agreement, which a colleague follows up. A
+    dispute with violence, a danger to life or a request for secrecy is never settled like this. A clerk
+    records the dispute in the name of the first party. The place is found as for a report.
     """
 
     method: ClassVar[str] = "record_dispute"
@@ -44,7 +44,10 @@ class RecordDispute(CaseCommand):
 
 
 class OpenMediation(CaseCommand):
-    """受理调解: name the parties, their consent and the mediator, or correct them. This signs the order."""
+    """受理调解: record or correct the parties, their consent and the mediator.
+
+    This command also signs for the case's work order.
+    """
 
     method: ClassVar[str] = "open_mediation"
     worked_out: ClassVar[tuple[str, ...]] = ("mediator_roles",)

@@ -23,10 +23,10 @@ class UnfollowCase(CaseCommand):
 class UrgeCase(CaseCommand):
     """催办: urge an overdue case that you have reported or follow, once a day.
 
-    Each is recorded. The first urging of a day also notifies those who are late, and the dispatchers. A
-    dispatcher may urge any case that a department is working on, and an inspector any overdue case; these
-    always send a notification. The hotline urges for its callers, and a clerk for the community, except in a
-    confidential case.
+    Every urging is recorded. The first urging of a day also notifies those who are late, and the dispatchers.
+    A dispatcher may urge any case that a department is working on, and an inspector any overdue case; their
+    urgings always send a notification. The hotline may urge a case for its callers, and a clerk may urge one
+    for the community, except in a confidential case.
     """
 
     method: ClassVar[str] = "urge_case"
@@ -36,7 +36,7 @@ class UrgeCase(CaseCommand):
 class ReleasePicture(CaseCommand):
     """公开照片: show a photo of a public matter to anybody, instead of the one that was shown.
 
-    For a dispatcher, the grid's worker and the community's clerk.
+    A dispatcher, the grid's worker and the community's clerk may send this command.
     """
 
     method: ClassVar[str] = "release_picture"
@@ -45,7 +45,10 @@ class ReleasePicture(CaseCommand):
 
 
 class WithdrawPicture(CaseCommand):
-    """撤下照片: stop showing the released photo. For those who may release one, and for the reporter."""
+    """撤下照片: stop showing the released photo to the public.
+
+    The reporter, and anybody who may release a photo, may send this command.
+    """
 
     method: ClassVar[str] = "withdraw_picture"
     expected_version: Version | None = None

@@ -10,7 +10,10 @@ MAX_POST_LENGTH = 60
 
 
 class AcceptPetition(CaseCommand):
-    """受理: give the notice of acceptance, as the centre or the lead; this sets the day for the answer."""
+    """受理: give the notice that a petition is accepted, which sets the due date of the answer.
+
+    The guidance centre and the lead department may send this command.
+    """
 
     method: ClassVar[str] = "accept_petition"
     leader_post: Annotated[str, words(0, MAX_POST_LENGTH, more=": the leader, whom a backlog case needs")] = (
@@ -36,9 +39,10 @@ class LinkPetition(CaseCommand):
 
 
 class RequestPetitionReview(CaseCommand):
-    """请求复查, 复核: have an answer reviewed by another body. The receipt is that of the review's own case.
+    """请求复查, 复核: ask that another authority review the answer to a petition.
 
-    The petitioner can ask until 30 days after the case was closed; the centre also enters later requests.
+    The review is a new case, and the receipt refers to that new case. The petitioner can ask until 30 days
+    after the case was closed; the guidance centre can also enter a request after that.
     """
 
     method: ClassVar[str] = "request_petition_review"

@@ -14,10 +14,11 @@ MAX_REFERENCE_LENGTH = 60
 
 
 class ConcludeCase(CaseCommand):
-    """作出结论: end an application, a mediation or a petition as its lead, which completes the order.
+    """作出结论: conclude an application, a mediation or a petition, and thereby complete its order.
 
-    Until the result is checked, the lead can correct its conclusion. If the order was completed without
-    one, whoever checks the result copies the finding from it.
+    The lead department may send this command. Until the result is checked, the lead can correct its
+    conclusion. If the order was completed without a conclusion, whoever checks the result copies the finding
+    from the result.
     """
 
     method: ClassVar[str] = "conclude_case"
@@ -41,7 +42,7 @@ class ConcludeCase(CaseCommand):
 class FollowUpCase(CaseCommand):
     """回访: record the check and the return visit of an application, a mediation or a petition together.
 
-    If the check fails, the case goes back to the lead. If it passes, a `score` closes the case, unless
+    If the check fails, the case goes back to the lead. If the check passes, a `score` closes the case, unless
     another role must make the return visit.
     """
 

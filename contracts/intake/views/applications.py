@@ -9,8 +9,9 @@ import msgspec
 class CatalogueItem(msgspec.Struct, frozen=True, kw_only=True):
     """A service: who qualifies, which papers it takes, who decides and within how many working days.
 
-    With `certificate_text` it is a certificate that the window issues. An example has not been checked by
-    the district. An item is not `offered` if it is withdrawn, or its category or department is gone.
+    If `certificate_text` is set, the service is a certificate that the window issues. An item that is marked
+    as an example has not been checked by the district. An item is not `offered` if it is withdrawn, or its
+    category or department is gone.
     """
 
     code: str
@@ -42,7 +43,8 @@ class CatalogueReceipt(msgspec.Struct, frozen=True, kw_only=True):
 class Application(msgspec.Struct, frozen=True, kw_only=True):
     """An application, with the service as it was described on the day when the window took it.
 
-    `accepted_on` and `due_on` are set when it goes to those who decide. `voided` concerns a certificate.
+    `accepted_on` and `due_on` are set when the application is passed on for a decision. `voided` applies only
+    to a certificate.
     """
 
     item: CatalogueItem

@@ -11,7 +11,10 @@ DEFAULT_PRECISION_PERCENT = 97
 
 
 class AutomaticSetting(msgspec.Struct, frozen=True, kw_only=True):
-    """One version of the switch. Without `saved_by`, the system turned it off after too many mistakes."""
+    """One version of the setting for automatic dispatch.
+
+    If `saved_by` is absent, the system switched automatic dispatch off after too many mistakes.
+    """
 
     version: int
     enabled: bool
@@ -28,9 +31,9 @@ class AutomaticReach(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AutomaticDispatch(msgspec.Struct, frozen=True, kw_only=True):
-    """The switch and its latest `changes`, newest first.
+    """The setting for automatic dispatch, and its latest `changes`, newest first.
 
-    No report reaches a precision missing from `reach`.
+    If a precision is missing from `reach`, no report could be dispatched with that precision.
     """
 
     enabled: bool
@@ -43,7 +46,7 @@ class AutomaticDispatch(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AutomaticReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """The version of the switch that was saved."""
+    """The version of the setting for automatic dispatch that was saved."""
 
     version: int
 
@@ -51,7 +54,7 @@ class AutomaticReceipt(msgspec.Struct, frozen=True, kw_only=True):
 class AutomaticCase(msgspec.Struct, frozen=True, kw_only=True):
     """A case with the `lead` and `category` that it was given automatically.
 
-    It is `misdirected` if it has come back or gone to another department since.
+    `misdirected` is true if the case has since been returned or has gone to another department.
     """
 
     case_id: UUID

@@ -30,7 +30,8 @@ class Channel(StrEnum):
 class PageOrder(StrEnum):
     """The order of a list: newest first, oldest first or earliest due first.
 
-    `due` lists only open items: certain dangers to life, possible ones, then the rest by due time.
+    `due` lists only open items: first those in which a danger to life is certain, then those in which it is
+    possible, then the rest by due time.
     """
 
     NEWEST = "newest"  # 最新在前
@@ -41,9 +42,9 @@ class PageOrder(StrEnum):
 class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
     """The state of a case after a command. `version` is the ETag.
 
-    A new report has `danger` if a life may be in danger: show the reporter 119, 120 and 110. Unless it is
-    `certain`, ask them whether somebody is in danger now. A `repeated` report has joined its reporter's
-    open case, and this is the receipt of that case.
+    A new report has `danger` if a life may be in danger: show the reporter 119, 120 and 110. If `certain` is
+    not true, ask the reporter whether somebody is in danger now. A `repeated` report has joined its
+    reporter's open case, and this is the receipt of that case.
     """
 
     case_id: UUID
@@ -76,10 +77,10 @@ class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
 
     `card` is the last warning 黄牌/红牌 about the due time.
 
-    `danger` is true if the report states or suggests that a life is in danger. Unless it is `certain`, the
-    reporter is asked, and `danger_denied` is their No. `attempts` counts the visits in this cycle that
-    reached nobody. If `confidential` is true, only the reporter, dispatchers and inspectors can read the
-    report.
+    `danger` is true if the report states or suggests that a life is in danger. If the danger is not
+    `certain`, the reporter is asked about it; `danger_denied` is true if the reporter answered that nobody is
+    in danger. `attempts` counts the visits in this cycle that reached nobody. If `confidential` is true, only
+    the reporter, dispatchers and inspectors can read the report.
     """
 
     case_id: UUID
@@ -115,8 +116,8 @@ class CaseSummary(CaseBase, frozen=True, kw_only=True):
     true while a question waits for the caller's answer, and `asks_if_fixed` while their merged case waits
     for them to say whether it is fixed.
 
-    In a search with `related`, that field marks a case without the exact words, `matches` are the words to
-    highlight, and `excerpt` begins near the first of them.
+    In a search for related cases, `related` marks a case that does not contain the exact search words,
+    `matches` are the words to highlight, and `excerpt` begins near the first of them.
     """
 
     excerpt: str = ""
@@ -211,9 +212,10 @@ class TriageItem(CaseSummary, frozen=True, kw_only=True):
     """A report that waits to be classified, with its whole text.
 
     `suggestions` are at most three categories, and `similar` at most three open cases, the likeliest first.
-    `departments` are at most three that have completed reports like it, once enough cases are learned.
-    `held_by` is the name of a colleague who is at work on it now, which the gateway adds.
-    `city_urgency` is what the city's 12345 platform says of its ticket, in its own words.
+    `departments` are at most three departments that have completed similar reports; they are suggested once
+    the system has learned from enough cases. `held_by` is the name of a colleague who is working on the
+    report now, which the gateway adds. `city_urgency` is the urgency of the ticket, as the city's 12345
+    platform words it.
     """
 
     text: str = ""
@@ -252,7 +254,10 @@ class Redaction(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Addition(msgspec.Struct, frozen=True, kw_only=True):
-    """补充说明: words added to a report; `role` is `reporter`, or that of the staff who entered them."""
+    """补充说明: text that was added to a report.
+
+    `role` is `reporter`, or the role of the member of staff who entered the text.
+    """
 
     at: datetime
     role: str
@@ -300,7 +305,7 @@ class CaseDecision(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CityDeadlineChange(msgspec.Struct, frozen=True, kw_only=True):
-    """An import has replaced the city's deadline, which was `was_due_at` until then."""
+    """A change of the city's deadline by an import; `was_due_at` is the deadline before the change."""
 
     at: datetime
     was_due_at: datetime | None
@@ -317,7 +322,10 @@ class CityTicket(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TimeClaim(msgspec.Struct, frozen=True, kw_only=True):
-    """A late result whose department says that it was done in time; `accepted` is the dispatcher's ruling."""
+    """A department's claim that the work behind a late result was done in time.
+
+    `accepted` is the dispatcher's ruling on the claim.
+    """
 
     done_at: datetime
     received_at: datetime
@@ -337,7 +345,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     split from the same report. `supporters` is the number of reporters whose cases were merged into this
     case. `merged_count` is the number of merged reports, and `merged` lists those that the caller may see.
     Both include what was merged into those reports before. `main_id` is the case that is handled in this
-    one's place: `master_id`, unless that was merged too.
+    one's place: it equals `master_id`, unless that case was merged too.
 
     For a refused case, `refusal` is the reason and `lawful_channel` is the responsible office. For a
     cancelled case, `cancelled_for` is the reason. `tried` lists the attempts at a return visit. A closed case
@@ -350,7 +358,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     `rescue_id` is the case in which a rescuer deals with the danger, while this one goes on as a repair.
 
     `restriction` names the procedure and any accused, and `verifier` the role that checks the result.
-    `kept_for` is absent unless the community reads less than the procedure would allow.
+    `kept_for` is present only if something that the procedure would let the community read is withheld from
+    it.
 
     `incident_id` is the incident whose main case this is, or which this report is part of.
 
@@ -407,7 +416,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
 class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):
     """The account of the reporter, who may be called about the case with this number.
 
-    `stated_phone` is a number that they gave in answer to a question.
+    `stated_phone` is a number that the reporter gave in answer to a question.
     """
 
     account_id: UUID
@@ -427,7 +436,7 @@ class EvidenceListing(msgspec.Struct, frozen=True, kw_only=True):
     """The evidence of a case, oldest first.
 
     `exactly` says whether the caller may know where photos were taken. `removed` lists the files that a
-    department has removed from its result, which its order still names.
+    department has removed from its result, although its work order still refers to them.
     """
 
     case_id: UUID
@@ -465,7 +474,8 @@ class TimelineEntry(msgspec.Struct, frozen=True, kw_only=True):
 class Timeline(msgspec.Struct, frozen=True, kw_only=True):
     """The timeline of a case, oldest first.
 
-    `resolutions` has the words of the joint conference by an entry's `resolution_id`; the gateway adds them.
+    `resolutions` has the texts of the joint conference's resolutions, keyed by an entry's `resolution_id`;
+    the gateway adds them.
     """
 
     case_id: UUID
@@ -550,7 +560,10 @@ class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PersonsOfCase(msgspec.Struct, frozen=True, kw_only=True):
-    """The persons of a case whose names the caller may see, and which other data; see `RevealCasePersons`."""
+    """The persons of a case whose names the caller may see.
+
+    `with_contact` and `with_identity` say which other data the caller may see; see `RevealCasePersons`.
+    """
 
     person_ids: tuple[UUID, ...]
     number: str

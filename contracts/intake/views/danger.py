@@ -34,10 +34,10 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     when the danger is confirmed automatically. `lead` is the department that has the case or, until the case
     is classified, the department that would get it. If `withheld` is true, the report is confidential, and
     the department cannot read it until it is redacted. `moves_to` is the rescuer whom a confirmation would
-    send besides the `lead`; once sent, `lead` is the rescuer and `rescue_id` its case. One that is
-    `beyond_limit` came from a guest after the day's limit, and is never confirmed automatically. An
-    `anonymous` one has no reporter to call. One that is not `certain` is `denied` if its reporter has said
-    that nobody is in danger.
+    send besides the `lead`; once sent, `lead` is the rescuer and `rescue_id` its case. A danger with
+    `beyond_limit` was reported by a guest after the day's limit, and is never confirmed automatically. An
+    `anonymous` report has no reporter to call. `denied` is true if the danger is not `certain` and its
+    reporter has said that nobody is in danger.
     """
 
     case_id: UUID
@@ -64,9 +64,10 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OpenDangers(msgspec.Struct, frozen=True, kw_only=True):
-    """Up to 100 dangers: certain ones, then possible ones, then those of a burst.
+    """Up to 100 dangers that await a dispatcher's review.
 
-    Each group is sorted by the time of automatic confirmation.
+    Dangers that are `certain` come first, then those that are only possible, then those that were reported in
+    a burst of many. Each group is sorted by the time of automatic confirmation.
     """
 
     items: tuple[OpenDanger, ...]
@@ -74,7 +75,10 @@ class OpenDangers(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class LiveDanger(msgspec.Struct, frozen=True, kw_only=True):
-    """A danger that no rescuer has answered. A private one has neither `kind` nor `community`."""
+    """A danger for which no rescuer has reported a result yet.
+
+    `kind` and `community` are None if the case is private.
+    """
 
     case_id: UUID
     kind: str | None
@@ -86,7 +90,11 @@ class LiveDanger(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DutyLevel(msgspec.Struct, frozen=True, kw_only=True):
-    """Who is woken when a danger has waited this long for a rescuer; without accounts, all inspectors."""
+    """One level of the duty list: whom to alert if no rescuer has signed for a danger.
+
+    The `accounts` are alerted when the danger has waited `after_min` minutes. If `accounts` is empty, all
+    inspectors are alerted.
+    """
 
     after_min: Annotated[int, limited(minimum=5, maximum=120)]
     accounts: Annotated[tuple[UUID, ...], limited(maxItems=20)]
@@ -176,7 +184,7 @@ class DangerTrial(msgspec.Struct, frozen=True, kw_only=True):
     """Whether a text counts as a danger, and the words that matched.
 
     `rule` is None if the words match no rule and only resemble the examples. The reporter of a danger that is
-    not `certain` is asked whether it is one.
+    not `certain` is asked whether somebody really is in danger.
     """
 
     danger: bool

@@ -62,7 +62,11 @@ class ErasureRecord(ErasureFacts, frozen=True, kw_only=True):
 
 
 class ErasureView(ErasureFacts, frozen=True, kw_only=True):
-    """An erasure. Only a proposal has a `passage`, and only for those who may confirm or decline it."""
+    """An erasure, proposed or decided.
+
+    `passage` is present only while the erasure is a proposal, and only if the caller may confirm or decline
+    it.
+    """
 
     number: str
     state: ErasureState
@@ -72,7 +76,7 @@ class ErasureView(ErasureFacts, frozen=True, kw_only=True):
 
 
 class Erasures(msgspec.Struct, frozen=True, kw_only=True):
-    """Erasures, oldest first, with the names of the `staff` in them by account."""
+    """Erasures, oldest first. `staff` maps the accounts that they mention to names."""
 
     items: tuple[ErasureView, ...]
     may_propose: bool = False

@@ -88,7 +88,7 @@ class GroupWork(msgspec.Struct, frozen=True, kw_only=True):
 
     `reported` and `closed` count the cases reported and closed in the period. `open` counts the cases that
     are open at `at`, and `late` counts the overdue cases among them. A department's counts cover the cases
-    that it leads; its `open` count covers only the cases that are with it then.
+    that it leads; its `open` count covers only the cases that are with the department at the time `at`.
     """
 
     group: str
@@ -235,7 +235,8 @@ class Overview(msgspec.Struct, frozen=True, kw_only=True):
     communities and the on-time rates of departments cover the cases reported from `since` up to, not
     including, `until`; they are the same rates as in `GET /figures`. `days` covers the last thirty days,
     including today. `months` covers the last twelve months, including the current month. `moved` lists the
-    latest movements of cases, newest first. `dangers` are at most 100: the certain and unsigned first.
+    latest movements of cases, newest first. `dangers` lists at most 100 dangers, beginning with those that
+    are `certain` and that no rescuer has signed for.
     """
 
     at: datetime

@@ -40,7 +40,11 @@ class QuestionReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AnsweredQuestion(msgspec.Struct, frozen=True, kw_only=True):
-    """咨询: a question that was answered on the spot. If `shared`, it is one of the district's answers."""
+    """咨询: a caller's question that staff answered on the spot.
+
+    If `shared` is true, the answer is offered to colleagues across the district when they get a similar
+    question.
+    """
 
     question_id: UUID
     at: datetime
@@ -57,7 +61,11 @@ class AnsweredQuestions(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class KnownAnswer(msgspec.Struct, frozen=True, kw_only=True):
-    """A colleague's shared answer with its question and time, or a ready-made text, which has neither."""
+    """An answer that may fit a caller's question.
+
+    It is either an answer that a colleague has shared, or a ready-made text. A ready-made text has neither
+    `question` nor `at`.
+    """
 
     answer: str
     question: str | None = None
@@ -71,7 +79,10 @@ class KnownAnswers(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TicketReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """The case of a ticket. `new` is false if it was there before; `danger` is as in a report's receipt."""
+    """The case of a ticket.
+
+    `new` is false if the ticket already had a case. `danger` means the same as in a report's receipt.
+    """
 
     case_id: UUID
     new: bool
@@ -81,12 +92,12 @@ class TicketReceipt(msgspec.Struct, frozen=True, kw_only=True):
 class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     """A ticket of the city's 12345 platform with its deadline, and the state of its case.
 
-    If the case was merged, `handled_as` is the main case, and the fields after it are that one's.
-    `corrections` are what the departments have said is wrong in the latest result. `danger` is true if a life
-    may be in danger and no department has answered. Only then is there `certain`, which is false while the
-    danger is merely possible. `withheld` is true if the caller may not read the report, so that `excerpt` is
-    not of the ticket's text. Otherwise `text_digest` is a hash of the text, for detecting changes. `urgency`
-    is in the city's own words.
+    If the case was merged, `handled_as` is the main case, and the fields after `handled_as` describe the main
+    case. `corrections` are what the departments have said is wrong in the latest result. `danger` is true if
+    a life may be in danger and no department has answered. `certain` is present only in that case, and is
+    false while the danger is merely possible. `withheld` is true if the caller may not read the report, and
+    `excerpt` is then not taken from the ticket's text. Otherwise `text_digest` is a hash of the text, for
+    detecting changes. `urgency` is worded as the city's platform words it.
     """
 
     ticket: str
@@ -124,23 +135,26 @@ class TicketWithdrawal(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TicketResults(msgspec.Struct, frozen=True, kw_only=True):
-    """Tickets, and by case id the `withdrawals` of those that the hotline has ended itself."""
+    """Tickets with their results.
+
+    `withdrawals` has, by case id, the withdrawal of each ticket that the hotline has ended itself.
+    """
 
     items: tuple[TicketCase, ...]
     withdrawals: dict[UUID, TicketWithdrawal] = {}
 
 
 class ColumnMapping(msgspec.Struct, frozen=True, kw_only=True):
-    """The heading from which each field is read; an empty one if the field is not read."""
+    """The column heading from which each field is read. The heading is empty if the field is not read."""
 
     columns: dict[str, str]
 
 
 class HistoricalCase(msgspec.Struct, frozen=True, kw_only=True):
-    """历史案件: a closed case of a previous system, with its category and department in that system's words.
+    """历史案件: a closed case of a previous system, with that system's names for its category and department.
 
     `address` is empty if the caller may not know the exact place. `category_code` and `lead` are the
-    district's own category and department, if those words name one.
+    district's own category and department, if the previous system's names match one.
     """
 
     number: str

@@ -10,9 +10,9 @@ from contracts.intake.views.incidents import IncidentLogEntry, PublicIncident
 
 
 class IncidentCounts(msgspec.Struct, frozen=True, kw_only=True):
-    """Reports, the households that made them, and what those households said after the end.
+    """The numbers of an incident's reports and reporting households, and their answers after it ended.
 
-    A household that said "not fixed" counts as `still_affected` until its own case ends, and then
+    A household that said "not fixed" counts as `still_affected` until its own case ends, and after that as
     `closed_since`.
     """
 
@@ -57,7 +57,10 @@ class IncidentCase(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RecalledOrders(msgspec.Struct, frozen=True, kw_only=True):
-    """A department's orders that an incident replaced, and how many of them were `overdue` by then."""
+    """The orders of one department that were recalled because an incident replaced them.
+
+    `overdue` counts the orders that were already overdue when they were recalled.
+    """
 
     lead: str
     orders: int
@@ -67,8 +70,9 @@ class RecalledOrders(msgspec.Struct, frozen=True, kw_only=True):
 class IncidentView(msgspec.Struct, frozen=True, kw_only=True):
     """An incident for staff. Counts cover its whole area; lists have only the cases that the reader may see.
 
-    `dangers` are those of its grids and period. `follow_ups` are the cases of households that said "not
-    fixed". The `log` begins with its latest entry, and has notes only for those who `may_note`.
+    `dangers` are the dangers in the incident's grids during its period. `follow_ups` are the cases of
+    households that said "not fixed". The `log` begins with its latest entry, and has notes only if `may_note`
+    is true.
     """
 
     incident: PublicIncident

@@ -42,8 +42,8 @@ class IncidentUpdate(msgspec.Struct, frozen=True, kw_only=True):
 class PublicIncident(msgspec.Struct, frozen=True, kw_only=True):
     """The public view of an incident. Its main case has the same id and `number`, once it is open.
 
-    `places` are the affected communities, grids and buildings; `grids` and `communities` are all that they
-    touch. Once it has ended, `latest` is the result.
+    `places` are the affected communities, grids and buildings; `grids` and `communities` are all the grids
+    and communities that those places overlap. Once the incident has ended, `latest` is the result.
     """
 
     incident_id: UUID

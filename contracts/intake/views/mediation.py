@@ -23,9 +23,9 @@ class MediationMeeting(msgspec.Struct, frozen=True, kw_only=True):
 class Mediation(msgspec.Struct, frozen=True, kw_only=True):
     """What is on record of a mediation.
 
-    `mediator_id` is a member of staff; a resident who mediates is among the case's persons instead. `kept` is
-    what the follow-up of the latest agreement has found. Only staff see `violence`; the police get a separate
-    case for it.
+    `mediator_id` is a member of staff; a resident who mediates is among the case's persons instead. `kept`
+    says whether the follow-up found that the latest agreement was kept. Only staff see `violence`; the police
+    get a separate case for it.
     """
 
     consents: tuple[PartyConsent, ...] = ()

@@ -33,10 +33,11 @@ class PublicMatter(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PublicMatters(msgspec.Struct, frozen=True, kw_only=True):
-    """The newest open matters of a place, then those closed last; with `more`, some open ones are left out.
+    """The newest open public matters of a place, followed by the most recently closed ones.
 
-    `community` and `grid` are those whose matters are listed. `within` has the codes of the place that was
-    asked for and of all above it. `names` has the names of the matters' codes.
+    `more` is true if some open matters are left out. `community` and `grid` are those whose matters are
+    listed. `within` has the codes of the place that was asked for and of all places that contain it. `names`
+    has the names of the matters' codes.
     """
 
     items: tuple[PublicMatter, ...]
@@ -50,7 +51,7 @@ class PublicMatters(msgspec.Struct, frozen=True, kw_only=True):
 class MatterFollowing(msgspec.Struct, frozen=True, kw_only=True):
     """The caller's relation to a public matter.
 
-    A reporter (`mine`) and whoever is `affected` also `follow` it.
+    `follows` is also true for the reporter (`mine`) and for anybody who is `affected`.
     """
 
     mine: bool
@@ -62,7 +63,10 @@ class MatterFollowing(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PublicCategories(msgspec.Struct, frozen=True, kw_only=True):
-    """The categories whose cases are public, and all that may be. Version 1 is the built-in list."""
+    """The `categories` whose cases are public, and the `eligible` categories that could be made public.
+
+    Version 1 is the built-in list.
+    """
 
     version: int
     categories: tuple[str, ...]

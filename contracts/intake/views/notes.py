@@ -16,7 +16,7 @@ class NoteReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Note(msgspec.Struct, frozen=True, kw_only=True):
-    """A note and its author; `to` is the colleague to whom it handed the case over.
+    """A note and its author; `to` is the colleague to whom the author handed the case over.
 
     The gateway adds the names, which are None for accounts that are not staff any more.
     """
@@ -58,7 +58,11 @@ class ReplyReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReadyReply(msgspec.Struct, frozen=True, kw_only=True):
-    """A ready-made reply; the district's are `shared`. `editable` says whether the caller can delete it."""
+    """A ready-made reply.
+
+    `shared` is true if the whole district can use the reply. `editable` says whether the caller can delete
+    it.
+    """
 
     reply_id: UUID
     text: str

@@ -9,9 +9,10 @@ import msgspec
 class MergedOutcome(msgspec.Struct, frozen=True, kw_only=True):
     """The end of a main case as the reporters of its merged cases see it.
 
-    `result` was written for them, and is empty if nobody has done so. `finished_at` is null while the work
-    goes on; they can answer `until` fifteen days after it. A private main case has no `category`,
-    `department` or `result`. `actions` are any of `fixed`, `not_fixed`, `call` and `share_result`.
+    `result` is the text that was written for these reporters, and is empty if nobody has written one.
+    `finished_at` is null while the work goes on; the reporters can answer up to `until`, which is fifteen
+    days after `finished_at`. A private main case has no `category`, `department` or `result`. `actions` are
+    any of `fixed`, `not_fixed`, `call` and `share_result`.
     """
 
     result: str = ""
@@ -25,7 +26,10 @@ class MergedOutcome(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CallerToAsk(msgspec.Struct, frozen=True, kw_only=True):
-    """A merged report whose caller has not said if it is fixed. Without `has_caller`, ask at the door."""
+    """A merged report whose caller has not yet said whether the matter is fixed.
+
+    If `has_caller` is false, there is no known caller to phone, and staff ask at the door.
+    """
 
     case_id: UUID
     number: str

@@ -13,7 +13,7 @@ BACKLOG = "0704"
 
 
 class PetitionStage(StrEnum):
-    """The instance that answers a petition."""
+    """The stage of a petition: the first answer 办理, the review 复查 or the final review 复核."""
 
     FIRST = "first"  # 办理
     REVIEW = "review"  # 复查
@@ -24,10 +24,10 @@ class Petition(msgspec.Struct, frozen=True, kw_only=True):
     """What is on record of a petition 信访. Redirects, suspensions and rework move none of its dates.
 
     `accepted_by` is the department that gave the notice of acceptance. `answer_by` includes `extended_days`.
-    `leader_post` is the responsible leader 包案领导, and `origin_case_id` the dispute from which it arose.
-    A review is a case of its own: `review_of` names the earlier case, which names it in `review_id`
-    unless it was archived by then. `answered_before` are the departments of the earlier stages.
-    `notice_card` is the last reminder of the notice.
+    `leader_post` is the responsible leader 包案领导, and `origin_case_id` the dispute from which it arose. A
+    review is a case of its own: `review_of` names the earlier case, and the earlier case names the review in
+    `review_id`, unless it was already archived when the review began. `answered_before` are the departments
+    of the earlier stages. `notice_card` is the last reminder to give the notice of acceptance.
     """
 
     stage: PetitionStage = PetitionStage.FIRST
@@ -45,7 +45,11 @@ class Petition(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OpenPetition(msgspec.Struct, frozen=True, kw_only=True):
-    """An open petition. `due_on` is the day for its notice, then for its answer, and None once answered."""
+    """An open petition.
+
+    `due_on` is first the due date of the notice of acceptance, and then that of the answer. It is None once
+    the petition is answered.
+    """
 
     case_id: UUID
     number: str

@@ -60,8 +60,9 @@ class CaseProceeding(msgspec.Struct, frozen=True, kw_only=True):
 class ProceedingView(msgspec.Struct, frozen=True, kw_only=True):
     """A case's record, as far as the caller may read it, and the steps that the caller may take.
 
-    Until the case is answered, only its lead gets the conclusion. `findings` are those of the procedure. The
-    gateway adds `mediator_name` for staff. `broken_terms` is the text of the broken agreement.
+    Until the case is answered, only its lead gets the conclusion. `findings` are the conclusions that the
+    procedure allows. The gateway adds `mediator_name` for staff. `broken_terms` is the text of the broken
+    agreement.
     """
 
     case_id: UUID

@@ -35,8 +35,8 @@ class ProblemSummary(msgspec.Struct, frozen=True, kw_only=True):
     """A recurring problem, counted over the cases that the caller may see.
 
     `place` is the name that its reports share, if any. `recent` counts the reports of the last 30 days, and
-    `previous` those of the 30 days before. While it waits for the joint conference, it has `referred_at`,
-    and the dispatchers have until `due_at` to get it decided.
+    `previous` those of the 30 days before. While the problem waits for the joint conference, `referred_at` is
+    set, and the dispatchers have until `due_at` to get it decided.
     """
 
     problem_id: UUID
@@ -75,9 +75,9 @@ class ProblemCase(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ProblemEffect(msgspec.Struct, frozen=True, kw_only=True):
-    """Reports in the 30 days `before` a problem was taken up, and all `after`.
+    """The number of reports in the 30 days `before` a problem was taken up, and at any time `after`.
 
-    They have `stopped` if 30 days have passed since then and since the latest report.
+    `stopped` is true if 30 days have passed both since the problem was taken up and since the latest report.
     """
 
     since: datetime
@@ -100,6 +100,6 @@ class RecurringProblem(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ProblemReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """The problem that has the cases now."""
+    """The recurring problem to which the cases belong after a command."""
 
     problem_id: UUID

@@ -16,9 +16,9 @@ class Share(msgspec.Struct, frozen=True, kw_only=True):
 class ReviewedGroup(msgspec.Struct, frozen=True, kw_only=True):
     """How a group did with the cases of a period. `scope` and `group` are as in `GET /figures`.
 
-    `reported` leaves out merged and cancelled cases. Only a department has `returns`: the cases that it
-    returned, of those that it was offered. `households` are the different homes that reported, those of
-    merged reports included; a report whose home and reporter are unknown counts as one.
+    `reported` leaves out merged and cancelled cases. Only a department has `returns`: the share of the cases
+    offered to it that it returned. `households` are the different homes that reported, those of merged
+    reports included; a report whose home and reporter are unknown counts as one.
     """
 
     scope: str
@@ -32,7 +32,10 @@ class ReviewedGroup(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PeriodReview(msgspec.Struct, frozen=True, kw_only=True):
-    """The district and its categories, communities and departments, by the results that are known `at`."""
+    """How the district and its categories, communities and departments did in a period.
+
+    The figures use the results that are known at the time `at`.
+    """
 
     since: date
     until: date
@@ -41,7 +44,7 @@ class PeriodReview(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CaseTotals(msgspec.Struct, frozen=True, kw_only=True):
-    """How many cases the rates of a period count, and how many of them are closed or were refused."""
+    """How many cases the rates of a period are based on, and how many of them were closed or refused."""
 
     reported: int
     closed: int
@@ -73,7 +76,8 @@ class ProcedureCounts(msgspec.Struct, frozen=True, kw_only=True):
     """The current counts for the disputes, backlog petitions 积案 and applications of a period.
 
     A dispute is settled once it is closed with an agreement. `became_petitions` counts the disputes to which
-    the centre has linked a petition; for one community, only the centre gets it.
+    the centre has linked a petition; when the counts are for a single community, only the centre gets this
+    number.
     """
 
     disputes: int

@@ -21,7 +21,8 @@ class TableRow(CaseSummary, frozen=True, kw_only=True):
 class TablePage(msgspec.Struct, frozen=True, kw_only=True):
     """A page of the table. `total`, `open` and `late` count all cases that match the filters.
 
-    `related` counts the related cases that follow them; it is 0 before the last page of exact matches.
+    `related` counts the related cases that are listed after the exact matches; it is 0 on every page before
+    the last page of exact matches.
     """
 
     items: tuple[TableRow, ...]

@@ -59,8 +59,9 @@ class ChangeAccount(RegistryCommand[StaffAccount]):
 class CloseAccount(RegistryCommand[StaffAccount]):
     """Close the account of a member of staff who has left. It cannot be reopened.
 
-    The successor takes over its current and future appointments, except that of an operator. Without a
-    successor, this is refused if one of its roles would be left vacant at its place.
+    The successor takes over the account's current and future appointments, except an appointment as operator.
+    Without a successor, the command is refused if one of the account's roles would be left vacant at its
+    place.
     """
 
     method: ClassVar[str] = "close_account"

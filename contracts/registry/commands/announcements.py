@@ -19,7 +19,7 @@ Text = Annotated[str, words(MIN_ANNOUNCEMENT_LENGTH, MAX_ANNOUNCEMENT_LENGTH)]
 class Announce(RegistryCommand[AnnouncementReceipt]):
     """发通知: send an announcement to everyone who lives in these places, once per person.
 
-    Clerks and committees reach their own community, and cannot announce a danger.
+    Clerks and committees can send only to their own community, and cannot announce a danger.
     """
 
     method: ClassVar[str] = "announce"

@@ -71,7 +71,10 @@ class AnswerCanvass(RegistryCommand[CanvassReceipt]):
 
 
 class AddCanvassPremises(RegistryCommand[CanvassReceipt]):
-    """Add premises that a canvass lacks. The service centre decides whether they enter the register."""
+    """Add a shop or other premises that is missing from a canvass.
+
+    The service centre decides whether the premises are added to the register.
+    """
 
     method: ClassVar[str] = "add_canvass_premises"
     command_id: UUID

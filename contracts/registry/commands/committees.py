@@ -25,7 +25,10 @@ class RecordHandoverItem(RegistryCommand[CommitteeReceipt]):
 
 
 class EndPost(RegistryCommand[CommitteeReceipt]):
-    """登记离任: record that a member has resigned, was recalled or cannot serve. Their rights end."""
+    """登记离任: record that a member has resigned, was recalled or cannot serve.
+
+    The member loses the permissions of the post.
+    """
 
     method: ClassVar[str] = "end_post"
     command_id: UUID
@@ -37,7 +40,8 @@ class EndPost(RegistryCommand[CommitteeReceipt]):
 class RecordSupervisors(RegistryCommand[CommitteeReceipt]):
     """登记居务监督委员会: record whom an assembly has chosen (article 36). The list replaces the old.
 
-    The residents' committee can correct it until that assembly is certified, and the district at any time.
+    The residents' committee can correct the list until that assembly is certified. The district can correct
+    it at any time.
     """
 
     method: ClassVar[str] = "record_supervisors"

@@ -14,7 +14,8 @@ _Name = Annotated[str, limited(minLength=1, maxLength=60)]
 class AddDepartment(RegistryCommand[DepartmentView]):
     """Add a department that works in the browser. Its code is made from its name.
 
-    `./qiaotou department add` gives it a queue, if it gets software of its own.
+    `./qiaotou department add` gives the department a queue, which it needs if it later uses software of its
+    own.
     """
 
     method: ClassVar[str] = "add_department"
@@ -42,7 +43,10 @@ class RestoreDepartment(RegistryCommand[DepartmentView]):
 
 
 class SetDepartmentRemit(RegistryCommand[DepartmentView]):
-    """Let a property company or a street office lead some categories in its places. Open orders stay."""
+    """Let a property company or a street office be the lead for some categories in its own places.
+
+    Open orders stay with their present departments.
+    """
 
     method: ClassVar[str] = "set_department_remit"
     command_id: UUID
@@ -51,7 +55,10 @@ class SetDepartmentRemit(RegistryCommand[DepartmentView]):
 
 
 class MoveCategories(RegistryCommand[ReferenceChanges]):
-    """Give all categories of a department to another, also in changes that are scheduled. Orders stay."""
+    """Move all categories of a department to another department.
+
+    Scheduled changes of categories are updated too. Existing orders stay with their present department.
+    """
 
     method: ClassVar[str] = "move_categories"
     command_id: UUID

@@ -10,12 +10,12 @@ from contracts.registry.views.reference import ReferenceChanges
 
 
 class LoadOutlines(RegistryCommand[ReferenceChanges]):
-    """Store the outlines in a file of a map program, from now on.
+    """Import the outlines of places from a map program's file. They apply from now on.
 
-    `coordinates` are those of degrees, and `meridian_deg` is the central meridian of metres without a zone.
-    Features of no known place, and positions far outside the district, refuse the file unless
-    `leave_unmatched` or `allow_far` is set. `assigned` gives unmatched features a place: its code, by
-    their label in the preview.
+    `coordinates` is the coordinate system of positions in degrees. `meridian_deg` is the central meridian for
+    positions in metres whose file names no zone. The file is refused if a feature matches no known place,
+    unless `leave_unmatched` is set, or if a position lies far outside the district, unless `allow_far` is
+    set. `assigned` maps the label of an unmatched feature, as the preview shows it, to the code of a place.
     """
 
     method: ClassVar[str] = "load_outlines"

@@ -18,7 +18,10 @@ class NameSecretary(RegistryCommand[PartyReceipt]):
 
 
 class SavePartyUnit(RegistryCommand[PartyReceipt]):
-    """Assign a branch to grids, or a group to buildings, from today. Without places it is dissolved."""
+    """Assign a Party branch to grids, or a Party group to buildings, from today.
+
+    If `places` is empty, the branch or group is dissolved.
+    """
 
     method: ClassVar[str] = "save_party_unit"
     command_id: UUID

@@ -71,8 +71,8 @@ class MovePerson(RegistryCommand[PersonReceipt]):
 class CorrectPerson(RegistryCommand[PersonReceipt]):
     """Correct mistakes in the record of a resident of your community. Omitted fields are left unchanged.
 
-    Household, relation and `since` refer to the current residence; a move creates a new one instead. The
-    earlier data stays on record.
+    Household, relation and `since` refer to the current residence; to record a new residence, record a move
+    instead. The earlier data stays on record.
     """
 
     method: ClassVar[str] = "correct_person"

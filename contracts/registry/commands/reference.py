@@ -35,8 +35,8 @@ _Closed = Annotated[
 class DefinePlace(RegistryCommand[ReferenceChange]):
     """Add, change or close a community, a grid or a building.
 
-    Tier and parent never change, except that a building can move to another grid. Without `code`, a
-    community or a grid is added under the next free one; a community needs no `parent`.
+    Tier and parent never change, except that a building can move to another grid. Without `code`, a community
+    or a grid is added under the next free code; a community needs no `parent`.
     """
 
     method: ClassVar[str] = "define_place"
@@ -60,9 +60,10 @@ class DefinePlace(RegistryCommand[ReferenceChange]):
 
 
 class RemovePlace(RegistryCommand[ReferenceChanges]):
-    """End a grid, or a community with its grids, at once. It must have no buildings.
+    """End a grid, a community with its grids, or a building with its homes, with immediate effect.
 
-    Or end a building with its homes. Nobody may live in it, and it must have no property on record.
+    A grid or a community must have no buildings. A building must have no residents, and no property on
+    record.
     """
 
     method: ClassVar[str] = "remove_place"
@@ -74,7 +75,7 @@ class DefineCategory(RegistryCommand[ReferenceChange]):
     """Add, change or close a category.
 
     A new second-level category needs every field except `small` and `photos`. Without `code`, a category is
-    added under the next free one: below `parent`, or else on the first level.
+    added under the next free code: below `parent`, or else on the first level.
     """
 
     method: ClassVar[str] = "define_category"

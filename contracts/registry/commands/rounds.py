@@ -43,7 +43,8 @@ class TakeErrand(RegistryCommand[CommitmentReceipt]):
     """接受委托: accept an errand for a resident who cannot go in person, with their written authorisation.
 
     An authorisation names the agent, the matter, what the agent may do, and until when, and is signed (Civil
-    Code, article 165). The deputy is named in it as well, since passing an errand on needs consent (169).
+    Code, article 165). The deputy is named in the authorisation as well, since passing an errand on needs
+    consent (article 169).
     """
 
     method: ClassVar[str] = "take_errand"
@@ -67,7 +68,8 @@ class CorrectErrand(RegistryCommand[CommitmentReceipt]):
     """更正代办: name who has signed an errand's authorisation, or correct its terms.
 
     Omitted fields are left unchanged. The earlier version is kept. A change of anything but `person_id` needs
-    a new signature. An errand that moves to another `household` no longer names anybody unless you say so.
+    a new signature. An errand that moves to another `household` no longer names its signer, unless you give
+    `person_id`.
     """
 
     method: ClassVar[str] = "correct_errand"
@@ -85,7 +87,10 @@ class CorrectErrand(RegistryCommand[CommitmentReceipt]):
 
 
 class HandInErrand(RegistryCommand[CommitmentReceipt]):
-    """递交: record that the papers were submitted to an office; its processing time is not the agent's."""
+    """递交: record that an errand's papers were submitted to an office.
+
+    The time that the office takes does not count against the agent.
+    """
 
     method: ClassVar[str] = "hand_in_errand"
     command_id: UUID
@@ -115,9 +120,10 @@ class EndCommitment(RegistryCommand[CommitmentReceipt]):
 class WriteEntry(RegistryCommand[DiaryReceipt]):
     """记日志: write a diary entry about a household or the grid.
 
-    With `met`, it records a visit, whose result determines the date of the next. A promise appears in the
-    round on its due date; `keeps` names a promise that has been kept. With `every_days` and `visits_about`,
-    it schedules regular visits, or changes those that the household has; its own visit is the first of them.
+    With `met`, the entry records a visit, whose result determines the date of the next visit. A promise
+    appears in the round on its due date; `keeps` names a promise that has been kept. With `every_days` and
+    `visits_about`, the entry schedules regular visits, or changes the household's existing schedule; the
+    visit in this entry counts as the first regular visit.
     """
 
     method: ClassVar[str] = "write_entry"
@@ -149,9 +155,9 @@ class WriteEntryOfCase(WriteEntry):
 class CorrectEntry(RegistryCommand[DiaryReceipt]):
     """更正日志: correct an entry of your own grid, or one that you wrote in a grid that you still look after.
 
-    Omitted fields are left unchanged. The earlier version is kept. An entry that moves to another
-    `household` takes along its promise, its visit and the regular visits that it began, and no longer names
-    who spoke unless you say so. `promise` and `promise_by` correct the promise that the entry made.
+    Omitted fields are left unchanged. The earlier version is kept. An entry that moves to another `household`
+    takes along its promise, its visit and the regular visits that it began, and no longer names who spoke
+    unless you give `person_id`. `promise` and `promise_by` correct the promise that the entry made.
     """
 
     method: ClassVar[str] = "correct_entry"
@@ -176,9 +182,10 @@ class CorrectEntry(RegistryCommand[DiaryReceipt]):
 class WithdrawEntry(RegistryCommand[DiaryReceipt]):
     """撤回日志: withdraw an entry that you wrote, in a grid that you still look after.
 
-    It stays in the diary with the reason, and no longer counts. Its open promise ends, a promise that only it
-    kept is due again, and the next visit is scheduled anew. The regular visits that it began end, unless
-    another visit has followed. A case that was made of it stays.
+    The entry stays in the diary with the reason, and no longer counts. An open promise that the entry made is
+    ended. A promise that only this entry marked as kept is due again. The next visit is scheduled anew.
+    Regular visits that the entry started are ended, unless another visit has followed. A case that was
+    reported from the entry is not affected.
     """
 
     method: ClassVar[str] = "withdraw_entry"

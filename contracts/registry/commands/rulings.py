@@ -21,9 +21,10 @@ class RulingCommand(RegistryCommand[RulingReceipt]):
 
 
 class AddElector(RulingCommand):
-    """补登选民: add somebody who lives elsewhere to the roll (article 16), as its election committee.
+    """补登选民: add somebody who lives elsewhere to an election's roll (article 16).
 
-    A person who is not on the register is added to it. An existing record is not changed.
+    The election committee may send this command. A person who is not on the register is added to it. An
+    existing record is not changed.
     """
 
     method: ClassVar[str] = "add_elector"
@@ -37,7 +38,10 @@ class AddElector(RulingCommand):
 
 
 class StrikeElector(RulingCommand):
-    """不予登记: strike a resident from the roll, as its election committee."""
+    """不予登记: strike a resident from an election's roll.
+
+    The election committee may send this command.
+    """
 
     method: ClassVar[str] = "strike_elector"
     person_id: UUID
@@ -45,6 +49,9 @@ class StrikeElector(RulingCommand):
 
 
 class RevokeRuling(RulingCommand):
-    """撤销决定: revoke a ruling on the roll, as the election committee. It stays on record."""
+    """撤销决定: revoke a ruling on an election's roll. The ruling stays on record.
+
+    The election committee may send this command.
+    """
 
     method: ClassVar[str] = "revoke_ruling"

@@ -21,9 +21,10 @@ class SignOutPerson(RegistryCommand[SignedOut]):
 
 
 class ConfirmPhone(RegistryCommand[PhoneConfirmed]):
-    """Confirm a number that staff have entered, as somebody outside the person's community.
+    """Confirm a person's phone number that staff have entered.
 
-    `phone` is the number that the person has named to you. It must be the one on record.
+    The caller must be from outside the person's community. `phone` is the number that the person has named to
+    you. It must be the one on record.
     """
 
     method: ClassVar[str] = "confirm_phone"

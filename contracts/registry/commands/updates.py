@@ -12,10 +12,10 @@ _Reason = Annotated[str, limited(minLength=MIN_REASON_LENGTH, maxLength=MAX_REAS
 
 
 class SubmitRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
-    """Hand in a move, a birth, a death, a new number, a care need or an empty flat in your grid.
+    """Report a move, a birth, a death, a new phone number, a care need or an empty flat in your grid.
 
-    The register changes only when the service centre confirms it. Until then, a reported death pauses routine
-    visits if nobody else lives there.
+    The register changes only when the service centre confirms the update. Until then, a reported death pauses
+    routine visits if nobody else lives there.
     """
 
     method: ClassVar[str] = "submit_register_update"

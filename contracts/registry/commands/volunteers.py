@@ -34,7 +34,10 @@ class JoinTeam(RegistryCommand[TeamReceipt]):
 
 
 class AcceptMember(RegistryCommand[TeamReceipt]):
-    """接收队员: as a team's leader or a clerk, accept a new member or remove one."""
+    """接收队员: accept a new member of a volunteer team, or remove a member.
+
+    The team's leader and a clerk may send this command.
+    """
 
     method: ClassVar[str] = "accept_member"
     command_id: UUID
@@ -93,7 +96,10 @@ class TimeGiven(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RecordHours(RegistryCommand[CommitmentReceipt]):
-    """记录时长: record a task's hours, as its organiser or a clerk. Send it again to correct them."""
+    """记录时长: record the hours that volunteers gave to a task.
+
+    The task's organiser and a clerk may send this command. Send it again to correct the hours.
+    """
 
     method: ClassVar[str] = "record_hours"
     command_id: UUID

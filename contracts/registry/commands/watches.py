@@ -33,10 +33,10 @@ class AgreeWatch(RegistryCommand[CommitmentReceipt]):
 
 
 class SeeWell(RegistryCommand[CommitmentReceipt]):
-    """报平安: report that the person is well. The sign counts for the day on which they were seen.
+    """报平安: report that the watched person is well.
 
-    Before 05:00 it counts for the day before. A sign that ends an earlier day's alarm does not replace
-    today's.
+    The report counts for the day on which the person was seen, or for the day before if that was before
+    05:00. A report that ends an earlier day's alarm does not count as today's report.
     """
 
     method: ClassVar[str] = "see_well"
@@ -61,8 +61,8 @@ class ReportAway(RegistryCommand[CommitmentReceipt]):
 class LeaveWatch(RegistryCommand[CommitmentReceipt]):
     """退出: leave a watch; no reason is needed.
 
-    If a neighbour leaves, the grid worker stands in; if the watched person does, the watch ends. It needs
-    proof of the caller's identity, and the grid worker is notified.
+    If a neighbour leaves, the grid worker stands in; if the watched person does, the watch ends. This command
+    needs proof of the caller's identity, and the grid worker is notified.
     """
 
     method: ClassVar[str] = "leave_watch"

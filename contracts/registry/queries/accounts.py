@@ -149,7 +149,7 @@ class IssueInvitation(RegistryWritingQuery[InvitationIssued]):
 
 
 class GetInvitee(RegistryQuery[Invitee]):
-    """Whose account the token of an open invitation is for."""
+    """The account that an open invitation is for, found by the invitation's token."""
 
     method: ClassVar[str] = "invitee"
     token: str
@@ -240,7 +240,7 @@ class AcceptLink(RegistryWritingQuery[OwnContacts]):
 class SendTestMessage(RegistryWritingQuery[VendorAnswer]):
     """Send a test message `to` a phone or an e-mail address; on WeChat and WeCom, to your own account.
 
-    With `warning`, it is sent like an announcement of danger, by that template.
+    With `warning`, the message is sent with the template for announcements of danger.
     """
 
     method: ClassVar[str] = "send_test_message"

@@ -10,7 +10,7 @@ from contracts.registry.views.committees import CommitteeTerms, OfficeInvitation
 class GetTerm(RegistryQuery[TermView]):
     """The posts that an election has filled, their invitations and the handover.
 
-    For the winners, the election committee, the community's staff and the district.
+    The winners, the election committee, the community's staff and the district may send this query.
     """
 
     method: ClassVar[str] = "committee_term"
@@ -24,7 +24,10 @@ class ListTerms(RegistryQuery[CommitteeTerms]):
 
 
 class GetOwnOffices(RegistryQuery[OwnOffices]):
-    """What waits for you as a winner or election committee member, and the communities that you supervise."""
+    """Your pending tasks as an election's winner or as a member of an election committee.
+
+    The answer also lists the communities that you supervise.
+    """
 
     method: ClassVar[str] = "own_offices"
 

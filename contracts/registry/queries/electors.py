@@ -15,7 +15,10 @@ from contracts.registry.views.electors import (
 
 
 class SearchElectors(RegistryWritingQuery[FoundElectors]):
-    """Find adults who may vote in a community by name or address. Access is logged for each."""
+    """Find adults who may vote in a community by name or address.
+
+    The access is logged for each person who is found.
+    """
 
     method: ClassVar[str] = "search_electors"
     community: Code
@@ -24,7 +27,10 @@ class SearchElectors(RegistryWritingQuery[FoundElectors]):
 
 
 class DescribeElectors(RegistryWritingQuery[tuple[PublishedPerson, ...]]):
-    """The names to publish for those of these persons who may vote in a community. Access is logged."""
+    """The names under which these persons are published. Access is logged.
+
+    Persons who may not vote in the community are left out.
+    """
 
     method: ClassVar[str] = "describe_electors"
     community: str

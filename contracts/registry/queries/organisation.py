@@ -65,7 +65,7 @@ class GetPlaceHistory(RegistryQuery[views.PlaceHistory]):
 
 
 class GetChart(RegistryQuery[views.Chart]):
-    """The communities with their bodies and branches."""
+    """The communities with their committees, service centres and Party branches."""
 
     method: ClassVar[str] = "chart"
 

@@ -37,7 +37,7 @@ _Place = Annotated[Code, described("A community, a grid, or anything below it.")
 
 
 class GetCommunity(RegistryQuery[CommunityView]):
-    """A community's bodies and resident groups."""
+    """A community's three organisations 一委一居一中心, and its resident groups."""
 
     method: ClassVar[str] = "community"
     code: str
@@ -107,7 +107,7 @@ class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
 
     With `danger`, a dispatcher or a grid worker asks because of a danger to life. `confidential` is as in
     `RevealPerson`. `stated_phone` is a number that the reporter gave in the case. With `question`, staff ask
-    in order to pass a question on to a caller. With `correction`, they want to correct a wrong answer, and
+    in order to pass a question on to a caller. With `correction`, staff want to correct a wrong answer, and
     there is no case. With `ticket`, the hotline answers one of the city's tickets itself. With `outcome`,
     staff ask the caller of a merged case whether it is fixed.
     """
@@ -201,7 +201,8 @@ class RevealNames(RegistryWritingQuery[NamedPersons]):
 class PreviewRoll(RegistryQuery[RollPreview]):
     """名册预览: how many would be on a roll today.
 
-    `places` are codes in the caller's community, separated by commas; without any, all of it counts.
+    `places` are codes in the caller's community, separated by commas; without any, the whole community is
+    counted.
     """
 
     method: ClassVar[str] = "preview_roll"
@@ -242,7 +243,10 @@ class FindHomes(RegistryQuery[Homes]):
 
 
 class GetOwnHome(RegistryQuery[Homes]):
-    """Your building and household on the register. Empty on a shared phone, until you prove who you are."""
+    """Your building and household on the register.
+
+    If you signed in with a shared phone, the answer is empty until you prove who you are.
+    """
 
     method: ClassVar[str] = "get_own_home"
 

@@ -45,7 +45,10 @@ class ListDueErasures(RegistryQuery[DueErasures]):
 
 
 class FinishDeletion(RegistryWritingQuery[None]):
-    """Delete a deleted person's stored names, or keep them for a later attempt if an open case `waits`."""
+    """Delete the names that were kept in order to erase a deleted person from reports.
+
+    If `waits` is true, an open case still has to be erased, so the names are kept for a later attempt.
+    """
 
     method: ClassVar[str] = "finish_deletion"
     person_id: UUID

@@ -46,8 +46,9 @@ class ListOutlines(RegistryQuery[Outlines]):
 class FindGrid(RegistryQuery[GridFound]):
     """Find the grid for a report that does not name one.
 
-    It is the grid of `building`, which may also be a doorway or a household; or else of the first of `points`
-    that lies in a grid's outline, or within 300 m of a building or grid; or else of the caller's home.
+    The grid of `building` is tried first; `building` may also be a doorway or a household. Next is the first
+    of `points` that lies in a grid's outline, or within 300 m of a building or grid. Last is the grid of the
+    caller's home.
     """
 
     method: ClassVar[str] = "find_grid"

@@ -103,7 +103,7 @@ class ListWatches(RegistryQuery[Watches]):
 
 
 class RevealWatchContacts(RegistryWritingQuery[WatchContacts]):
-    """The names and phone numbers of those who take part in a watch, while its alarm lasts. It is logged."""
+    """The names and phone numbers of a watch's participants, while its alarm lasts. Access is logged."""
 
     method: ClassVar[str] = "reveal_watch_contacts"
     commitment_id: UUID

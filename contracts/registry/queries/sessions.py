@@ -37,7 +37,10 @@ class SignInByCode(RegistryWritingQuery[AccountView]):
 
 
 class ListPhoneHolders(RegistryWritingQuery[PhoneHolders]):
-    """The residents who share the phone that a one-time code was sent to. It counts as an attempt."""
+    """The residents who share the phone that a one-time code was sent to.
+
+    The query counts as one attempt to enter the code.
+    """
 
     method: ClassVar[str] = "phone_holders"
     request_id: UUID
@@ -92,10 +95,10 @@ class ListSignOuts(RegistryQuery[SignOuts]):
 
 
 class ListPhoneChanges(RegistryQuery[PhoneChanges]):
-    """The numbers that staff have added, changed or removed on persons who were on record.
+    """The changes that staff have made to the phone numbers of persons who were already on record.
 
-    `pending` selects those that await confirmation, `near_vote` those changed shortly before or during a
-    vote. A community's staff can only ask for one of its persons.
+    `pending` selects the changes that await confirmation, and `near_vote` the changes made shortly before or
+    during a vote. A community's staff can only ask for one of its persons.
     """
 
     method: ClassVar[str] = "list_phone_changes"

@@ -35,7 +35,10 @@ class LoadStaff(RegistryWritingQuery[ListedStaff]):
 
 
 class IssueSlips(RegistryWritingQuery[InvitationSlips]):
-    """Replace the invitations of those among these accounts that have no password, and return the links."""
+    """Issue new invitations for these accounts, and return the links.
+
+    Accounts that already have a password are skipped. Earlier invitations are replaced.
+    """
 
     method: ClassVar[str] = "issue_slips"
     account_ids: Annotated[tuple[UUID, ...], limited(minItems=1, maxItems=50)]

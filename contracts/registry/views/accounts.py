@@ -86,8 +86,8 @@ class AccountAction(StrEnum):
 class StaffAccount(msgspec.Struct, frozen=True, kw_only=True):
     """An account as an administrator sees it. `roles` and the places are those of today.
 
-    `signed_in` says whether its owner has ever signed in with a password. `mail` is about the e-mail with an
-    open invitation, null if there is none.
+    `signed_in` says whether its owner has ever signed in with a password. `mail` describes the e-mail that
+    carries an open invitation, and is null if there is no such e-mail.
     """
 
     account_id: UUID
@@ -113,7 +113,10 @@ class StaffPage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AccountEmail(msgspec.Struct, frozen=True, kw_only=True):
-    """The address at which a member of staff gets messages, or null. None is sent without a mail server."""
+    """The address at which a member of staff gets messages, or null.
+
+    No e-mail is sent unless `has_mail_server` is true.
+    """
 
     email: str | None
     has_mail_server: bool
@@ -228,8 +231,9 @@ class ContactView(msgspec.Struct, frozen=True, kw_only=True):
 class OwnContacts(msgspec.Struct, frozen=True, kw_only=True):
     """The caller's contact channels.
 
-    `linkable` are those that they can link themselves, and `connected` all that the district has set up.
-    Just after linking WeChat, `must_follow` says that the caller does not follow the official account yet.
+    `linkable` are the channels that the caller can link without help, and `connected` are all channels that
+    the district has set up. Just after linking WeChat, `must_follow` says that the caller does not follow the
+    official account yet.
     """
 
     items: tuple[ContactView, ...]

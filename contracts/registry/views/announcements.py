@@ -28,7 +28,8 @@ class AnnouncementReceipt(msgspec.Struct, frozen=True, kw_only=True):
 class AnnouncementView(msgspec.Struct, frozen=True, kw_only=True):
     """An announcement; `ending` is the text that was sent when it ended.
 
-    `community` has sent it; None stands for the district. One with an `incident_id` ends by itself.
+    `community` is the sender, and is None if the district sent the announcement. An announcement with an
+    `incident_id` ends automatically.
     """
 
     announcement_id: UUID
@@ -64,10 +65,10 @@ class AnnouncementPreview(msgspec.Struct, frozen=True, kw_only=True):
     """An announcement's audience, and its text as shortened for each configured channel.
 
     The `unreached` households have no usable channel. At night, sending is delayed until `not_before`. `sms`
-    and `wechat` have a line for each field of the template, and are empty if it has none for the text.
-    `wechat_shortened` is true if WeChat leaves something out. For a community, `texts` is the maximum number
-    of text messages needed for the announcement and its ending. If that is more than `texts_left` of the
-    month's allowance, none is sent.
+    and `wechat` have a line for each field of the template, and are empty if the template has no field for
+    the text. `wechat_shortened` is true if WeChat leaves something out. For a community, `texts` is the
+    maximum number of text messages needed for the announcement and its ending. If that is more than
+    `texts_left` of the month's allowance, no text message is sent.
     """
 
     households: int

@@ -58,7 +58,8 @@ class InvitationRecord(msgspec.Struct, frozen=True, kw_only=True):
 class PostView(msgspec.Struct, frozen=True, kw_only=True):
     """A winner's post and account. `invite_by` is how the caller may issue its invitation, if at all.
 
-    `is_active` is true if the account has a password, and `account_kept` if it is from an earlier election.
+    `is_active` is true if the account has a password, and `account_kept` if the account is from an earlier
+    election.
     """
 
     person_id: UUID
@@ -124,7 +125,10 @@ class CommitteeTerms(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnOffices(msgspec.Struct, frozen=True, kw_only=True):
-    """The terms in which you have an invitation to collect or to print, and the communities you supervise."""
+    """The terms of office in which you have an invitation to collect or to print.
+
+    `supervised` lists the communities that you supervise.
+    """
 
     terms: tuple[TermView, ...]
     supervised: tuple[str, ...]

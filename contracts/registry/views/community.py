@@ -26,7 +26,7 @@ class FacilityKind(StrEnum):
 
 
 class PremisesUse(StrEnum):
-    """The use of premises. Shared ones count as neither activity nor office space."""
+    """The use of premises. Shared premises count as neither activity nor office space."""
 
     CENTRE = "centre"  # 服务中心
     ACTIVITY = "activity"  # 居民活动
@@ -95,7 +95,10 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Directory(msgspec.Struct, frozen=True, kw_only=True):
-    """The entries that are in use, ordered by name, so that nobody can pay for a top place."""
+    """The directory's entries that are in use.
+
+    They are ordered by name, so that nobody can pay for a top place.
+    """
 
     items: tuple[Listing, ...]
 

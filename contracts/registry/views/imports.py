@@ -40,7 +40,10 @@ class RowMention(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RowQuote(RowMention, frozen=True, kw_only=True):
-    """The name in a row, and a cell with a fault or a warning. Returned only by an import with `ask`."""
+    """The name in a row, and a cell that has a fault or a warning.
+
+    Only an import with `ask` returns this.
+    """
 
     column: str
 
@@ -49,7 +52,8 @@ class ImportView(msgspec.Struct, frozen=True, kw_only=True):
     """An import's progress and results.
 
     While it is `checking` or `writing`, `handled` is the number of rows done. `faulty` rows were not
-    imported; `faults` and `warnings` are the first hundred. The result file has all until `expires_at`.
+    imported; `faults` and `warnings` are the first hundred. The result file lists all faults and warnings,
+    and is available until `expires_at`.
     """
 
     import_id: UUID

@@ -30,7 +30,7 @@ class ReorganisationState(StrEnum):
 
 
 class ElectedBody(StrEnum):
-    """A body that the residents of a new community elect."""
+    """What the residents of a new community elect: their committee or their representatives."""
 
     COMMITTEE = "committee"  # 居民委员会
     REPRESENTATIVES = "representatives"  # 居民代表
@@ -287,7 +287,7 @@ class StaffList(msgspec.Struct, frozen=True, kw_only=True):
 class Reorganised(msgspec.Struct, frozen=True, kw_only=True):
     """The units whose archives each community has inherited.
 
-    `count` grows with each reorganisation in force and each change of an elected committee.
+    `count` increases with each reorganisation in force and each change of an elected committee.
     """
 
     count: int
@@ -324,11 +324,12 @@ class BranchView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ChartUnit(msgspec.Struct, frozen=True, kw_only=True):
-    """A community with its three bodies 一委一居一中心, or a street office.
+    """A community with its three organisations 一委一居一中心, or a street office.
 
     `closing` lists the units that have ended and are still handing over to this unit. If a reorganisation is
-    going to end this unit, its bodies continue until the new committees are elected, and at least until
-    `ends_on`. `officers` are the members of the committee whose election is on record, the highest first.
+    going to end this unit, its three organisations continue until the new committees are elected, and at
+    least until `ends_on`. `officers` are the members of the committee whose election is on record, the
+    highest first.
     """
 
     code: str

@@ -60,10 +60,11 @@ class Unmatched(StrEnum):
 
 
 class PreviewedOutline(msgspec.Struct, frozen=True, kw_only=True):
-    """An outline in a file, in WGS-84: that of the place `code`, or else `unmatched`.
+    """An outline in a file, in WGS-84.
 
-    `label` is what the file calls it, or else `feature 3`, after the name of its layer. Unmatched features
-    of one name are numbered from the second on: `第一网格 (2)`.
+    It has the `code` of its place, or else `unmatched` says why no place was found. `label` is what the file
+    calls it, or else `feature 3`, after the name of its layer. If several unmatched features have the same
+    name, the second and later ones are numbered: `第一网格 (2)`.
     """
 
     label: str

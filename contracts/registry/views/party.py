@@ -22,7 +22,10 @@ class OfferState(StrEnum):
 
 
 class PartyReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """The day on which a command was recorded. It has no other data, because receipts are stored."""
+    """The day on which a command was recorded.
+
+    Receipts are stored, so this receipt deliberately says nothing about the member.
+    """
 
     day: date
 

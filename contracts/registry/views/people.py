@@ -71,7 +71,10 @@ class PersonReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RowFault(msgspec.Struct, frozen=True, kw_only=True):
-    """Why a row cannot be imported: its number as in a spreadsheet, the column and a code, but no value."""
+    """Why a row cannot be imported.
+
+    It gives the row's number as in a spreadsheet, the column and an error code, but never the cell's value.
+    """
 
     row: int
     column: str
@@ -281,8 +284,8 @@ class UnitPage(msgspec.Struct, frozen=True, kw_only=True):
 class CodeRequested(msgspec.Struct, frozen=True, kw_only=True):
     """The request for a one-time code. The answer is the same whether the phone is known or not.
 
-    `registered_only` means that the day's codes for numbers that are not on the register have run out.
-    Only a demo has `demo_code`: the code for an invented number, 120 and eight digits, which no phone has.
+    `registered_only` means that the day's codes for numbers that are not on the register have run out. Only a
+    demo has `demo_code`: the code for an invented number, 120 and eight digits, which no real phone has.
     """
 
     request_id: UUID
@@ -359,7 +362,7 @@ class PhoneHolders(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class BodyKind(StrEnum):
-    """The three bodies of a community 一委一居一中心; it has one of each."""
+    """The three organisations of a community 一委一居一中心. Every community has one of each."""
 
     PARTY_COMMITTEE = "party_committee"  # 社区党委
     RESIDENTS_COMMITTEE = "residents_committee"  # 居民委员会
@@ -367,7 +370,7 @@ class BodyKind(StrEnum):
 
 
 class BodyView(msgspec.Struct, frozen=True, kw_only=True):
-    """One of a community's bodies."""
+    """One of a community's three organisations 一委一居一中心."""
 
     code: str
     kind: str

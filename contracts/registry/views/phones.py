@@ -32,8 +32,8 @@ class PhoneChangeView(msgspec.Struct, frozen=True, kw_only=True):
     """A change of a person's number, with the names of the staff who made and confirmed it.
 
     `is_pending` means that the number is in use and unconfirmed. `vote_id` is a vote on whose roll the person
-    was put around that time. `old_number_told` says whether a message to the old number could be queued; None
-    if none was due.
+    was put around that time. `old_number_told` says whether a message to the old number could be queued; it
+    is None if no message was needed.
     """
 
     change_id: UUID
@@ -65,7 +65,7 @@ class SharedPhone(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SharedPhones(msgspec.Struct, frozen=True, kw_only=True):
-    """A page of numbers, those of the most households first."""
+    """A page of shared phone numbers, beginning with those that the most households share."""
 
     items: tuple[SharedPhone, ...]
     next_cursor: str | None

@@ -115,7 +115,7 @@ class PropertyOfPerson(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HomeNote(msgspec.Struct, frozen=True, kw_only=True):
-    """A diary note of the person's words, or a commitment to them such as a promise or an errand."""
+    """A diary note of what a person said, or a commitment to that person such as a promise or an errand."""
 
     at: datetime
     text: str

@@ -72,9 +72,10 @@ class CategoryView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DepartmentView(msgspec.Struct, frozen=True, kw_only=True):
-    """A department. A `removed` one gets no new orders; one that is `browser_only` has no queue.
+    """A department.
 
-    One that `is_local`, such as a property company, works in some places only.
+    A `removed` department gets no new orders. A `browser_only` department has no queue. A department with
+    `is_local`, such as a property company, works in some places only.
     """
 
     code: str
@@ -95,10 +96,11 @@ class ChangedDay(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CalendarView(msgspec.Struct, frozen=True, kw_only=True):
-    """The working days of a year: Monday to Friday, except `holidays`, and `working_weekends`.
+    """The working days of a year: Monday to Friday without the `holidays`, plus the `working_weekends`.
 
     The calendar of a `provisional` year is not published yet. `working_days` is the number for the whole
-    year. The answer to a notice has its `changes`, and `is_partial` if it leaves the other days as they are.
+    year. When a holiday notice is sent in, the answer lists the notice's `changes`; `is_partial` is true if
+    the notice leaves the other days as they are.
     """
 
     year: int
@@ -171,7 +173,7 @@ class CommunityAdditions(msgspec.Struct, frozen=True, kw_only=True):
 class ReferenceOutcome(msgspec.Struct, frozen=True, kw_only=True):
     """What a file changes: the number of changes, the new communities and grids, and the first 200 others.
 
-    `unused_columns` are the headings in a list of communities and grids under which nothing is kept.
+    `unused_columns` are the headings in a list of communities and grids whose columns are not imported.
     """
 
     changed: int
@@ -215,7 +217,8 @@ class RemitView(msgspec.Struct, frozen=True, kw_only=True):
 class DepartmentUse(msgspec.Struct, frozen=True, kw_only=True):
     """A department with its open orders and the categories that refer to it, now or after a scheduled change.
 
-    It can be removed once there are none, unless it is `needed` by the system.
+    The department can be removed once it has neither open orders nor categories, unless the system needs it
+    (`needed`).
     """
 
     department: DepartmentView

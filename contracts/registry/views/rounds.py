@@ -82,8 +82,8 @@ class HouseholdDeath(StrEnum):
 class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
     """A commitment to a household or a grid; `seen_on` is the day of the last visit.
 
-    An errand has `lapsed` when the person has died: its papers go back to the relatives. It
-    `lacks_principal` until somebody has noted who signed it.
+    An errand has `lapsed` when the person has died: its papers go back to the relatives. `lacks_principal` is
+    true until somebody has recorded who signed the errand's authorisation.
     """
 
     commitment_id: UUID
@@ -173,9 +173,9 @@ class EntryVersionView(msgspec.Struct, frozen=True, kw_only=True):
 class DiaryEntryView(msgspec.Struct, frozen=True, kw_only=True):
     """A diary entry with its author's name and its `earlier` versions, latest first.
 
-    `promise_state` is what became of its own promise. `keeps` is a promise that it notes as kept, and
-    `kept_promise` is that promise's text, unless it is more confidential than the entry. An entry with
-    `withdrawn_at` was withdrawn by its author, and counts for nothing.
+    `promise_state` is the state of the promise that this entry made. `keeps` is a promise that this entry
+    marks as kept, and `kept_promise` is that promise's text, unless the promise is more confidential than the
+    entry. An entry with `withdrawn_at` was withdrawn by its author, and counts for nothing.
     """
 
     entry_id: UUID

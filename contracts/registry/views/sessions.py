@@ -55,7 +55,7 @@ class SignedOut(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WindowCode(msgspec.Struct, frozen=True, kw_only=True):
-    """A code of twelve digits with which a resident signs in once. Only this answer has it."""
+    """A code of twelve digits with which a resident signs in once. The code is shown only here."""
 
     code: str
     valid_minutes: int

@@ -19,7 +19,7 @@ class SetupStep(StrEnum):
 
 
 class Vacancy(msgspec.Struct, frozen=True, kw_only=True):
-    """A vacant role, with the places that lack it; a role at the district centre has none."""
+    """A vacant role, with the places that lack it; for a role at the district centre, `places` is empty."""
 
     role: Role
     places: tuple[Name, ...] = ()

@@ -48,7 +48,10 @@ class ListedPerson(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class FaultyStaffRow(msgspec.Struct, frozen=True, kw_only=True):
-    """A row that changes nothing: the reason as a code word, and what would be right in both languages."""
+    """A row of a staff list that is not imported.
+
+    `code` is the reason. `zh` and `en` say in Chinese and English what would be right.
+    """
 
     row: int
     display_name: str
@@ -60,7 +63,8 @@ class FaultyStaffRow(msgspec.Struct, frozen=True, kw_only=True):
 class ListedStaff(msgspec.Struct, frozen=True, kw_only=True):
     """The people of a file and its faulty rows, both in the file's order.
 
-    `warnings` name the cells that are left out of rows that still count, and rows joined by name alone.
+    `warnings` name the cells that were ignored in rows that are otherwise imported, and the rows that were
+    joined by name alone.
     """
 
     people: tuple[ListedPerson, ...]

@@ -73,7 +73,7 @@ class NewcomerMatch(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RegisterUpdateView(msgspec.Struct, frozen=True, kw_only=True):
-    """An update. Only a clerk sees its numbers, while it is pending.
+    """An update to the register. Only a clerk sees the numbers in it, and only while it is pending.
 
     `original` holds the details as they were before a correction.
     """
