@@ -19,8 +19,8 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     Asia/Shanghai. `due_poll_s` is the polling interval for deadlines on the cell clock; it is below 5 s only
     where a simulation runs days in seconds. Only registry uses `sealing_keys`, `index_key`, the file
     `period_keys` (see `chassis.crypto.sealing`) and `codes_file`, to which demo and test cells write
-    residents' sign-in codes. `district` is signed instead of the code under which the district was named.
-    `host_number` counts from 1 in a cell with several hosts, and is 0 otherwise.
+    residents' sign-in codes. If `district` is set, signatures use it instead of the code under which the
+    district was named. `host_number` counts from 1 in a cell with several hosts, and is 0 otherwise.
     """
 
     database_url: str = ""

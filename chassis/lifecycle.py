@@ -37,7 +37,11 @@ def always(_: object) -> bool:
 
 
 def never(_: object) -> bool:
-    """Match no context: the `offered` of a step that has a screen of its own."""
+    """Match no context.
+
+    Use this as a row's `offered` if the step has a screen of its own, to keep the step out of the caller's
+    actions.
+    """
     return False
 
 
@@ -47,7 +51,7 @@ class Row(NamedTuple, Generic[State, Step, Role, F]):
     `when` chooses between the rows of one state and step. `guard` and `evidence` raise a refusal if a
     condition is not met. `limit` is the time allowed in the source state. An allowed command is listed among
     the caller's actions if it is also `offered`. Each of the `effects` takes the object before and after the
-    step, and returns the latter with further changes.
+    step, and returns the object after the step with further changes.
     """
 
     kind: Trigger

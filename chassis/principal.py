@@ -59,7 +59,11 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_in_person(self) -> bool:
-        """Whether only the person can have signed in: not by a window code or an unconfirmed number."""
+        """Whether the sign-in shows that the caller is the person and nobody else.
+
+        This is False unless `is_proven`, and False after a sign-in with a window code or an unconfirmed phone
+        number.
+        """
         return self.is_proven and WINDOW not in self.scope and UNCONFIRMED not in self.scope
 
     @property
@@ -69,7 +73,11 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def window_reports(self) -> tuple[UUID, ...] | None:
-        """With a window code, the only confidential cases that the caller may see; else None."""
+        """The ids of the cases reported in this session, if the caller signed in with a window code.
+
+        These are the only confidential cases that such a caller may see. The value is None for any other
+        sign-in.
+        """
         return tuple(map(UUID, self.scope[WINDOW].split())) if WINDOW in self.scope else None
 
     @property
@@ -80,12 +88,16 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
     def may_read_secrets_of(self, at: datetime) -> bool:
         """Return whether the caller may read what they reported in confidence at `at`.
 
-        They may not if staff entered their phone number after that time and it is still unconfirmed.
+        The caller may not if staff entered the caller's phone number after `at` and the number is still
+        unconfirmed.
         """
         return self.unconfirmed_since is None or at > self.unconfirmed_since
 
     def may_alter(self, case_id: UUID) -> bool:
-        """Return whether the session may change a case: with a window code, only one that it reported."""
+        """Return whether this session may change a case.
+
+        A session that began with a window code may change only the cases that were reported in that session.
+        """
         return self.window_reports is None or case_id in self.window_reports
 
     @property

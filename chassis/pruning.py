@@ -112,6 +112,7 @@ def prune(
 def _iter_sent_batches(
     connection: Connection, retention: timedelta, type_prefixes: Iterable[str]
 ) -> Iterator[list[SentEvent]]:
+    """Yield, in batches, the sent events of these types that are older than `retention`."""
     after = 0
     while True:
         parameters = {"after": after, "exchange": EVENTS_EXCHANGE, "kept": retention, "limit": _BATCH_SIZE}

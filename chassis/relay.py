@@ -59,7 +59,7 @@ _COUNT = sa.text("SELECT count(*), min(created_at) FROM outbox WHERE sent_at IS 
 
 
 def compute_pause_s(rows: int) -> float:
-    """Return the seconds to wait for more rows after publishing so many."""
+    """Return the seconds to wait before the next poll, given the number of `rows` just published."""
     return min(max(_MIN_POLL_S, rows * _POLL_PER_ROW_S), _MAX_POLL_S)
 
 
@@ -77,7 +77,8 @@ class DestinationBackoff:
     def record_failure(self, destination: str, now: float, *, is_certain: bool = True) -> None:
         """Pause a destination after a failed delivery.
 
-        `is_certain` says that the destination itself caused the failure; its next pause is then doubled.
+        `is_certain` says that the destination itself caused the failure; the destination's next pause is then
+        doubled.
         """
         self._until[destination] = now + self._pause[destination]
         if is_certain:
@@ -138,6 +139,7 @@ class DatabaseRelay(threading.Thread):
             self._stopping.wait(pause)
 
     def _record_failure(self, error: BaseException) -> None:
+        """Mark the relay as not working and log the error; remove the gauges if the database was lost."""
         self.working = False
         metrics.RELAY_LEADER.labels(self._database_name).set(0)
         if isinstance(error, _DATABASE_LOST):
@@ -200,6 +202,7 @@ class DatabaseRelay(threading.Thread):
                 poll = min(poll * _SLOWER, _MAX_POLL_S)
 
     def _publish(self, connection: Connection, publisher: Publisher, rows: list[UnsentRow]) -> None:
+        """Publish outbox rows, mark the confirmed ones as sent, and pause the destinations that failed."""
         batches = combine(rows, lanes=self._lanes)
         try:
             published = publisher.publish_all([each.message for each in batches])
@@ -218,7 +221,7 @@ class DatabaseRelay(threading.Thread):
         self._record_metrics(sent, failed)
 
     def _hold_unconfirmed(self, rows: list[UnsentRow]) -> None:
-        """Pause the department queues of a batch that timed out, so that the next batch has other rows.
+        """Pause the department queues of a batch that timed out, so that other rows get their turn.
 
         If the batch contains events, the broker itself may be the cause, and not a department's queue.
         """

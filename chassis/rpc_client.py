@@ -121,6 +121,7 @@ class _Session:
             call.settle(error=error)
 
     def _read_replies(self) -> None:
+        """Read replies and send heartbeats until the connection ends, and then fail the pending calls."""
         heartbeat_at = time.monotonic()
         try:
             while self.alive:
@@ -280,6 +281,7 @@ class RpcClient:
             session.calls.pop(correlation_id, None)
 
     def _get_session(self, seconds: float) -> _Session:
+        """Return the broker connection, connecting first if necessary. Raises: ServiceUnavailable."""
         if seconds <= 0:
             raise ServiceUnavailable("there is no time left")
         attempt = self._attempt

@@ -20,7 +20,8 @@ def clean_xml_text(text: str) -> str:
 def format_cell(value: object, *, plain_codes: bool = False) -> str:
     """Return a value as a spreadsheet shows it: local time, codes as text, and never a formula.
 
-    A tab after a code keeps it text; `plain_codes` leaves the tab out, for programs.
+    A tab is appended to a code, so that the spreadsheet does not turn the code into a number. `plain_codes`
+    leaves the tab out, for files that programs read.
     """
     if value is None:
         return ""

@@ -151,7 +151,7 @@ def resume_due(now: datetime, left: timedelta, limit: Limit, calendar: Calendar)
 def compute_yellow_at(start: datetime, due_at: datetime, limit: Limit, calendar: Calendar) -> datetime:
     """Return the UTC time of the yellow card: when a quarter of the time until `due_at` is left.
 
-    The quarter is measured in working time if `limit` is, and otherwise in elapsed time.
+    The quarter is measured in working time if `limit` is in working time, and otherwise in elapsed time.
     """
     if limit.is_working_time:
         end = calendar.measure_work_until(due_at)

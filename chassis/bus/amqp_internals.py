@@ -29,8 +29,8 @@ class CancellingChannel(pyamqp.Channel):  # type: ignore[misc]
 def enable_read_ahead(transport: Any, *, secure: bool) -> None:
     """Read many frames with one system call, and do not spin on an incomplete frame.
 
-    py-amqp reads every part of a frame separately. If it must not wait and the rest of a frame has not
-    arrived, it tries again in a loop, which blocks all other green threads.
+    py-amqp reads every part of a frame separately. In a non-blocking read, if the rest of a frame has not
+    arrived, py-amqp tries again in a loop, which blocks all other green threads.
     """
     receive, ahead = (transport.sock.read, 0) if secure else (transport.sock.recv, READ_AHEAD_BYTES)
 

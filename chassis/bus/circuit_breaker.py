@@ -54,6 +54,9 @@ class CircuitBreaker:
                 self._on_trial.discard(service)
 
     def record_late_answer(self) -> None:
-        """Close every circuit: an answer after its time-out comes from a slow service, not a dead one."""
+        """Close every circuit, because a reply has arrived after its time-out.
+
+        Such a reply shows that the service is slow rather than dead.
+        """
         with self._lock:
             self._open.clear()

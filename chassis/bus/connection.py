@@ -39,9 +39,10 @@ class BusChannel(CancellingChannel):
 
 
 class BusConnection(pyamqp.Connection):  # type: ignore[misc]
-    """A connection to one node, without `connection.blocked`, which makes every publish read the socket.
+    """A connection to one broker node, with the `connection.blocked` capability switched off.
 
-    That read would race with the reading thread. A memory alarm of the broker shows as a missing confirm.
+    With that capability every publish reads the socket, which would race with the reading thread. Without it,
+    a memory alarm of the broker shows as a missing confirm.
     """
 
     Channel = BusChannel
@@ -72,7 +73,10 @@ class _Transport(pyamqp.Transport):  # type: ignore[misc]
     recoverable_connection_errors = (*pyamqp.Transport.recoverable_connection_errors, amqp.InternalError)
 
     def establish_connection(self) -> Any:
-        """Connect to the current node. By default kombu checks neither its certificate nor its name."""
+        """Connect to the current node.
+
+        By default kombu checks neither the node's certificate nor its name.
+        """
         verified = {"server_hostname": self.client.hostname, "cert_reqs": ssl.CERT_REQUIRED}
         self.client.ssl = verified if self.client.transport_cls == "amqps" else False
         return super().establish_connection()

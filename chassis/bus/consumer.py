@@ -43,8 +43,8 @@ class Acks(Enum):
 class Consumer:
     """Consumes queues on a connection of its own, and reconnects until it is stopped.
 
-    `handle` gets the link and a batch. If it raises, the messages are kept, and the same batch is handled
-    again after a pause, as long as the connection lasts.
+    `handle` gets the link and a batch. If `handle` raises, the messages are kept, and the same batch is
+    handled again after a pause, as long as the connection lasts.
     """
 
     def __init__(
@@ -139,6 +139,7 @@ class Consumer:
         self._handle_pending(link)
 
     def _collect_batch(self, link: Link) -> None:
+        """Read the messages that have arrived and, under load, wait briefly for more to fill the batch."""
         self._read_available(link)
         if not self._is_under_load():
             return
@@ -182,7 +183,10 @@ class Consumer:
             link.ack(batch[-1].delivery_tag, multiple=True)
 
     def _pause(self, link: Link, seconds: float) -> None:
-        """Pause, but keep reading: if the connection is lost meanwhile, its messages are delivered again."""
+        """Pause while still reading from the connection, so that its loss is noticed.
+
+        The broker delivers the messages of a lost connection again.
+        """
         if self._stopping.is_set():
             raise ConnectionAbortedError("stopping with messages that cannot be handled now")
         until = time.monotonic() + seconds

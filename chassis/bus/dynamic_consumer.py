@@ -27,7 +27,7 @@ class QueueLeases(Protocol):
     """Gives each queue to one of several consumers."""
 
     def acquire(self, names: Collection[str]) -> set[str]:
-        """Take those leases that are free, and return those that are held."""
+        """Take the named leases that are free, and return the names of all that this consumer now holds."""
 
     def release(self) -> None:
         """Give up every lease."""
@@ -39,13 +39,15 @@ class DynamicConsumer(Consumer):
     For a missing queue the interval doubles up to one minute, because the broker logs an error at each check,
     and some queues existed only in an older cell.
 
-    At most `window` messages of each queue are in progress, so a long queue does not block the others.
-    A queue that delivers an oversized message rests for a minute, so it fills up and the broker rejects more.
-    Emptied as fast as it is filled, it would keep up the broker's memory alarm, which blocks every publisher.
+    At most `window` messages of each queue are in progress, so a long queue does not block the others. A
+    queue that delivers an oversized message is not consumed for a minute, so that the queue fills up and the
+    broker rejects further messages. If that queue were emptied as fast as it is filled, the oversized
+    messages would keep triggering the broker's memory alarm, which blocks every publisher.
 
-    Deleting a queue closes the connection; the next one is opened without it.
+    Deleting a queue closes the connection; the next connection does not subscribe to that queue.
 
-    With `leases`, it consumes a queue only while it holds its lease, and gives them up with its connection.
+    With `leases`, the consumer takes messages from a queue only while it holds that queue's lease. It gives
+    up all leases when its connection ends.
     """
 
     def __init__(
@@ -101,7 +103,11 @@ class DynamicConsumer(Consumer):
         link.resume()
 
     def _list_leased_queues(self) -> Sequence[str]:
-        """Return the queues to consume. Raises: ConnectionAbortedError, to hand back unhandled messages."""
+        """Return the queues to consume, taking their leases if leases are used.
+
+        Raises: ConnectionAbortedError if a lease was lost. That ends the connection, so the broker takes back
+        the unhandled messages.
+        """
         found = self._find()
         if self._leases is None:
             return found
@@ -111,6 +117,7 @@ class DynamicConsumer(Consumer):
         return [queue for queue in found if queue in held]
 
     def _consume_if_exists(self, link: Link, queue: str) -> None:
+        """Subscribe to a queue if it exists; otherwise wait longer before the next check."""
         now = time.monotonic()
         backoff = self._backoffs.get(queue, _NO_BACKOFF)
         if now < backoff.until:

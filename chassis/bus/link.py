@@ -63,8 +63,8 @@ class Link:
     def drain(self, timeout_s: float) -> bool:
         """Read until one AMQP method has been handled; return False on time-out.
 
-        py-amqp's `drain_events` restarts its time-out after each heartbeat, so one longer than the heartbeat
-        interval would never expire.
+        py-amqp's `drain_events` restarts its time-out after each heartbeat, so a time-out longer than the
+        heartbeat interval would never expire.
         """
         until = time.monotonic() + timeout_s
         try:

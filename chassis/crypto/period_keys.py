@@ -36,7 +36,8 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
     `period` is the oldest period that is retained, and `key` is its key in hex. `settled` is the earliest
     period whose key may have encrypted stored data; 0 means unknown. `deleted` maps each deleted person to
     the time of deletion, so that a restored backup does not bring their data back. `erased` has the record of
-    each erasure in a case, as JSON. Those stay, because a backup of any age restores its cases.
+    each erasure in a case, as JSON. These records are never removed, because a backup of any age can bring
+    back the erased text of a case.
     """
 
     period: int
@@ -60,13 +61,19 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
         return key
 
     def settle_in(self, period: int) -> "KeyFile":
-        """Return a copy for data fully re-encrypted in `period`, retaining the previous period's key."""
+        """Return a copy that records that all data has been re-encrypted in `period`.
+
+        The copy retains the previous period's key.
+        """
         oldest = max(self.period, period - 1)
         key = self.derive_key(oldest).hex()
         return msgspec.structs.replace(self, period=oldest, key=key, settled=max(self.settled, period))
 
     def with_deleted(self, deleted: dict[UUID, datetime], *, now: datetime) -> "KeyFile":
-        """Return a copy with these deletions added, and without those older than every readable backup."""
+        """Return a copy with these deletions added.
+
+        Deletions that are older than every backup that can still be decrypted are dropped.
+        """
         merged = self.deleted | deleted
         return msgspec.structs.replace(
             self, deleted={each: at for each, at in merged.items() if now - at <= UNREADABLE_AFTER}

@@ -95,7 +95,10 @@ class Vault:
 
     @property
     def oldest_header(self) -> bytes:
-        """The lowest header of a retained period: values that sort before it have lost their key."""
+        """The lowest header of a retained period.
+
+        A value whose header sorts before this one cannot be decrypted, because its key was destroyed.
+        """
         return _OF_PERIOD + _encode_number(0 if self.periods is None else self.periods.kept.start)
 
     def advance_period(self, now: datetime) -> int:

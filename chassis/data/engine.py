@@ -31,8 +31,8 @@ class Database:
     If the database is lost, the next statement fails, and the pool discards all connections made before.
     `source` is the name under which the service's events are emitted. `timeout_s` is how long a statement may
     take before its connection is considered dead, and `pool_wait_s` how long to wait for a free connection.
-    With `fail_fast`, only one caller at a time waits for a database that is not responding.
-    `changed_at` is when this process last handled or sent a message (monotonic seconds).
+    With `fail_fast`, only one caller at a time waits for a database that is not responding, and the others
+    fail at once. `changed_at` is when this process last handled or sent a message (monotonic seconds).
     """
 
     def __init__(

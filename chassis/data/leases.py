@@ -31,7 +31,10 @@ class Leases:
         self._lock = threading.RLock()
 
     def acquire(self, names: Collection[str]) -> set[str]:
-        """Take those leases that are free, and return those that are held; none without a database."""
+        """Take the named leases that are free, and return the names of all that this process now holds.
+
+        The result is empty if the database is unavailable.
+        """
         with self._lock:
             try:
                 # Even without new names, this shows that the session still has its locks.

@@ -111,7 +111,8 @@ def _hold_migration_lock(engine: sa.Engine) -> Iterator[None]:
     """Keep other migrators out by an advisory lock that is held outside of a transaction.
 
     A statement that waits for a lock holds a snapshot, and a concurrent index build waits for every older
-    snapshot, so the two would wait for each other.
+    snapshot, so a migrator that waited for the lock and a migrator that builds an index would wait for each
+    other.
     """
     with engine.connect().execution_options(isolation_level="AUTOCOMMIT") as connection:
         until = time.monotonic() + TIMEOUT_S

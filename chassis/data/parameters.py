@@ -61,9 +61,11 @@ def _number_placeholders(sql: str) -> tuple[bytes, tuple[str, ...]]:
 
 
 def _encode_array(items: list[Any]) -> tuple[bytes, int] | None:
-    """Return ids, integers or texts as an array with its type, None if psycopg has to convert them.
+    """Encode ids, integers or texts as a PostgreSQL array, and return the array with its type.
 
-    psycopg converts item by item in Python. Without escapes, JSON differs from an array only in its brackets.
+    Returns None if psycopg has to convert the items, which it does one by one in Python. This function is
+    faster because it uses the JSON encoder: if nothing needs escaping, a JSON list differs from a PostgreSQL
+    array only in its brackets.
     """
     kinds = set(map(type, items))
     if len(kinds) != 1 or (oid := _ARRAY_TYPES.get(kinds.pop())) is None:

@@ -93,7 +93,10 @@ def execute_unprepared(
 
 
 def send_if_unprepared(cursor: Any, statement: str, params: Any, context: Any) -> bool:
-    """Send a statement of `execute_unprepared`, and return whether it was one. Listens for `do_execute`."""
+    """Send a statement if it comes from `execute_unprepared`, and return whether it did.
+
+    This is a listener for SQLAlchemy's `do_execute` event.
+    """
     if context is None or not context.execution_options.get(_UNPREPARED):
         return False
     cursor.execute(statement, params, prepare=False)

@@ -85,7 +85,8 @@ class _TableMapping(Generic[V]):
     def to_row(cls, value: Any) -> dict[str, Any]:
         """Convert a value to its columns.
 
-        Override if a column needs a conversion. Such a store needs `upsert`: updates read single fields.
+        Override if a column needs a conversion. A store that overrides this must set `upsert`, because plain
+        updates read the value's fields directly and would skip the conversion.
         """
         return dict(zip(cls._mapped_columns, cls._get(value), strict=False))
 
@@ -146,7 +147,7 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
         """Insert new values and update changed ones.
 
         A step changes only a few columns, and each column costs about as much as a row. So columns are left
-        out if they are empty in all new rows, or unchanged in all known ones.
+        out if they are empty in all new rows, or unchanged in all existing rows.
         """
         on_conflict = self._sql.on_conflict
         new = [each for each in changes if each.old is None or on_conflict]

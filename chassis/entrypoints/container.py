@@ -64,7 +64,10 @@ def get_database(container: Any) -> Database:
 
 
 def is_leader(container: Any) -> bool:
-    """Return whether this host runs the service's exclusive timers, taking them over if no host does."""
+    """Return whether this host runs the service's exclusive timers.
+
+    If no host runs them yet, this call takes their lease for this host.
+    """
     leases = _find_database_dependency(container).leases
     return leases is None or bool(leases.acquire(["timers"]))
 

@@ -22,8 +22,8 @@ _numbers = count()
 class _MonotonicTimer(Timer):  # type: ignore[misc]
     """nameko's timer, based on a monotonic clock.
 
-    nameko uses the wall clock: if that is set back, its timer stops for as long; if it is set forward, the
-    timer runs once for every interval that was skipped.
+    nameko uses the wall clock: if the clock is set back, nameko's timer stops for that length of time; if the
+    clock is set forward, the timer runs once for every interval that was skipped.
     """
 
     def start(self) -> None:
@@ -83,7 +83,7 @@ class EveryTimer(_MonotonicTimer):
             super()._loop()
 
     def _is_needed(self) -> bool:
-        """Return whether to run at this tick, which another host's lease can prevent."""
+        """Return whether to run at this tick; an exclusive timer runs only on the host with the lease."""
         return not self._exclusive or is_leader(self.container)
 
 

@@ -15,9 +15,9 @@ from chassis.processing.queries import QueryRoute
 class Feature(msgspec.Struct, frozen=True, kw_only=True):
     """Everything that one folder adds to its service.
 
-    `tables` are those that the feature owns. `hooks` say what it does when something happens in another
-    feature, such as the deletion of a person. A function of `startup_checks` raises if a setting is wrong,
-    which stops the process before it handles any message.
+    `tables` are the tables that the feature owns. `hooks` say what the feature does when something happens in
+    another feature, such as the deletion of a person. Each function in `startup_checks` raises if a setting
+    is wrong, which stops the process before it handles any message.
     """
 
     commands: tuple[CommandRoute, ...] = ()

@@ -20,8 +20,8 @@ class Every(Timer, frozen=True, kw_only=True):
 
     With `eager` it also runs at startup. With `first_only` it runs only in the first process of a service on
     each host: use that for database gauges, which Prometheus would otherwise add up. With `exclusive` it runs
-    in that process of one host only: use that for rate-limited or heavy work.
-    With `only_if` it runs only if that function returns true at startup.
+    in the first process of only one host: use that for rate-limited or heavy work. With `only_if` it runs
+    only if that function returns true at startup.
     """
 
     seconds: float

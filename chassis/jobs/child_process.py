@@ -51,6 +51,7 @@ class ChildProcess:
             self._start(database)
 
     def _start(self, database: Database) -> None:
+        """Start the program at low priority, and pass the database URL on its standard input."""
         self._began_at = time.monotonic()
         self._process = subprocess.Popen(  # noqa: S603 - a fixed command
             (*_COMMAND, self._program),

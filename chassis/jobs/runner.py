@@ -56,10 +56,10 @@ class AttemptLimit(Generic[J]):
 class JobRunner(Generic[J]):
     """Runs one kind of job. Let a timer call `run_queued`.
 
-    `claim` returns the next job, or None, and holds a lock that keeps other processes from claiming it.
-    `run` does the job, or its next part, and saves its new state. It may use the database to save progress
-    outside the transaction. Without `attempts`, a failing job is tried until it is deleted.
-    With `snapshot`, each transaction reads from a single snapshot. `pause_s` is the rest after each one.
+    `claim` returns the next job, or None, and holds a lock that keeps other processes from claiming it. `run`
+    does the job, or its next part, and saves its new state. It may use the database to save progress outside
+    the transaction. Without `attempts`, a failing job is tried until it is deleted. With `snapshot`, each
+    transaction reads from a single snapshot. `pause_s` is the pause after each transaction.
     """
 
     claim: Callable[[Connection], J | None]

@@ -25,8 +25,8 @@ def hash_entry(last: bytes, text: str) -> bytes:
 def find_unknown_hashes(entries: Iterable[ChainEntry], recorded: Sequence[str]) -> list[str]:
     """Return the previously recorded hashes (hex) that match no intact entry.
 
-    Anyone with write access to the database could rewrite a whole chain consistently, but not with the same
-    hashes.
+    Anyone with write access to the database could rewrite a whole chain consistently, but the new chain would
+    have other hashes. Comparing with hashes that were recorded earlier reveals that.
     """
     intact = {each.hash.hex() for each in entries if each.stands}
     return [each for each in recorded if each.strip().lower() not in intact]

@@ -152,6 +152,11 @@ class CommandProcessor:
         *,
         tries: int,
     ) -> None:
+        """Run a batch of commands, and put the outcome of each into `outcomes`.
+
+        The batch is retried after contention, and run again without any commands that expired. After an
+        unexpected error it is split in halves, until the failing command is found and refused as `Internal`.
+        """
         if not batch:
             return
         try:
@@ -178,6 +183,7 @@ class CommandProcessor:
                 outcomes[batch[0][0]] = Internal()
 
     def _run_transaction(self, database: Database, batch: list[tuple[int, Request]]) -> dict[int, Outcome]:
+        """Run a batch in one transaction, and roll it back if a successful command's deadline has passed."""
         outcomes: dict[int, Outcome] = {}
         ids = [request.command_id for _, request in batch if request.kept]
         with database.transaction(batch[0][1].context, opening=[CommandLog.build_preload_query(ids)]) as uow:

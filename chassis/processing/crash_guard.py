@@ -24,9 +24,9 @@ class CrashGuard:
     ) -> None:
         """Handle a redelivered message, or park it if a process has crashed on it before.
 
-        Use it for redelivered messages only: recording first deliveries too would park a harmless message
-        when the process is killed twice. `was_done` returns whether the message was committed before the
-        crash, and so did not cause it. Raises: any exception from `work`.
+        Use this method for redelivered messages only. Recording first deliveries too would park a harmless
+        message when the process is killed twice. `was_done` returns whether the message was committed before
+        the crash, and so did not cause the crash. Raises: any exception from `work`.
         """
         attempts = parking.record_attempt(database, key, survived=key in self._survived)
         if attempts > 1 and not was_done():

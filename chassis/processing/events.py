@@ -184,6 +184,7 @@ class EventProcessor:
             self._apply(database, [each])
 
     def _run_transaction(self, database: Database, incoming: list[IncomingEvent]) -> None:
+        """Apply the events that are ready in one transaction, and then park any forks."""
         context = Context.for_system(correlation_id="")
         with database.transaction(context, opening=build_preload_queries(incoming)) as uow:
             inbox = Inbox(uow, self.service, self._decode_waiting)

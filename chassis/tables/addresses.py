@@ -149,7 +149,10 @@ def _split_doorway_and_flat(text: str) -> tuple[str, str]:
 
 
 def parse_flat(text: str) -> str | None:
-    """Return the number of a flat: `101` for `1层101室`, and `5层东` for `五楼东户`; None if it is none."""
+    """Return the number of a flat: `101` for `1层101室`, and `5层东` for `五楼东户`.
+
+    Returns None if the text is not the number of a flat.
+    """
     floor = ""
     if found := _FLOOR.fullmatch(text):
         floor, text = ("负" if found["below"] else "") + convert_to_digits(found["floor"]), found["flat"]

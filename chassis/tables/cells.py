@@ -24,9 +24,10 @@ class Cell(NamedTuple):
 
 
 class Row(NamedTuple):
-    """A row with its number in the spreadsheet; `hidden` if that hides it or filters it out.
+    """A row with its number in the spreadsheet.
 
-    A `delimited` row comes from a text file, where a stray delimiter shifts the cells after it.
+    `hidden` is true if the spreadsheet hides the row or filters it out. A `delimited` row comes from a text
+    file, where a stray delimiter shifts the cells after it.
     """
 
     number: int

@@ -28,12 +28,13 @@ class Layout:
     first non-empty cell is used. A file with a hidden row is refused, unless `reports_hidden` says that
     the reader of its lines reports such a row itself.
 
-    Of `one_of` a file needs at least one; where it has none, a heading in `stand_ins` is read as the column
-    given there.
+    A file needs at least one of the columns in `one_of`. If it has none of them, a heading that is a key of
+    `stand_ins` is read as the column that the key maps to.
 
-    `extras` are alternatives that alone make no line, and whose heading may also name a group of columns.
-    `notes` can be chosen for a column, but are not among a line's cells. An `exclusive` layout reads each
-    name from its most preferred heading only.
+    `extras` are treated like `alternatives`, except that a row that fills only `extras` yields no line, and
+    that their heading may also name a group of columns. `notes` are fields that the user can choose for a
+    column, but that do not appear among a line's cells. An `exclusive` layout reads each name from its most
+    preferred heading only.
     """
 
     def __init__(
@@ -199,7 +200,7 @@ def _merge_two_rows(upper: list[str], lower: list[str], layout: Layout) -> list[
     """Return the headings of two rows, the upper one of which names groups of columns.
 
     `产权人` above `姓名` and `身份证号` gives `产权人姓名` and `产权人身份证号`. Returns None if the second
-    row holds data, which is anything below a heading that needs no second row.
+    row holds data. A cell counts as data if the heading above it is already complete by itself.
     """
     width = max(len(upper), len(lower))
     upper, lower = _pad(upper, width), _pad(lower, width)

@@ -16,7 +16,7 @@ _ENVIRONMENT = {"LC_ALL": "C.UTF-8", "OPENBLAS_NUM_THREADS": "1"}
 def run_isolated(program: Sequence[str], content: bytes, *arguments: str, within_s: float) -> bytes:
     """Run `python PROGRAM INPUT OUTPUT ARGUMENTS`, with two file descriptors, and return what it wrote.
 
-    That is empty or cut short if the process ran out of memory or time.
+    The output is empty or cut short if the process ran out of memory or time.
     """
     with (
         os.fdopen(_open_memory_file("given"), "w+b") as source,
@@ -40,6 +40,7 @@ def _open_memory_file(name: str) -> int:
 
 
 def _run(command: Sequence[str], descriptors: Sequence[int], within_s: float) -> None:
+    """Run a command, and kill it if it has not ended after `within_s` seconds."""
     process = subprocess.Popen(  # noqa: S603 - no argument comes from a client
         command,
         pass_fds=descriptors,

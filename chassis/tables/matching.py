@@ -141,7 +141,7 @@ def _read_text_sheets(content: bytes, knows: Callable[[str], bool], max_rows: in
 
 
 def _find_known_heading(rows: Sequence[Row], layout: Layout) -> Heading | None:
-    """Return the heading, unless so little of it is known that it may be a title or a row of data."""
+    """Return the heading row, or None if so few of its columns are known that it may be a title or data."""
     heading = headings.find(rows, layout)
     names = {each.name for each in heading.columns if each.name} if heading else set()
     return heading if len(names - layout.extras) > 1 or not layout.list_missing(names) else None

@@ -25,9 +25,9 @@ _ENDS = frozenset("无有详知aAlL")
 class Line(NamedTuple):
     """A row's non-empty cells by column name.
 
-    `differing` lists the names whose duplicate columns disagree. `row` holds the original cells.
-    `surplus` has the positions of filled cells beyond the last heading. The row is `shifted` if a stray
-    delimiter may have put them there, so that no cell can be trusted to stand in its column.
+    `differing` lists the names whose duplicate columns disagree. `row` holds the original cells. `surplus`
+    has the positions of filled cells beyond the last heading. The row is `shifted` if a stray delimiter may
+    have pushed cells beyond the last heading; then no cell can be trusted to be in the right column.
     """
 
     number: int

@@ -69,7 +69,10 @@ def _to_utf8(content: bytes) -> bytes:
 
 
 def _is_continuation(rows: list[Row], before: list[Row], knows: Callable[[str], bool]) -> bool:
-    """Return whether a table of a web page has several columns, no heading, and stands below another."""
+    """Return whether a table of a web page continues the table `before` it.
+
+    It does if it stands below that table, has several columns, and has no heading of its own.
+    """
     first = rows[:_FIRST_ROWS]
     return (
         rows[0].number > before[-1].number
