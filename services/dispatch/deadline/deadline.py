@@ -101,7 +101,7 @@ def find_next_card(term: Term) -> tuple[Card, datetime] | None:
 
 
 def sign_by(urgency: Urgency, clock: Clock) -> datetime:
-    """Return the deadline for signing an order; an order that is unsigned by then is offered again."""
+    """Return the deadline for signing an order. An order that misses this deadline is offered again."""
     limit = _SIGN_URGENT_WITHIN if urgency is Urgency.URGENT else _SIGN_WITHIN
     return working_time.compute_due(clock.now, limit, clock.calendar).at
 
@@ -109,6 +109,6 @@ def sign_by(urgency: Urgency, clock: Clock) -> datetime:
 def compute_review_time(day: date, calendar: Calendar) -> datetime:
     """Return when a suspension is reviewed: at opening time on that day, working day or not.
 
-    This keeps deadlines from running through the preceding night.
+    If the suspension ended at midnight instead, the deadlines would already run during the night.
     """
     return calendar.to_utc(day.toordinal(), calendar.hours.shifts[0].opens)

@@ -70,9 +70,10 @@ class Responsibilities(Store[str, Matrix]):
 
 
 class Department(msgspec.Struct, frozen=True):
-    """A department's code and names. A `removed` one gets no new orders; `browser_only` has no queue.
+    """A department's code and names.
 
-    Only a department that works in some places has a `supervisor`.
+    A `removed` department gets no new orders, and a `browser_only` department has no queue. Only a department
+    that works in some places has a `supervisor`.
     """
 
     code: str
@@ -105,7 +106,7 @@ class Departments(TableStore[str, Department], table=department, upsert=True):
 
 
 def delete_unsent(connection: Connection, code: str) -> None:
-    """Delete the messages that wait for a department's queue, which it does not have."""
+    """Delete the unsent messages to a department that has no queue to receive them."""
     connection.execute(_DELETE_UNSENT, {"destination": name_department_queue(code)})
 
 

@@ -31,7 +31,11 @@ _UNIT = re.compile("[!-~]+")
 
 
 def pass_on_urging(event: CaseUrged, uow: UnitOfWork) -> None:
-    """催办: pass the staff's urging, or the day's first of residents, on to the departments."""
+    """催办: pass an urging on to the departments of the case's order.
+
+    An urging by a dispatcher or an inspector is always passed on. Any other urging is passed on only if it is
+    the case's first of the day.
+    """
     is_passed_on = event.lead is not None and (
         event.first_today or event.role in (Role.DISPATCHER, Role.INSPECTOR)
     )
@@ -65,7 +69,7 @@ def assign(command: commands.AssignOrder, uow: UnitOfWork) -> OrderReceipt:
 
 
 def track_staff_unit(event: AccountOpened, uow: UnitOfWork) -> None:
-    """Save where an account works, and unassign its orders in the unit that it has left."""
+    """Save where an account works, and remove it as assignee in the unit that it has left."""
     if event.roles == (Role.RESIDENT,):
         return
     community = event.community if {Role.CLERK, Role.COMMITTEE}.intersection(event.roles) else None

@@ -79,7 +79,11 @@ def _remind_centre(case_id: UUID, uow: UnitOfWork, *, today: date) -> None:
 
 
 def _pass_on(order_id: UUID, uow: UnitOfWork) -> None:
-    """Tell a new order's departments; an instruction enters the story with the first order that gets it."""
+    """Notify the departments of a new order that its case is under supervision.
+
+    If no earlier order got the instruction, the timeline records it as the supervisor's own step. Otherwise
+    the timeline records that it was forwarded.
+    """
     order = uow.store(Orders).get(order_id)
     if order is None or (supervision := uow.store(Supervisions).get(order.case_id)) is None:
         return

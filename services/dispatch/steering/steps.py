@@ -65,9 +65,10 @@ class CaseLabel(msgspec.Struct, frozen=True):
 
 
 class Supervision(msgspec.Struct, frozen=True, kw_only=True):
-    """The latest instruction on a case; `entries` and the timelines of its orders have the earlier ones.
+    """The latest instruction on a supervised case.
 
-    `order_id` is the last order whose departments were told of it.
+    Earlier instructions are in `entries` and in the timelines of the case's orders. `order_id` is the last
+    order whose departments were notified of the supervision.
     """
 
     case_id: UUID
@@ -83,7 +84,10 @@ class Supervision(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def urge(order: WorkOrder, *, role: str, now: datetime) -> StepOutcome | None:
-    """催办: ask every department that still has work to do for an answer; None if there is none."""
+    """催办: ask every department that still has work to do on an order for a progress report.
+
+    Returns None if no department has work left.
+    """
     departments = _list_working_departments(order)
     if not departments:
         return None

@@ -63,7 +63,7 @@ def _build_action_if_allowed(
 
 
 def _with_most_days(action: OrderAction, order: WorkOrder) -> OrderAction | None:
-    """Return an extension with its maximum, or None if the limit is less than a day."""
+    """Add the maximum number of days to an extension action; return None if no day can be added."""
     days = order.max_extension_days
     return replace(action, most_days=days, working_days=order.whole.is_working_time) if days else None
 

@@ -42,7 +42,11 @@ def sign_order(command: SignOrder, uow: UnitOfWork) -> OrderReceipt:
 
 
 def return_order(command: ReturnOrder, uow: UnitOfWork) -> OrderReceipt:
-    """退回: return an order to the guidance centre; a local body's goes to its supervisor."""
+    """退回: return an order to the guidance centre.
+
+    If a property company or a street office returns an order, the order goes to its supervising bureau
+    instead.
+    """
     order, move = load_for_step(command, Step.RETURN, uow)
     cases = uow.store(Cases)
     record = cases.get(order.case_id)
@@ -156,7 +160,10 @@ def is_department(code: str | None, uow: UnitOfWork) -> bool:
 
 
 def _add_workers(completed: StepOutcome, uow: UnitOfWork) -> StepOutcome:
-    """Add everybody who worked on an order to its completion event, so that none of them checks it."""
+    """Add the accounts that worked on an order to its completion event.
+
+    Intake uses this list to keep those accounts from checking their own result.
+    """
     order, own = completed.order, uow.principal.account
     workers, roles = {own}, {each for each in STAFF if uow.principal.has(each)}
     for party in order.parties:

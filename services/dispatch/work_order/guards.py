@@ -229,7 +229,10 @@ def require_result(facts: GuardInput) -> None:
 
 
 def require_enough_evidence(facts: GuardInput) -> None:
-    """Without a conclusion, kinds E and C need a photo, S and D a document. Raises: EvidenceMissing."""
+    """The result has a photo or, for a service or a dispute, a document, unless it is a conclusion.
+
+    Raises: EvidenceMissing.
+    """
     needed = NEEDED_EVIDENCE[facts.kind]
     files = () if facts.result is None else facts.result.evidence
     if not facts.concluded and all(piece.kind not in (needed, MediaKind.PHOTO) for piece in files):

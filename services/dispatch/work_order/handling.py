@@ -219,9 +219,10 @@ def _accept_offline_time(order: WorkOrder, done_at: DoneAt, now: datetime) -> da
 def _judge_result_time(
     order: WorkOrder, department: str, done_at: DoneAt, now: datetime
 ) -> tuple[datetime | None, datetime | None]:
-    """Return a result's offline time as (accepted, None), or as (None, claimed) if it needs a ruling.
+    """Decide whether the time at which a result was recorded offline is accepted or needs a ruling.
 
-    It needs one if it would make a late result punctual, and is older than `OFFLINE_ALLOWANCE`.
+    Returns `(time, None)` if the time is accepted, and `(None, time)` if it needs a dispatcher's ruling. A
+    ruling is needed if the time would make a late result punctual, and is older than `OFFLINE_ALLOWANCE`.
     """
     done, party = _accept_offline_time(order, done_at, now), order.party(department)
     if done is None or party is None:
@@ -231,7 +232,10 @@ def _judge_result_time(
 
 
 def _get_contact_time(order: WorkOrder, result: Result | None) -> datetime | None:
-    """Return when the reporter was contacted, None if nobody answered or it was before the offer."""
+    """Return when the reporter was contacted about a result.
+
+    Returns None if nobody answered, or if the contact took place before the order was offered.
+    """
     if result is None or result.contact.channel == NO_ANSWER:
         return None
     return None if result.contact.at < order.offered_at - CLOCK_TOLERANCE else result.contact.at

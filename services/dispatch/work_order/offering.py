@@ -131,7 +131,7 @@ def build_case_record(
 
 
 def offer_again(order: WorkOrder, clock: Clock) -> StepOutcome | None:
-    """催签: offer an order again that was not signed in time; None where it is not due."""
+    """催签: offer an order again that was not signed in time; return None if that is not due yet."""
     due = build_guard_input(order, by=SYSTEM, now=clock.now, falls_due_at=order.again_at)
     row = transition(order.state, Step.OFFER_AGAIN, due, kind=Trigger.TIMER)
     if row is None:
@@ -166,10 +166,10 @@ def redirect(
 ) -> RedirectOutcome:
     """改派: offer a returned or recalled order to the department `to`, as a new order.
 
-    A new department gets the full time limit; one that has led the case in this cycle keeps its due time.
-    After the second return the lead is designated and cannot return the order. Parts that were done or
-    excused stay so. With `starts_afresh`, only due times that were missed are kept.
-    Raises: IllegalTransition, CaseIsMerged, NotCurrent, UnknownDepartment, Invalid, TextTooLong.
+    A new department gets the full time limit; a department that has led the case in this cycle keeps its due
+    time. After the second return the lead is designated and cannot return the order. Parts that were done or
+    excused keep that state. With `starts_afresh`, only due times that were missed are kept. Raises:
+    IllegalTransition, CaseIsMerged, NotCurrent, UnknownDepartment, Invalid, TextTooLong.
     """
     row = check_step(
         order,
@@ -306,7 +306,10 @@ def build_order(
 
 
 def _list_former_leads(ended: WorkOrder, record: CaseRecord, *, only_missed: bool) -> dict[str, FormerLead]:
-    """Return the leads of this cycle by their codes, including that of the order that has just ended."""
+    """Return this cycle's former leads by department code, including the lead of the `ended` order.
+
+    With `only_missed`, only the leads that missed their deadline are returned.
+    """
     last = FormerLead(
         department=ended.lead, term=ended.parties[0].term, extension_asked=ended.extension_asked
     )
@@ -375,9 +378,11 @@ def _offer_outcome(
 def _carry_over_parts(
     ended: WorkOrder, fresh: tuple[Party, ...], former: FormerLead | None
 ) -> tuple[Party, ...]:
-    """Return the parties of the order that replaces `ended`; `former` is its lead's earlier deadline.
+    """Return the parties of the order that replaces `ended`.
 
-    A co-handler gets more time only together with a new lead, and only if it was not overdue.
+    `former` is set if the new lead has led the case before in this cycle; the lead then keeps its earlier
+    deadline. A co-handler gets more time only if the lead is new to the case, and only if the co-handler was
+    not overdue.
     """
     kept = {
         party.department: party

@@ -16,7 +16,7 @@ class Party(msgspec.Struct, frozen=True, kw_only=True):
     """A department in an order, with its own deadline. `result_id` is a co-handler's own result.
 
     `urged_at` is the time of an urging without an answer, and `progress` the latest answer. `assignee` and
-    `crew` do the work.
+    `crew` name the colleague and the crew who do the work.
     """
 
     department: str

@@ -64,7 +64,10 @@ def conclude_order(command: ConcludeOrder, uow: UnitOfWork) -> OrderReceipt:
 
 
 def sign_for_mediation(event: CaseProceeded, uow: UnitOfWork) -> None:
-    """签收: sign for the order of a mediation that its lead has opened, unless it has moved on."""
+    """签收: sign for a mediation's order when its lead opens the mediation.
+
+    Nothing happens unless the order is still on offer to that lead in the same cycle.
+    """
     record = None if event.department is UNSET else uow.store(Cases).get(event.case_id)
     order = None if record is None else uow.store(Orders).get(record.order_id)
     if order is None or (order.state, order.lead, order.cycle) != (

@@ -122,7 +122,8 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
 def list_orders_of_case(database: Database, principal: Principal, query: ListOrdersOfCase) -> OrderPage:
     """Return every order of a case that the caller may see, newest first.
 
-    The hotline reads them as a reporter does. Only intake knows its cases, so the gateway asks there first.
+    The hotline sees the orders as a reporter does. Only intake knows which cases the hotline may see, so the
+    gateway asks intake first.
     """
     is_hotline = principal.has(Role.HOTLINE)
     with database.reading() as connection:
@@ -209,7 +210,10 @@ def _choose_department_to_list(principal: Principal, requested: str | None) -> s
 
 
 def _choose_assignee_to_list(principal: Principal, query: ListOrders, department: str | None) -> UUID | None:
-    """Return whose orders to list. Who does an order stays inside its department. Raises: Forbidden."""
+    """Return the assignee whose orders to list, or None for any assignee. Raises: Forbidden.
+
+    Only a department's own staff may filter its orders by assignee.
+    """
     if query.mine:
         return own_account(principal)
     if query.assignee is not None and (department is None or department != principal.department):

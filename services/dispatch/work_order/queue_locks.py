@@ -18,14 +18,23 @@ _SHARED = (
 
 
 class QueueLocks(Journal[str]):
-    """The departments that a unit of work sends to. Senders do not wait for each other."""
+    """Locks on the queues of the departments that a unit of work sends messages to.
+
+    Senders take a shared lock, so they do not wait for each other.
+    """
 
     flush_order: ClassVar[int] = Outbox.flush_order - 1
 
     def write_many(self, rows: list[str]) -> None:
-        """Wait for these departments' reconciles, and keep new ones waiting until the commit."""
+        """Take a shared lock on each of these departments' queues until the commit.
+
+        This waits for a running reconciliation of the department, and makes a new one wait.
+        """
         direct.execute(self.connection, _SHARED, {"departments": sorted(set(rows))})
 
     def lock_alone(self, department: str) -> None:
-        """Wait for those who are sending to a department, and keep others waiting until the commit."""
+        """Take the exclusive lock on a department's queue until the commit.
+
+        This waits for transactions that are sending to the department, and makes new senders wait.
+        """
         direct.execute(self.connection, _ALONE, {"department": department})

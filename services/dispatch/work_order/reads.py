@@ -113,7 +113,8 @@ _WAITING = sa.text("SELECT waits, count(*) AS number FROM work_order WHERE waits
 class PagePosition(NamedTuple):
     """The sort key after which a page starts.
 
-    `rank`, that of its danger, and `due_at` count only when the list is sorted by due time.
+    `rank` is the rank of the order's danger. `rank` and `due_at` are used only when the list is sorted by due
+    time.
     """
 
     offered_at: datetime

@@ -65,7 +65,7 @@ class Orders(TableStore[UUID, WorkOrder], table=work_order, lock="UPDATE"):
         return [each for each in held if each and any(party.assignee == account for party in each.parties)]
 
     def find_plan_end(self, case_id: UUID) -> date | None:
-        """Return the day of a case's plan, whichever of its orders got it."""
+        """Return the day on which a case's plan 列入计划 ends, or None if none of its orders has a plan."""
         orders = self.read(self.connection, _PLANNED, {"case_id": case_id})
         return max((each.plan.until for each in orders if each.plan), default=None)
 

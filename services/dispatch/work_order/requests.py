@@ -120,8 +120,8 @@ def ask_suspension(
 ) -> StepOutcome:
     """申请挂起: request a suspension for one of the permitted reasons, or a plan.
 
-    `planned_until` is the day of the case's earlier plan.
-    Raises: IllegalTransition, NotTheLead, AskedBefore, ReviewInvalid, ReviewTooFar, UnknownStatement,
+    `planned_until` is the day on which the case's earlier plan ends, if it had one. Raises:
+    IllegalTransition, NotTheLead, AskedBefore, ReviewInvalid, ReviewTooFar, UnknownStatement,
     StatementDiffers.
     """
     row = check_step(
@@ -164,8 +164,9 @@ def grant_suspension(
 ) -> StepOutcome:
     """准予挂起: the deadlines of all open parts are stopped until `review_on` at the latest.
 
-    A `public_reason` makes it a plan; `planned_until` is the day of the case's earlier one.
-    Raises: IllegalTransition, NotAsked, ReviewInvalid, ReviewTooFar, Invalid, TextTooLong.
+    A `public_reason` makes the suspension a plan; `planned_until` is the day on which the case's earlier plan
+    ends, if it had one. Raises: IllegalTransition, NotAsked, ReviewInvalid, ReviewTooFar, Invalid,
+    TextTooLong.
     """
     row = check_step(
         order,

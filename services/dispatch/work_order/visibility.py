@@ -87,9 +87,9 @@ def filter_history(
 ) -> tuple[OrderEntry, ...]:
     """Return the entries of an order's history that the caller may read.
 
-    Results are for everybody who sees the part. The contact with the reporter is for its department and the
-    staff, and without the department's note for the reporter. Requests and decisions are for the department
-    concerned, the lead and district staff.
+    Everybody who sees a part may read its result. The record of the contact with the reporter may be read by
+    the department that made the contact and by staff; the reporter may read it without the department's note.
+    Requests and decisions may be read by the department concerned, the lead and district staff.
     """
     own = find_own_party(principal, order)
     if not principal.has(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR):

@@ -142,7 +142,7 @@ class CaseRecord(msgspec.Struct, frozen=True, kw_only=True):
     `redirects` counts the redirects of this cycle; `reason` and `due_on` describe its first deadline.
     `returned_by` lists the departments that returned the case in any cycle. `reporter_id` lets the reporter
     read the result, and is never shown to a department. `merged` is true while the case is merged or
-    withdrawn. `former_leads` are those of this cycle's earlier orders.
+    withdrawn. `former_leads` are the leads of this cycle's earlier orders.
     """
 
     case_id: UUID
@@ -172,7 +172,10 @@ def order_id_of(case_id: UUID, cycle: int, redirect: int = 0) -> UUID:
 
 
 def get_working_unit(order: WorkOrder, department: str) -> str:
-    """Return the code of those who work on an order: the communities share one department."""
+    """Return the code of the unit that works on an order for `department`.
+
+    All communities share one department code, so for that code this returns the order's community.
+    """
     return order.community if department == COMMUNITY_WORK else department
 
 

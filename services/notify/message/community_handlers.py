@@ -77,7 +77,7 @@ def notify_of_register_update(event: RegisterUpdateChanged, uow: UnitOfWork) -> 
 
 
 def notify_of_committee_news(event: CommitteeTold, uow: UnitOfWork) -> None:
-    """Notify the people concerned of a committee's news, and the district of what it oversees."""
+    """Notify the people whom a committee's news concerns, and the dispatchers if the district oversees it."""
     district = uow.store(Addressees).get(Relation(Role.DISPATCHER)) if event.news in _FOR_DISTRICT else None
     template = MatterTemplate(f"committee.{event.news}")
     people = dict.fromkeys((*event.persons, *(district or ())))

@@ -11,7 +11,7 @@ from contracts.intake.events import CaseEvent
 class CaseFollowers(msgspec.Struct, frozen=True):
     """The reporter of a case, None if it is anonymous, and its supporters 附议人.
 
-    `asked` are the reporters of merged cases, who get a question instead of the news that it is closed.
+    `asked` are the reporters of merged cases, who get a question instead of the news that the case is closed.
     """
 
     reporter: UUID | None = None

@@ -25,7 +25,11 @@ class About(Enum):
 
 
 class Inbox(NamedTuple):
-    """Which messages to list. Confidential reports up to `unconfirmed_since` are left out."""
+    """Which messages to list.
+
+    If `unconfirmed_since` is set, messages about confidential reports that were made up to that time are left
+    out.
+    """
 
     person: UUID
     about: About

@@ -29,7 +29,11 @@ from services.notify.texts.matters import MatterTemplate
 
 
 def notify_of_incident(event: IncidentChanged, uow: UnitOfWork) -> None:
-    """Notify the centre or the lead that an incident needs them, or its area's staff of its state."""
+    """Notify staff of news about an incident.
+
+    Dispatchers are always notified. Depending on the news, so are the lead department, the inspectors and the
+    staff of the affected area.
+    """
     clerks = [Relation(Role.CLERK, each) for each in event.communities]
     relations = [Relation(Role.DISPATCHER)]
     if event.news not in {IncidentNews.PROPOSED, IncidentNews.ANSWERED}:
@@ -70,7 +74,7 @@ def notify_election_committee(event: ElectionCommitteeChanged, uow: UnitOfWork) 
 def notify_of_objection(event: ElectionContested, uow: UnitOfWork) -> None:
     """Notify those who must answer an objection to an election.
 
-    That is the election committee for its roll, and the district's centre for anything else.
+    The election committee answers an objection to the roll, and the district's centre answers any other.
     """
     people: Iterable[UUID] = event.presiding
     if event.upheld:
@@ -82,7 +86,10 @@ def notify_of_objection(event: ElectionContested, uow: UnitOfWork) -> None:
 
 
 def notify_of_task(event: TaskChanged, uow: UnitOfWork) -> None:
-    """Notify the community or the department of a task's step, and of a dispute also the centre."""
+    """Notify the community, the department or both of a step of a task.
+
+    If the task is disputed, the district staff who must rule on it are notified too.
+    """
     people, relations = set[UUID](), []
     if event.news not in (TaskNews.DONE, TaskNews.RELEASED):
         people.update(list_committee_members(uow.connection, event.community))

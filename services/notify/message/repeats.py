@@ -37,7 +37,10 @@ class LatestUnread(Store[_Key, datetime]):
 
 
 def skip_repeats(notes: Iterable[Note], uow: UnitOfWork) -> Iterator[Note]:
-    """Yield the messages, except calls to triage whose recipient has an unread one of the last hour."""
+    """Yield the messages, skipping repeated requests to classify new reports.
+
+    Such a request is skipped if its recipient already has an unread one from the last hour.
+    """
     for note in notes:
         if note.template in _CALLS_TO_TRIAGE:
             unread, key = uow.store(LatestUnread), (note.person, note.template.value)

@@ -75,7 +75,10 @@ def _is_new_danger(event: NotifiedEvent) -> bool:
 
 
 def _is_news(event: NotifiedEvent) -> bool:
-    """Return whether a report is neither part of a flood nor the rescue of a danger that is known."""
+    """Return whether an event is a new report that its recipients have not heard of yet.
+
+    That excludes a report in a flood of dangers, and a rescue case for a danger that is already known.
+    """
     return isinstance(event, intake.CaseReported) and not (event.in_flood or event.rescue)
 
 
@@ -169,19 +172,22 @@ def _adds_a_danger(event: NotifiedEvent) -> bool:
 
 
 def _make_added_text_condition(*states: str) -> Callable[[NotifiedEvent], bool]:
-    """Return the condition that words were added to an ordinary case in one of these states."""
+    """Return the condition that text was added to an ordinary case in one of these states."""
     return lambda event: (
         isinstance(event, intake.CaseTextAdded) and event.state in states and not event.confidential
     )
 
 
 def _is_added_in_confidence(event: NotifiedEvent) -> bool:
-    """Return whether only dispatchers can read the added words, and the case is not at their desk anyway."""
+    """Return whether only dispatchers can read the added text, and the case is not already at their desk."""
     return isinstance(event, intake.CaseTextAdded) and event.confidential and event.state != "reported"
 
 
 def _is_first_urging(event: NotifiedEvent) -> bool:
-    """Return whether it is the day's first urging: forty neighbours must not make forty messages."""
+    """Return whether this is the case's first urging of the day, and not by a dispatcher or an inspector.
+
+    Later urgings do not match, so that forty neighbours do not cause forty messages.
+    """
     return (
         isinstance(event, intake.CaseUrged)
         and event.first_today

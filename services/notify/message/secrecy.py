@@ -16,11 +16,12 @@ SecretsSince = dict[tuple[UUID, UUID], datetime | None]
 
 
 def build_confidential_since(message: sa.FromClause) -> Expression:
-    """Build the subquery for when the confidential report behind a message was made; NULL if there is none.
+    """Build the subquery for the time of the confidential report behind a message; NULL if there is none.
 
-    A case of which too little is known counts as old and confidential. Somebody whose confidential report was
-    merged is a supporter of its main case. Which case that is is not recorded here, so all that they support
-    count.
+    A case counts as confidential unless it is known not to be, and as very old if its time is unknown.
+
+    A person whose confidential report was merged becomes a supporter of the main case. Notify does not record
+    which main case that is, so the merged report is taken to be behind every case that the person supports.
     """
     merged = messages.alias("merged")
     is_supporter = sa.exists().where(

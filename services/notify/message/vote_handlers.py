@@ -46,7 +46,10 @@ def notify_objector(event: VoteObjectionAnswered, uow: UnitOfWork) -> None:
 
 
 def remind_to_count(event: VoteNotCounted, uow: UnitOfWork) -> None:
-    """Remind whoever leads a closed vote to count it: its election committee, or else the committee."""
+    """Remind the organisers of a closed vote to count it.
+
+    They are the election committee if the vote has one, and otherwise the residents' committee.
+    """
     leaders = (
         list_committee_members(uow.connection, event.community)
         if event.presiding is UNSET

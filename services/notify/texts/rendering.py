@@ -58,8 +58,8 @@ def name_case(
 ) -> Text | None:
     """Return a case's place and category, as far as they are known and the reader may know them.
 
-    Staff have many cases that are alike, so they also get the end of the number. None means that only
-    the number may be given: the case is confidential, or is not known not to be.
+    Staff have many similar cases, so they also get the end of the case number. Returns None if only the
+    number may be given, because the case is confidential or its confidentiality is unknown.
     """
     if subject is None or subject.confidential is not False or (category and category.code == WRONGDOING):
         return None

@@ -11,7 +11,10 @@ from contracts.vocabulary import WRONGDOING, Building, Name
 
 
 class CaseSubject(msgspec.Struct, frozen=True):
-    """What names a case. `confidential` is None while no event has said whether it is."""
+    """The facts that name a case in messages.
+
+    `confidential` is None while no event has said whether the case is confidential.
+    """
 
     case_id: UUID
     building: Building | None
@@ -22,7 +25,7 @@ class CaseSubject(msgspec.Struct, frozen=True):
 
 
 class SubjectChange(msgspec.Struct, frozen=True):
-    """The place of a case after an event; the other fields are None if they stay."""
+    """The place of a case after an event. Any other field is None if the event leaves it unchanged."""
 
     case_id: UUID
     building: Building | None
@@ -32,7 +35,7 @@ class SubjectChange(msgspec.Struct, frozen=True):
     danger_kind: str | None = None
 
     def after(self, earlier: "SubjectChange") -> "SubjectChange":
-        """Return both changes as one."""
+        """Combine this change with an `earlier` one; where both set a field, this change wins."""
         confidential = earlier.confidential if self.confidential is None else self.confidential
         reported_at = self.reported_at or earlier.reported_at
         kind = self.danger_kind or earlier.danger_kind

@@ -46,7 +46,11 @@ Assignment = CaseClassified | CaseCategoryCorrected
 
 
 def correct_category(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
-    """更正类别: correct the order or replace it; once it is completed, only a later cycle is affected."""
+    """更正类别: apply a corrected category to the case's order.
+
+    The order is recalled and replaced if its departments change, and is otherwise corrected in place. If the
+    order is already completed, the new category affects only later cycles.
+    """
     record = uow.store(Cases).get(event.case_id)
     order = None if record is None else uow.store(Orders).get(record.order_id)
     if record is None or order is None:
@@ -66,7 +70,10 @@ def correct_category(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
 
 
 def recall_withdrawn_case(event: CaseCancelled, uow: UnitOfWork) -> None:
-    """撤回: recall the order of a withdrawn case, even if a signature has crossed the withdrawal."""
+    """撤回: recall the order of a withdrawn case.
+
+    This also applies if a department signed for the order while the withdrawal was on its way.
+    """
     record = uow.store(Cases).get(event.case_id)
     order = None if record is None else uow.store(Orders).get(record.order_id)
     if record is None or order is None:
@@ -79,7 +86,8 @@ def recall_withdrawn_case(event: CaseCancelled, uow: UnitOfWork) -> None:
 def confirm_danger(event: CaseDangerConfirmed, uow: UnitOfWork) -> None:
     """确认危险: mark a case's order as a danger.
 
-    If the order is the rescue, it is also resumed or offered again, and gets a rescue's time limit.
+    If the order is the one that sends the rescuer, it is also resumed or offered again, and gets a rescue's
+    time limit.
     """
     order = _flag_danger(event, uow)
     if order is None:
@@ -113,7 +121,10 @@ def mark_danger_certain(event: CaseDangerStated | CaseTextAdded, uow: UnitOfWork
 
 
 def copy_restriction(event: CaseEvent, uow: UnitOfWork) -> None:
-    """Copy an event's restriction to the case's latest order, which decides who sees all its orders."""
+    """Copy an event's access restriction to the case's latest order.
+
+    The restriction on the latest order decides who may see any order of the case.
+    """
     record = uow.store(Cases).get(event.case_id)
     if record is not None and (order := uow.store(Orders).get(record.order_id)) is not None:
         order = msgspec.structs.replace(order, restriction=event.restriction or UNRESTRICTED)
@@ -142,7 +153,11 @@ def _flag_danger(event: CaseEvent, uow: UnitOfWork) -> WorkOrder | None:
 
 
 def _save_category(record: CaseRecord, event: Assignment, uow: UnitOfWork) -> CaseRecord:
-    """Save a record with the event's category and, if that is another, the limit that it has today."""
+    """Save a case's record with the event's category, and return the record.
+
+    The time limit is looked up again if the category has changed, or if the case is a rescue and its limit is
+    too long for one.
+    """
     is_rescue = event.rescue is True
     if record.category != event.category or (is_rescue and not fits_a_rescue(record.limit)):
         limit = find_limit(

@@ -29,7 +29,10 @@ from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
 
 
 def with_category(order: WorkOrder, case: AcceptedCaseEvent, limit: str) -> WorkOrder:
-    """Return an order with what its case's category decides; the due times are unchanged."""
+    """Return an order with the case's category, kind, urgency, danger flags and restriction, and `limit`.
+
+    The due times are unchanged.
+    """
     return msgspec.structs.replace(
         order,
         category=case.category,
@@ -45,7 +48,7 @@ def with_category(order: WorkOrder, case: AcceptedCaseEvent, limit: str) -> Work
 def correct(order: WorkOrder, record: CaseRecord, case: AcceptedCaseEvent, clock: Clock) -> StepOutcome:
     """Give a running order the category of `case` and the limit of `record`.
 
-    A due time that has passed stays missed, and a date that a meeting has set stays too.
+    A due time is not changed if it has already passed, or if a meeting has set it.
     """
     facts = build_guard_input(order, by=INTAKE, now=clock.now)
     row = transition(order.state, Step.CASE_CORRECTED, facts, kind=Trigger.FACT)
@@ -78,7 +81,8 @@ def correct(order: WorkOrder, record: CaseRecord, case: AcceptedCaseEvent, clock
 def _correct_due_time(party: Party, *, limit: Limit, offered_at: datetime, clock: Clock) -> Due:
     """Return the new due time: a longer limit counts from the offer, a shorter one from now.
 
-    So a correction gives no more time than the right category would have, and makes nobody late.
+    In this way a correction gives no more time than the right category would have given, and does not make
+    any department late.
     """
     as_it_is = Due(party.term.due_at, party.term.provisional, clock.calendar.version)
     from_offer, from_now = (
@@ -88,7 +92,7 @@ def _correct_due_time(party: Party, *, limit: Limit, offered_at: datetime, clock
 
 
 def _sign_by(order: WorkOrder, clock: Clock) -> datetime | None:
-    """Return when an unsigned order is offered again; one that has become urgent is so sooner."""
+    """Return when an unsigned order is offered again; the time moves forward if the order is now urgent."""
     if order.state is not State.OFFERED or order.again_at is None:
         return order.again_at
     return min(order.again_at, sign_by(order.urgency, clock))

@@ -38,7 +38,7 @@ def recall_if_open(order: WorkOrder, reason: str, uow: UnitOfWork) -> WorkOrder:
 def pass_to_supervisor(order: WorkOrder, reason: str, uow: UnitOfWork) -> WorkOrder:
     """转主管部门: redirect an order to its lead's supervisor, if there is one. Return the old order.
 
-    The supervisor gets the full time limit. A deadline that the lead has missed stays on its record.
+    The supervisor gets the full time limit. A deadline that the lead has missed stays on the lead's record.
     """
     supervisor = uow.store(Departments).find_supervisor(order.lead)
     if supervisor is None or (record := uow.store(Cases).get(order.case_id)) is None:
@@ -52,6 +52,9 @@ def pass_to_supervisor(order: WorkOrder, reason: str, uow: UnitOfWork) -> WorkOr
 
 
 def pass_on_if_sensitive(order: WorkOrder, uow: UnitOfWork) -> None:
-    """Pass a local body's open order to its supervisor if the case is now confidential or a danger."""
+    """Redirect an open order to the supervising bureau if its case is now confidential or a danger.
+
+    This affects only orders that are led by a property company or a street office.
+    """
     if order.state in OPEN_ORDER_STATES and (order.danger or order.access.confidential):
         pass_to_supervisor(order, _FOR_THE_BUREAU, uow)

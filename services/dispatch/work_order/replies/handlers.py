@@ -192,6 +192,10 @@ class ReplyProcessor:
         )
 
     def _process_batch(self, database: Database, batch: Sequence[Inbound]) -> None:
+        """Execute a batch of departments' messages, and refuse or park those that cannot be executed.
+
+        Raises: Unavailable, so that the batch is delivered again.
+        """
         requests: list[tuple[Inbound, Request]] = []
         for message in batch:
             try:
@@ -213,7 +217,11 @@ class ReplyProcessor:
             raise Unavailable
 
     def _handle_unsigned(self, database: Database, message: Inbound, refusal: UnsignedSender) -> None:
-        """Park a message without a valid sender. The sandbox gets a refusal that explains it instead."""
+        """Park a message that has no valid sender.
+
+        A message from the sandbox that lacks a `user_id` is not parked; the sandbox gets a refusal that
+        explains the mistake.
+        """
         if message.routing_key == SANDBOX and not message.user_id:
             _refuse(database, message, MalformedRequest.code, mistake=Mistake("user_id", "missing"))
             return
