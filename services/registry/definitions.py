@@ -40,7 +40,10 @@ class DefinitionStore(TableStore[K, StoredDefinition[V]], Generic[K, V]):
         return {each.value.code: each.value for each in read} | pending  # type: ignore[attr-defined]
 
     def count_earlier_events(self, key: K) -> int:  # noqa: ARG002 - for stores that remove definitions
-        """Return the number of events about a removed definition, so that a new one continues the count."""
+        """Return how many events were published about a removed definition with this key.
+
+        A new definition with the same key continues numbering its events from there.
+        """
         return 0
 
     def define(self, key: K, value: V, event: Payload | None, *, subject: str) -> bool:

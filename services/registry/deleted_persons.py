@@ -23,7 +23,8 @@ _RECORD = sa.text(
 class Deletion(msgspec.Struct, frozen=True, kw_only=True):
     """A person to delete, with the callers who were noted under the same name and phone.
 
-    `nameless` is true if nobody has asked for it, but the key to the person's data was destroyed.
+    `nameless` is true if nobody requested the deletion: the person is deleted because the key that decrypts
+    their data was destroyed.
     """
 
     person_id: UUID

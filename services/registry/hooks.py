@@ -15,7 +15,8 @@ _SERVICE = "services.registry.service"
 class EncryptedTable(msgspec.Struct, frozen=True):
     """A table's name, its primary key and its encrypted columns.
 
-    For rows that must stay when their key was destroyed, `replacements` makes a new text for each column.
+    Some rows must be kept even after their encryption key was destroyed. For those, `replacements` supplies a
+    new text for each encrypted column.
     """
 
     name: str

@@ -113,8 +113,9 @@ def has_demo_accounts(connection: Connection) -> bool:
 def define(data: ReferenceData, uow: UnitOfWork) -> SeedCounts:
     """Store all definitions in one unit of work; unchanged ones are not published again.
 
-    Definitions that the district has edited itself are left alone. So are the recommended categories after
-    the first start, since an upgrade must not send cases elsewhere unasked.
+    Definitions that the district has edited itself are not overwritten. After the first start, the
+    recommended categories are not written either, because an upgrade must not send cases to another
+    department without the district's consent.
     """
     own = list_changed_codes(uow.connection)
     if uow.store(CategoryStore).load_all():

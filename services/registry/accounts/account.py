@@ -76,7 +76,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     closed_at: datetime | None = None
 
     def as_of(self, day: date) -> "Account":
-        """Return the account with its roles and its place on a day."""
+        """Return a copy of the account with the roles and the place that it has on `day`."""
         if not self.appointments and self.closed_at is None:
             return self
         standing = compute_standing(self.appointments if self.closed_at is None else (), day)
@@ -120,7 +120,7 @@ class Posting(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def check_new_password(password: str, *, names: tuple[str, ...], field: str = "password") -> None:
-    """Check a password that is being set; `names` are its owner's login and name. Raises: Invalid."""
+    """Check a new password; `names` are the login and the name of the account's owner. Raises: Invalid."""
     if not MIN_PASSWORD_LENGTH <= len(password) <= MAX_PASSWORD_LENGTH:
         raise Invalid(f"{MIN_PASSWORD_LENGTH} to {MAX_PASSWORD_LENGTH} characters", field=field)
     if is_trivial(password, names):

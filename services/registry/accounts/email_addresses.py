@@ -22,14 +22,17 @@ from services.registry.messaging.delivery.settings import is_configured
 
 
 def get_account_email(database: Database, context: Context, query: GetAccountEmail) -> AccountEmail:
-    """Return the address of a staff account. Raises: Forbidden, NotFound."""
+    """Return the e-mail address of a staff account. Raises: Forbidden, NotFound."""
     require_operator(context.required())
     with database.reading() as connection:
         return _load_email(connection, query.account_id)
 
 
 def set_account_email(database: Database, context: Context, query: SetAccountEmail) -> AccountEmail:
-    """Set or remove the address of a staff account. Raises: Forbidden, Invalid, NotFound, AccountClosed."""
+    """Set or remove the e-mail address of a staff account.
+
+    Raises: Forbidden, Invalid, NotFound, AccountClosed.
+    """
     require_operator(context.required())
     account_id, email = query.account_id, query.email
     if email is not None and not is_address(email):

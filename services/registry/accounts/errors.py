@@ -74,7 +74,7 @@ class OwnAccountClosed(Refusal):
 
 
 class OtherIdentity(Refusal):
-    """The account with this login is linked to a different subject of the identity provider."""
+    """The account with this login is already linked to another user of the identity provider."""
 
     code = "other_identity"
 
@@ -104,7 +104,7 @@ class LastOperator(Refusal):
 
 
 class PlaceUnattended(Refusal):
-    """No other account has this role at this place, so its work would be left unattended."""
+    """No other account has this role at this place, so nobody would be left to do the role's work."""
 
     code = "place_unattended"
 

@@ -34,7 +34,7 @@ _REMOVE = sa.text("DELETE FROM identity WHERE account_id = :account_id RETURNING
 
 
 def find_account_id(connection: Connection, *, issuer: str, subject: str) -> UUID | None:
-    """Return the account that a subject is linked to."""
+    """Return the account that is linked to a subject, which is the identity provider's id of a user."""
     params = {"subject_hash": _hash_subject(issuer, subject)}
     found: UUID | None = connection.execute(_FIND, params).scalar_one_or_none()
     return found

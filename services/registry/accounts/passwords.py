@@ -49,9 +49,10 @@ class Passwords:
         return _run_in_os_thread(lambda: self._hasher.hash(password))
 
     def get_unknown_hash(self) -> str:
-        """Return the hash of a random password, so that every sign-in fails as with a wrong password.
+        """Return the hash of a random password that nobody knows.
 
-        The hash is computed only once: on a busy machine, hashing takes longer than a command may.
+        Every sign-in to an account with this hash fails as if the password were wrong. The hash is computed
+        only once, because hashing on a busy machine can take longer than a command's time limit.
         """
         return self._nobodys
 

@@ -87,7 +87,8 @@ def _link_identity(uow: UnitOfWork, account_id: UUID, query: SignInByProvider) -
 def _verify_second_factor(connection: Connection, holder: LoginAccount, code: str | None) -> Refusal | None:
     """Verify and consume a second-factor code, if the account needs one; return the refusal, if any.
 
-    Accounts without a second factor are not rate-limited here: the failed passwords may be an attacker's.
+    Accounts without a second factor are not rate-limited here. Otherwise an attacker's wrong passwords could
+    keep the owner from signing in through the identity provider.
     """
     if second_factor_repository.find(connection, holder.account.account_id).secret is None:
         return None

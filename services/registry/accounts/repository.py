@@ -134,7 +134,7 @@ def record_sign_in(connection: Connection, login: str) -> None:
 
 
 class Failures(NamedTuple):
-    """The number of a login's recent failed attempts, and the seconds until the oldest stops counting."""
+    """A count of a login's recent failed attempts, and the seconds until the oldest is too old to count."""
 
     number: int
     oldest_counts_for_s: float

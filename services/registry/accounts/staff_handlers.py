@@ -28,7 +28,7 @@ from services.registry.accounts.staff_reads import Member
 
 
 def invite(command: InviteAccount, uow: UnitOfWork) -> StaffAccount:
-    """Open an account, whose password is set by an invitation."""
+    """Open an account whose owner will set the password through an invitation."""
     staff.require_operator(uow.principal)
     account = staff.invite(command, _make_posting_loader(uow), today=local_day(uow.now))
     if uow.store(AccountStore).get(account.account_id) is not None:
@@ -68,7 +68,7 @@ def apply_change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
 
 
 def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
-    """Close an account, and hand over its appointments."""
+    """Close an account, and hand its appointments over to the successor, if one is named."""
     staff.require_operator(uow.principal)
     found, today = _load_member(command.account_id, uow), local_day(uow.now)
     others = _lock_other_active_accounts(uow, command.account_id)

@@ -30,8 +30,9 @@ def choose_invitation_way(
 ) -> InvitationWay | None:
     """Return how the caller may issue an office holder's invitation, or None if they may not.
 
-    An account that is in use gets no invitation. The exception is its owner, who may collect one soon after a
-    letter, because somebody else handled that letter.
+    An account that is already in use gets no invitation, with one exception. If the account was recently
+    invited by letter, the office holder may collect a new invitation, because somebody else handled the
+    letter and could have used it.
     """
     if principal.account == holder.person_id:
         may_collect = principal.is_in_person and (

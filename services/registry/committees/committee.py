@@ -81,8 +81,8 @@ class Supervisors(msgspec.Struct, frozen=True, kw_only=True):
 class Committee(msgspec.Struct, frozen=True, kw_only=True):
     """A community's terms of office, oldest first.
 
-    `revision` counts the changes of rights, which open sessions have to follow. `emitted` counts the events
-    about the supervisors.
+    `revision` counts the changes to members' rights; open sessions must be updated after each change.
+    `emitted` counts the events published about the supervisors.
     """
 
     community: str
@@ -94,7 +94,7 @@ class Committee(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def sitting(self) -> tuple[Term, ...]:
-        """The latest election of the whole committee, and the by-elections since."""
+        """The sitting committee's terms: from the latest full election and the by-elections since."""
         whole = [at for at, each in enumerate(self.terms) if not each.is_by_election]
         return self.terms[max(whole, default=0) :]
 
@@ -130,7 +130,8 @@ def find_displaced_posts(
 ) -> list[Holder]:
     """Return the posts that an election ends.
 
-    A by-election ends only its winners' earlier posts, and that of a director whom it replaces.
+    A full election ends all posts. A by-election ends only the earlier posts of its winners and, if it elects
+    a director, the post of the previous director.
     """
     elected = {each.person_id for each in winners}
     has_director = any(each.post is Post.DIRECTOR for each in winners)

@@ -72,7 +72,10 @@ def _report_if_unattended(committee: Committee, incumbents: Incumbents, uow: Uni
 
 
 def _remind_of_handover(committee: Committee, term: Term, incumbents: Incumbents, uow: UnitOfWork) -> Term:
-    """Send a due reminder to the highest serving post, once; return the term with it recorded."""
+    """Send a due handover reminder to the highest-ranking serving member, unless it was already sent.
+
+    Return the term, with the reminder recorded in it.
+    """
     news = _choose_reminder(incumbents.build_handover_view(committee, term, uow.principal), incumbents.today)
     if news is None or news in term.reminded:
         return term

@@ -53,7 +53,7 @@ def list_terms(database: Database, principal: Principal, _query: ListTerms) -> C
 
 
 def list_own_offices(database: Database, principal: Principal, _query: GetOwnOffices) -> OwnOffices:
-    """Return what the caller can do as a winner, for an election committee, or as a supervisor."""
+    """Return what the caller can do as an election winner, election committee member or supervisor."""
     person_id = own_account(principal)
     with database.snapshot() as connection:
         found = repository.find_committees_naming(connection, person_id)
@@ -73,7 +73,7 @@ def list_own_offices(database: Database, principal: Principal, _query: GetOwnOff
 
 
 def _waits_for_caller(post: PostView) -> bool:
-    """Return whether a post's account is not active yet and the caller can do something about it."""
+    """Return whether a serving post's account is inactive, and the caller holds the post or may invite."""
     return post.is_serving and not post.is_active and (post.is_yours or post.invite_by is not None)
 
 
@@ -106,7 +106,10 @@ def issue_invitation(database: Database, context: Context, query: IssueOfficeInv
 
 
 def _require_invitation_way(post: PostView) -> InvitationWay:
-    """Return how the caller issues an invitation. Raises: Forbidden."""
+    """Return the way in which the caller may issue a post's invitation: in person or as a letter.
+
+    Raises: Forbidden.
+    """
     if post.invite_by is not None:
         return post.invite_by
     if not post.is_serving:

@@ -110,7 +110,7 @@ class Incumbents:
     def build_handover_view(
         self, committee: Committee, term: Term, principal: Principal
     ) -> views.CommitteeHandover | None:
-        """Return a term's handover, if it has one. Only the sitting committee's can be overdue."""
+        """Return a term's handover, if any. Only the sitting committee's handover can be overdue."""
         if term.handover_due_on is None:
             return None
         items = tuple(self._build_handover_line(term, each) for each in views.HandoverSubject)

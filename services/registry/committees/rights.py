@@ -19,9 +19,9 @@ def serves(account: Account, community: str, today: date) -> bool:
 
 
 def grant_seat(account: Account, community: str, today: date) -> Account:
-    """Return the account with the committee's role from today.
+    """Return the account with the committee's role, starting today.
 
-    The role has no last day, because a committee acts until the next one takes office.
+    The role has no end date, because a committee stays in office until the next committee takes office.
     """
     seat = Appointment(roles=(Role.COMMITTEE,), community=community, first_day=today)
     known = list_appointments(account)

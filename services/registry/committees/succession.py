@@ -59,9 +59,10 @@ class _TakenLogins:
 
 
 def install_committee(event: CommitteeElected, uow: UnitOfWork) -> None:
-    """就职: give the winners their posts and accounts, and end the rights of those whom they replace.
+    """就职: give the winners their posts and accounts, and end the rights of the members they replace.
 
-    Winners who have died or were deleted since are left out. If none is left, the old committee goes on.
+    Winners who have died or were deleted since the election are left out. If no winner remains, the old
+    committee stays in office.
     """
     committee = uow.store(Committees).lock_by_community(event.community)
     if committee.find_term(event.election_id) is not None:
@@ -116,7 +117,7 @@ def _find_active_account(person_id: UUID, committee: Committee, uow: UnitOfWork)
 def _find_replaced_accounts(
     committee: Committee, winners: list[Holder], uow: UnitOfWork, *, is_by_election: bool
 ) -> set[UUID]:
-    """Return the accounts that lose their seat. After a full election, that is all but the winners'."""
+    """Return the accounts that lose their seat. After a full election, every account but a winner's does."""
     found = {
         each.account_id for each in find_displaced_posts(committee, winners, is_by_election=is_by_election)
     }
@@ -174,7 +175,10 @@ def end_post(message: EndPost, uow: UnitOfWork) -> CommitteeReceipt:
 
 
 def remove_person(person_id: UUID, uow: UnitOfWork, *, name: str) -> None:
-    """End the posts of a person who is deleted, close their committee accounts and give these `name`."""
+    """End the committee posts of a deleted person, and close their committee accounts.
+
+    The display name of each closed account is replaced by `name`.
+    """
     store, today = uow.store(Committees), local_day(uow.now)
     for found in repository.find_committees_naming(uow.connection, person_id):
         committee = store.lock_by_community(found.community)
@@ -186,7 +190,10 @@ def remove_person(person_id: UUID, uow: UnitOfWork, *, name: str) -> None:
 
 
 def _close_account(account_id: UUID, community: str, uow: UnitOfWork, *, name: str) -> None:
-    """End an account's seat; unless its owner still works in another role, close it and remove the name."""
+    """End an account's committee seat and, if the account has no other role, close and anonymise it.
+
+    The display name is replaced by `name`, and the login is replaced too.
+    """
     _end_rights([account_id], community, uow)
     known = uow.store(AccountStore).get(account_id)
     if known is not None and not known.value.roles:

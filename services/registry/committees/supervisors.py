@@ -43,7 +43,10 @@ def record_supervisors(message: RecordSupervisors, uow: UnitOfWork) -> Committee
 def _check_may_replace(
     present: Supervisors | None, message: RecordSupervisors, assembly: ChoosingAssembly
 ) -> None:
-    """Keep a residents' committee from dismissing its supervisors without a new assembly. Raises: Invalid."""
+    """Check that a residents' committee does not replace its supervisors without a new assembly.
+
+    Raises: Invalid.
+    """
     if present is None or assembly.held_at > present.held_at:
         return
     if message.assembly_id != present.assembly_id or assembly.is_certified:

@@ -152,7 +152,7 @@ def disclose(
 def _select_own_residents(
     connection: Connection, principal: Principal, wanted: PeopleFilter, *, today: date
 ) -> list[SelectedPerson]:
-    """Select among the residents of a clerk's community, or of a worker's grids."""
+    """Return the residents who match a filter, within a clerk's community or a grid worker's grids."""
     is_worker = principal.has(Role.GRID_WORKER) and not principal.has(Role.CLERK)
     within = set(principal.grids) if is_worker else {require_served_community(principal)}
     if wanted.place is not None:
@@ -167,9 +167,9 @@ def _select_own_residents(
 def _select_community(
     connection: Connection, principal: Principal, wanted: PeopleFilter, *, today: date
 ) -> list[SelectedPerson]:
-    """Select all residents of a community, for a caller who may not read facts.
+    """Return all residents of a community, for a caller who may not read residents' personal facts.
 
-    Any narrower filter is refused, because it could identify a person.
+    Any narrower filter is refused, because its count could identify a person.
     """
     if not may_view(principal, wanted.place):
         raise NotFound

@@ -62,7 +62,10 @@ def read_rows(
 def _find_reported_departures(
     connection: Connection, people: Sequence[SelectedPerson]
 ) -> dict[UUID, ReportedDeparture]:
-    """Return the unconfirmed departures by person. A death outranks a move, and a move a vacancy."""
+    """Return the reported but unconfirmed departures, by person.
+
+    If a person has several, a death is preferred to a move, and a move to a report that the flat is empty.
+    """
     updates = RegisterUpdates.read(connection, _WAITING, {"grids": list({each.grid for each in people})})
     waiting = [each.content.details for each in updates]
     empty = {each.household for each in waiting if each.kind is UpdateKind.VACANCY}

@@ -89,10 +89,11 @@ def follow_up(database: Database) -> int:
 
 
 def mark_overdue(database: Database) -> None:
-    """Count urgent messages as failing if their channel has not accepted them in time; it keeps trying.
+    """Mark urgent messages as overdue if their channel has not accepted them in time.
 
-    This function calls no vendor, so a slow vendor cannot delay it. A message that an earlier version has
-    queued on one channel only goes to its other channels now.
+    An overdue message counts as failing, but its channel keeps trying to send it. If an earlier version
+    queued the message on one channel only, it is now queued on its other channels too. This function calls no
+    vendor, so a slow vendor cannot delay it.
     """
     while True:
         with database.writing(Context.for_system()) as uow:
@@ -223,7 +224,7 @@ def _has_receipts(channel: Channel) -> bool:
 
 
 def _limit_other_channels(database: Database, channel: Channel, results: Iterable[Result]) -> None:
-    """Limit how long the other channels keep trying an alarm that has arrived by this one."""
+    """Make an urgent message expire soon on its other channels, once it has arrived on this channel."""
     arrived = State.DELIVERED if _has_receipts(channel) else State.ACCEPTED
     others = [
         each

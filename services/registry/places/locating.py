@@ -42,7 +42,7 @@ def find_grid(database: Database, principal: Principal, query: FindGrid) -> Grid
 
 
 def locate_places(database: Database, principal: Principal, query: LocatePlaces) -> tuple[PlacePath, ...]:
-    """Return where places lie in the tree, or else where the caller's home does."""
+    """Return the path in the tree of each requested place or, by default, of the caller's home."""
     with database.reading() as connection:
         codes = query.codes or repository.list_own_households(connection, principal.account)
         return tuple(filter(None, (_load_path(connection, code) for code in codes)))
@@ -101,7 +101,7 @@ def join_names(from_top: Iterable[str]) -> str:
 
 
 def _find_grid_at(connection: Connection, point: Point) -> str | None:
-    """Return the grid whose outline holds a point, or else that of the nearest building."""
+    """Return the grid whose outline contains a point, or else the grid of the nearest building."""
     nearest = find_nearest_grid(point, repository.list_places_near(connection, point, FARTHEST_M))
     # That is usually the one, which saves reading the outlines of the whole district.
     if nearest and any(contains(each.polygons, point) for each in list_grid_outlines(connection, [nearest])):

@@ -72,7 +72,10 @@ def list_recommended_categories() -> set[str]:
 
 
 def _read_data_file(name: str, value_of: Callable[[Row], T]) -> list[T]:
-    """Read a data file, even if a spreadsheet program has saved it. Raises: ReferenceDataError."""
+    """Read a data file, even if it was edited and saved with a spreadsheet program.
+
+    Raises: ReferenceDataError.
+    """
     content = resources.files("services.registry").joinpath("data", name).read_bytes()
     try:
         return [value_of(row) for row in read_records(content, _COLUMNS[name].split())]

@@ -41,13 +41,16 @@ _RECORD = sa.text("INSERT INTO recorded_erasure VALUES (:erasure_id) ON CONFLICT
 
 
 class PersonsToErase(SealedStore[UUID, DeletedPerson], table=persons_to_erase, upsert=True):
-    """Deleted persons who are still to be erased from reports, by id. Names and numbers are encrypted."""
+    """Deleted persons whose details must still be erased from reports, by id.
+
+    Their names and numbers are encrypted.
+    """
 
     sealed = as_json = ("wording",)
 
 
 def list_due_erasures(database: Database, _context: Context, _query: ListDueErasures) -> DueErasures:
-    """Return the deleted persons who are still to be erased, and the erasures that a restore undid."""
+    """Return the deleted persons still to be erased from reports, and the erasures that a restore undid."""
     periods = get_person_settings().vault.periods
     erased = {} if periods is None else periods.erased
     with database.reading() as connection:
@@ -58,7 +61,10 @@ def list_due_erasures(database: Database, _context: Context, _query: ListDueEras
 
 
 def finish_deletion(database: Database, context: Context, query: FinishDeletion) -> None:
-    """Delete the stored names of a deleted person, or postpone the person by an hour if a case is open."""
+    """Delete the names and numbers that were kept for erasing a deleted person from reports.
+
+    If a case is still open, they are kept, and the person's erasure is postponed by an hour.
+    """
     with database.writing(context) as uow:
         uow.connection.execute(_POSTPONE if query.waits else _DELETE, {"person_id": query.person_id})
 

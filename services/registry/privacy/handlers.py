@@ -101,7 +101,9 @@ def answer_data_request(command: AnswerDataRequest, uow: UnitOfWork) -> DataRequ
 
 
 def delete_guest(database: Database, context: Context, query: DeleteGuest) -> None:
-    """Delete the caller, who is a guest. No approval is needed, since no community could check it.
+    """Delete the data of the caller, who is a guest.
+
+    No approval is needed, because a guest belongs to no community that could check the request.
 
     Raises: Forbidden, DataStillNeeded.
     """

@@ -17,9 +17,9 @@ BATCH_SIZE = 1_000
 
 
 def reseal(database: Database) -> int:
-    """Re-encrypt a batch of the rows that still use an older key; return how many.
+    """Re-encrypt a batch of the rows that still use an older key; return the number of rows.
 
-    Once none is left, the keys that are no longer needed are destroyed.
+    When no such row is left, the keys that are no longer needed are destroyed.
     """
     vault = get_person_settings().vault
     with database.writing(Context.for_system()) as uow:
@@ -70,6 +70,6 @@ def _reseal_table(connection: Connection, encrypted: EncryptedTable, vault: Vaul
 
 
 def build_table(encrypted: EncryptedTable) -> sa.TableClause:
-    """Return a model of the table that has its key, followed by its encrypted columns."""
+    """Return a model of the table with its primary key, followed by its encrypted columns."""
     columns = (sa.column(each, sa.LargeBinary) for each in encrypted.columns)
     return sa.table(encrypted.name, sa.column(encrypted.key, sa.UUID), *columns)

@@ -28,6 +28,10 @@ def list_data_requests(database: Database, principal: Principal, _query: ListDat
 
 
 def _build_pending_item(connection: Connection, request: DataRequest) -> DataRequestItem:
+    """Build the view of a pending request, with the person's name masked.
+
+    For a deletion, the view also lists the reasons why the data is still needed.
+    """
     row = reads.find_person(connection, request.person_id)
     is_deletion = request.kind is DataWish.DELETION
     return DataRequestItem(

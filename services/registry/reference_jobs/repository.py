@@ -63,9 +63,10 @@ class Jobs(TableStore[UUID, Job], table=jobs, upsert=True):
 
 
 def claim_next(connection: Connection) -> Job | None:
-    """Return the oldest waiting job, unless another process runs one.
+    """Claim and return the oldest waiting job, unless another process is running a job.
 
-    The claim lasts until the transaction ends. The row stays unlocked, so that progress can be written to it.
+    The claim lasts until the transaction ends. The job's row is not locked, so that progress can be written
+    to it.
     """
     return next(iter(Jobs.read(connection, _NEXT, {})), None) if connection.scalar(_TRY_LOCK) else None
 

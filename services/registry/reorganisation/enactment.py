@@ -35,7 +35,7 @@ log = structlog.get_logger()
 
 
 def enact_due(database: Database) -> None:
-    """Put the due reorganisation into force; if its plan no longer fits the district, it stays pending."""
+    """Put the due reorganisation into force. If its plan no longer fits the district, leave it pending."""
     with database.reading() as connection:
         if not repository.is_due(connection):
             return

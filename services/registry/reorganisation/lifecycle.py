@@ -54,12 +54,12 @@ def are_all_elected(facts: GuardInput) -> bool:
 
 
 def awaits_elections(facts: GuardInput) -> bool:
-    """A new community has no committee yet, so the old ones go on."""
+    """A new community has no committee yet, so the old communities continue."""
     return bool(facts.committees_missing)
 
 
 def is_due(facts: GuardInput) -> bool:
-    """It is the effective day or later, and no other has come into force today."""
+    """It is the effective day or later, and no other reorganisation has come into force today."""
     return facts.today >= facts.not_before
 
 

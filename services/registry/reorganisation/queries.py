@@ -105,7 +105,10 @@ def get_planned_event(
 
 
 def get_reorganised(database: Database, _query: asks.GetReorganised) -> views.Reorganised:
-    """Return how often staff were reassigned, and the archives that each community has inherited."""
+    """Return a counter of changes to staff's rights, and the dissolved communities that each one inherited.
+
+    The counter adds up the reorganisations in force and the changes to elected committees.
+    """
     with database.reading() as connection:
         count = repository.count_in_force(connection) + committees.get_revision(connection)
         clause = "WHERE tier = 'community' AND successors <> '[]' ORDER BY code"

@@ -16,7 +16,8 @@ _WIDEST_FIRST = (Tier.COMMUNITY, Tier.GRID, Tier.BUILDING)
 def redraw_remits(departments: Iterable[Department], tree: TreeChange) -> Iterator[Department]:
     """Yield the local departments with their remits rewritten to cover the same buildings as before.
 
-    A place's heir may be larger than the place, and a company must not get the reports of another estate.
+    Simply using a place's heir would be wrong: the heir may be larger than the place, and a property company
+    would then get the reports of another estate.
     """
     had, has = map(_group_buildings, tree.both)
     for each in departments:

@@ -64,7 +64,7 @@ class Reorganisation(msgspec.Struct, frozen=True, kw_only=True):
     emitted: int = 0
 
     def list_communities_without(self, body: ElectedBody) -> list[str]:
-        """Return the new communities that have not elected this body yet."""
+        """Return the new communities that have not yet elected a committee of this kind."""
         return [each.community for each in self.elections if each.body is body and each.elected_on is None]
 
     def compute_effective_day(self, today: date) -> date:
@@ -73,7 +73,7 @@ class Reorganisation(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def handover_open(self) -> int:
-        """The number of items not yet handed over."""
+        """The number of items that have not been handed over yet."""
         return sum(each.day is None for each in self.handover)
 
     def is_overdue(self, today: date) -> bool:
@@ -208,7 +208,7 @@ def record_election(
 
 
 def _merge_elected_members(reorganisation: Reorganisation, command: asks.RecordElection) -> dict[UUID, str]:
-    """Return all elected members, with those of the command's community replaced by the command's."""
+    """Return all elected members, after replacing one community's members with those in the command."""
     if bool(command.members) != (command.body is ElectedBody.COMMITTEE):
         raise Invalid("name the members of a committee, and of no other body", field="members")
     if not command.members:
@@ -238,7 +238,7 @@ def sign_handover(
     *,
     communities: Collection[str],
 ) -> Reorganisation:
-    """登记交接: record a handover, as the district or as staff of the heir.
+    """登记交接: record that an item was handed over. The district or the heir's staff may take this step.
 
     Raises: IllegalTransition, NotFound, Invalid.
     """

@@ -58,9 +58,9 @@ def _build_restoring_founding(place: Place) -> Founding:
 
 
 def _choose_heir(founded: Place, tree: TreeChange) -> str:
-    """Choose the place that takes over from a new place when its founding is undone.
+    """Choose the heir of a newly founded place, for a plan that undoes the founding.
 
-    That is the new place's predecessor, or else the closest place of the same tier.
+    The heir is the new place's predecessor, or else the closest place of the same tier.
     """
     alike = [each for each in tree.before.values() if each.tier is founded.tier and not each.street_office]
     units, predecessor = tree.list_changed_units(), tree.find_predecessor(founded.code)

@@ -102,7 +102,10 @@ def find_moved_residents(connection: Connection, tree: TreeChange) -> dict[UUID,
 
 
 def _build_grid_transfers(tree: TreeChange) -> tuple[sa.Update, ...]:
-    """Build the updates of commitments and diary entries, which follow their household or else their grid."""
+    """Build the statements that transfer commitments and diary entries.
+
+    Each record moves with its household or, if it has no household, with its grid.
+    """
 
     def find_new_grid(table: sa.Table) -> sa.ColumnElement[str]:
         return sa.func.coalesce(place_above(table.c.household, "grid"), _follow_heir(table.c.grid, tree))
@@ -123,7 +126,10 @@ def _build_grid_transfers(tree: TreeChange) -> tuple[sa.Update, ...]:
 
 
 def _build_community_transfers(tree: TreeChange) -> tuple[sa.Update, ...]:
-    """Build the updates of a community's records, which follow their people or else go to its heir."""
+    """Build the statements that transfer a community's records.
+
+    Each record moves with the people that it concerns, or else to the community's heir.
+    """
 
     def transfer(table: sa.TableClause, *preferred: Expression) -> sa.Update:
         community = sa.func.coalesce(*preferred, _follow_heir(table.c.community, tree))

@@ -40,7 +40,7 @@ class TreeChange:
 
     @property
     def both(self) -> tuple[Mapping[str, Place], Mapping[str, Place]]:
-        """The tree before, and the tree after."""
+        """The tree before the plan and the tree after it."""
         return self.before, self.after
 
     def get_heir(self, code: str) -> str:

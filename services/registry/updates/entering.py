@@ -26,9 +26,11 @@ _REASON = "网格员报送 handed in by the grid worker"
 
 
 def enter(details: UpdateDetails, uow: UnitOfWork, *, known: Person | None) -> tuple[UUID | None, Replaced]:
-    """Change the register; return the person and what was replaced.
+    """Apply an update to the register; return the person's id and the values that were replaced.
 
-    `known` is a newcomer's record. Raises: Invalid, Conflict and others.
+    `known` is the existing record of a person who moves in, if there is one.
+
+    Raises: Invalid, Conflict and others.
     """
     if details.kind is Kind.VACANCY:
         was_vacant = is_vacant(uow.connection, details.household)

@@ -104,6 +104,7 @@ def _build_views(
     updates: Sequence[RegisterUpdate],
     to_decide: Mapping[UUID, Matches],
 ) -> tuple[RegisterUpdateView, ...]:
+    """Build the views of updates. Personal details are masked, except for the updates in `to_decide`."""
     addresses = rounds.load_addresses(connection, {each.content.details.household for each in updates})
     names = rounds.load_account_names(
         connection, {by for each in updates for by in (each.submitted_by, each.settled_by) if by}
@@ -134,6 +135,10 @@ def _build_views(
 
 
 def _build_match_view(connection: Connection, principal: Principal, person: Person) -> NewcomerMatch:
+    """Build the view of a person who may be the newcomer.
+
+    The address and the phone are left out unless the caller looks after the person's last home.
+    """
     last = connection.execute(_LAST_HOME, {"person_id": person.person_id}).first()
     home = None if last is None else rounds.find_home(connection, last[0])
     view = NewcomerMatch(
@@ -146,7 +151,10 @@ def _build_match_view(connection: Connection, principal: Principal, person: Pers
 
 
 def _log_access(database: Database, principal: Principal, views: Sequence[RegisterUpdateView]) -> None:
-    """Log the access for everybody whom the updates may be about, including any unmasked numbers."""
+    """Log the caller's access to every person whom the updates may concern.
+
+    The log also lists the identity and phone numbers that were shown unmasked.
+    """
     seen: dict[tuple[str, ...], set[UUID]] = {}
     for view in views:
         unmasked = ("id_number", "phone") if view.settled_at is None and principal.has(Role.CLERK) else ()

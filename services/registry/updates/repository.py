@@ -68,9 +68,10 @@ class RegisterUpdates(SealedStore[UUID, RegisterUpdate], table=updates, lock="UP
 def find_updates_about(
     connection: Connection, person_id: UUID, *, names: Collection[str], numbers: Collection[str]
 ) -> tuple[UUID, ...]:
-    """Return the updates about a person, linked or not, given every name and number that they have had.
+    """Return the ids of the updates about a person, including those not linked to the person's record.
 
-    All are decrypted, since an arrival may have been handed in anywhere in the district.
+    `names` and `numbers` are all that the person has ever had. Every update is decrypted, because an arrival
+    may have been submitted anywhere in the district.
     """
     person = PersonStore.find(connection, [person_id]).get(person_id)
     if person is None:
@@ -99,7 +100,7 @@ def find_updates_about(
 
 
 def list_update_notes(connection: Connection, person_id: UUID) -> tuple[HomeNote, ...]:
-    """Return what was handed in about a person, for their own data."""
+    """Return the updates that were submitted about a person, for the copy of their own data."""
     found = RegisterUpdates.read(connection, _OF_PERSON, {"person_id": person_id})
     return tuple(HomeNote(at=each.submitted_at, text=_format_note(each)) for each in found)
 

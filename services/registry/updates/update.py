@@ -47,7 +47,7 @@ class Content(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RegisterUpdate(msgspec.Struct, frozen=True, kw_only=True):
-    """An update. It belongs to whichever grid and community its building is in."""
+    """A proposed change to the register. It belongs to the grid and the community that its building is in."""
 
     update_id: UUID
     state: UpdateState
@@ -62,12 +62,15 @@ class RegisterUpdate(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def person_id(self) -> UUID | None:
-        """The person on record whom it is about."""
+        """The person on record whom the update is about."""
         return self.content.details.person_id
 
     @property
     def paused_household(self) -> str | None:
-        """The household whose routine visits it pauses, if nobody else lives there."""
+        """The household of a reported death that is not confirmed yet; None for any other update.
+
+        The household's regular visits are paused if nobody else lives there.
+        """
         details = self.content.details
         return details.household if (self.state, details.kind) == (UpdateState.WAITING, Kind.DEATH) else None
 

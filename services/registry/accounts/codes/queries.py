@@ -110,7 +110,10 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
 
 
 def _can_send_to_guest(sent: repository.SentCodes) -> bool:
-    """Return whether today's limits allow another code to a guest. Raises: NoMoreCodes if nobody does."""
+    """Return whether today's limits allow another sign-in code to be sent to a guest.
+
+    Raises: NoMoreCodes if the district has reached its daily limit of codes for all users.
+    """
     limit = get_delivery_settings().codes_a_day
     if sent.total >= limit:
         raise NoMoreCodes
@@ -164,7 +167,7 @@ def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
 
 
 def _sign_in_former_guest(request_id: UUID, holder_id: UUID, uow: UnitOfWork) -> AccountView | Refusal:
-    """Sign a registered resident in as the guest that they were before they were registered."""
+    """Sign a resident in to the guest account that they used before they were registered."""
     holder = uow.store(PersonStore).get(holder_id)
     if holder is None or holder.phone is None or not _still_has_phone(holder, request_id, uow):
         return WrongCode()
@@ -178,10 +181,10 @@ def _sign_in_former_guest(request_id: UUID, holder_id: UUID, uow: UnitOfWork) ->
 def _sign_in_holder(
     query: SignInByCode, holders: dict[UUID, str | None], uow: UnitOfWork
 ) -> AccountView | Refusal:
-    """Sign in one of the residents who have the phone.
+    """Sign in one of the residents whose phone number received the code.
 
-    If several have it, the caller must choose one, and may prove the choice with the end of the identity
-    number.
+    If several residents share the number, the caller must choose one of them. The caller may prove that
+    choice with the last digits of the identity number.
     """
     if len(holders) > 1 and query.person_id is None:
         return SeveralPersons()
@@ -237,14 +240,14 @@ def _try_code(request_id: UUID, code: str, uow: UnitOfWork) -> repository.Stored
 
 
 def _find_holders(tried: repository.StoredCode | None, uow: UnitOfWork) -> dict[UUID, str | None]:
-    """Return the household by person id for everybody who has the phone that a code was sent to."""
+    """Return the persons whose phone received a code, as a map from person id to household."""
     if tried is None:
         return {}
     return reads_people.find_phone_holders(uow.connection, tried.phone_index, on=local_day(uow.now))
 
 
 def delete_old_codes(database: Database) -> None:
-    """Delete the codes that are past their retention period."""
+    """Delete the sign-in codes that are past their retention period."""
     with database.writing(Context.for_system()) as uow:
         repository.delete_old(uow.connection, window=get_period("registry", "login_code"))
 

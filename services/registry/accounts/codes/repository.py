@@ -64,14 +64,17 @@ _DELETE_OLD = sa.text("DELETE FROM login_code WHERE requested_at <= clock_timest
 
 
 class RecentRequests(NamedTuple):
-    """The number of a phone's recent code requests, and the seconds until the oldest stops counting."""
+    """How many codes a phone has requested recently, and the seconds until the oldest request expires."""
 
     number: int
     oldest_counts_for_s: float
 
 
 class StoredCode(NamedTuple):
-    """The hashes of a valid code and of the phone that it was sent to, and the guest who has that phone."""
+    """A valid sign-in code.
+
+    It holds the code's hash, the hash of the phone that received the code, and that phone's guest, if any.
+    """
 
     phone_index: bytes
     code_hash: bytes

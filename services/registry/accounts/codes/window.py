@@ -84,7 +84,10 @@ def _may_sign_in(person_id: UUID, uow: UnitOfWork) -> bool:
 
 
 def _hash_with_last_sign_out(code: str, person_id: UUID, uow: UnitOfWork) -> bytes:
-    """Hash a code together with the person's last sign-out, so that a later sign-out invalidates it."""
+    """Hash a window code together with the person's last sign-out.
+
+    A later sign-out changes the hash, and so makes the code invalid.
+    """
     return _hash(f"{code} {sessions.get_last_sign_out(uow.connection, person_id)}")
 
 

@@ -6,7 +6,7 @@ from services.registry.accounts.sessions import handlers, phone_handlers, phone_
 
 
 def _review_accounts(database: Database) -> None:
-    """Update residents' accounts after changes to the register, and notify replaced numbers."""
+    """Update residents' accounts after register changes, and send a message to each replaced phone number."""
     handlers.review_accounts(database)
     phone_handlers.notify_old_numbers(database)
 

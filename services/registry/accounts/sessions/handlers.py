@@ -64,7 +64,8 @@ def review_accounts(database: Database) -> None:
 def review_absent(database: Database) -> None:
     """Queue a review of the accounts of persons who do not live in the district.
 
-    Being on a roll lets such a person sign in, but only for a limited time.
+    Such a person may sign in while they are on a roll of voters. That right lasts only a limited time, so
+    their account must be checked again.
     """
     with database.writing(Context.for_system()) as uow:
         repository.queue_reviews_of_absent(uow.connection)
@@ -95,9 +96,9 @@ def _sign_out_if_corrected(person_id: UUID, uow: UnitOfWork) -> None:
 
 
 def _save_account(account: Account, uow: UnitOfWork) -> None:
-    """Save an account; if it has changed, have its sessions checked again.
+    """Save an account and, if it has changed, make the gateway check its sessions again.
 
-    An account that has lost its role also loses its WeChat link.
+    If the account has no role any more, its WeChat link is deleted.
     """
     if define_account(account, uow):
         uow.store(ChangedAccounts).append(account.account_id)

@@ -68,9 +68,9 @@ def notify_old_numbers(database: Database) -> None:
 
 
 def _build_delivery(change: PhoneChange, config: ChannelConfig) -> Delivery | None:
-    """Build the message to the old number, or return None if no channel can send it.
+    """Build the message to a person's old phone number, or return None if no channel can send it.
 
-    The number may belong to a stranger by now.
+    The old number may now belong to a stranger.
     """
     contacts = {Channel.SMS: change.old_number or "", Channel.WEBHOOK: f"tel:{change.old_number}"}
     notice = Notice(

@@ -168,6 +168,7 @@ def list_shared(database: Database, principal: Principal, query: ListSharedPhone
 
 
 def _load_holder_views(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, PhoneHolderView]:
+    """Return the masked name and the home of each of these persons, by person id."""
     return {
         row.person_id: PhoneHolderView(
             person_id=row.person_id,

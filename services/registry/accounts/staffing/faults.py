@@ -121,7 +121,7 @@ REASONS = {
 
 
 class RowError(ValueError):
-    """A row is rejected. `code` is a key of `REASONS`, and `words` are the values for its message."""
+    """A rejected row. `code` is a key of `REASONS`, and `words` are the values that fill the message."""
 
     def __init__(self, code: str, **words: str) -> None:
         super().__init__(code)

@@ -168,7 +168,7 @@ def _update_appointments(person: Person, unlisted: tuple[UnlistedPost, ...], uow
 def _send_invitations(
     people: list[Person], opened: dict[str, Account], database: Database, context: Context, query: LoadStaff
 ) -> None:
-    """Store the e-mail addresses of new accounts, and invite them there if the cell has a mail server."""
+    """Store new accounts' e-mail addresses, and e-mail the invitations if the cell has a mail server."""
     if not any(each.email for each in people):
         return
     with database.writing(context) as uow:
@@ -208,7 +208,7 @@ def issue_slips(database: Database, context: Context, query: IssueSlips) -> Invi
 
 
 def _issue_slip(account_id: UUID, uow: UnitOfWork, *, site: str) -> InvitationSlip | None:
-    """Issue a new invitation and return its slip; None unless the account is waiting for a password."""
+    """Issue a new invitation as a slip to print; return None unless the account still lacks a password."""
     member = staff_reads.find_member(uow.connection, account_id)
     if member is None or member.state is not AccountState.INVITED:
         return None

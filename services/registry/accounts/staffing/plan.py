@@ -71,7 +71,7 @@ class Plan(NamedTuple):
 
     @property
     def warnings(self) -> tuple[FaultyStaffRow, ...]:
-        """The warnings about ignored cells, and about rows that were merged only because of their name."""
+        """The warnings about ignored cells, and about rows taken for one person only by their name."""
         rows = (row for each in self.people for row in each.rows if row.has_unfit_email)
         joined = (
             RowError("same_name", first=str(each.rows[0].number)).to_view(row.number, row.name)
@@ -90,10 +90,10 @@ def build_plan(
     present_rows: Container[int] = (),
     separate_rows: Container[int] = (),
 ) -> Plan:
-    """Match the rows of a file with the accounts, including closed ones.
+    """Match the rows of a file with the staff accounts, including closed accounts.
 
-    The people in `present_rows` are confirmed to work here, whatever a remark says. Each row in
-    `separate_rows` is a different person from the earlier row with the same name.
+    `present_rows` are the rows whose people are confirmed to work here, even if a remark suggests that they
+    may have left. Each row in `separate_rows` is a different person from the earlier row with the same name.
     """
     plan, rows = Plan([], []), []
     reader = PresenceReader(table.columns, STAFF)
@@ -120,7 +120,10 @@ def build_plan(
 
 
 class _Accounts:
-    """Gives each person their account or a free login; `reserved` are the logins that the file names."""
+    """Assigns an existing account or an unused login to each person in a file.
+
+    `reserved` are the logins that the file itself names.
+    """
 
     def __init__(self, members: Sequence[Member], *, reserved: set[str]) -> None:
         self._by_login = {each.login: each for each in members}
@@ -172,9 +175,13 @@ class _Accounts:
         return person
 
     def _claim_account(self, name: str, appointments: Sequence[Appointment]) -> Member | None:
-        """Take the unmatched account with this name that has held one of these posts, preferring an open one.
+        """Find the account with this name that has held one of these posts, and mark it as matched.
 
-        Return None for a new person. Raise RowError if only another open account has the name.
+        Accounts that are already matched are skipped, and an open account is preferred to a closed one.
+        Return None for a new person.
+
+        Raises: RowError if an open account has the name, but no account with the name has held one of the
+        posts.
         """
         namesakes = self._unclaimed[name]
         same = [each for each in namesakes if any(_has_ever_held(each, one) for one in appointments)]

@@ -154,7 +154,9 @@ def _parse_roles(
 
 
 def _require_community(unit: str, directory: Directory) -> None:
-    """Check that a unit is a known community or grid; the error also allows for a misspelt department.
+    """Check that a unit's name is that of a known community or grid.
+
+    If it is not, the error says that the name may also be a misspelt department.
 
     Raises: RowError.
     """
@@ -180,7 +182,10 @@ def _parse_grid_appointments(
 
 
 def _find_community(text: str, directory: Directory) -> str | None:
-    """Return the community that a text names, or that of the grid that it names. Raises: RowError."""
+    """Return the community that a text names or, if the text names a grid, that grid's community.
+
+    Raises: RowError.
+    """
     if text.endswith("网格"):
         return directory.get_grid(text, None).parent
     return directory.get_community(text).code

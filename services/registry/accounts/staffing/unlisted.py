@@ -48,6 +48,6 @@ def _narrow_to_roles(appointment: Appointment, roles: tuple[Role, ...]) -> Appoi
 def _make_post_key(account: Account, post: Appointment) -> str:
     """Build a key that identifies a post.
 
-    A post that changed after the preview gets another key, and is kept.
+    If a post changes after the preview, its key changes too, so the import does not end that post.
     """
     return sha256(msgspec.json.encode((account.account_id, post))).hexdigest()[:_KEY_LENGTH]

@@ -42,7 +42,7 @@ _PLEDGES = "WHERE agreement_id = ANY(%(ids)s) ORDER BY due_on, commitment_id"
 
 
 class Agreement(msgspec.Struct, frozen=True, kw_only=True):
-    """An agreement of a community with a local unit, up to and including `ends_on`."""
+    """An agreement between a community and a local organisation, valid up to and including `ends_on`."""
 
     agreement_id: UUID
     community: str
@@ -65,7 +65,7 @@ class Agreements(SealedStore[UUID, Agreement], table=agreements, lock="UPDATE", 
 
 
 def list_agreements(connection: Connection, community: str, *, drafts: bool) -> list[Agreement]:
-    """Return a community's agreements, ordered by the name of the local unit."""
+    """Return a community's agreements, ordered by the name of the local organisation."""
     return Agreements.read(connection, _OF_COMMUNITY, {"community": community, "drafts": drafts})
 
 

@@ -51,9 +51,10 @@ class Canvass(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Answer(msgspec.Struct, frozen=True, kw_only=True):
-    """The result of a visit, or its correction, with the diary entry and the case that it led to.
+    """The result of a visit, or a correction of it, with the diary entry and the case that resulted.
 
-    `shared_at` is when the answer arrived. It is None if the worker hides the note from the service centre.
+    `shared_at` is the time at which the answer arrived. It is None if the grid worker hides the note from the
+    service centre.
     """
 
     answer_id: UUID
@@ -88,21 +89,21 @@ class Target(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def failed(self) -> tuple[int, ...]:
-        """The questions that failed in any answer that was not corrected. Each has been reported."""
+        """The questions that failed in any uncorrected answer. Each of these failures has been reported."""
         return tuple(sorted({question for each in self.standing for question in each.failed}))
 
     @property
     def current(self) -> Answer | None:
         """The answer that determines the result: a failure, else a completed visit, else the latest.
 
-        Two workers may answer offline, so a later answer must not hide a failure. Only a correction replaces
-        one.
+        Two workers may answer offline, so a later answer must not hide a failure. Only a correction can
+        replace a failure.
         """
         return max(self.standing, key=_rank_answer, default=None)
 
     @property
     def is_done(self) -> bool:
-        """Whether it needs no further visit."""
+        """Whether the target needs no further visit."""
         return self.current is not None and self.current.result is not Result.NOT_HOME
 
     @property
@@ -174,7 +175,10 @@ def find_new_failures(target: Target, answer: Answer) -> tuple[int, ...]:
 
 
 def derive_case_id(target: Target, questions: tuple[int, ...]) -> UUID:
-    """Return the id of the case about newly failed questions; it is the same for every retry and phone."""
+    """Derive the id of the case that reports newly failed questions.
+
+    Every retry and every worker's phone derives the same id, so only one case is created.
+    """
     earlier_failures = sum(not set(questions).isdisjoint(each.failed) for each in target.answers)
     return uuid5(target.target_id, f"case {questions} {earlier_failures}")
 

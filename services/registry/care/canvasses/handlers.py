@@ -81,7 +81,10 @@ def _corrects_marked_entry(target: Target, answer: Answer, uow: UnitOfWork) -> b
 
 
 def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, heard: str) -> UUID:
-    """Write the visit into the diary, or correct its entry if the caller may; return the entry's id."""
+    """Write the visit into the diary, and return the id of the diary entry.
+
+    For a correction, the existing entry is corrected if the caller is allowed to correct it.
+    """
     entries, met = uow.store(Entries), _MET.get(answer.result) if target.household else None
     entry_ids = {each.answer_id: each.entry_id for each in target.answers}
     earlier = entries.get(entry_ids[answer.replaces[0]]) if answer.replaces else None

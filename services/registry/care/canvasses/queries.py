@@ -220,8 +220,8 @@ def _add_diary_notes(
 ) -> list[Target]:
     """Replace the targets' notes with the current text of their diary entries.
 
-    Notes that the caller may not read are left empty. A clerk may read the note of a failed check, unless the
-    worker marked it confidential.
+    A note is left empty if the caller may not read it. A clerk may read the note of a failed check, unless
+    the grid worker marked it confidential.
     """
     entries = rounds.Entries.find(
         connection, [recorded.entry_id for each in targets for recorded in each.answers]

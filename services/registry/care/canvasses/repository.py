@@ -237,7 +237,10 @@ def find_departed(connection: Connection, found: Progress) -> set[UUID]:
 
 
 def list_notes(connection: Connection, person_id: UUID, *, grids: list[str] | None) -> tuple[HomeNote, ...]:
-    """Return a note for each canvass that lists a person; its answers are among the diary's notes."""
+    """Return a note for each canvass that lists a person.
+
+    The answers of the canvass are not included, because they appear among the diary's notes.
+    """
     listing = sa.select(targets.c.canvass_id).where(
         targets.c.person_id == person_id, _places.c.code == targets.c.building
     )

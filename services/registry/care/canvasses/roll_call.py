@@ -201,7 +201,10 @@ def _build_roll_call(message: StartRollCall, uow: UnitOfWork) -> Canvass:
 
 
 def _notify_workers(canvass_id: UUID, buildings: Collection[str], uow: UnitOfWork) -> None:
-    """Publish the start of a roll call for the buildings' workers, and for communities that lack one."""
+    """Publish the start of a roll call, to notify the grid workers of its buildings.
+
+    Where a grid has no worker, its community is notified.
+    """
     grids, workers = set(_load_parents(uow.connection, buildings).values()), _load_workers(uow.connection)
     unstaffed = _load_parents(uow.connection, [each for each in grids if not workers.get(each)])
     event = RollCallStarted(

@@ -9,7 +9,10 @@ SMALLEST_CENTRE_HUNDREDTHS_M2 = 100 * 100
 
 
 def find_premises_warnings(in_use: Iterable[Premises]) -> tuple[PremisesWarning, ...]:
-    """Return a warning for each standard that these rooms miss. A centre that is not on record gets none."""
+    """Return a warning for each standard of floor area that a community's rooms do not meet.
+
+    If no service centre is on record, there is no warning that the centre is too small.
+    """
     area = Counter[PremisesUse]()
     for each in in_use:
         area[each.use] += each.area_hundredths_m2

@@ -20,7 +20,10 @@ class SecretaryScope(NamedTuple):
 
 
 def find_secretary_scope(connection: Connection, principal: Principal) -> SecretaryScope:
-    """Return the caller's scope as secretary; it is empty once they work for another unit."""
+    """Return the community or department of which the caller is Party secretary.
+
+    The result is empty if the caller is no secretary, or now works for another unit.
+    """
     named = list_secretaries(connection)
 
     def own(place: str, *roles: Role) -> str | None:

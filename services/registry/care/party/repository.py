@@ -76,14 +76,14 @@ _MEMBER_IS_PRESENT = sa.exists().where(
 
 
 class Secretary(msgspec.Struct, frozen=True, kw_only=True):
-    """The Party secretary of a community or a department; the office lasts while they work there."""
+    """The Party secretary of a community or a department. They stay secretary only while they work there."""
 
     organisation: str
     account_id: UUID
 
 
 class Terms(msgspec.Struct, frozen=True, kw_only=True):
-    """The content of an offer: the help offered and how to reach the member."""
+    """The content of a Party member's offer: the help offered and how to reach the member."""
 
     offer: str
     reach: str

@@ -84,7 +84,7 @@ def _load_cards(connection: Connection, condition: Condition) -> tuple[ServiceCa
 
 
 def list_worker_names(day: date, charges: Iterable[InCharge]) -> tuple[str, ...]:
-    """Return the names of those who look after a grid on a day: stand-ins, if there are any."""
+    """Return the names of a grid's stand-ins on a day or, if it has none, of its regular workers."""
     present = [each for each in charges if (each.first_day or day) <= day]
     return tuple(each.name for each in [each for each in present if each.stands_in] or present)
 

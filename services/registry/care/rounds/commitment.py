@@ -30,7 +30,7 @@ _Value = TypeVar("_Value")
 
 
 class Home(msgspec.Struct, frozen=True, kw_only=True):
-    """The place of a commitment: a household, or a whole grid. The grid is empty for an agreement."""
+    """The place of a commitment: a household, or a whole grid. `grid` is empty for an agreement's pledge."""
 
     community: str
     grid: str
@@ -186,7 +186,9 @@ def take_errand(command: TakeErrand, home: Home, *, by: Carer, now: datetime) ->
 def correct_errand(
     found: Commitment, command: CorrectErrand, home: Home, *, by: Carer, now: datetime
 ) -> Commitment:
-    """更正代办: return the corrected errand with its earlier version, or the same if nothing changed.
+    """更正代办: return the corrected errand, which keeps its earlier version.
+
+    If the command changes nothing, the errand is returned unchanged.
 
     Raises: EvidenceMissing, Invalid, TextTooShort, TextTooLong.
     """
@@ -279,9 +281,10 @@ def record_visit(visits: Commitment, met: Met, *, by: Role, on: date) -> Commitm
 def reschedule_visits(
     visits: Commitment, made: Iterable[tuple[Met, date]], *, by: Role, corrected_on: date
 ) -> Commitment:
-    """Compute the next visit again from the visits that were `made`, oldest first.
+    """Recompute when the next visit is due. `made` lists the visits that took place, oldest first.
 
-    If a correction leaves no visit, the next one is due no later than the day of the corrected entry.
+    If no visit remains after a correction, the next visit is due no later than the day of the corrected
+    entry.
     """
     visits = msgspec.structs.replace(visits, seen_on=None, due_on=min(visits.due_on, corrected_on))
     for met, on in made:
@@ -290,10 +293,11 @@ def reschedule_visits(
 
 
 def amend_visits(visits: Commitment, planned: Commitment) -> Commitment:
-    """Merge a new plan into a household's regular visits.
+    """Merge a new plan into a household's existing regular visits.
 
-    They take the new interval, and both reasons if those fit. They are no longer tied to the diary entry that
-    began them.
+    The visits take the new plan's interval. The old and the new reason are joined, unless the result is too
+    long; then only the new reason is kept. The visits are no longer linked to the diary entry that started
+    them.
     """
     both = visits.about if planned.about in visits.about else f"{visits.about}；{planned.about}"
     return msgspec.structs.replace(
@@ -308,10 +312,10 @@ def amend_visits(visits: Commitment, planned: Commitment) -> Commitment:
 def move_visits(
     visits: Commitment, home: Home, theirs: Commitment | None, *, by: Role, at: datetime
 ) -> tuple[Commitment, ...]:
-    """Move regular visits along with their diary entry to `home`; return the changed commitments.
+    """Move regular visits to `home`, where their diary entry has moved; return the changed commitments.
 
-    If `home` already has visits (`theirs`), the moved ones end and are merged into those. If it is not a
-    household, they just end.
+    If `home` already has regular visits (`theirs`), the moved visits end and are merged into `theirs`. If
+    `home` is not a household, the moved visits simply end.
     """
     if home.household is not None and theirs is None:
         return (msgspec.structs.replace(visits, **msgspec.structs.asdict(home)),)
@@ -320,7 +324,7 @@ def move_visits(
 
 
 def end_without_reason(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
-    """End a commitment that a diary entry began. The reason is recorded in the diary instead.
+    """End a commitment that a diary entry started, without storing a reason; the diary records the reason.
 
     Raises: IllegalTransition.
     """
@@ -360,7 +364,7 @@ def _validate_papers(names: Iterable[str], field: str) -> tuple[str, ...]:
 def build_commitment(
     commitment_id: UUID, home: Home, row: Row, *, by: Carer, now: datetime, **more: object
 ) -> Commitment:
-    """Return a new commitment; `more` holds the fields that depend on its kind."""
+    """Return a new commitment; `more` holds the fields that are specific to this kind of commitment."""
     return Commitment(
         commitment_id=commitment_id,
         state=row.target,

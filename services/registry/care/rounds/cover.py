@@ -24,7 +24,10 @@ _ROLES = (Role.GRID_WORKER,)
 
 
 def arrange_cover(message: ArrangeCover, uow: UnitOfWork) -> CoverReceipt:
-    """Appoint a grid worker to a further grid. Raises: Forbidden, NotFound, Invalid, InvalidPeriod."""
+    """Appoint a grid worker as stand-in for another grid.
+
+    Raises: Forbidden, NotFound, Invalid, InvalidPeriod.
+    """
     account, community = _load_stand_in(message, uow)
     first_day = max(message.first_day, local_day(uow.now))
     if not uow.principal.has(Role.OPERATOR):

@@ -57,6 +57,7 @@ def find_residents(database: Database, context: Context, query: FindGridResident
 
 
 def _load_residents(households: list[str], uow: UnitOfWork, *, with_facts: bool) -> tuple[GridResident, ...]:
+    """Return the residents of these households, with their phone numbers masked."""
     homes = residents.list_by_household(uow.connection, households, today=local_day(uow.now))
     persons = PersonStore.find(uow.connection, (each.person_id for home in homes.values() for each in home))
     return tuple(

@@ -237,7 +237,7 @@ def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
 
 
 def withdraw_entry(command: WithdrawEntry, uow: UnitOfWork) -> DiaryReceipt:
-    """撤回日志: withdraw a diary entry, and undo what it did to visits and promises.
+    """撤回日志: withdraw a diary entry, and undo its effects on regular visits and promises.
 
     Raises: UnknownEntry, EntryWithdrawn, UnknownCommitment, TextTooShort, TextTooLong.
     """
@@ -281,8 +281,9 @@ def _list_visit_results(entries: Iterable[Entry]) -> list[tuple[Met, date]]:
 def _reopen_promise(promise_id: UUID, mistaken: Entry, uow: UnitOfWork) -> None:
     """Reopen a promise that was wrongly marked as kept.
 
-    Nothing happens if it was deleted, or if another entry also marks it as kept. If the entry that made it
-    was withdrawn, it ends instead.
+    Nothing happens if the promise was deleted, or if another diary entry also marks it as kept. If the entry
+    that made the promise was withdrawn, the promise is ended instead of reopened.
+
     Raises: UnknownCommitment.
     """
     if uow.store(Commitments).get(promise_id) is None:
@@ -297,9 +298,11 @@ def _reopen_promise(promise_id: UUID, mistaken: Entry, uow: UnitOfWork) -> None:
 
 
 def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
-    """Move a corrected entry to its new household and grid, and return it.
+    """Move a corrected diary entry to its new household and grid, and return the entry.
 
-    The regular visits that it began move too, and the visits that it counted for are rescheduled.
+    If the entry started regular visits, they move with it. If the entry records a visit, the next visit is
+    recomputed for both the old and the new household.
+
     Raises: UnknownHousehold.
     """
     home, by = load_place_for_carer(corrected.household or found.grid, uow)
@@ -332,7 +335,9 @@ def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
 
 
 def _check_speaker(person_id: UUID | None, household: str | None, uow: UnitOfWork) -> None:
-    """Check that the speaker has lived in the household; an offline entry may arrive after they left.
+    """Check that the resident who spoke lives, or once lived, in the household.
+
+    A former resident is accepted because an entry written offline may arrive after they have moved out.
 
     Raises: Invalid.
     """

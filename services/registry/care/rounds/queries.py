@@ -223,9 +223,10 @@ def _build_entry_views(
 
 
 def _quote_kept_promise(kept: Commitment | None, entry: Entry, principal: Principal) -> str | UnsetType:
-    """Return the text of the promise that an entry marks as kept, or UNSET if it must stay hidden.
+    """Return the text of the promise that a diary entry marks as kept, or UNSET if it must stay hidden.
 
-    It is hidden if it is in another grid. A confidential promise is shown only in a confidential entry.
+    The text is hidden if the promise and the entry are in different grids. A confidential promise is shown
+    only in a confidential entry, and only to a caller who may read the promise.
     """
     if kept is None or kept.grid != entry.grid:
         return UNSET

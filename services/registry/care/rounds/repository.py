@@ -142,7 +142,8 @@ _NAMES = sa.text("SELECT account_id, display_name FROM account WHERE account_id 
 def _is_owed_to_anybody(*conditions: Condition) -> Condition:
     """Build the condition that a commitment is owed to somebody who meets these conditions.
 
-    It is owed to the person that it names, or else to all who lived in the household when it was made.
+    A commitment is owed to the person that it names. If it names nobody, it is owed to everybody who lived in
+    the household when the commitment was made.
     """
     made_on = to_local_date(commitments.c.made_at)
     lived_there = (residences.c.valid_from <= made_on) & (
@@ -192,7 +193,7 @@ class Entries(SealedStore[UUID, Entry], table=entries, lock="UPDATE", upsert=Tru
     sealed = ("heard", "promise", "withdrawal_reason")
 
     def lock_visit_entries(self, visits: Commitment) -> list[Entry]:
-        """Return the stored entries of visits to a household since its regular visits were agreed, locked."""
+        """Lock and return the diary entries of a household's visits since regular visits were agreed."""
         return self.lock_where(
             _VISITED, {"grid": visits.grid, "household": visits.household, "since": visits.made_at}
         )
@@ -347,7 +348,7 @@ def delete_for_departed(connection: Connection) -> set[UUID]:
 def find_recent_deaths(
     connection: Connection, found: Sequence[Commitment], *, today: date
 ) -> dict[str | None, HouseholdDeath]:
-    """Return the households of these commitments in which somebody has died lately, or is reported dead."""
+    """Return the recent or reported deaths in the households of these commitments, by household."""
     params = {"households": [each.household for each in found if each.household], "today": today}
     return {row.household: HouseholdDeath(row.death) for row in connection.execute(_DEATHS, params)}
 

@@ -74,7 +74,7 @@ def filter_still_at_home(
 
 
 def list_dwellers(connection: Connection, person_ids: Iterable[UUID], *, today: date) -> tuple[Dweller, ...]:
-    """Return the living among these persons, with masked names, oldest first."""
+    """Return those of these persons who are alive, with masked names, oldest first."""
     found = sorted(PersonStore.find(connection, person_ids).values(), key=lambda each: each.birthday)
     return tuple(_build_masked_view(each, today) for each in found if each.died_on is None)
 

@@ -70,7 +70,8 @@ def agree(command: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, 
 def record_sign_of_life(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
     """报平安: record a sign of life, which also ends an absence.
 
-    A sign that was recorded offline counts for the day on which it was given, not for a later one.
+    A sign that was recorded offline counts for the day on which it was given, not for the day on which it
+    arrives.
 
     Raises: Forbidden, IllegalTransition.
     """
@@ -107,7 +108,10 @@ def pause_for_absence(commitment: Commitment, *, until: date, by: Carer, at: dat
 
 
 def compute_short_absence_end(at: datetime) -> date:
-    """Return the last day of an absence short enough to need no proof of identity and no notification."""
+    """Return the last day on which an absence that begins at `at` still counts as short.
+
+    A short absence can be reported without proof of identity, and nobody is notified of it.
+    """
     return local_day(at) + _SHORT_ABSENCE
 
 
@@ -121,13 +125,13 @@ def find_role(commitment: Commitment, account: UUID | None) -> WatchRole:
 
 
 def _is_outdated(commitment: Commitment, day: date) -> bool:
-    """Return whether a report for `day` is superseded by a later missed sign or a later report."""
+    """Return whether a report for `day` is outdated, because a later sign of life was missed or reported."""
     was_missed = commitment.state is not State.OPEN and day < commitment.due_on
     return was_missed or (commitment.seen_on is not None and day < commitment.seen_on)
 
 
 def take_over(agreed: Commitment, earlier: Commitment) -> Commitment:
-    """Return the new watch with the earlier watch's current sign, alarm or absence carried over."""
+    """Return the new watch with the due sign of life, alarm or absence of the watch that it replaces."""
     new, old = get_terms(agreed), get_terms(earlier)
     today = local_day(agreed.made_at)
     if earlier.state is State.OPEN and earlier.due_on > today:
@@ -181,7 +185,7 @@ def remove_helpers(commitment: Commitment, gone: Collection[UUID]) -> Commitment
 
 
 def escalate(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitment:
-    """Take the escalation step that is due at `alarm_at`; `case_id` is used if it becomes a case."""
+    """Take the escalation step that is due at `alarm_at`. If the step opens a case, its id is `case_id`."""
     step = _NEXT.get(commitment.state, Step.MISS)
     row = transition(
         commitment.state, step, GuardInput(by=Actor.SYSTEM, kind=commitment.kind), kind=Trigger.TIMER

@@ -40,7 +40,10 @@ def report_alarm(commitment: Commitment, uow: UnitOfWork) -> None:
 def report_change(
     commitment: Commitment, change: WatchChange, uow: UnitOfWork, *, helpers: tuple[UUID, ...] = ()
 ) -> None:
-    """Publish a change to a watch, to notify the grid worker. Its author is named only if they are staff."""
+    """Publish a change to a watch, to notify the grid worker.
+
+    The event names who made the change only if that person is a grid worker or a clerk.
+    """
     author = uow.context.principal
     by = author.account if author and author.has(Role.GRID_WORKER, Role.CLERK) else None
     _publish(WatchChanged, commitment, uow, change=change, by=by, helpers=helpers)

@@ -38,7 +38,7 @@ _MAX_TASKS = 100
 
 
 def get_volunteering(database: Database, principal: Principal, _query: GetVolunteering) -> Volunteering:
-    """Return the teams of the caller's community, and the tasks that concern them."""
+    """Return the volunteer teams of the caller's community, and the tasks that the caller may see."""
     with database.reading() as connection:
         home, today = (
             residents.find_person_home(connection, principal.account),
@@ -74,7 +74,11 @@ def get_volunteering(database: Database, principal: Principal, _query: GetVolunt
 
 
 def _select_tasks(account: UUID | None, grids: Collection[str], teams: Collection[UUID]) -> Query:
-    """Build the query for the tasks in the caller's grids, their own, and those that they can help with."""
+    """Build the query for the volunteer tasks that the caller may see.
+
+    These are the tasks in the caller's grids, the tasks that help the caller, and the offered tasks that
+    belong to one of the caller's teams or that the caller has signed up for.
+    """
     task = commitments.c
     is_visible, can_help = equals_any(task.grid, grids), equals_any(task.team_id, teams)
     if account is not None:

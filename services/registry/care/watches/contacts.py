@@ -56,7 +56,8 @@ def reveal_contacts(database: Database, context: Context, query: RevealWatchCont
 def _require_responder(principal: Principal, watch: Commitment, query: RevealWatchContacts) -> None:
     """Check that the caller may see the contacts of a watch whose sign of life is overdue.
 
-    Those who look after the household may see them at once, other staff only when there is a case.
+    Staff who look after the household may see the contacts at once. Other staff may see them only after the
+    alarm has become a case.
     """
     is_carer = find_carer(principal, community=watch.community, grid=watch.grid) is not None
     handles_cases = principal.has(Role.DISPATCHER) or principal.working_community == watch.community

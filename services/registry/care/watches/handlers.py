@@ -160,7 +160,7 @@ def raise_alarms(database: Database) -> None:
 
 
 def apply_deaths_and_moves(database: Database) -> None:
-    """End the watches over people who have died or moved, and remove neighbours who have done so."""
+    """End the watches over people who have died or moved, and remove such people as neighbours."""
     with database.writing(Context.for_system()) as uow:
         store = uow.store(Commitments)
         for commitment in store.lock_selected(_RUNNING.where(EVERYBODY_HAS_LEFT)):

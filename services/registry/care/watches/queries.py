@@ -73,14 +73,17 @@ def list_watches(database: Database, principal: Principal, query: ListWatches) -
 
 
 def _concerns_caller(principal: Principal, grids: Collection[str]) -> Condition:
-    """Build the condition that a watch is over the caller, has them as a helper, or is in these grids."""
+    """Build the condition that a watch is in these grids, or the caller is its watched person or helper."""
     watch = commitments.c
     is_own = watch.person_id == sa.literal(principal.account, sa.UUID)
     return sa.or_(is_own, watch.helpers.has_key(principal.subject), equals_any(watch.grid, grids))
 
 
 def _select_running(wanted: Condition, *, any_case: bool) -> Query:
-    """Build the query for the running watches that are `wanted`; `any_case` adds all that have a case."""
+    """Build the query for the running watches that meet the condition `wanted`.
+
+    With `any_case`, every running watch whose alarm has become a case is included too.
+    """
     watch = commitments.c
     if any_case:
         wanted |= watch.case_id.is_not(None)
@@ -89,7 +92,10 @@ def _select_running(wanted: Condition, *, any_case: bool) -> Query:
 
 
 def _select_ended(wanted: Condition, *, household: str | None, now: datetime) -> Query:
-    """Build the query for the `wanted` watches that ended lately, unless the person has a new one."""
+    """Build the query for the recently ended watches that meet the condition `wanted`.
+
+    A watch is left out if the same person has a running watch.
+    """
     watch, running = commitments.c, commitments.alias("running").c
     query = Commitments.select().where(
         watch.kind == inline("watch"),
@@ -107,8 +113,8 @@ def _matches_query(
 ) -> bool:
     """Return whether a watch matches the query's case or household.
 
-    Without either, the caller's own watches match, and those that need attention: the person is away, a sign
-    of life is overdue, or a neighbour is missing.
+    If the query names neither, a watch matches if the caller takes part in it or if it needs attention. It
+    needs attention if the person is away, a sign of life is overdue, or a neighbour is missing.
     """
     if query.case_id is not None:
         return query.case_id in get_terms(commitment).cases

@@ -20,7 +20,10 @@ SELECT code FROM place WHERE tier = 'community' AND (valid_to IS NULL OR :on < v
 
 
 class Allowance(msgspec.Struct, frozen=True, kw_only=True):
-    """A community's allowance; `used` counts for the month that begins on `month`."""
+    """A community's monthly allowance of text messages.
+
+    `used` counts the messages of the month that begins on the date `month`.
+    """
 
     community: str
     monthly_texts: int = DEFAULT_MONTHLY_TEXTS
@@ -51,7 +54,7 @@ class Allowances(TableStore[str, Allowance], table=text_allowances):
         return _reset_if_new_month(self.get(community), community, on)
 
     def reserve(self, community: str, texts: int, *, on: date) -> bool:
-        """Deduct text messages from the allowance; return False, and deduct none, if they exceed it."""
+        """Deduct text messages from the allowance. If too few are left, deduct nothing and return False."""
         found = self.load_current(community, on=on)
         if texts > found.left:
             return False

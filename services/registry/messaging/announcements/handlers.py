@@ -40,7 +40,10 @@ BATCH_SIZE = 1000
 
 
 def get_sending_community(principal: Principal) -> str | None:
-    """Return the community for which the caller announces; None for the district. Raises: Forbidden."""
+    """Return the community in whose name the caller sends announcements; None if they send for the district.
+
+    Raises: Forbidden.
+    """
     if principal.has(Role.DISPATCHER):
         return None
     if principal.working_community is None:
@@ -128,7 +131,7 @@ def set_allowance(command: SetTextAllowance, uow: UnitOfWork) -> TextAllowance:
 
 
 def forward_courtyard_news(event: CourtyardChanged, uow: UnitOfWork) -> None:
-    """Pass news of a consultation or a small hearing on to those who live in its places."""
+    """Announce news of a consultation or a small hearing to the residents of the places that it concerns."""
     persons = repository.list_residents(uow.connection, event.places, on=local_day(uow.now))
     for first in range(0, len(persons), BATCH_SIZE):
         some = tuple(persons[first : first + BATCH_SIZE])

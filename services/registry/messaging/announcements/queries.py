@@ -41,7 +41,7 @@ def list_announcements(database: Database, principal: Principal, _query: ListAnn
 
 
 def list_public_announcements(database: Database, query: ListPublicAnnouncements) -> PublicAnnouncements:
-    """Return what anybody may read; no sign-in is needed."""
+    """Return the public announcements; no sign-in is needed."""
     with database.reading() as connection:
         found = repository.list_public(connection, query.place)
     return PublicAnnouncements(

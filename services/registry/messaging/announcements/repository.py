@@ -79,7 +79,8 @@ _LATEST = (
 class Announcement(msgspec.Struct, frozen=True, kw_only=True):
     """An announcement, with the names that its places had when it was made.
 
-    `public_at` has the codes of its places if anybody may read it. `community` is None for the district's.
+    `public_at` holds the codes of the places if the announcement is public, and is empty otherwise.
+    `community` is None if the district made the announcement.
     """
 
     announcement_id: UUID
@@ -98,7 +99,7 @@ class Announcement(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def public(self) -> bool:
-        """Whether anybody may read it."""
+        """Whether anybody may read the announcement, without signing in."""
         return bool(self.public_at)
 
 
@@ -169,7 +170,7 @@ def count_audience(
 
 
 def count_max_texts(connection: Connection, places: Collection[str], *, on: date) -> int:
-    """Return the most text messages that an announcement to these places and its ending can take."""
+    """Return the maximum number of text messages needed to send and end an announcement to these places."""
     living = _select_residents(places, on)
     query = sa.select(sa.func.count()).where(
         _reach.c.person_id == living.c.person_id, _reach.c.channels.has_key("sms")
@@ -214,9 +215,9 @@ def list_public(connection: Connection, place: str | None) -> list[Announcement]
 
 
 def _select_places_above_and_below(code: str) -> sa.CompoundSelect[str]:
-    """Build the query for the codes of a place, of the places that contain it and of those within it.
+    """Build the query for the codes of a place, of the places that contain it and of the places within it.
 
-    Flats are left out: no announcement names one, and which of them exist is not public.
+    Flats are left out, because no announcement names a flat, and the list of flats is not public.
     """
     place = organisation.places.c
     is_no_flat = place.tier != inline("household")

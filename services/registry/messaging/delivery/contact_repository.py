@@ -83,9 +83,9 @@ def iter_contacts(connection: Connection, account_ids: Collection[UUID]) -> Iter
 
 
 def find_linked_accounts(connection: Connection, open_id: str) -> list[UUID]:
-    """Return the accounts that have linked a WeChat user, and were not signed out everywhere since.
+    """Return the accounts that are linked to a WeChat user and were not signed out everywhere after linking.
 
-    Links made by earlier releases have no keyed hash, so this first adds the missing ones.
+    Links made by earlier releases have no keyed hash, so this function first adds the missing hashes.
     """
     vault = get_person_settings().vault
     hashed = [

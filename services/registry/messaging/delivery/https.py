@@ -24,10 +24,11 @@ class Response(NamedTuple):
 def request(
     method: str, url: str, *, body: bytes | None = None, headers: Mapping[str, str] | None = None
 ) -> Response | Outcome:
-    """Return the response, or a failure outcome if there is none.
+    """Send an HTTP request; return the response, or a failure outcome if there is none.
 
-    Each request opens a new connection: on a reused one that the vendor has closed, we could not tell whether
-    the request was read. URLs contain phone numbers and secrets, so errors that quote them are never raised.
+    Each request opens a new connection. If the vendor closed a reused connection, we could not tell whether
+    it had read the request. Errors that quote the URL are never raised, because URLs contain phone numbers
+    and secrets.
     """
     parts = urlsplit(url)
     connection = (

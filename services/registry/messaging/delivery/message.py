@@ -50,10 +50,10 @@ class Email(msgspec.Struct, frozen=True, kw_only=True, tag="email"):
 
 
 class TemplateMessage(msgspec.Struct, frozen=True, kw_only=True, tag="wechat"):
-    """A template message 模板消息 of WeChat to `open_id`, with what its fields are filled from.
+    """A WeChat template message 模板消息 to `open_id`, with the values that fill the template's fields.
 
-    `subject` is the place and category of a case, `sender` the district, and `at` the local time in words.
-    `warning` is the whole text of a warning or an alarm, which is spread over the fields.
+    `subject` is the place and category of a case, `sender` is the district, and `at` is the local time as
+    text. `warning` is the whole text of a warning or an alarm, which is spread over the fields.
     """
 
     open_id: str
@@ -106,7 +106,7 @@ class Delivery(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def can_wait(self) -> bool:
-        """Whether the message is held overnight and queued behind codes, invitations and warnings."""
+        """Whether the message may wait: overnight, and behind sign-in codes, invitations and warnings."""
         return self.notice is not None and not self.notice.urgent
 
     @property
@@ -158,7 +158,7 @@ _DEDUPLICATING, _MAX_UNANSWERED = (Channel.WECHAT, Channel.WECOM), 5
 
 
 def adjust_urgent_outcome(outcome: Outcome, channel: Channel, *, attempts: int) -> Outcome:
-    """Turn an urgent message's unknown outcome into a retry, if the channel drops duplicates."""
+    """Turn an urgent message's unknown outcome into a retry, if the channel discards duplicate messages."""
     if outcome.state is State.UNKNOWN and channel in _DEDUPLICATING and attempts < _MAX_UNANSWERED:
         return outcome._replace(state=State.WAITING)
     return outcome

@@ -299,7 +299,7 @@ def record_results(connection: Connection, results: Sequence[Result]) -> None:
 def claim_overdue(connection: Connection, *, limit: int) -> list[Notice | None]:
     """Claim the overdue urgent deliveries, each only once, and return their notices.
 
-    The list has None for a delivery that needs no fallback channel.
+    For a delivery that need not be sent on a fallback channel, the list holds None instead of the notice.
     """
     rows = direct.rows(connection, _TAKE_OVERDUE, {"limit": limit})
     return [msgspec.convert(notice, Notice) if is_overdue else None for is_overdue, notice in rows]

@@ -74,7 +74,10 @@ class TencentApp(NamedTuple):
 
 
 class SmsSettings(NamedTuple):
-    """An account with an approved signature 签名 and templates 模板; of Alibaba Cloud unless `tencent`."""
+    """An SMS account with an approved signature 签名 and templates 模板.
+
+    The provider is Tencent Cloud if `tencent` is set, and Alibaba Cloud otherwise.
+    """
 
     access_key_id: str
     access_key_secret: str
@@ -120,7 +123,7 @@ class DeliverySettings(NamedTuple):
 
     @property
     def by_subject(self) -> dict[Channel, frozenset[str]]:
-        """For those channels, the texts whose template names a case by its subject, not its number."""
+        """By channel, the texts whose approved template names a case by its subject, not its number."""
         return {Channel.SMS: frozenset() if self.sms is None else self.sms.by_subject}
 
 

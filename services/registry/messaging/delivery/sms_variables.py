@@ -42,7 +42,7 @@ def fit_to_variable(text: str, *, is_warning: bool = False) -> str:
 
 
 def build_numbered_values(message: TextMessage, *, variables: int, max_length: int) -> list[str]:
-    """Return exactly one value for each variable of a template that numbers them."""
+    """Return exactly one value for each variable of a template whose variables are numbered, not named."""
     if message.warning:
         values = list(lay_out(message.warning, fields=variables, max_length=max_length))
     else:
@@ -63,7 +63,7 @@ def list_applied_changes(text: str, shown: Sequence[str]) -> tuple[SmsChange, ..
 
 
 def remove_forbidden(text: str) -> str:
-    """Remove from a text everything that the providers refuse."""
+    """Remove from a text everything that the SMS providers refuse."""
     for pattern, instead in _RULES.values():
         text = pattern.sub(instead, text)
     return text

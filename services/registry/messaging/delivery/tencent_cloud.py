@@ -62,7 +62,7 @@ class TencentCloud:
         self._templates = TemplateCache(self._fetch_approved_templates)
 
     def send(self, delivery_id: UUID, message: TextMessage) -> Outcome:
-        """Send a message with a value for each variable, and again with short ones if they are too long."""
+        """Send a message. If the provider finds its values too long, send it again with shortened values."""
         if message.template not in self._settings.templates:
             return NO_TEMPLATE
         if message.template == Template.CODE:

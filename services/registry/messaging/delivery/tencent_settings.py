@@ -11,9 +11,10 @@ Refuse = Callable[[str], Exception]
 
 
 class WechatTemplate(NamedTuple):
-    """A template 模板 of the official account, with the values that the operator has `fixed` for fields.
+    """A template 模板 of the official account. `fixed` holds the field values that the operator has set.
 
-    A `field` is named by settings from version 0.2.0, and is filled if WeChat does not list the template.
+    `field` comes from settings written for version 0.2.0. It names the field to fill if WeChat does not list
+    the template.
     """
 
     template_id: str

@@ -22,10 +22,10 @@ _QUALIFIER = re.compile(f"{_NEGATION}|暂|如|若|一旦|万一|待|可能|疑�
 
 
 def lay_out(text: str, *, fields: int, max_length: int) -> tuple[str, ...]:
-    """Return a warning in at most `fields` parts of at most `max_length` characters.
+    """Split a warning into at most `fields` parts of at most `max_length` characters.
 
-    If it is too long, clauses are kept in this order: where to go, what has happened, other instructions, the
-    rest. They stay in the writer's order.
+    If the warning does not fit, its clauses are kept by priority: where to go, what has happened, other
+    instructions, then the rest. The clauses that are kept stay in the writer's order.
     """
     clauses = list(_split_clauses(text))
     if not clauses or not fields:
@@ -87,7 +87,7 @@ def _is_instruction(clause: str) -> bool:
 
 
 def _cut_before_keyword(keyword: re.Pattern[str], clause: str) -> str:
-    """Return a clause from its keyword on, or from a negation or condition before that."""
+    """Return the end of a clause, from its keyword or from a negation or condition before the keyword."""
     found = keyword.search(clause)
     if found is None:
         return clause

@@ -72,7 +72,7 @@ def fill_fields(
 def fill_text_fields(
     fields: tuple[Field, ...], message: TemplateMessage, fixed: Mapping[str, str]
 ) -> dict[str, str]:
-    """Return the values of the free-text fields. The first has the subject, and the others the news."""
+    """Return the values of the free-text fields: the subject in the first, and the news in the others."""
     free = [
         each
         for each in fields

@@ -29,9 +29,9 @@ class ChannelConfig(NamedTuple):
     """The channels that this cell can use.
 
     For each channel that requires approved templates, `approved` lists the texts that have a template, and
-    `by_subject` those whose template names a case in words. `site` is the web client's URL, for links.
-    `signature` ends an e-mail, and `district` is the name for WeChat, WeCom and the webhook. `time` is the
-    local time, as WeChat takes it.
+    `by_subject` lists the texts whose template names a case by its subject instead of its number. `site` is
+    the web client's URL, for links. `signature` ends an e-mail. `district` is the district's name for WeChat,
+    WeCom and the webhook. `time` is the local time in WeChat's format.
     """
 
     channels: Collection[Channel]
@@ -67,7 +67,8 @@ def compose(notice: Notice, contacts: Contacts, config: ChannelConfig) -> Compos
 def compose_all(notice: Notice, contacts: Contacts, config: ChannelConfig) -> list[ComposedMessage]:
     """Return the messages to send now: one on every channel if the notice is urgent, else at most one.
 
-    An urgent notice uses every channel, because a message that a vendor accepts may still wake nobody.
+    An urgent notice uses every channel, because a message that a vendor accepts may still fail to wake the
+    recipient.
     """
     notices = [replace(notice, channels=(each,)) for each in notice.channels] if notice.urgent else [notice]
     return [found for each in notices if (found := compose(each, contacts, config))]
@@ -135,7 +136,7 @@ def _build_template_values(notice: Notice, *, by_subject: bool) -> dict[str, str
 def compose_sample_announcement(
     text: str, channel: Channel, contact: str, config: ChannelConfig, *, danger: bool
 ) -> Content | None:
-    """Return what an announcement would be on a channel, or None if that has no template for it."""
+    """Return an announcement as it would be sent on a channel; None if the channel has no template for it."""
     unused = UUID(int=0)
     notice = Notice(
         notice_id=unused,

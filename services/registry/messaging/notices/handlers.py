@@ -38,7 +38,7 @@ def send(event: NoticesDue, uow: UnitOfWork) -> None:
 
 
 def send_by_fallback(failed: Sequence[Notice], uow: UnitOfWork, *, unreached: Sequence[Notice] = ()) -> None:
-    """Queue notices on their next channel: the mandatory ones that failed, and all that were `unreached`."""
+    """Queue notices on their next channel: all the `unreached`, and the `failed` that are mandatory."""
     mandatory = (each for each in failed if each.mandatory and each not in unreached)
     if again := [each for each in (*mandatory, *unreached) if each.channels]:
         _queue_deliveries(again, uow)
@@ -65,7 +65,10 @@ def _queue_deliveries(notices: Sequence[Notice], uow: UnitOfWork) -> None:
 
 
 def _filter_for_unconfirmed_phones(notices: Sequence[Notice], uow: UnitOfWork) -> list[Notice]:
-    """Drop notices about confidential reports that predate the recipient's unconfirmed phone number."""
+    """Drop the notices that could reveal a confidential report to an unconfirmed phone number.
+
+    A notice is dropped if the recipient's number is unconfirmed and was entered after the report.
+    """
     changed = find_unconfirmed(uow.connection, {each.person_id for each in notices if each.secret_since})
     return [
         each
@@ -85,7 +88,11 @@ def list_delivery_ids(notice: Notice) -> list[UUID]:
 
 
 def _derive_delivery_id(notice: Notice, channel: Channel, contact: str) -> UUID:
-    """Derive a delivery id, so that repeats and announcements to a shared phone are sent once."""
+    """Derive a delivery's id.
+
+    A repeated notice gets the same id, and so does one announcement to several people who share a phone. Such
+    a message is therefore sent only once.
+    """
     if notice.announcement_id is None:
         return uuid5(notice.notice_id, channel.value)
     unnamed = get_person_settings().vault.index(contact, column="delivery").hex()

@@ -34,9 +34,9 @@ _TAG = re.compile(r"<[^<>]*>")
 
 
 class HolidayNotice(NamedTuple):
-    """The days that a notice names, and whether each is a working day.
+    """The days that a holiday notice names, and whether each is a working day.
 
-    They lie in one year, or in the December before it.
+    All of these days lie in one year, or in the December before that year.
     """
 
     year: int
@@ -44,7 +44,7 @@ class HolidayNotice(NamedTuple):
 
     @property
     def is_whole(self) -> bool:
-        """Whether the notice covers the whole year, so that every day that it does not name is ordinary."""
+        """Whether the notice covers the whole year, so that all other days follow the normal working week."""
         return (
             len({day.month for day, works in self.days.items() if not works} - {_DECEMBER})
             >= _MONTHS_OF_A_WHOLE
@@ -69,10 +69,10 @@ def parse_notice(content: bytes) -> HolidayNotice:
 
 
 def apply_notice(notice: HolidayNotice, known: Callable[[int], Year]) -> list[Year]:
-    """Apply a notice to the known years, and return those that it touches, its own year last.
+    """Apply a holiday notice to the known years; return the affected years, with the notice's own year last.
 
-    A partial notice changes only the days that it names. A whole one replaces its year up to November,
-    because December belongs to the next notice.
+    A partial notice changes only the days that it names. A notice for the whole year replaces January to
+    November. December is not replaced, because the next year's notice covers it.
     """
     years = []
     for number in sorted({notice.year, *(day.year for day in notice.days)}):
@@ -96,7 +96,10 @@ def apply_notice(notice: HolidayNotice, known: Callable[[int], Year]) -> list[Ye
 
 
 def list_changed_days(years: Sequence[Year], known: Callable[[int], Year]) -> dict[date, bool]:
-    """Return the days on which years differ from those known, in order, and whether they are now worked."""
+    """Return the days on which `years` differ from the known years, and whether each is now worked.
+
+    The days are in order.
+    """
     changed = {}
     for year in years:
         now = _list_exceptional_days(year)

@@ -32,10 +32,12 @@ def list_known_years() -> list[Year]:
 
 
 def build_provisional_year(year: int) -> Year:
-    """Return a year with its statutory holidays, and with the notice if the package holidays has it.
+    """Build a provisional calendar year from the statutory holidays.
 
-    全国年节及纪念日放假办法, as amended from 2025, gives 13 days (article 2), and a working day off for each
-    that falls on a weekend (article 6). The package knows the lunar ones up to 2100.
+    The year's holiday notice is applied too, if the Python package `holidays` contains it.
+    全国年节及纪念日放假办法, as amended from 2025, gives 13 holidays (article 2), and a working day off for
+    each holiday that falls on a weekend (article 6). The package knows the lunar holidays up to
+    2100.
     """
     china = country_holidays("CN", years=year)
     return _build_year(

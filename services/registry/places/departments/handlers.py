@@ -57,7 +57,10 @@ _SANDBOX = "SBX"
 
 
 def add(command: asks.AddDepartment, uow: UnitOfWork) -> DepartmentView:
-    """Add a department without a queue. Raises: Forbidden, Invalid, InvalidReference."""
+    """Add a department that has no message queue and so works only in the browser.
+
+    Raises: Forbidden, Invalid, InvalidReference.
+    """
     _authorize(uow)
     name, known = command.name_zh.strip(), uow.store(DepartmentStore).load_all()
     names = {"name_zh": name, "name_en": (command.name_en or "").strip() or name}
@@ -158,7 +161,9 @@ def check_removable(code: str, uow: UnitOfWork, *, open_orders: int) -> None:
 def set_standing(
     code: str, uow: UnitOfWork, *, removed: bool, browser_only: bool | None = None
 ) -> Department:
-    """Record whether a department is removed and, if given, whether it lacks a queue.
+    """Set whether a department is removed and, if `browser_only` is given, whether it has no queue.
+
+    Removing a local department also empties the list of places in its remit.
 
     Raises: UnknownDepartment.
     """
@@ -202,7 +207,7 @@ def list_uses(database: Database, principal: Principal, _query: ListDepartmentUs
 def _group_categories(
     present: dict[str, Category], versions: list[Version], today: date
 ) -> dict[str | None, set[str]]:
-    """Return the codes of the categories that each department has today, or will have."""
+    """Return the codes of each department's current and future categories."""
     found: dict[str | None, set[str]] = {}
     for day in _list_change_days(versions, today):
         for each in _list_open_categories(day, present, versions):

@@ -106,5 +106,5 @@ def format_signature(district: DistrictView) -> str:
 
 
 def _normalise_digits(text: str) -> str:
-    """Return a text without surrounding blanks, and with the digits of a Chinese keyboard as plain ones."""
+    """Strip surrounding blanks from a text, and convert full-width digits to ASCII digits."""
     return unicodedata.normalize("NFKC", text).strip()

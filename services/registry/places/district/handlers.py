@@ -23,7 +23,13 @@ from services.registry.places.reference.draft import Draft
 
 
 def name_district(command: NameDistrict, uow: UnitOfWork) -> DistrictView:
-    """Name the district, or correct it. Raises: Forbidden, Invalid, InvalidReference."""
+    """Set or correct the district's code and name and, if given, its phone numbers and imprint.
+
+    If the code changes, the communities are moved under the new code, and the district's old place is
+    deleted.
+
+    Raises: Forbidden, Invalid, InvalidReference.
+    """
     _authorize(uow)
     named, profile = district.build_district_place(command), uow.store(Profiles).load()
     if command.phones is not None:

@@ -25,7 +25,10 @@ def list_invented_codes(bundled: Collection[Place], district: str) -> set[str]:
 def find_unused_places(
     places: Mapping[str, Place], foreign: Collection[str], mentioned: Iterable[str]
 ) -> list[Place]:
-    """Return the places in `foreign` that no record mentions and that contain no place that stays."""
+    """Return the places in `foreign` that can be deleted.
+
+    A place cannot be deleted if a record mentions it, or if it contains or succeeds a place that is kept.
+    """
     staying: set[str] = set()
     waiting = [code for code in places if code not in foreign]
     for text in mentioned:

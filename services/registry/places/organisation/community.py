@@ -18,7 +18,7 @@ NAMES: dict[BodyKind, tuple[str, str]] = {
 
 
 class Body(msgspec.Struct, frozen=True, kw_only=True):
-    """A community's Party committee, residents' committee or service centre 一委一居一中心."""
+    """A local organisation: a Party committee, residents' committee or service centre 一委一居一中心."""
 
     code: str
     community: str
@@ -40,7 +40,7 @@ class Group(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def build_bodies(places: Iterable[Place]) -> Iterator[Body]:
-    """Yield one body of each kind for every community."""
+    """Yield a Party committee, a residents' committee and a service centre for every community."""
     for place in places:
         if place.tier is Tier.COMMUNITY and not place.street_office:
             for kind, (zh, en) in NAMES.items():

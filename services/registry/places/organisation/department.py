@@ -18,7 +18,8 @@ MAX_NAME_LENGTH = 60
 class Department(msgspec.Struct, frozen=True, kw_only=True):
     """A department; `former` names its predecessors.
 
-    A `removed` one stays defined, because cases refer to it. One that is `browser_only` has no queue.
+    A department that is `removed` stays defined, because cases refer to it. A department that is
+    `browser_only` has no message queue.
     """
 
     code: str
@@ -31,7 +32,7 @@ class Department(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_local(self) -> bool:
-        """Whether it works in some places only."""
+        """Whether the department works only in some places, not in the whole district."""
         return self.remit is not None
 
     def to_event(self) -> DepartmentDefined:

@@ -28,7 +28,7 @@ _NUMBERED = re.compile(
 
 
 def make_community_key(name: str) -> str:
-    """Return what all spellings of a community's name share: `东风` for `东风社区居委会`."""
+    """Return a key that is the same for all spellings of a community's name: `东风` for `东风社区居委会`."""
     return _OF_COMMUNITY.sub("", _OF_VILLAGE.sub("村", compact(name).lower()), count=1)
 
 
@@ -38,9 +38,9 @@ def make_short_community_key(name: str) -> str:
 
 
 def make_grid_key(name: str, community: str = "") -> str:
-    """Return what all spellings of a grid's name share, within the community of this name.
+    """Return a key that is the same for all spellings of a grid's name within the named community.
 
-    It is `1` for `第一网格`, `一网格`, `01`, `1号网格`, `网格1` and `东风社区第1网格`.
+    The key is `1` for `第一网格`, `一网格`, `01`, `1号网格`, `网格1` and `东风社区第1网格`.
     """
     text, own = compact(name).lower(), make_community_key(community)
     # 三 is a community's key too, and 三网格 is its third grid.
@@ -155,5 +155,5 @@ class PlaceNames:
 
 
 def _prefer_exact(found: list[Place], typed: str) -> list[Place]:
-    """Return those of several places that are spelled exactly as typed, or else all."""
+    """Return the places whose name is spelled exactly as typed or, if there is none, all the places."""
     return [each for each in found if compact(each.name_zh) == compact(typed)] or list(found)

@@ -108,7 +108,7 @@ def _check_period(place: Place) -> None:
 
 
 def _check_parent(place: Place, by_code: Mapping[str, Place]) -> None:
-    """Check that a place's parent exists, has the tier above, and exists for as long as it must."""
+    """Check that a place's parent exists, is one tier above the place, and exists for the required period."""
     above = ABOVE[place.tier]
     if place.street is not None and place.tier is not Tier.COMMUNITY:
         raise MisplacedError(place.code, "street_of_community")

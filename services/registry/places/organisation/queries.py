@@ -106,7 +106,7 @@ def list_departments(database: Database, _query: ListDepartments) -> tuple[Depar
 
 
 def get_community(database: Database, query: GetCommunity) -> CommunityView:
-    """Return a community's bodies and resident groups. Raises: NotFound."""
+    """Return a community's local organisations and resident groups. Raises: NotFound."""
     if not is_code(query.code):
         raise NotFound
     with database.reading() as connection:

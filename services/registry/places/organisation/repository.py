@@ -87,10 +87,10 @@ class CategoryStore(DefinitionStore[str, Category], table=categories, lock="UPDA
 
 
 class Communities(Journal[Body | Group]):
-    """The initial bodies and groups of communities; existing ones are not changed."""
+    """The initial local organisations and resident groups of communities. Existing rows are not changed."""
 
     def write_many(self, rows: list[Body | Group]) -> None:
-        """Insert the bodies and groups, after the places that they belong to."""
+        """Insert the local organisations and resident groups, after the places that they belong to."""
         found = [msgspec.structs.asdict(each) for each in rows if isinstance(each, Group)]
         grouped = [
             {"household": household, "group_code": each["code"]}
@@ -106,10 +106,10 @@ class Communities(Journal[Body | Group]):
 
 
 class Bodies(Journal[Body]):
-    """The bodies of new and changed communities, whose names follow the community's."""
+    """The local organisations of new and changed communities. Each is named after its community."""
 
     def write_many(self, rows: list[Body]) -> None:
-        """Insert or rename the bodies."""
+        """Insert or rename the local organisations."""
         latest = {each.code: msgspec.structs.asdict(each) for each in rows}
         bulk.insert(self.connection, bodies, list(latest.values()), on_conflict=_RENAME)
 
@@ -186,7 +186,7 @@ def list_all_categories(connection: Connection) -> list[Category]:
 
 
 def load_community(connection: Connection, code: str) -> CommunityView:
-    """Return a community's bodies and groups as of today on the cell clock.
+    """Return a community's local organisations and resident groups as of today on the cell clock.
 
     The view is empty if there is no such community.
     """

@@ -34,7 +34,8 @@ _OF_REORGANISATIONS = ("parent_since", "successors", "street_office")
 class Version(msgspec.Struct, frozen=True, kw_only=True):
     """A definition that applies from the day `since`.
 
-    `number` is the version number of the reference data once it is in force, and None until then.
+    `number` is None until this version comes into force. Then it holds the version number of the reference
+    data.
     """
 
     kind: ReferenceKind

@@ -41,9 +41,11 @@ def is_near(position: Position, known: Iterable[Position]) -> bool:
 
 
 def check_near(labelled: Sequence[tuple[str, Position]], known: Collection[Position]) -> None:
-    """Check that every position is near a known one, directly or through a chain of other positions.
+    """Check that every position is near a known position, directly or through a chain of other positions.
 
-    Each position comes with a label for the error. If none is known, the median position stands in.
+    Each position comes with a label for the error message. If there are no known positions, the median of the
+    given positions is used instead.
+
     Raises: ReferenceDataError.
     """
     if not labelled:

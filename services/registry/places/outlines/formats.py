@@ -24,7 +24,7 @@ def is_kml(content: bytes) -> bool:
 
 
 def has_outlines(content: bytes) -> bool:
-    """Return whether a file comes from a map program, and is no table."""
+    """Return whether a file is in a map format rather than a table."""
     if content.startswith(ZIP):
         names = _extract_zip_directory(content)
         return not any(each in names for each in _OF_WORKBOOKS) and _OF_MAPS.search(names) is not None

@@ -33,7 +33,11 @@ class ReadOutlines(msgspec.Struct, frozen=True, kw_only=True, tag=True):
 
 
 class OutlinesRead(msgspec.Struct, frozen=True, kw_only=True, tag=True):
-    """The outlines of a file; none if it needs one of `meridians`, and which one is not known."""
+    """The outlines read from a file.
+
+    `outlines` is empty if the file's central meridian is needed but unknown. `meridians` then lists the
+    choices.
+    """
 
     outlines: tuple[PreviewedOutline, ...] = ()
     in_metres: bool = False

@@ -22,9 +22,9 @@ _Key = tuple[str | None, str]
 
 
 class Tree:
-    """The communities and grids of a day, to which more are added by name.
+    """The communities and grids that exist on a day; new ones can be added by name.
 
-    `places` has every place that there ever was or is planned, since no code is used twice.
+    `places` includes all past and planned places, because a code is never reused.
     """
 
     def __init__(self, places: Mapping[str, Place], on: date) -> None:
@@ -68,7 +68,7 @@ class Tree:
         return place
 
     def rename_grids(self, before: Place, after: Place) -> list[Place]:
-        """Return the grids that are called after a renamed community, with their new names."""
+        """Return the grids whose names begin with a renamed community's old name, with their new names."""
 
         def renamed(name: str) -> str:
             is_after = name.startswith(before.name_zh)

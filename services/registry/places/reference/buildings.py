@@ -34,7 +34,7 @@ def list_parts(building: Place, places: Mapping[str, Place], on: date) -> list[P
 
 
 def rename_parts(before: Place, after: Place, parts: Sequence[Place]) -> list[Place]:
-    """Return the parts with their new names, where those begin with the building's."""
+    """Rename the doorways and homes whose names begin with a building's old name, and return them."""
 
     def renamed(name: str, was: str, now: str) -> str:
         return now + name.removeprefix(was) if name.startswith(was) else name
@@ -50,7 +50,7 @@ def rename_parts(before: Place, after: Place, parts: Sequence[Place]) -> list[Pl
 
 
 def rename_group(connection: Connection, before: Place, after: Place) -> None:
-    """Rename the resident group that is called after a building."""
+    """Rename the resident group that is named after a building."""
     names = {"was_zh": before.name_zh, "zh": after.name_zh, "was_en": before.name_en, "en": after.name_en}
     connection.execute(_RENAME_GROUP, {"building": before.code, **names})
 

@@ -55,7 +55,7 @@ def apply_to_category(before: Category | None, command: DefineCategory, code: st
 
 
 def apply_to_department(before: Department, command: DefineDepartment) -> Department:
-    """Return a renamed department; one without an English name goes by its new Chinese one."""
+    """Return a renamed department. Without an English name, its new Chinese name is used for both."""
     provided = _get_provided_fields(command, "name_zh", "name_en")
     if before.name_en == before.name_zh and "name_zh" in provided:
         provided.setdefault("name_en", provided["name_zh"])
@@ -119,7 +119,11 @@ def move_buildings(places: Iterable[Place], closed: Place) -> Iterator[Place]:
 
 
 def _check_place_change(new: Place, old: Place) -> None:
-    """Refuse a change of tier, of any parent but a building's, or of an end set by a reorganisation."""
+    """Refuse the changes to a place that are not allowed.
+
+    The tier cannot change. Only a building can get another parent. An end date that a reorganisation has set
+    cannot change.
+    """
     if old.successors and (new.valid_to, new.successor) != (old.valid_to, old.successor):
         raise Invalid("a reorganisation has ended it; only another one can undo that", field="closed")
     for field in ("tier", "parent"):

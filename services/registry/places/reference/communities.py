@@ -88,10 +88,12 @@ def build_places(entries: Iterable[Entry], tree: Tree) -> dict[Place, int]:
 
 
 def parse_entries(table: Table) -> Iterator[Entry]:
-    """Yield the rows that name places. Raises: ReferenceDataError.
+    """Yield the rows that name places.
 
-    An empty cell continues the one above, as a merged cell does in a text file. In a list that repeats its
-    street offices in every row, an empty one means none.
+    An empty cell takes the value of the cell above, because merged cells look like that in a text file. But
+    if the list repeats its street offices in every row, an empty street office cell means that there is none.
+
+    Raises: ReferenceDataError.
     """
     lines = [each for each in table.lines if not _is_remark(each)]
     written = [each.text("street") for each in lines]
@@ -115,7 +117,7 @@ def parse_entries(table: Table) -> Iterator[Entry]:
 
 
 def list_unused_columns(table: Table) -> tuple[str, ...]:
-    """Return the headings of the columns of which nothing is kept, such as a district's own codes."""
+    """Return the headings of the columns that the import ignores, such as a district's own codes."""
 
     def is_unused(column: Column) -> bool:
         at = column.position

@@ -7,9 +7,8 @@ from services.registry.places.organisation.errors import ReferenceDataError
 class InvalidReference(Refusal):
     """A change contradicts other reference data; `item` names the code, or the row of a file.
 
-    `why` gives the reason as a code word, and `row` the row in which the code stands.
-
-    A cell that cannot be read is a field of its own, such as `4.valid_from`.
+    `why` is a code for the reason, and `row` is the number of the row that contains the code. An unreadable
+    cell is reported as a separate field, such as `4.valid_from`.
     """
 
     code = "unfit_reference"
@@ -20,5 +19,5 @@ class InvalidReference(Refusal):
         return cls(str(error), item=error.code, **error.faults)
 
     def add_row(self, row: int | None) -> "InvalidReference":
-        """Return this refusal with the row of the file in which its item stands, if it does."""
+        """Return this refusal with the number of the file's row added, or unchanged if `row` is None."""
         return self if row is None else InvalidReference(f"row {row}: {self.detail}", row=row, **self.fields)

@@ -119,7 +119,10 @@ def remove_place(command: asks.RemovePlace, uow: UnitOfWork) -> ReferenceChanges
 
 
 def _list_empty_grids(place: Place, places: Mapping[str, Place]) -> list[Place]:
-    """Return the grids of a community, and none for a grid. Raises: ReferenceDataError for any building."""
+    """Return the grids of a community; for a grid, return an empty list.
+
+    Raises: ReferenceDataError if the place or one of its grids contains a building.
+    """
     grids = [each for each in places.values() if each.tier is Tier.GRID and each.parent == place.code]
     ending = {each.code for each in (place, *grids)}
     if any(each.tier is Tier.BUILDING and each.parent in ending for each in places.values()):
@@ -173,7 +176,10 @@ def publish(command: asks.PublishYear, uow: UnitOfWork) -> CalendarView:
 
 
 def load_year(command: asks.LoadYear, uow: UnitOfWork) -> CalendarView:
-    """Publish what a notice of holidays says. Raises: Forbidden, InvalidReference."""
+    """Parse a holiday notice, and publish the calendar years that it affects.
+
+    Raises: Forbidden, InvalidReference.
+    """
     _authorize(uow)
     with _convert_errors():
         notice = parse_notice(command.content)

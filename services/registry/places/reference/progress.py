@@ -10,7 +10,7 @@ T = TypeVar("T")
 
 
 class Progress(Protocol):
-    """Follows a loop over the rows of a file."""
+    """Reports the progress of a loop over the rows of a file."""
 
     def __call__(self, state: ImportState, items: Sequence[T], /) -> Iterator[T]:
         """Yield the items, and let the service's other work go on meanwhile."""

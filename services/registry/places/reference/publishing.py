@@ -36,7 +36,7 @@ _STORES: dict[ReferenceKind, tuple[type[DefinitionStore[str, Any]], str]] = {
 def publish_versions(
     due: Iterable[Version], uow: UnitOfWork, *, last: int, progress: Progress = iter_without_progress
 ) -> dict[tuple[str, str, Any], Version]:
-    """Apply and publish due versions; return them by key, numbered after `last`."""
+    """Apply and publish the due versions, numbering them from `last` + 1; return them by key."""
     number, published = last, {}
     ordered = sorted(due, key=lambda each: (each.since, _rank_for_publication(each.definition), each.code))
     uow.store(PlaceStore).prefetch(each.code for each in ordered if each.kind is ReferenceKind.PLACE)

@@ -163,8 +163,10 @@ def parse_definitions(
     """Parse a table with codes into definitions, by the numbers of their rows.
 
     Missing columns keep the values of the existing definition, which `known(kind, code)` returns. New items
-    start `on` that day, unless their row gives another. A category may name one of `departments` by its
-    Chinese name. Raises: ReferenceDataError, which names the row.
+    start on the day `on`, unless their row gives another day. A category may name one of `departments` by its
+    Chinese name.
+
+    Raises: ReferenceDataError, which names the row.
     """
     by_name = {compact(each.name_zh).upper().removeprefix("区"): each.code for each in departments}
     columns = [column.name for column in table.columns if column.name is not None]

@@ -40,8 +40,8 @@ def apply_change(before: Committee | None, event: ElectionCommitteeChanged) -> C
 def is_verified_member(principal: Principal, committees: Iterable[Committee]) -> bool:
     """Return whether the caller is a member of one of these committees, with a proven identity.
 
-    A session that staff could have opened does not count: one from a window code, or from a phone number that
-    was entered after the member joined and is not confirmed yet.
+    A session that staff could have opened in the member's name does not count. That is a session from a
+    window code, or from an unconfirmed phone number that was entered after the member joined.
     """
     if not principal.has(Role.RESIDENT) or not principal.is_proven or principal.window_reports is not None:
         return False
@@ -67,7 +67,7 @@ def require_organiser(principal: Principal, community: str | None, committees: l
 
 
 def _build_refusal(principal: Principal, committees: list[Committee], otherwise: str) -> Forbidden:
-    """Build the refusal for a caller who may not act; a member learns what their sign-in lacks."""
+    """Build the refusal for a caller who may not act. A member is told why their sign-in is not enough."""
     if not any(each.find_member(principal.account) for each in committees):
         return Forbidden(otherwise)
     if principal.unconfirmed_since is not None:

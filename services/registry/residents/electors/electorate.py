@@ -44,7 +44,8 @@ class Electorate(NamedTuple):
     def build_published_names(self) -> dict[UUID, str]:
         """Return the name under which each elector is published.
 
-        Removed electors still count as duplicates, so that the other names do not change.
+        Electors who were removed from the roll still count when duplicate names are told apart. So a removal
+        does not change anybody else's published name.
         """
         return make_unique_names(self.adults.values())
 
@@ -70,7 +71,7 @@ def load_election_electorate(
 def _select_electorate(
     connection: Connection, community: str, *, day: date, added: Collection[UUID], excluded: Collection[UUID]
 ) -> Electorate:
-    """Load a community's adults and the `added` persons; all but the `excluded` may vote."""
+    """Load a community's adults and the `added` persons. All of them may vote, except the `excluded`."""
     vault, found = get_person_settings().vault, Electorate({}, {})
     rows = connection.execute(_ADULTS, {"community": community, "day": day, "added": list(added)})
     for person_id, sealed, birthday, household, *address in rows:

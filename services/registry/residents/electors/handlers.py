@@ -158,9 +158,10 @@ def _find_on_register(stated: Person, uow: UnitOfWork) -> UUID | None:
 
 
 def _register(person: Person, uow: UnitOfWork) -> UUID:
-    """Register a person without a home.
+    """Register a person who has no home in the district.
 
-    Their phone must be confirmed, because a committee member could have entered their own number.
+    Their phone number is stored as unconfirmed, because a committee member could have entered the member's
+    own number.
     """
     save_person(person, uow)
     if person.phone is not None:

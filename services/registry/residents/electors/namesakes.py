@@ -39,7 +39,7 @@ def make_unique_names(adults: Iterable[NamedAdult]) -> dict[UUID, str]:
 
 
 def _distinguish(namesakes: list[NamedAdult]) -> dict[UUID, str]:
-    """Add to each duplicate name the first detail that is unique to the person, or else a number by age."""
+    """Make duplicate names unique by adding the first detail that differs, or else a number by age."""
     holders = Counter(mark for each in namesakes for mark in set(_list_distinguishing_details(each)))
     numbers = Counter[str]()
     names = {}

@@ -21,10 +21,10 @@ class Grounds(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Ruling(msgspec.Struct, frozen=True, kw_only=True):
-    """A person was added to the roll of an election, or struck from it.
+    """A decision that adds a person to the roll of an election, or removes them from it.
 
-    `community` keeps the record of an added person who lives nowhere in the district. `grounds` is None
-    after its retention period.
+    If an added person lives nowhere in the district, `community` is responsible for their record. `grounds`
+    is None once its retention period has ended.
     """
 
     ruling_id: UUID

@@ -49,9 +49,9 @@ def build_correction(each: Newcomer, found: RegisteredPerson, faults: Faults) ->
 
 
 def build_completion(each: Newcomer, found: RegisteredPerson, once_known: Collection[str]) -> Change | None:
-    """Return the change that adds a row's facts to a resident's record, or None if it adds nothing.
+    """Return the change that adds a row's facts to a resident's record, or None if the row adds nothing.
 
-    Facts that the record has, or that were removed from it (`once_known`), are not taken.
+    A fact is skipped if the record already has it, or if it was once removed from the record (`once_known`).
     """
     known = get_known_facts(found.person.facts)
     erased = set(once_known) - known.keys()

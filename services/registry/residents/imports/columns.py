@@ -99,7 +99,8 @@ class Faults:
         """Return the identity number in a cell, or None.
 
         A numeric cell is recorded as a fault, because spreadsheets drop the last digits of long numbers.
-        An old number of 15 digits is whole there, and so is a passport or a permit of the usual length.
+        Shorter numbers lose no digits and are accepted: an old identity number of 15 digits, and a passport
+        or permit number of the usual length.
         """
         cell = line.cells.get(column)
         if cell is None:
@@ -118,5 +119,5 @@ class Faults:
 
 
 def parse_use(text: str) -> UnitUse | None:
-    """Return the use of a unit that a word stands for, or None."""
+    """Return the use of a property unit that a cell's text names, or None."""
     return USES.get(compact(text).lower())

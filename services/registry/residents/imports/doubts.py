@@ -37,8 +37,8 @@ class AmbiguityResolver:
     def is_correction(self, each: Newcomer, doubt: DoubtfulPerson) -> bool:
         """Return whether a row corrects the identity number, birthday or name of a person on record.
 
-        If the name differs, everything else must match and neither name may belong to another member of the
-        household: the number may simply be in the wrong row.
+        If the name differs, everything else must match, and neither name may belong to another member of the
+        household. Otherwise the identity number may simply have been entered in the wrong row.
         """
         known = doubt.namesake
         if not self.correct or known is None or known.latest is None or known.household != each.household:

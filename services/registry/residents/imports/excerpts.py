@@ -48,7 +48,7 @@ def seal_excerpts(excerpts: Excerpts) -> bytes:
 
 
 def open_excerpts(sealed: bytes | None) -> Excerpts:
-    """Decrypt excerpts; there are none if their key has been retired since."""
+    """Decrypt excerpts. The result is empty if their encryption key has been retired."""
     if sealed is not None:
         with suppress(UnreadableFileError):
             opened = get_person_settings().vault.open_file(sealed, max_bytes=MAX_BYTES)

@@ -121,7 +121,7 @@ def _save_newcomers(newcomers: Iterable[RegisteredPerson], uow: UnitOfWork) -> N
 
 
 def _save_vacancies(plan: Plan, uow: UnitOfWork) -> None:
-    """Mark the empty flats, and remove the marks of those that get residents."""
+    """Mark the empty flats as vacant, and remove that mark from the flats that get residents."""
     if homes := {each.household for each in plan.newcomers}:
         marked = list_vacant_flats(uow.connection)
         mark_flats({flat: marked[flat] for flat in marked if flat in homes}, uow, is_vacant=False)

@@ -29,7 +29,7 @@ class Newcomer(NamedTuple):
     has_unclear_date: bool = False
 
     def may_be(self, relation: Relation) -> bool:
-        """Return whether the row gives this relation to the head, or none."""
+        """Return whether the row states this relation to the head of household, or states no relation."""
         return not self.has_relation or self.relation is relation
 
     @property

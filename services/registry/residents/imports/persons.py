@@ -28,10 +28,11 @@ class ExistingRecords(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """The persons that a file adds, and those that it corrects.
+    """The persons that a file adds, and the persons that it corrects.
 
-    `other_phones` are the rows whose phone differs from the record and is not taken.
-    `completions` only add facts, which a community may do without correcting.
+    `other_phones` lists the rows whose phone number differs from the record and is not imported.
+    `completions` are changes that only add missing facts; a community may make them without choosing to
+    correct records.
     """
 
     newcomers: list[RegisteredPerson]
@@ -100,7 +101,7 @@ def compare_with_register(
 
 
 def warn_of_occupied_homes(rows: Sequence[Newcomer], register: Register, faults: Faults) -> None:
-    """Warn about each row whose home has residents on record, none of whom the file names."""
+    """Warn about each row whose home has residents on record, if the file names none of those residents."""
     occupied = register.list_households() - {
         each.household
         for each in rows

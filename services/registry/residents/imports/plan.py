@@ -43,10 +43,10 @@ Pace = Callable[[Iterable[T]], Iterable[T]]
 class ImportOptions(NamedTuple):
     """The options of a comparison: the kind of file, whether to correct, the community and the date.
 
-    Without a community, the file may be about the whole district. `present_rows` are the rows whose
-    people are confirmed to be present, whatever a remark mentions. If somebody reads the warnings first
-    (`is_previewed`), remarks and incomplete cells are used, and people on record get the facts that they
-    lack. `estates` gives the right name for each misspelt one.
+    Without a community, the file may be about the whole district. `present_rows` are the rows whose people
+    are confirmed to be present, whatever a remark mentions. `is_previewed` means that somebody reads the
+    warnings before the import. In that case remarks and incomplete cells are used, and people on record get
+    the facts that they lack. `estates` maps each misspelt estate name to the right one.
     """
 
     kind: ImportKind

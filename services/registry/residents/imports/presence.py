@@ -41,7 +41,7 @@ NOTES = ("status", "remark")
 
 
 class Wording:
-    """The words which say that somebody no longer belongs on a kind of list."""
+    """Patterns for the phrases which say that a person no longer belongs on a list, such as after a death."""
 
     def __init__(self, *words: str) -> None:
         either = "|".join(words)
@@ -64,7 +64,8 @@ class Absence(NamedTuple):
 def get_column_role(column: Column) -> str | None:
     """Return the name under which a column is read, including `status` and `remark`.
 
-    These two are not among a line's cells: a file may have several of each, and they alone make no person.
+    `status` and `remark` are not among a line's cells, because a file may have several such columns, and a
+    row with only these cells describes no person.
     """
     return column.name or _classify_note_column(column)
 
@@ -125,7 +126,7 @@ class PresenceReader:
                 yield kind, heading, text, plain
 
     def _iter_unclear_statuses(self, line: Line) -> Iterator[Absence]:
-        """Yield a question for each status that depends on a heading which is not understood."""
+        """Yield an uncertain absence for each status that depends on a heading which is not understood."""
         for kind, heading, text, plain in self._iter_filled_cells(line):
             if kind != "status" or any(
                 each.fullmatch(heading) for each in (_STATUS, _IF_GONE, _PRESENT_FLAG, _GONE_FLAG)

@@ -55,7 +55,7 @@ def _has_damaged_number(line: Line) -> bool:
 
 
 def _take_facts(remark: str, cells: dict[str, Cell]) -> str:
-    """Fill a row's empty cells from a remark, and return what is left of it."""
+    """Fill a row's empty cells with the facts that a remark states, and return the rest of the remark."""
     stated, rest = split_remark(remark)
     for field, word in stated.items():
         if field in cells:

@@ -47,9 +47,10 @@ def screen_residents(
     demo: bool,
     takes_contacts: bool = False,
 ) -> Iterator[Line]:
-    """Yield the rows of a roster without unusable phones and relations; record faults and warnings.
+    """Yield the rows of a roster with unusable phones and relations removed; record faults and warnings.
 
-    With `takes_contacts`, a phone marked as a relative's is the emergency contact of a row that has none.
+    With `takes_contacts`, a phone that is marked as a relative's becomes the row's emergency contact, unless
+    the row already has one.
     """
     reader = PresenceReader(columns, RESIDENTS)
     of_others = [
@@ -128,8 +129,8 @@ def _parse_contact(text: str, *, demo: bool) -> dict[str, Cell]:
 def _is_borrowed(line: Line, phone: str | None, reader: PresenceReader, of_others: Sequence[int]) -> bool:
     """Return whether the cell, its heading or a remark says that a phone belongs to somebody else.
 
-    Such a phone is not stored, because its owner could sign in and vote as this person. `of_others` are the
-    columns with such a heading.
+    Such a phone is not stored, because its owner could sign in and vote as this person. `of_others` lists the
+    columns whose heading says that the phone is somebody else's.
     """
     cell = line.cells["phone"]
     if SOMEBODY_ELSE.search(cell.text) or any(cell in line.row[at : at + 1] for at in of_others):

@@ -26,7 +26,9 @@ def require_served_community(principal: Principal) -> str:
 def require_import_community(principal: Principal, *, correct: bool) -> str | None:
     """Return the community that the caller imports files for; None for the whole district.
 
-    An operator adds people anywhere, but neither reads nor corrects their records. Raises: Forbidden.
+    An operator may add people in any community, but may neither read nor correct their records.
+
+    Raises: Forbidden.
     """
     return None if principal.has(Role.OPERATOR) and not correct else require_managed_community(principal)
 

@@ -50,7 +50,7 @@ def find_unexpired_caller(uow: UnitOfWork, caller_id: UUID) -> Caller | None:
 def reveal(uow: UnitOfWork, query: RevealPerson, reason: str) -> PersonRevealed:
     """Return a caller's name and phone number, and log the disclosure with its reason.
 
-    Raises: Forbidden unless the user is a clerk or of the centre; UnknownPerson.
+    Raises: Forbidden unless the user is a clerk or works at the district centre; UnknownPerson.
     """
     if not uow.principal.has(Role.CLERK, Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden

@@ -29,7 +29,10 @@ SELECT name_zh FROM place JOIN unnest(ARRAY[
 
 
 def check_case_persons(database: Database, principal: Principal, query: CheckCasePersons) -> bool:
-    """Check that local staff name only noted callers and their own residents. Raises: UnknownPerson."""
+    """Check that a community's staff name only recorded callers and residents of their own community.
+
+    Raises: UnknownPerson.
+    """
     with database.reading() as connection:
         own = {
             *principal.communities,
@@ -43,7 +46,10 @@ def check_case_persons(database: Database, principal: Principal, query: CheckCas
 
 
 def reveal_case_persons(database: Database, context: Context, query: RevealCasePersons) -> CasePersonNames:
-    """Return the persons of a case, and log each disclosure. The gateway has asked intake for permission."""
+    """Return the names of a case's persons, and log each disclosure.
+
+    The gateway has already checked with intake that the user may see them.
+    """
     with database.writing(context) as uow:
         found = [_reveal_person(uow, each, query) for each in query.person_ids]
     return CasePersonNames(items=tuple(filter(None, found)))

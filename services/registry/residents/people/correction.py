@@ -50,8 +50,8 @@ def apply_to_residence(
 ) -> Residence:
     """Return the latest residence with a command's corrections applied.
 
-    `died` is the date of death before the correction, `dies` the one after it; the residence ends
-    accordingly.
+    `died` is the date of death before the correction, and `dies` is the date after it. The end of the
+    residence is adjusted to match.
     """
     said = {name: getattr(command, field) for field, name in _OF_RESIDENCE.items()}
     after = msgspec.structs.replace(latest, **{name: each for name, each in said.items() if each is not None})

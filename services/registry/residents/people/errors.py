@@ -39,7 +39,7 @@ class MovedBefore(Refusal):
 
 
 class ReasonMissing(Invalid):
-    """Seeing more than masked data requires a reason of 5 to 200 characters."""
+    """A reason of 5 to 200 characters is required to see unmasked data."""
 
     def __init__(self) -> None:
         super().__init__("", reason="length")

@@ -56,7 +56,7 @@ def correct_facts(message: CorrectPersonFacts, uow: UnitOfWork) -> PersonReceipt
 
 
 def change_facts(person_id: UUID, uow: UnitOfWork, **changes: object) -> None:
-    """Change some of a person's facts; if any differs, record the earlier ones."""
+    """Change some of a person's facts and, if anything changes, record the earlier values."""
     before = uow.store(PersonStore).get(person_id)
     if before is None:
         return

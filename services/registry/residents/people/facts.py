@@ -31,7 +31,7 @@ _ENCODED_BYTES = 176
 
 
 def encode_facts(facts: PersonFacts) -> str:
-    """Return the facts as a text that has the same number of bytes for everybody."""
+    """Encode a person's facts as a text whose length in bytes is the same for every person."""
     digits = "".join(str(values.index(getattr(facts, field))) for field, values in _VALUES.items())
     text = f"{digits}|{facts.emergency_phone or ''}|{facts.emergency_name or ''}"
     return text.encode().ljust(_ENCODED_BYTES).decode()

@@ -84,7 +84,10 @@ def merge_details(person: Person, update: Person) -> Person:
 
 
 def check_person(person: Person, *, demo: bool, today: date, before: Person | None = None) -> None:
-    """Check a person's data; a birthday that was unknown `before` may stay so. Raises: InvalidPerson."""
+    """Check a person's data. The birthday may be missing only if it was already missing in `before`.
+
+    Raises: InvalidPerson.
+    """
     faults = find_faults(person, demo=demo, today=today)
     is_unknown = before is not None and before.birthday == person.birthday == UNKNOWN_BIRTHDAY
     if is_unknown and (person.id_number is None or person.id_kind is not IdKind.IDENTITY_CARD):
@@ -128,8 +131,10 @@ def _find_birthday_fault(person: Person, *, today: date) -> str | None:
 def move(resident: Resident, *, to: str | None, relation: Relation, on: date, today: date) -> list[Residence]:
     """搬家: return the residences that a move changes: the old one, if any, and the new one, if any.
 
-    `to` is None for a person who leaves the district. Raises: MovedBefore; InvalidPerson for an owner who
-    moves in without a birthday, on which the right to vote depends.
+    `to` is None for a person who leaves the district.
+
+    Raises: MovedBefore; InvalidPerson if an owner moves in without a birthday, which is needed to decide
+    whether they may vote.
     """
     if to is not None and resident.person.birthday == UNKNOWN_BIRTHDAY:
         raise InvalidPerson({"birthday": "required"})

@@ -28,7 +28,10 @@ _LATEST = "WHERE person_id = %(person_id)s ORDER BY position DESC LIMIT 1 FOR UP
 
 
 class PhoneChange(msgspec.Struct, frozen=True, kw_only=True):
-    """A phone number that was added, changed or removed. `old_number` is kept until it has been notified."""
+    """A phone number that was added, changed or removed.
+
+    `old_number` is kept only until a message about the change has been queued for that number.
+    """
 
     change_id: UUID
     person_id: UUID
@@ -56,7 +59,7 @@ class PhoneChangeStore(SealedStore[UUID, PhoneChange], table=phone_changes, lock
 
 
 def find_unconfirmed(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, datetime]:
-    """Return when the number was entered, for those persons whose number awaits confirmation."""
+    """Return, for each person whose phone number is still unconfirmed, when the number was entered."""
     if not person_ids:
         return {}
     rows = connection.execute(_UNCONFIRMED.where(equals_any(_change.person_id, person_ids)))

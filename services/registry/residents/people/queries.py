@@ -118,8 +118,10 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
 def reveal_phone(database: Database, context: Context, query: RevealPhone) -> PhoneRevealed:
     """Return a reporter's phone number to the staff handling their case, and log the disclosure.
 
-    The name that a noted caller gave comes with it. The gateway has asked dispatch and intake whether the
-    user may have them. Raises: Forbidden, NoPhone.
+    For a recorded caller who is not on the register, the name that they gave is returned too. The gateway has
+    already checked with dispatch and intake that the user may see these details.
+
+    Raises: Forbidden, NoPhone.
     """
     principal = context.required()
     record: dict[str, Any] = {
@@ -167,7 +169,10 @@ def _describe_call_reason(principal: Principal, query: RevealPhone) -> str:
 
 
 def _is_for_confidential_case(principal: Principal, query: RevealPerson) -> bool:
-    """Return whether the centre asks only for the name and phone of a reporter, for its return visit."""
+    """Return whether the district centre asks only for the name and phone of a confidential case's reporter.
+
+    The centre needs them for its return visit.
+    """
     return (
         query.confidential
         and principal.has(Role.DISPATCHER, Role.INSPECTOR)

@@ -107,7 +107,7 @@ def find_by_number(connection: Connection, indexes: Iterable[bytes]) -> Sequence
 
 
 def was_deleted(connection: Connection, person_id: UUID) -> bool:
-    """Return whether an id is that of a deleted person, and so must never get a name again."""
+    """Return whether an id belongs to a deleted person. Such an id must never be given a name again."""
     return bool(connection.scalar(_WAS_DELETED, {"person_id": person_id}))
 
 
@@ -135,9 +135,9 @@ def list_reveals(
 def find_phone_holders(
     connection: Connection, phone_index: bytes, *, on: date = date.max
 ) -> dict[UUID, str | None]:
-    """Return the household by person id for everyone with this phone, oldest person first.
+    """Return the persons with this phone number, as a map from person id to household, oldest person first.
 
-    With `on`, former residents are included while they can still take part in a vote on that day.
+    With `on`, former residents are included if they can still take part in a vote on that day.
     """
     indexes = [phone_index[start : start + HASH_BYTES] for start in range(0, len(phone_index), HASH_BYTES)]
     params = {"indexes": indexes, "voted_after": on - VOTE_LASTS}

@@ -16,9 +16,9 @@ V = TypeVar("V")
 class SealedStore(TableStore[K, V], Generic[K, V]):
     """A store that encrypts the columns listed in `sealed`.
 
-    It must be declared with `upsert`, unless an update only ever empties these columns.
-    Encrypted columns that are not text must also be listed in `as_json`. These are padded to a multiple
-    of `block_bytes`, where their size would give their content away.
+    The store must be declared with `upsert`, unless an update only ever empties these columns. Encrypted
+    columns that are not text must also be listed in `as_json`. Where the size of such a column would reveal
+    its content, it is padded to a multiple of `block_bytes`.
     """
 
     sealed: ClassVar[tuple[str, ...]]

@@ -41,7 +41,7 @@ _LAST_ARRIVALS = sa.text(
 
 
 class BuildingRecord(msgspec.Struct, frozen=True, kw_only=True):
-    """What is noted about a building; `vacant` has the day on which each flat was found empty."""
+    """The notes about a building; `vacant` holds the day on which each flat was found empty."""
 
     record_id: UUID
     building: str
@@ -91,7 +91,10 @@ def list_vacant_flats(connection: Connection) -> dict[str, str]:
 
 
 def mark_flats(buildings: Mapping[str, str], uow: UnitOfWork, *, is_vacant: bool) -> None:
-    """Set or remove the marks of flats, given with their buildings. The caller checks the authority."""
+    """Mark flats as empty, or remove the marks. Each flat is given with its building.
+
+    This function does not check permissions; the calling code must do so.
+    """
     for flat, building in iter_yielding(sorted(buildings.items())):
         record = _lock_record(building, uow)
         vacant = record.vacant | {flat: local_day(uow.now)}

@@ -45,6 +45,7 @@ def list_units(database: Database, principal: Principal, query: ListUnits) -> Un
 
 
 def _build_owner_view(row: Any) -> OwnerView:
+    """Build the view of an owner. A person's name is masked; an organisation's name is not."""
     organisation = row["organisation"]
     name = organisation or masking.mask_name(
         decrypt_column(row["person"], row["owner_id"], "name", get_person_settings().vault)

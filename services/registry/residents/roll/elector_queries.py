@@ -81,7 +81,9 @@ def search_electors(database: Database, context: Context, query: SearchElectors)
 def describe_electors(
     database: Database, context: Context, query: DescribeElectors
 ) -> tuple[PublishedPerson, ...]:
-    """Return which of the given persons may vote, in the order asked, and log the access.
+    """Return the published name and the sex of each given person who may vote, and log the access.
+
+    The persons are returned in the order in which the query lists them.
 
     Raises: Forbidden.
     """

@@ -72,7 +72,9 @@ def list_roll_changes(database: Database, principal: Principal, query: ListRollC
 
 
 def list_roll_entries(database: Database, principal: Principal, query: ListRollEntries) -> RollEntryPage:
-    """Return a page of a roll: electors see their own entries, staff and the election committee all.
+    """Return a page of a roll.
+
+    Electors see only their own entries. Staff and the election committee see all entries.
 
     Raises: NotFound, Invalid, MalformedCursor.
     """

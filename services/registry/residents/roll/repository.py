@@ -201,9 +201,10 @@ def list_page(
 
 
 def list_entries(connection: Connection, roll_id: UUID) -> list[StoredRollEntry]:
-    """Return all entries of a roll, for the caller to filter.
+    """Return all entries of a roll, for the calling code to filter.
 
-    The planner takes a new roll for a small one, and a join with thousands of ids or places takes seconds.
+    Filtering in SQL would be slow. PostgreSQL's planner assumes that a new roll is small, so a join with
+    thousands of ids or places takes seconds.
     """
     return RollEntries.read(connection, "WHERE roll_id = %(id)s ORDER BY entitlement_id", {"id": roll_id})
 
@@ -214,7 +215,7 @@ def list_places_within(connection: Connection, places: list[str]) -> set[str]:
 
 
 def load_entitlements(connection: Connection, roll_id: UUID) -> dict[UUID, UUID]:
-    """Return an entitlement of each person on a roll; only an owner can have several."""
+    """Return one entitlement id for each person on a roll. Only an owner can have several entitlements."""
     return {row[0]: row[1] for row in connection.execute(_BY_PERSON, {"roll_id": roll_id})}
 
 

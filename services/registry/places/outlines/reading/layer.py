@@ -16,7 +16,7 @@ GivenPolygon = Sequence[Sequence[Sequence[float]]]
 
 
 class Feature(NamedTuple):
-    """An area, numbered from 1 within its layer. `folders` are the names of what holds it, nearest first."""
+    """An area, numbered from 1 within its layer. `folders` names its enclosing folders, innermost first."""
 
     number: int
     attributes: dict[str, str]

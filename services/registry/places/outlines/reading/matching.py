@@ -59,7 +59,11 @@ class Matcher:
         self._of_grids = grids
 
     def match(self, feature: Feature) -> Match:
-        """Return the place of a feature: a grid if it names one, even an unknown one, or else a community."""
+        """Return the place that a feature describes.
+
+        A feature that names a grid is matched as a grid, even if that grid is unknown. Any other feature is
+        matched as a community.
+        """
         coded = self._find_by_code(feature)
         if coded is not None:
             return Match(coded.name_zh, coded)

@@ -25,7 +25,7 @@ _Polygon = list[list[Position]]
 
 
 def build_outlines(layers: Sequence[Layer], job: ReadOutlines) -> OutlinesRead:
-    """Return the outlines in some layers; several features of one place make one.
+    """Return the outlines in some layers. Several features of the same place are merged into one outline.
 
     Raises: ReferenceDataError.
     """
@@ -65,7 +65,7 @@ def _list_meridian_choices(positions: Sequence[tuple[Position, CRS | None]]) -> 
 
 
 def _find_middle_position(layer: Layer) -> Position:
-    """Return a position that is typical of a layer, even if some of its features are astray."""
+    """Return a position that is typical of a layer, even if some features lie far from the rest."""
     rings = (ring for feature in layer.features for polygon in feature.polygons for ring in polygon if ring)
     firsts = sorted((ring[0][0], ring[0][1]) for ring in rings)
     return firsts[len(firsts) // 2] if firsts else (0, 0)

@@ -34,7 +34,7 @@ def parse_system(text: str, subject: str) -> CRS | None:
 
 
 def needs_meridian(projected: Position, system: CRS | None) -> bool:
-    """Return whether a position is of Gauss-Krüger, and neither it nor its system says in which zone."""
+    """Return whether a position is in Gauss-Krüger, and neither its numbers nor its system give the zone."""
     return _is_gauss_kruger(projected) and max(projected) < _NORTH_M and not (system and system.is_projected)
 
 

@@ -38,9 +38,9 @@ def read_shapefile(name: str, *, shp: bytes, shx: bytes | None, dbf: bytes, prj:
 
 
 def _read_records(dbf: bytes) -> list[dict[str, str] | None]:
-    """Return each record's attributes, or None if it is deleted.
+    """Return each record's attributes, or None for a deleted record.
 
-    The text itself shows its encoding, as a `.cpg` is often missing or wrong.
+    The encoding is detected from the text, because the `.cpg` file is often missing or wrong.
     """
     records = _decode(dbf, "utf-8")
     text = str(records)
@@ -56,6 +56,9 @@ def _decode(dbf: bytes, encoding: str) -> list[dict[str, str] | None]:
 
 
 def _read_polygons(shape: shapefile.Shape) -> list[GivenPolygon]:
-    """Return all rings as one polygon: many programs ignore the direction that marks a hole."""
+    """Return all rings as one polygon.
+
+    A ring's direction should show whether it is a hole, but many programs ignore that rule.
+    """
     ends = [*shape.parts[1:], len(shape.points)]
     return [[shape.points[first:end] for first, end in zip(shape.parts, ends, strict=True)]]

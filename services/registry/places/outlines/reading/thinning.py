@@ -35,7 +35,7 @@ def simplify_polygons(polygons: Iterable[Sequence[Sequence[Position]]]) -> Polyg
 
 
 def _build_area(rings: Iterable[Sequence[Position]]) -> shapely.Geometry:
-    """Return what lies within an odd number of rings, which may be open or cross themselves."""
+    """Return the area that lies inside an odd number of the rings. A ring may be open or cross itself."""
     drawn = (shapely.Polygon(ring) for ring in rings if len(set(ring)) >= _SMALLEST_RING)
     areas = [
         each if each.is_valid else shapely.make_valid(each, method="structure", keep_collapsed=False)

@@ -16,10 +16,11 @@ _ONE_IN = 5
 
 
 def fill_addresses(lines: Sequence[Line], *, homes: bool) -> list[Line]:
-    """Copy the parts of an address down from the row above, in columns that never repeat a value.
+    """Fill empty address cells from the row above, in the columns that look like merged cells.
 
-    With `homes`, a row without a flat shares the home above it, unless it is a head's. In other columns an
-    empty cell may be a mistake, and stays empty.
+    A column looks merged if it never repeats a value in the next row. In other columns an empty cell may be a
+    mistake, and stays empty. With `homes`, a row that names no flat gets the home of the row above, unless
+    the row is that of a head of household.
     """
     lines = YieldingList(lines)
     used = [name for name in ADDRESS if any(name in line.cells for line in lines)]
@@ -46,7 +47,10 @@ def fill_addresses(lines: Sequence[Line], *, homes: bool) -> list[Line]:
 
 
 def _find_merged_columns(lines: Sequence[Line], used: Sequence[str]) -> set[str]:
-    """Return the columns in which no value stands directly below itself within the same larger place."""
+    """Return the columns that look like merged cells.
+
+    In such a column, two consecutive rows within the same larger place never repeat a value.
+    """
     merged = set(used)
     for upper, lower in iter_yielding(pairwise(lines)):
         for name in used:

@@ -23,7 +23,7 @@ _NAMES_ITS_FLOOR = re.compile("[-－层楼]|[0-9]{3}")
 
 
 class Written(NamedTuple):
-    """The cells of a row that say where a home is; empty where the row has none."""
+    """The address cells of a row. A field is empty if the row has no such cell."""
 
     community: str = ""
     grid: str = ""
@@ -118,7 +118,7 @@ def _get_if_single(codes: list[str]) -> str | None:
 
 
 def _parse_address(written: Written, areas: Areas) -> tuple[list[str], Address]:
-    """Read the address in columns, or else that in one cell, which other columns may complete."""
+    """Parse an address from separate columns, or else from one cell that other columns may complete."""
     estate, building, doorway, floor, flat, home = written[2:]
     if floor and flat and not _NAMES_ITS_FLOOR.search(flat):
         flat = f"{floor.rstrip('层楼Ff')}层{flat}".replace("-", "负")

@@ -93,7 +93,10 @@ def _find_similar_estates(directory: Directory, new: set[str], homes: Counter[st
 
 
 def _iter_deletions(key: str) -> Iterator[str]:
-    """Yield a name with each character deleted in turn. Names that differ in one character share a form."""
+    """Yield a name with each of its characters deleted in turn.
+
+    Two names that differ in only one character yield a common result, which shows that they are similar.
+    """
     if len(key) > _MIN_NAME_LENGTH + 1:
         yield from (key[:at] + key[at + 1 :] for at, char in enumerate(key) if char not in _DISTINGUISHING)
 
@@ -101,8 +104,8 @@ def _iter_deletions(key: str) -> Iterator[str]:
 def _iter_wildcard_forms(key: str, *, telling_as: str) -> Iterator[str]:
     """Yield a name with each character replaced by a wildcard in turn, so that 静湖 matches 镜湖.
 
-    A character that distinguishes estates gets one wildcard when stored and another when looked up, so that
-    东苑 does not match 西苑.
+    Some characters distinguish different estates. Such a character gets one wildcard when a name is
+    stored and a different wildcard when a name is looked up, so that 东苑 does not match 西苑.
     """
     if len(key) >= _MIN_NAME_LENGTH:
         for at, char in enumerate(key):

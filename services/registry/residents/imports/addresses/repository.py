@@ -78,7 +78,7 @@ def find_dwellings(connection: Connection, homes: Collection[str]) -> dict[str, 
 def save(directory: Directory, uow: UnitOfWork, pace: Callable[[Iterable[Any]], Iterable[Any]]) -> None:
     """Store the added places, and publish the buildings.
 
-    Raises: Unavailable if the places have changed since they were read; the next attempt sees that.
+    Raises: Unavailable if the places have changed since they were read. The next attempt reads them again.
     """
     lock_definitions(uow.connection)
     store, added = uow.store(PlaceStore), directory.added
@@ -109,7 +109,7 @@ def _has_closing_parent(connection: Connection, added: Sequence[Site]) -> bool:
 
 
 def _join_groups(directory: Directory, uow: UnitOfWork) -> None:
-    """Put each new home into the resident group 居民小组 of its building, which is founded if need be."""
+    """Put each new home into the resident group 居民小组 of its building, creating the group if necessary."""
     homes = defaultdict[Site, list[str]](list)
     for each in iter_yielding(directory.added):
         if each.tier == Tier.HOUSEHOLD:

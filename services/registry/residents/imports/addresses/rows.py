@@ -32,8 +32,8 @@ _OF_A_HOME = frozenset({*ADDRESS, *FACT_COLUMNS, "household", "name"})
 class Placed(NamedTuple):
     """The rows with the codes of their homes; `directory` is None if no row has an address.
 
-    `homes` has the codes by their lower case, in which cells are read. `vacant` are the rows of a roster that
-    name a home and nobody in it, each with that home as its `household`.
+    `homes` maps each code in lower case to the real code, because cells are read in lower case. `vacant`
+    lists the rows of a roster that name a home but no person; each has that home as its `household`.
     """
 
     lines: Sequence[Line]
@@ -119,7 +119,10 @@ def _read_address(
 
 
 def _add_unit_codes(line: Line, home: str, dwellings: Mapping[str, str]) -> Line:
-    """Return a row of a unit with its place and code. A shop or a parking space keeps a code of its own."""
+    """Return a property unit's row with its place and code filled in.
+
+    A shop or a parking space keeps the code that the row gives it.
+    """
     own = line.text("code") or ""
     if own.isascii() and own and parse_use(line.text("use") or "") not in {None, UnitUse.DWELLING}:
         return _replace_cells(line, place=home)
