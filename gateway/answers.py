@@ -17,11 +17,12 @@ from gateway.http.errors import ProblemDocument
 class Account(msgspec.Struct, frozen=True, kw_only=True):
     """The signed-in account, with its roles and its place.
 
-    `shared_phone` means that the resident signed in by a phone that others share, and must prove their
+    `shared_phone` means that the resident signed in with a phone that others share, and must prove their
     identity before voting. `further_grids` are a grid worker's grids besides `grid`. `by_window_code` means
-    that the session can only report and follow reports. So can a `guest`, who is not on the register and has
-    signed in by `phone` or by `lookup_code`. `phone_unconfirmed_since` is when staff entered a number that
-    is still unconfirmed; it opens no confidential report from before then.
+    that the session can only report cases and follow them. The same limit applies to a `guest`, who is not on
+    the register and has signed in by `phone` or by `lookup_code`. `phone_unconfirmed_since` is when staff
+    entered a phone number that is still unconfirmed; the session cannot open confidential reports made before
+    that time.
     """
 
     account_id: str
@@ -110,8 +111,8 @@ class EvidenceFile(msgspec.Struct, frozen=True, kw_only=True):
 
     `stage` is `report`, `result` or `check`; only a video has a `poster_url`. A file that was lost stays in
     the list with its hash; its other fields are null. `original_sha256` is the hash of a result's file as it
-    was uploaded, by which a client notices that it is about to hand in the same one again.
-    `deleted_at` is set if the file was deleted because its retention period had ended.
+    was uploaded; a client can use it to notice that it is about to submit the same file again. `deleted_at`
+    is set if the file was deleted because its retention period had ended.
     """
 
     media_id: UUID

@@ -132,7 +132,7 @@ def public_url() -> str:
 
 
 def client_address() -> str:
-    """Return the network address that the limits for guests count."""
+    """Return the client's network address, by which the limits for guests are counted."""
     return get_network(request.remote_addr or "")
 
 

@@ -7,7 +7,10 @@ from chassis.tables.addresses import make_searchable
 
 
 class Gazetteer:
-    """Names, each with the code to which it leads. A name that leads to several codes decides nothing."""
+    """Finds known names in texts, and returns the codes that the names stand for.
+
+    A name that stands for several codes is not enough to choose one of them.
+    """
 
     def __init__(self, names: Iterable[tuple[str, str]]) -> None:
         self._codes: dict[str, set[str]] = defaultdict(set)
@@ -19,7 +22,10 @@ class Gazetteer:
         self._lengths = {first: sorted(each, reverse=True) for first, each in lengths.items()}
 
     def find(self, texts: Sequence[str]) -> str | None:
-        """Return the code on which the names in the first text that has any agree, or None."""
+        """Return the one code that the names in a text have in common, or None if there is not exactly one.
+
+        Only the first text that contains a known name is used.
+        """
         for text in texts:
             if named := [codes for _, codes in self.mentions(text)]:
                 codes = set.intersection(*named)
@@ -27,7 +33,10 @@ class Gazetteer:
         return None
 
     def mentions(self, text: str) -> Iterator[tuple[str, set[str]]]:
-        """Yield each name in a text with its codes; of names that begin alike, the longest."""
+        """Yield each known name in a text with its codes.
+
+        If several names start at the same position, only the longest is yielded.
+        """
         text, end = make_searchable(text), 0
         for start, first in enumerate(text):
             if start < end or _splits_number(text, start):
@@ -41,5 +50,5 @@ class Gazetteer:
 
 
 def _splits_number(text: str, at: int) -> bool:
-    """Building 1 is neither building 12 nor building 21."""
+    """Return whether a position lies between two digits, so that building 1 does not match 12 or 21."""
     return 0 < at < len(text) and text[at - 1 : at + 1].isdigit()

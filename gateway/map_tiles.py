@@ -24,8 +24,8 @@ _TIANDITU_LAYER = (
 class MapView(msgspec.Struct, frozen=True, kw_only=True):
     """A map service: its tile URL with `{z}`, `{x}` and `{y}`, its coordinate system and its attribution.
 
-    `labels` is a second layer, with names. `{s}` in either URL stands for one of the `subdomains`. Closer
-    than `last_zoom`, its tiles are enlarged. Without tiles, maps show only outlines.
+    `labels` is a second layer, with names. `{s}` in either URL stands for one of the `subdomains`. Beyond the
+    zoom level `last_zoom`, the tiles are enlarged. Without tiles, maps show only outlines.
     """
 
     tiles: str | None

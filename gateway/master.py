@@ -45,10 +45,10 @@ class Master:
         )
 
     def start(self) -> None:
-        """Take the port now, and start the server and the monitoring once the workers are forked.
+        """Bind the port now, and start the server and the monitoring only after the workers are forked.
 
-        A worker inherits the locks that a thread holds at its fork, such as the C library's for looking up a
-        host name, and would wait for them for ever.
+        A forked worker inherits any lock that a thread holds at that moment, such as the C library's lock for
+        looking up a host name. The worker would then wait for that lock for ever.
         """
         self._health_server.listen()
         os.register_at_fork(after_in_parent=self._count_fork)

@@ -89,7 +89,7 @@ class SqlPendingCommands:
             connection.execute(_DELETE, {"id": pending_id})
 
     def claim_due(self) -> list[PendingCommand]:
-        """Return the commands that requests have left behind, oldest first, and postpone their next try."""
+        """Return the commands that requests did not finish, oldest first, and postpone their next try."""
         params = {"due_after": self._due_after, "batch_size": BATCH_SIZE}
         with self._database.autocommitting() as connection:
             bodies = connection.scalars(_CLAIM_DUE, params).all()

@@ -21,7 +21,7 @@ _MIN_ESTATE_LENGTH = 3
 
 
 class PlaceNames:
-    """The buildings and grids of the district, by all that people call them."""
+    """The buildings and grids of the district, indexed by every name that people use for them."""
 
     def __init__(self, places: Iterable[PlaceView]) -> None:
         self._places = {each.code: each for each in places}
@@ -42,10 +42,11 @@ class PlaceNames:
         self._gazetteer = Gazetteer(names)
 
     def find(self, texts: Sequence[str], *, near: str | None = None) -> list[PlaceView]:
-        """Return the places that may be meant, the first named first.
+        """Return the places that the texts may refer to, in the order in which they are named.
 
-        An estate stands for all its buildings. An earlier text counts more: later ones only narrow it down.
-        A number alone is looked for in the estates that are named, or else in those of the grid `near`.
+        An estate stands for all its buildings. An earlier text takes priority: later texts only narrow its
+        matches down. A building number without an estate is looked up in the estates that the texts name, or
+        else in the estates of the grid `near`.
         """
         numbers = {number for text in texts for number in _LONE_NUMBER.findall(make_searchable(text))}
         numbered = {code for number in numbers for code in self._by_number.get(number, ())}
@@ -58,16 +59,16 @@ class PlaceNames:
         return [self._places[code] for code in named or sorted(nearby)]
 
     def grid(self, texts: Sequence[str]) -> str | None:
-        """Return the grid in which all places lie that may be meant, or None."""
+        """Return the grid that contains all the places that the texts may refer to, or None."""
         grids = {get_grid_code(each) for each in self.find(texts)}
         return grids.pop() if len(grids) == 1 else None
 
     def guess_grid(self, texts: Sequence[str]) -> str:
-        """Return a grid for a danger in an unclear place: one that the texts may mean, or else the first."""
+        """Guess the grid of a danger in an unclear place: a grid that the texts may mean, or the first."""
         return next(map(get_grid_code, self.find(texts)), min(self.grids, default=""))
 
     def contradict(self, texts: Sequence[str], *, grid: str, building: str | None = None) -> bool:
-        """Return whether one of the texts names places, but not the one at which a report is filed."""
+        """Return whether a text names places, none of which is the place where the report is filed."""
 
         def agrees(place: PlaceView) -> bool:
             return place.code in {grid, building} if building else get_grid_code(place) == grid
@@ -76,7 +77,10 @@ class PlaceNames:
         return any(places and not any(map(agrees, places)) for places in named)
 
     def _find_named(self, text: str, numbered: set[str]) -> list[str]:
-        """Return the codes of what a text names, without an estate or a grid of which it names a part too."""
+        """Return the codes of the places that a text names.
+
+        An estate or a grid is left out if the text also names a place inside it.
+        """
         mentions = dict(self._gazetteer.mentions(text)).values()
         narrowest = (each for each in mentions if not any(other < each for other in mentions))
         places = {code: self._places[code] for each in narrowest for code in _narrow(sorted(each), numbered)}

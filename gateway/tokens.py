@@ -47,7 +47,7 @@ def revoke(repository: SqlSessions, department: str) -> int:
 
 
 def build_program_account(name: str) -> Account:
-    """Return the account of an Open311 client, which reports on behalf of others like the hotline."""
+    """Return the account of an Open311 client. Like the hotline, it reports cases for other people."""
     return Account(
         account_id=str(uuid5(NAMESPACE_URL, f"urn:qiaotou:program:{name}")),
         display_name=name,

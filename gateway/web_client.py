@@ -82,16 +82,18 @@ class WebClient:
 
 
 def _mark_as_demo(index: StaticFile) -> StaticFile:
-    """Return the index with the mark on which the client loads the role switch and the tour."""
+    """Return the index page with `data-demo`, which makes the client load the role switch and the tour."""
     body = index.body.replace(b"<html", b"<html data-demo", 1)
     return StaticFile(body=body, compressed=gzip.compress(body, mtime=0), headers=index.headers)
 
 
 def _parse_verification_files(names: str) -> Mapping[str, StaticFile]:
-    """Return the files that WeChat and WeCom fetch, by their paths. Raises: ValueError.
+    """Return the files that WeChat and WeCom fetch to verify the domain, by their paths.
 
-    Each holds the letters of its name, unless it is given as `NAME=CONTENT`. No other is answered, since
-    anybody could then claim the domain for an account of their own.
+    A file's content is the token in its name, unless the file is given as `NAME=CONTENT`. Only the configured
+    files are served. Otherwise anybody could claim the domain for an account of their own.
+
+    Raises: ValueError.
     """
     files = {}
     for each in names.replace(",", " ").split():

@@ -22,7 +22,7 @@ from gateway.http.refusals import GuestFileLimit
 
 
 class Limit(NamedTuple):
-    """How many of something one guest, one network address and all guests may send in a day."""
+    """A daily limit, with separate maximums for one guest, one network address and all guests together."""
 
     name: str
     guest: int
@@ -55,7 +55,7 @@ _DELETE_EXPIRED = sa.text("DELETE FROM guest_counts WHERE begun_at < now() - :ke
 
 
 def get_network(address: str) -> str:
-    """Return what counts as one address."""
+    """Return the address by which limits are counted: an IPv4 address, or an IPv6 subscriber's network."""
     try:
         parsed = ipaddress.ip_address(address)
     except ValueError:
@@ -66,7 +66,10 @@ def get_network(address: str) -> str:
 
 
 class Allowances:
-    """Counts in PostgreSQL, under keyed hashes that change every day and name no case."""
+    """Counts what guests send each day, to enforce their limits.
+
+    The counts are stored in PostgreSQL, under keyed hashes that change every day and name no case.
+    """
 
     def __init__(self, database: Database, key: str, *, at_once: int) -> None:
         self._database = database
@@ -76,19 +79,22 @@ class Allowances:
         self._lock = threading.Lock()
 
     def is_exceeded(self, limit: Limit, guest: str, address: str) -> bool:
-        """Return whether one more would be beyond the limit."""
+        """Return whether the guest, the address or the district has reached this daily limit."""
         numbers = self._read(self._build_keys(limit, guest, address))
         return any(number >= most for number, most in zip(numbers, limit[1:], strict=True))
 
     def count(self, limit: Limit, guest: str, address: str) -> None:
-        """Count one that was accepted."""
+        """Count one accepted request against the limit, for the guest, the address and the district."""
         self._add(self._build_keys(limit, guest, address))
 
     @contextmanager
     def reserve_file(self, guest: str, address: str, size_bytes: int) -> Iterator[None]:
-        """Count a file and its size, unless storing it fails. Raises: GuestFileLimit.
+        """Count a file and its size against the daily limits, and undo that if storing the file fails.
 
-        It is counted first, so that simultaneous uploads cannot share what is left.
+        The file is counted before it is stored, so that simultaneous uploads cannot each use the same
+        remaining allowance.
+
+        Raises: GuestFileLimit.
         """
         size_kib = math.ceil(size_bytes / _KIB)
         share = KIBIBYTES.district if size_kib <= SMALL_FILE_KIB else KIBIBYTES.district // 2
@@ -99,16 +105,16 @@ class Allowances:
             yield
 
     def has_alarmed(self) -> bool:
-        """Return whether a danger beyond the limit has woken the dispatchers in the last minutes."""
+        """Return whether a danger reported beyond the limit has recently alerted the dispatchers."""
         return any(self._read([self._build_alarm_key()]))
 
     def count_alarm(self) -> None:
-        """Note that a danger beyond the limit was accepted."""
+        """Record that a report of a danger was accepted although the limit was reached."""
         self._add([self._build_alarm_key()])
 
     @contextmanager
     def turn(self, address: str) -> Iterator[None]:
-        """Hold one of this process's few places for guests' requests. Raises: Unavailable."""
+        """Hold one of this process's few slots for guests' requests during the block. Raises: Unavailable."""
         with self._lock:
             if self._running[address] >= _MAX_UPLOADS_PER_ADDRESS or self._running.total() >= self._at_once:
                 raise Unavailable("many reports are arriving; try again")
@@ -128,7 +134,7 @@ class Allowances:
 
     @contextmanager
     def _reserve(self, limit: Limit, guest: str, address: str, *, amount: int) -> Iterator[None]:
-        """Add an amount to the counts, and take it back if the block fails. Raises: GuestFileLimit."""
+        """Add an amount to the counts, and subtract it again if the block fails. Raises: GuestFileLimit."""
         keys = self._build_keys(limit, guest, address)
         with self._database.engine.begin() as connection:
             rows = connection.execute(_COUNT, {"keys": sorted(keys), "amount": amount})

@@ -11,7 +11,7 @@ READ_AGAIN_S = 1.0
 
 
 class ResidentRegister:
-    """Provides the revision number of residents' accounts, and checks sessions from an older revision.
+    """Provides the revision of residents' accounts, and checks sessions opened under an older revision.
 
     `revision` fetches the current revision from registry. `status_of` fetches a session's status, given the
     caller and the last sign-out before their sign-in. Both functions return None if registry does not answer.

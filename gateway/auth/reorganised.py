@@ -27,7 +27,7 @@ class Reorganisations:
 
     @property
     def count(self) -> int:
-        """The number of reorganisations in force and of changes of elected committees."""
+        """The number of reorganisations in force plus the number of changes to elected committees."""
         return self._known.count
 
     def learn(self, response: Reorganised | None) -> None:

@@ -272,7 +272,7 @@ class Sessions:
         return caller if caller.session.expires_at > datetime.now(UTC) else None
 
     def postpone_lock(self, session: Session, idle_limit: timedelta | None) -> Session:
-        """Make an unlocked session lock after `idle_limit` from now, or never; return it."""
+        """Set an unlocked session to lock after `idle_limit` from now, or never; return the session."""
         if session.is_locked:
             return session
         locks_at = None if idle_limit is None else datetime.now(UTC) + idle_limit
@@ -282,7 +282,10 @@ class Sessions:
         return postponed
 
     def record_report(self, session: Session, case_id: str) -> None:
-        """Note that a window code's session has reported a case, which it may read even if confidential."""
+        """Record that a window code's session has reported a case.
+
+        The session may then read that case, even if the case is confidential.
+        """
         reported = [*dict.fromkeys([*session.scope[WINDOW].split(), case_id])][-_WINDOW_REPORTS:]
         scope = session.scope | {WINDOW: " ".join(reported)}
         self._repository.record_place(msgspec.structs.replace(session, scope=scope))

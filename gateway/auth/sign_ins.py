@@ -27,10 +27,11 @@ class SignInMethod(StrEnum):
 
 
 class SignInRecord(msgspec.Struct, frozen=True, kw_only=True):
-    """A sign-in, or the equal failures of one clock hour, of which `at` and `device` describe the first.
+    """One sign-in, or a group of identical failed attempts within one clock hour.
 
-    `outcome` is `succeeded` or the code of the refusal. `login` and `display_name` are empty if no account
-    has the login that was typed, since that may be a password.
+    For a group, `at` and `device` describe the first attempt. `outcome` is `succeeded` or the code of the
+    refusal. `login` and `display_name` are empty if no account has the login that was typed, because the user
+    may have typed a password there by mistake.
     """
 
     at: datetime

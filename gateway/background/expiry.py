@@ -56,7 +56,10 @@ _POSTPONE = (
 
 
 class MediaExpiry:
-    """Reviews old uploads in batches. Several may run at once; a failed batch is due again in an hour."""
+    """Deletes expired uploads in batches.
+
+    Several instances may run at once. A batch that fails is reviewed again after an hour.
+    """
 
     def __init__(self, database: Database, storage: Storage, rpc: Rpc, *, days: int) -> None:
         self._database = database

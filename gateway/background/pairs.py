@@ -15,7 +15,7 @@ log = structlog.get_logger()
 
 
 def finish_pairs(repository: SqlPendingCommands, rpc: Rpc) -> None:
-    """Send each due command whose first command was carried out, and delete the others."""
+    """Send each due pending command whose first command was carried out; delete the other due ones."""
     for pending in repository.claim_due():
         try:
             _finish(pending, rpc)

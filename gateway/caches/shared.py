@@ -10,9 +10,9 @@ T = TypeVar("T")
 
 
 class SharedResult(Generic[T]):
-    """A result or an exception that all callers share until `age_s` after its computation began.
+    """Caches a result or an exception for all callers, until `age_s` after its computation began.
 
-    Later callers wait for the next result, which is computed once for all of them.
+    Callers that come later wait for the next result, which is computed once for all of them.
     """
 
     def __init__(self, *, age_s: float, monotonic: Callable[[], float] = time.monotonic) -> None:

@@ -140,13 +140,13 @@ class UnknownOrder(Refusal):
 
 
 class NotInHand(Refusal):
-    """The order is not signed yet, or the caller's part in it is over."""
+    """The order is not signed yet, or the caller's department has finished its part."""
 
     code: ClassVar[str] = "not_in_hand"
 
 
 class GuestLimit(Refusal):
-    """A guest has reached a limit of the day."""
+    """A guest has reached a daily limit."""
 
     code: ClassVar[str] = "guest_limit"
 

@@ -102,7 +102,8 @@ class IdentityProvider:
     def problem(self) -> str:
         """Return why the provider cannot be used, or an empty string.
 
-        It is offered a code that it has not issued: by its refusal it shows whether it accepts the client.
+        The check sends the provider a code that it never issued. The kind of refusal shows whether the
+        provider accepts our client id and secret.
         """
         try:
             self._client.fetch_jwk_set()
@@ -148,7 +149,7 @@ class _Session(OAuth2Session):  # type: ignore[misc]
 def _add_basic_authentication(
     client: Any, _method: str, uri: str, headers: dict[str, str], body: str
 ) -> tuple[str, dict[str, str], str]:
-    """RFC 6749, 2.3.1: id and secret are form-encoded first, which Authlib leaves out."""
+    """Add the client's id and secret, form-encoded first as RFC 6749, 2.3.1 requires; Authlib omits that."""
     pair = ":".join(quote(each, safe="") for each in (client.client_id, client.client_secret))
     headers["Authorization"] = f"Basic {b64encode(pair.encode()).decode()}"
     return uri, headers, body

@@ -58,7 +58,7 @@ class AccountChange(msgspec.Struct, frozen=True, kw_only=True):
     further_grids: tuple[str, ...] = ()
 
     def outdates(self, principal: Principal) -> bool:
-        """Return whether this change ends a principal's stream, so that its session is checked again."""
+        """Return whether this change must end a principal's stream, so that the session is checked again."""
         if principal.subject != str(self.account_id):
             return False
         scope, grids = principal.scope, {self.grid, *self.further_grids} - {None}

@@ -26,7 +26,7 @@ class OverviewSubscribers(Protocol):
     """The open cockpits that subscribe to the overview."""
 
     def watcher(self) -> Principal | None:
-        """Return the principal of any subscriber, on whose behalf to fetch the overview; None if none."""
+        """Return any one subscriber's principal, used to fetch the overview; None without subscribers."""
 
     def show(self, overview: bytes) -> None:
         """Send the overview event to all subscribers."""

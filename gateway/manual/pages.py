@@ -62,7 +62,11 @@ def _build_anchor(heading: str) -> str:
 
 
 def _rewrite_links(tokens: list[Token]) -> Iterator[Token]:
-    """Point links at served pages. One that leaves the manual becomes text: the network may be closed."""
+    """Rewrite a page's links to point at the served pages.
+
+    A link that leads outside the manual becomes plain text, because the user's network may have no internet
+    access.
+    """
     target = None
     for token in tokens:
         if token.type == "link_open" and (target := _WITHIN_MANUAL.fullmatch(str(token.attrs["href"]))):

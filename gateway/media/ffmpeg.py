@@ -66,7 +66,7 @@ class Stream(msgspec.Struct, frozen=True):
         return self.codec_type == "video" and not self.disposition.get("attached_pic")
 
     def is_rotated(self) -> bool:
-        """Return whether it is shown turned by a quarter."""
+        """Return whether the picture is displayed rotated by 90 degrees."""
         return any(abs(int(each.rotation)) in _QUARTER_TURNS for each in self.side_data_list)
 
 
@@ -90,7 +90,10 @@ class Probe(msgspec.Struct, frozen=True):
 
     @property
     def sound(self) -> Stream | None:
-        """The first audio stream that can be decoded, else the first. An iPhone adds a spatial one."""
+        """The first audio stream that can be decoded, or else the first audio stream.
+
+        An iPhone adds a second stream, with spatial audio.
+        """
         sounds = (each for each in self.streams if each.codec_type == "audio")
         return min(sounds, key=lambda each: each.codec_name not in SOUND_CODECS, default=None)
 
@@ -105,12 +108,12 @@ _PROBES = msgspec.json.Decoder(Probe)
 
 
 def is_installed() -> bool:
-    """Return whether both programs are there."""
+    """Return whether ffmpeg and ffprobe are both installed."""
     return all(map(shutil.which, ("ffmpeg", "ffprobe")))
 
 
 def build_input_arguments(file: Path, reader: str, *, codecs: frozenset[str] = _EVERY_CODEC) -> list[str]:
-    """Return ffmpeg's input arguments, restricted to one demuxer, certain decoders and no network."""
+    """Return ffmpeg's input arguments, which allow one demuxer, a fixed list of decoders and no network."""
     return [
         *("-protocol_whitelist", "file,pipe", "-codec_whitelist", ",".join(sorted(codecs))),
         *("-f", reader, "-i", f"file:{file}"),

@@ -65,7 +65,10 @@ def render(original: Path, file_type: FileType, *, folder: Path) -> RenderedSoun
 
 @contextmanager
 def _reserve_slot() -> Iterator[None]:
-    """Limit how many recordings are read at once. Raises: Unavailable, so that a phone sends it again."""
+    """Limit how many recordings are read at once.
+
+    Raises: Unavailable if there is no free slot, so that the phone sends the recording again.
+    """
     if not _converting.acquire(timeout=_WAIT_S):
         raise Unavailable("other recordings are being processed; try again")
     try:
@@ -77,7 +80,7 @@ def _reserve_slot() -> Iterator[None]:
 
 
 def _convert(original: Path, reader: str, shown: Path) -> None:
-    """Encode the sound anew, and just enough of it to tell whether it is too long."""
+    """Re-encode the sound, converting only as much as is needed to tell whether it is too long."""
     run(
         [
             *("ffmpeg", "-nostdin", "-v", "error", "-threads", "1", "-filter_threads", "1"),

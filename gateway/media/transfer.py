@@ -150,11 +150,13 @@ class Transfers:
         return transfer
 
     def finish(self, transfer: Transfer) -> Upload | None:
-        """Return the upload of a complete transfer, None if it is incomplete.
+        """Return the upload of a complete transfer, or None if the transfer is incomplete.
 
-        The first call after the last byte stores the upload, because the process that received it may have
-        died. Raises: what `Uploads.store` raises, such as KeyReused if another file was uploaded with this
-        key on another route.
+        The upload is stored by the first call after the last byte has arrived, because the process that
+        received that byte may have died before storing it.
+
+        Raises: what `Uploads.store` raises, such as KeyReused if another file was uploaded with this key on
+        another route.
         """
         if not transfer.is_whole:
             return None

@@ -149,10 +149,12 @@ class Uploads:
     def evidence(
         self, media_ids: Sequence[UUID], *, owner: str, on_record: bool = False
     ) -> tuple[Evidence, ...]:
-        """Return references to uploads of an owner, in the same order. Raises: UnknownMedia.
+        """Return references to uploads of an owner, in the same order.
 
-        Files that go `on_record` outside cases are never erased. Otherwise staff could destroy a voucher by
-        attaching it to a report and removing it there.
+        With `on_record`, the files belong to a record other than a case, and are never erased. Otherwise
+        staff could destroy a voucher by attaching it to a report and then removing it from that report.
+
+        Raises: UnknownMedia.
         """
         if not media_ids:
             return ()
@@ -260,7 +262,10 @@ class Uploads:
         )
 
     def _mark_used(self, uploads: Sequence[Upload]) -> None:
-        """Mark uploads as used, so that they are never swept. Raises: UnknownMedia if one is gone."""
+        """Mark uploads as used, so that they are not deleted as unused.
+
+        Raises: UnknownMedia if one of them is gone.
+        """
         if not uploads:
             return
         kept = self._repository.use([each.media_id for each in uploads])

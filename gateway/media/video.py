@@ -132,7 +132,10 @@ def _validate_video_stream(probe: Probe) -> Stream:
 
 
 def _choose_output_format(picture: Stream, sound: Stream | None, reader: str) -> _OutputFormat:
-    """Return the first format that holds the picture as it is. Raises: MediaTypeRefused."""
+    """Return the first output format that can hold the video stream without re-encoding it.
+
+    Raises: MediaTypeRefused.
+    """
     form = next((each for each in _FORMS[reader] if picture.codec_name in each.codecs), None)
     if form is None or (sound is not None and sound.codec_name not in ffmpeg.SOUND_CODECS):
         raise MediaTypeRefused("the format of the video is not supported; record it with the phone's camera")
@@ -151,7 +154,10 @@ def _check_duration(length: timedelta, declared: timedelta | None) -> None:
 def _copy_streams(
     original: Path, reader: str, video: Path, form: _OutputFormat, sound: Stream | None
 ) -> None:
-    """Copy the picture and one sound to a new file without metadata; a sound that does not fit is encoded."""
+    """Copy the video stream and one audio stream to a new file, without metadata.
+
+    The audio is re-encoded if the output format does not support its codec.
+    """
     with_sound: tuple[str, ...] = ()
     if sound is not None:
         with_sound = (

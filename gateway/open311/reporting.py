@@ -133,7 +133,7 @@ def _get_current_hour() -> datetime:
 
 
 def _find_earlier_number(form: Form, hour: datetime) -> str | None:
-    """Return the number that the same report got in the hour before."""
+    """Return the case number that an identical report got in the previous hour."""
     case_id = derived_id(_derive_command_id(form, hour - _SAME_WITHIN), "case")
     return next((each.number for each in send_query(ListPublishedCases(case_ids=(case_id,))).items), None)
 

@@ -95,7 +95,7 @@ def resolve_token(token: str, form: str) -> Response:
 @_route("POST", f"{_VERSION}/requests{_FORM}")
 @limits.reporting
 def report(form: str) -> Response:
-    """Report a case. A danger to life is taken whatever is wrong with its other fields."""
+    """Report a case. A danger to life is accepted even if the report's other fields are invalid."""
     g.caller = reporting.authenticate_program(request.form.get("api_key", ""))
     try:
         number, notice = _report_as_sent()

@@ -72,7 +72,8 @@ class ProcessView(msgspec.Struct, frozen=True, kw_only=True):
 class DepartmentQueue(msgspec.Struct, frozen=True, kw_only=True):
     """The orders waiting for a department's software, and since when it has been disconnected.
 
-    A department is `without_software` until some has connected; it works in the browser.
+    `without_software` is true until the department's software has connected for the first time; until then,
+    the department works in the browser.
     """
 
     code: str

@@ -35,8 +35,9 @@ class GraphPeriod(StrEnum):
 class GraphsState(StrEnum):
     """Whether there are graphs.
 
-    `not_running` is about the cell's own Prometheus, and `unreachable` about the one that
-    `QIAOTOU_PROMETHEUS_URL` names. `failed` is one that answers too slowly or with an error.
+    `not_running` means that the cell's own Prometheus is not running. `unreachable` means that the Prometheus
+    at `QIAOTOU_PROMETHEUS_URL` cannot be reached. `failed` means that Prometheus answers too slowly or with
+    an error.
     """
 
     OK = "ok"

@@ -125,7 +125,7 @@ class Observer:
     def _evaluate_rule(
         self, rule: Rule, samples: Sequence[Sample], at: datetime, known: Mapping[str, datetime]
     ) -> Problem | None:
-        """Return a rule's problem: the subjects for which it fires or, failing that, is pending."""
+        """Return a rule's problem, with the subjects for which the rule fires or, if none, is pending."""
         values = _group_by_code(rule.beyond(samples, self._growth.increase))
         self.holding.update((rule.name, code) for code in values)
         since = self._since.note(rule.name, values, at, known=known)

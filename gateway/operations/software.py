@@ -21,7 +21,10 @@ _ALL = "SELECT code FROM connected_departments"
 
 
 class DepartmentSoftware(Collector):
-    """Remembers whose software has connected; `store` saves codes and returns all that were ever saved."""
+    """Tracks which departments' software has ever connected.
+
+    `store` is a function that saves department codes and returns all codes that were ever saved.
+    """
 
     def __init__(self, store: Callable[[Collection[str]], set[str]]) -> None:
         self._store = store
@@ -32,7 +35,10 @@ class DepartmentSoftware(Collector):
     def note(
         self, departments: Sequence[DepartmentQueue], samples: Sequence[Sample]
     ) -> list[DepartmentQueue]:
-        """Note who is connected, and return the departments with those marked that never were."""
+        """Record which departments' software is connected now, and return the departments.
+
+        Each department whose software has never connected is marked `without_software`.
+        """
         # A program that connects only for a moment is known by its messages.
         replied = {each.labels.get("department") for each in samples if each.name == REPLIES and each.value}
         self._seen |= {each.code for each in departments if each.consumers or each.code in replied}
@@ -51,7 +57,7 @@ class DepartmentSoftware(Collector):
         return [Sample(WITHOUT_SOFTWARE, {"queue": name_department_queue(code)}, 1) for code in self._without]
 
     def collect(self) -> Iterator[Metric]:
-        """Yield the same for Prometheus."""
+        """Yield the values of `samples` as a Prometheus gauge."""
         gauge = GaugeMetricFamily(
             WITHOUT_SOFTWARE,
             "1 for the queue of a department whose software has never connected",
@@ -63,7 +69,10 @@ class DepartmentSoftware(Collector):
 
 
 def store_connected(url: str, codes: Collection[str]) -> set[str]:
-    """Save that these departments' software has connected, and return all such. Raises: psycopg.Error."""
+    """Record that these departments' software has connected; return all departments recorded so far.
+
+    Raises: psycopg.Error.
+    """
     # No connection is kept: gunicorn's workers would inherit it.
     with psycopg.connect(url, connect_timeout=_TIMEOUT_S, tcp_user_timeout=_TIMEOUT_S * 1000) as connection:
         connection.execute(_ADD, (sorted(codes),))

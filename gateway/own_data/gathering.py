@@ -62,7 +62,7 @@ def collect_data_for_handout(person_id: UUID, reason: str) -> OwnData:
 
 
 def _omit_confidential(data: OwnData) -> OwnData:
-    """Omit the reports that whoever prints the file may not read, and their messages."""
+    """Omit the reports that the person who prints the file may not read, and the messages about them."""
     hidden = {
         each.case_id
         for each in data.reports
@@ -79,10 +79,12 @@ def _omit_confidential(data: OwnData) -> OwnData:
 
 
 def count_open_cases(person_id: UUID, *, confidential: bool = False) -> int:
-    """Return the number of a person's reports that are still open. Raises: RemoteRefusal.
+    """Return the number of a person's reports that are still open.
 
-    Pass `confidential` only when that person gets the answer, since the number would reveal confidential
-    reports to staff.
+    Pass `confidential` only if the answer goes to that same person. Otherwise the number would reveal to
+    staff that confidential reports exist.
+
+    Raises: RemoteRefusal.
     """
     ask_for = _query_on_behalf_of(person_id)
     pages = _fetch_all_pages(lambda cursor: ask_for(ListOwnReports(cursor=cursor)))

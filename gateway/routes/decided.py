@@ -27,7 +27,7 @@ Listed = TypeVar("Listed", bound=CaseExcerpt | CaseSummary)
 
 
 def add_decision(view: CaseView) -> CaseView:
-    """Return a case with the words and the origin of its decision, if it has one."""
+    """Return a case with the text and the origin of the decision that it carries out, if there is one."""
     found = _fetch_decided_work([view.case_id] if view.text.startswith(DECIDED_WORK) else [])
     if not found.items:
         return view
@@ -39,7 +39,7 @@ def add_decision(view: CaseView) -> CaseView:
 
 
 def add_decisions_to_excerpts(items: Iterable[Listed]) -> tuple[Listed, ...]:
-    """Return the lines of a list, those of decided work with the beginning of its words."""
+    """Return the items of a list. For decided work, the excerpt becomes the start of the decision's text."""
     items = tuple(items)
     found = _fetch_decided_work(
         [each.case_id for each in items if (each.excerpt or "").startswith(DECIDED_WORK)]
@@ -52,7 +52,7 @@ def add_decisions_to_excerpts(items: Iterable[Listed]) -> tuple[Listed, ...]:
 
 
 def add_decisions_to_texts(of_cases: dict[UUID, str]) -> dict[UUID, str]:
-    """Return the whole texts of cases, those of decided work with its words."""
+    """Return the full texts of cases. For decided work, the text is replaced by the decision's text."""
     found = _fetch_decided_work(
         [case_id for case_id, text in of_cases.items() if text.startswith(DECIDED_WORK)]
     )
@@ -60,7 +60,7 @@ def add_decisions_to_texts(of_cases: dict[UUID, str]) -> dict[UUID, str]:
 
 
 def add_titles(page: MessagePage) -> MessagePage:
-    """Return a page of messages in which those about a vote or another matter begin with its title."""
+    """Return a page of messages, with each message about a vote or another matter prefixed by its title."""
     votes = tuple({each.vote_id for each in page.items if each.vote_id is not None})
     matters = tuple({each.case_id for each in page.items if each.path is not None})
     found = (

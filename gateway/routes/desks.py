@@ -97,7 +97,7 @@ routes.query(
     example={"q": "停水", "order": "due"},
 )
 def search_triage(body: dict[str, Any]) -> Response:
-    """Return the same reports as `GET /desks/triage`, also by words, which stand in no URL."""
+    """Return the same reports as `GET /desks/triage`, with a text search whose terms stay out of the URL."""
     return answer(lists.enrich_triage(send_query(ListTriage(**body))))
 
 
@@ -117,8 +117,8 @@ def checks(query: dict[str, Any]) -> Response:
 def visits(query: dict[str, Any]) -> Response:
     """Return the checked cases of your community that wait for a return visit, with the attempts made.
 
-    They are listed oldest first by default. Your own work and reports, and what the centre follows up, are
-    left out.
+    They are listed oldest first by default. Cases that you worked on or reported are left out, and so are
+    cases that the district centre follows up.
     """
     return answer(
         _list_cases(CaseState.CHECKED, community=_get_own_place("community"), follow_up=True, **query)
@@ -142,9 +142,9 @@ def archive(query: dict[str, Any]) -> Response:
 def approvals() -> Response:
     """Return the first orders that wait for your decision, oldest first.
 
-    `asked` are those with a request for an extension or a suspension, `redirect` those returned or
-    recalled without a new order. Further pages: `GET /orders?waiting=approval&order=oldest`, or
-    `waiting=redirect`, with the cursor.
+    `asked` lists the orders with a request for an extension or a suspension. `redirect` lists the orders that
+    were returned or recalled and have no new order. For further pages, send the cursor to `GET
+    /orders?waiting=approval&order=oldest`, or to the same path with `waiting=redirect`.
     """
     return answer(Approvals(asked=_list_orders(Waiting.APPROVAL), redirect=_list_orders(Waiting.REDIRECT)))
 

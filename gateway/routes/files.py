@@ -61,8 +61,7 @@ def file(token: str) -> Response:
 def media_position(case_id: UUID, media_id: UUID) -> Response:
     """Return where and when a photo or a video was taken.
 
-    Only the dispatcher, the grid worker of the grid, the clerk of the community and the reporter may know
-    this.
+    Only the dispatcher, the grid's worker, the community's clerk and the reporter may send this request.
     """
     listing = evidence.list_for_case(case_id)
     if not listing.exactly:

@@ -29,7 +29,7 @@ def locate_report(report: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def locate_and_check_report(report: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the looked-up fields, with `place_in_doubt` if that should prevent automatic dispatch."""
+    """Return the looked-up fields, with `place_in_doubt` if an unclear place bars automatic dispatch."""
     fields = locate_report(report)
     grid, chosen = report.get("grid") or fields.get("found_grid"), fields.get("found_place")
     # A phone guesses for itself; a program that passes on the city's tickets has nobody to ask.
@@ -47,7 +47,7 @@ def locate_and_check_report(report: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _is_in_doubt(report: Mapping[str, Any], *, grid: str, building: str | None) -> bool:
-    """Return whether the words of a report name another place, or cannot be checked."""
+    """Return whether a report's text names a different place, or the place names cannot be loaded."""
     names = app_services().place_names.get()
     return names is None or names.contradict(_get_place_texts(report), grid=grid, building=building)
 
@@ -94,7 +94,10 @@ def _find(report: Mapping[str, Any], *, is_grid_known: bool) -> GridFound:
 
 
 def _guess_grid(report: Mapping[str, Any], points: tuple[Point, ...]) -> str | None:
-    """Return the grid of a position away from home, or else of the words, or else of the home."""
+    """Guess a report's grid from its position, its text and the reporter's home.
+
+    A position away from home is preferred, then a place that the text names, then the home.
+    """
     found = send_query(FindGrid(points=points)).grid
     named = [get_grid_code(each) for each in find_named_places(report, near=found)]
     if found is None:

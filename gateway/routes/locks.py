@@ -25,7 +25,8 @@ class DeskLock(msgspec.Struct, frozen=True, kw_only=True):
     """The lock of a session. `locks_in_s` is 0 once it is locked, and null if it never locks.
 
     `dangers` counts the unanswered dangers to life for a locked dispatcher. It is 0 for anybody else, and
-    null while they cannot be counted. `only_possible` is there if dangers wait and none of them is certain.
+    null while the dangers cannot be counted. `only_possible` is present if dangers are waiting and all of
+    them are only possible, not confirmed.
     """
 
     locks_in_s: int | None
@@ -42,10 +43,10 @@ def get_desk_lock() -> Response:
 
 @routes.view("PUT", _PATH, SIGNED_IN, answer=DeskLock)
 def postpone_desk_lock() -> Response:
-    """Say that a person is working at this desk. No other request counts as activity.
+    """Report that a person is working at this desk. No other request counts as activity.
 
-    A locked session stays locked. A desk role's session with a `device` locks from now on, even if it began
-    without `lock_when_idle`.
+    A locked session stays locked. If the session has a desk role and a `device`, it locks when idle from now
+    on, even if it began without `lock_when_idle`.
     """
     services, session = app_services(), caller().session
     if session.locks_at is not None or session.device is not None:

@@ -99,7 +99,10 @@ def _is_bearer(header: str) -> bool:
 
 
 def _is_same_origin(http_request: Request) -> bool:
-    """Return whether a request is same-origin; SameSite=Strict also admits other hosts of the site."""
+    """Return whether a request is same-origin.
+
+    SameSite=Strict is not enough, because it also admits requests from other hosts of the same site.
+    """
     site = http_request.headers.get("Sec-Fetch-Site")
     if site is not None:
         return site in ("same-origin", "none")

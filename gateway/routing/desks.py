@@ -62,7 +62,8 @@ def _is_outside(roles: Iterable[str], http_request: Request) -> bool:
 def _has_unknown_proxy(http_request: Request) -> bool:
     """Return whether the request came through a proxy that is not configured as trusted.
 
-    Its address must not be checked against the ranges: it would admit everybody who uses that proxy.
+    The proxy's address must not be checked against the allowed ranges, because a match would admit everybody
+    who uses that proxy.
     """
     forwarded = http_request.headers.get("X-Forwarded-For")
     return forwarded is not None and not 0 < app_services().settings.trusted_proxies <= len(

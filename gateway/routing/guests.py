@@ -53,19 +53,22 @@ def reserve_file_quota(size_bytes: int) -> AbstractContextManager[None]:
 
 
 def take_turn() -> None:
-    """Hold one of the places for guests until the request ends. Raises: Unavailable."""
+    """Hold one of the slots for guests' requests until the current request ends. Raises: Unavailable."""
     g.guest_turn = ExitStack()
     g.guest_turn.enter_context(app_services().allowances.turn(client_address()))
 
 
 def end_turn(_error: BaseException | None) -> None:
-    """Release the place of a request, if it has one."""
+    """Release the guest slot of the current request, if it holds one."""
     if turn := g.pop("guest_turn", None):
         turn.close()
 
 
 def check_report_allowance() -> dict[str, Any]:
-    """Return the field that tells intake of a guest's report beyond the limit; only intake knows a danger.
+    """Check a guest's daily limit of reports, and count the report once it is accepted.
+
+    If the limit is reached, return the command fields that say so to intake. The gateway does not refuse the
+    report itself, because only intake can tell whether the report describes a danger.
 
     Raises: Unavailable.
     """

@@ -18,10 +18,11 @@ B = TypeVar("B")
 
 
 def send_pair(first: Command[A], second: Command[B], *, receipt_field: str | None = None) -> tuple[A, B]:
-    """Send two commands and return their receipts. If the request stops, the background process goes on.
+    """Send two commands and return their receipts.
 
-    The route must have checked that `second` would be accepted, and its type must be a `SecondCommand`.
-    `receipt_field` names a field of `second` that takes the receipt of `first`.
+    If the request is interrupted after `first`, the background process sends `second`. The route must have
+    checked that `second` would be accepted, and its type must be a `SecondCommand`. `receipt_field` names a
+    field of `second` that takes the receipt of `first`.
     """
     pending = PendingCommand(
         id=uuid7(),

@@ -63,7 +63,10 @@ ALLOWED = frozenset(
 
 
 def restrict_window_session(http_request: Request) -> None:
-    """Check the request of a window code's session. Raises: Forbidden; NotFound for a case kept from it."""
+    """Check that a session opened with a window code may make this request.
+
+    Raises: Forbidden; NotFound for a case that is hidden from the session.
+    """
     if http_request.endpoint not in ALLOWED:
         raise Forbidden(
             "a window code only lets you report and follow reports; sign in by phone, or ask at the window"

@@ -179,7 +179,7 @@ class PhoneNumber(CodeRequest):
 
 
 class CallSearch(Strict):
-    """A case's number or its last digits, words of its text or address, or the phone of whoever called."""
+    """A search for a case: its number or last digits, terms in its text or address, or the caller's phone."""
 
     q = Text(required=True, load_only=True, validate=_make_length_validator(2, 40))
     related = Flag(
@@ -197,7 +197,7 @@ class PersonSearch(Strict):
 
 
 class PlaceSearch(Strict):
-    """The words of a report, and the grid `near` in whose estates a number alone is looked for."""
+    """The text of a report. A building number without an estate is looked up in the grid `near`."""
 
     text = Text(required=True, load_only=True, validate=_make_length_validator(0, MAX_TEXT_LENGTH))
     address = Text(load_only=True, validate=_make_length_validator(0, MAX_PLACE_LENGTH))
@@ -272,7 +272,7 @@ _ROW_NUMBERS = validate.Regexp(r"^[0-9]{1,7}(,[0-9]{1,7})*$", error="not_a_numbe
 
 
 class _ListOfPeople(Strict):
-    """A base schema that adds the answers to a file's questions."""
+    """A base schema that adds the user's answers to the questions that a check of the file raised."""
 
     present_rows = Text(
         validate=_ROW_NUMBERS,
@@ -326,7 +326,7 @@ class EmblemForm(Strict):
 
 
 class ReferenceJobForm(ReferenceForm):
-    """The same for a file that is checked or loaded in the background."""
+    """The options for a file of reference data that is checked or loaded in the background."""
 
 
 class StaffForm(_ListOfPeople, SheetForm):

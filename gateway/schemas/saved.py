@@ -31,7 +31,7 @@ class Listed(StrEnum):
 
 
 class _Column(msgspec.Struct, forbid_unknown_fields=True):
-    """A column of a list of residents: what the client fills it with, under a bureau's own heading."""
+    """A column of a list of residents: the value that the client fills in, and the bureau's own heading."""
 
     source: str
     heading: str = ""

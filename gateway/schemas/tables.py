@@ -11,7 +11,7 @@ from gateway.schemas.fields import QueryFlag, Strict, Text
 
 
 class SheetForm(Strict):
-    """The sheet of a file, and its columns where they are neither the usual nor the remembered ones."""
+    """The sheet of a file to read, and its column headings if they are not the usual or saved ones."""
 
     columns = Text(
         load_default="{}",

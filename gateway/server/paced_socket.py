@@ -39,10 +39,12 @@ def has_arrived(buffered: bytes) -> bool:
 
 
 class PacedSocket(socket.socket):
-    """A client socket with a time budget, which waiting uses up.
+    """A client socket with a time budget, which is used up while the socket waits.
 
-    Each transferred byte adds the time that it takes at the minimum rate, up to the initial budget, so that
-    single bytes cannot occupy a thread. Raises: TimeoutError if the budget is used up.
+    Each transferred byte adds back the time that a byte takes at the minimum rate, up to the initial budget.
+    So a client that sends single bytes cannot occupy a thread.
+
+    Raises: TimeoutError if the budget is used up.
     """
 
     def __init__(self, accepted: socket.socket) -> None:

@@ -91,7 +91,10 @@ class Worker(BaseWorker):  # type: ignore[misc]
             faulthandler.dump_traceback()
 
     def is_parent_alive(self) -> bool:
-        """Return whether to keep running. If the master has died, stop so that a new one can use the port."""
+        """Return whether to keep running.
+
+        If the master has died, the worker must stop so that a new master can use the port.
+        """
         if self.ppid != os.getppid():
             self.alive = False
         return bool(self.alive)

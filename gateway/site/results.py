@@ -89,7 +89,7 @@ def _hide_write_in_names(words: Words, vote: VoteView, earlier: Totals) -> tuple
 
 
 def describe_shares(words: Words, vote: VoteView) -> list[str]:
-    """Return one sentence for each share that the vote's rule demands."""
+    """Return one sentence for each share that the vote's rule requires."""
     judged = () if vote.outcome is None else vote.outcome.inequalities
     return [text for each in judged if (text := _describe_inequality(words, each, vote.roll_kind))]
 
@@ -200,7 +200,10 @@ def _describe_turnout(words: Words, vote: VoteView, demand: Inequality) -> str:
 
 
 def format_percent(part: int, whole: int, *, needed: Fraction) -> float:
-    """Return a share in percent, to one decimal; rounded down if it would seem to reach `needed`, or all."""
+    """Format a share in percent, to one decimal.
+
+    The share is rounded down if rounding up would wrongly suggest that it reaches `needed` or 100%.
+    """
     if not whole:
         return 0.0
     rounded = (2000 * part + whole) // (2 * whole)

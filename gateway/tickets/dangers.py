@@ -20,7 +20,7 @@ _ENDED = results.WITH_RESULT | {CaseState.CANCELLED, CaseState.REFUSED}
 
 
 class DangerRow(NamedTuple):
-    """What can be read of a row, the `passages` that tell of a danger, and its faulty cells."""
+    """A row that describes a danger: its readable cells, the `passages` about it, and its faulty cells."""
 
     line: Line
     ticket: TicketRow

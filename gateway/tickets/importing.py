@@ -70,7 +70,7 @@ class TicketDanger(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WaitingDanger(msgspec.Struct, frozen=True, kw_only=True):
-    """A row whose danger no dispatcher has had yet. `known` is true if its ticket was imported before."""
+    """A row whose danger has not reached a dispatcher. `known` is true if its ticket was imported before."""
 
     row: int
     ticket: str
@@ -87,19 +87,22 @@ class RewordedTicket(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
-    """How a spreadsheet was read, and what became or would become of its rows.
+    """A report on how a spreadsheet was read, and what happened or would happen to its rows.
 
-    `columns` has the heading of each field, one of `headings` or empty. Nothing is imported while a field is
-    `missing`. Of the `rows`, some are `new`, some were `known`, and some are `faulty`; a check does not know
-    which historical cases are known. `left` were not reached in time: send the file again, for history with
-    this answer's `next_start` as `start`.
-    `rescheduled` counts the known tickets whose deadline the city has changed. In a check, `renumbered` has
-    the wrong and the right number of each earlier ticket that the import will correct. `updated` counts
-    the known tickets with another urgency or a new request for secrecy.
+    `columns` gives the heading of each field, which is one of `headings` or empty. Nothing is imported while
+    a field is `missing`.
 
-    A row in which a life may be in danger goes in first, with `warnings` in place of `faults`.
-    It is among the `dangers` if this request has raised it, and among the `waiting_dangers` until then.
-    Other rows have `warnings` for the optional cells that they go in without.
+    Of the `rows`, some are `new`, some were `known`, and some are `faulty`. A dry run cannot tell which
+    historical cases are known. `left` counts the rows that were not reached in time. To import them, send the
+    file again; for history, pass this answer's `next_start` as `start`.
+
+    `rescheduled` counts the known tickets whose deadline the city has changed. In a dry run, `renumbered` has
+    the wrong and the right number of each earlier ticket that the import will correct. `updated` counts the
+    known tickets with another urgency or a new request for secrecy.
+
+    A row in which a life may be in danger is imported first, and gets `warnings` instead of `faults`. It is
+    listed in `dangers` if this request has raised the danger, and in `waiting_dangers` until then. Other rows
+    get `warnings` for the optional cells that were left out.
     """
 
     headings: tuple[str, ...]
@@ -124,7 +127,7 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run: bool) -> SheetReport:
-    """Raise the dangers, make a case of each new ticket, and take over the changes of known ones.
+    """Report the dangers, create a case for each new ticket, and apply the changes to known tickets.
 
     `grids` has the grids that were chosen by hand, by row number.
     """
@@ -165,9 +168,10 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
 
 
 def _resolve_deadlines(sheet: Sheet) -> Sheet:
-    """Replace limits such as 5个工作日 by their due times.
+    """Replace time limits such as 5个工作日 by their due times.
 
-    If the calendar is unavailable they stay, and cause warnings, so that a danger is not held up.
+    If the calendar is unavailable, the limits are left unresolved and cause warnings, so that a danger is not
+    delayed.
     """
     calendar_from = cache(_fetch_calendar)
     try:
@@ -343,7 +347,10 @@ def _import_entry(entry: Entry, key: UUID, faults: list[SheetFault]) -> TicketRe
 
 
 def _has_bad_phone(ticket: TicketRow) -> bool:
-    """Return whether registry would refuse the phone. Only it knows whether a demo's numbers count."""
+    """Return whether registry would refuse the phone number.
+
+    Only registry knows whether a demo's numbers are accepted.
+    """
     try:
         return ticket.phone is not None and not is_phone(normalise_phone(ticket.phone), demo=True)
     except Unreadable:
@@ -351,7 +358,11 @@ def _has_bad_phone(ticket: TicketRow) -> bool:
 
 
 def _note_caller(ticket: TicketRow, caller_id: UUID, faults: list[SheetFault]) -> UUID | None:
-    """Leave the phone with registry. Cities often mask it, and the ticket must be handled all the same."""
+    """Record the ticket's caller with registry; return the caller's id, or None without a valid phone.
+
+    An invalid number is added to `faults` but does not stop the import. Cities often mask the number, and the
+    ticket must still be handled.
+    """
     if ticket.phone is None:
         return None
     for name in dict.fromkeys((ticket.name, None)):
@@ -366,7 +377,7 @@ def _note_caller(ticket: TicketRow, caller_id: UUID, faults: list[SheetFault]) -
 
 
 def import_history(sheet: Sheet, *, key: UUID, import_id: UUID, start: int, dry_run: bool) -> SheetReport:
-    """Add a sheet's cases to the history, leaving out the first `start` that can be read."""
+    """Add a sheet's cases to the history, skipping the first `start` readable cases."""
     communities = Gazetteer(
         (name, each.code)
         for each in send_query(ListPlaces(tier=Tier.COMMUNITY))

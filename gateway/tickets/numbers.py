@@ -23,7 +23,11 @@ def find_clashes(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) 
 def find_renumberings(
     tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]
 ) -> dict[str, Renumbering]:
-    """Return, by clashing number, the case whose words now stand under exactly one new number."""
+    """Find the cases that were imported under a wrong ticket number, and return them by that number.
+
+    A case qualifies if the file now has another text under its number, and has the case's own text under
+    exactly one new number.
+    """
     new: dict[str, list[str]] = {}
     for each in tickets:
         if normalise_ticket_number(each.number) not in known:
@@ -37,13 +41,16 @@ def find_renumberings(
 
 
 def _without_remarks(excerpt: str) -> str:
-    """Return an excerpt up to its remarks, which change from file to file. It may end within their label."""
+    """Return an excerpt without its remarks, because the remarks change from file to file.
+
+    The excerpt may be cut off in the middle of the remarks' label; that part is removed too.
+    """
     for length in range(1, len(REMARKS)):
         excerpt = excerpt.removesuffix(REMARKS[:length])
     return f"\n{excerpt}".partition(REMARKS)[0][1:]
 
 
 def _contains(text: str, excerpt: str) -> bool:
-    """Return whether a text has the words of an excerpt, whatever their spacing and masks."""
+    """Return whether a text contains an excerpt, ignoring differences in spacing and masking."""
     plain = to_half_width(compact(text))
     return all(piece in plain for piece in to_half_width(compact(excerpt)).split(MASK[0]))

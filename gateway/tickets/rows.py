@@ -49,7 +49,10 @@ _CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f]|_x000D_")
 
 
 class SheetCause(StrEnum):
-    """Why a row is not imported. With `phone`, `no_heading` or an unclear time it is, without that cell."""
+    """Why a row is not imported.
+
+    With `phone`, `no_heading` or an unclear time, the row is still imported, but without that cell.
+    """
 
     NO_NUMBER = "no_number"
     NUMBER = "number"
@@ -104,7 +107,10 @@ class _FaultyRowError(Exception):
 
 
 def parse(lines: Iterable[Line], one: Callable[[Line], T]) -> tuple[list[T], list[SheetFault]]:
-    """Return what `one` makes of each line, and the faults of the others. A number counts once."""
+    """Parse each line with the function `one`; return the results, and the faults of the other lines.
+
+    A line that repeats an earlier line's number is a fault.
+    """
     found, faults, seen = [], [], set[str]()
     for line in lines:
         try:

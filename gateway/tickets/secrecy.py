@@ -51,7 +51,7 @@ def _choose_secrecy_tests(columns: tuple[Column, ...]) -> dict[int, Callable[[st
 
 
 def _wants_secrecy(said: str) -> bool:
-    """Return whether a cell under 是否保密 asks for secrecy. Anything but a clear no does."""
+    """Return whether a cell under 是否保密 asks for secrecy. Any answer other than a clear no does."""
     return not any(each.fullmatch(said) for each in (_EMPTY, _NO, _OPEN))
 
 

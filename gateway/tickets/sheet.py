@@ -89,6 +89,9 @@ def _mark_long_rows(lines: list[Line], heading_row: Row) -> list[Line]:
 
 
 def build_column_mapping(sheet: Sheet, kind: SheetKind) -> dict[str, str]:
-    """Return the mapping for the next file. A field counts as left out only if this file offered it."""
+    """Return the column mapping to save for the next file.
+
+    A field is saved as left out only if this file had a column for it.
+    """
     offered = {_LAYOUTS[kind].find_column(each.heading) for each in sheet.heading.columns}
     return {name: heading for name, heading in sheet.columns.items() if heading or name in offered}

@@ -64,10 +64,11 @@ routes.command(
     problems=("invalid", "malformed_cursor"),
 )
 def list_orders(query: dict[str, Any]) -> Response:
-    """List your department's orders, led or co-handled; for a community's staff, its own work.
+    """List the orders that your department leads or co-handles; for community staff, the community's own.
 
-    `q` finds the orders of the newest thousand cases that contain the words. If `state` is that of an open
-    order, only open cases are searched. An order that was returned or recalled is found by its number.
+    `q` finds the orders of the newest thousand cases that contain the search terms. If `state` is the state
+    of an open order, only open cases are searched. To find an order that was returned or recalled, search for
+    its number.
     """
     return _find_orders(query)
 
@@ -126,7 +127,7 @@ def order_media(order_id: UUID, media_id: UUID) -> Response:
 def get_answer(message_id: UUID) -> Response:
     """Return the outcome of a message that your software has sent over the queue.
 
-    The same answer is in your queue, but perhaps behind many orders.
+    The same answer is also in your queue, but it may be waiting there behind many orders.
     """
     return answer(send_query(GetAnswer(message_id=message_id)))
 

@@ -15,7 +15,11 @@ _list = make_query_view(ListOrders, lists.enrich_orders)
 
 
 def answer_with_orders(query: dict[str, Any]) -> Response:
-    """Return a page of orders. Dispatch knows no street offices, so it is given their communities."""
+    """Return a page of orders.
+
+    A filter by street office is sent as that office's communities, because dispatch does not know street
+    offices.
+    """
     if (street := query.pop("street", None)) is not None:
         communities = send_query(ListPlaces(tier=Tier.COMMUNITY, ended=True))
         query["communities"] = tuple(each.code for each in communities if each.street == street)

@@ -58,7 +58,10 @@ def _make_statement_submitter(kind: StatementKind) -> HandIn:
 
 
 def _submit_result(body: dict[str, Any], order_id: UUID, command: UUID) -> dict[str, Any]:
-    """Store the result in a request body, and return its id and hash; nothing if the body names one."""
+    """Store the result in a request body, and return its id and hash.
+
+    If the body refers to an existing result instead, nothing is stored or returned.
+    """
     if "result_id" in body:
         return {}
     receipt = send_command(

@@ -40,9 +40,10 @@ routes.command(
     problems=("unknown_order", "not_found", "not_in_hand", "reporter_unknown", "phone_withheld", "no_phone"),
 )
 def phone_of_reporter(order_id: UUID) -> Response:
-    """Return the reporter's phone number, from signing until your part is done. The access is logged.
+    """Return the reporter's phone number. The access is logged.
 
-    It is withheld if the report is anonymous, confidential, or a complaint about your department.
+    You may ask from the time you sign the order until your part is done. The number is withheld if the report
+    is anonymous, confidential, or a complaint about your department.
     """
     order = fetch_own_order(order_id)
     department = _require_department_at_work(order)

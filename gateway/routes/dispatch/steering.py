@@ -74,7 +74,7 @@ routes.command(
 def supervise_case(body: dict[str, Any], case_id: UUID) -> Response:
     """督办: put any open case under supervision, or replace the instruction and the date.
 
-    The guidance centre answers for it until a department gets the order.
+    The guidance centre is responsible for the case until a department gets the order.
     """
     command, case = command_id(principal().subject), send_query(GetCase(case_id=case_id))
     if case.state in SETTLED_CASE_STATES:
@@ -135,9 +135,10 @@ routes.query("/department/colleagues", ListHandlers, HANDLERS)
     example={"crew": "抢修一班"},
 )
 def assign_order(body: dict[str, Any], order_id: UUID) -> Response:
-    """指派: give your department's part to a colleague, a crew 班组 or both; with neither, to nobody.
+    """指派: assign your department's part of an order to a colleague, a crew 班组 or both.
 
-    The colleague gets a message. Every officer of the department can still act on the order.
+    If you name neither, the part is assigned to nobody. The colleague gets a message. Every officer of the
+    department can still act on the order.
     """
     command, to = command_id(principal().subject), body.get("assignee")
     if to is not None and all(each.account_id != to for each in send_query(ListHandlers()).items):

@@ -93,8 +93,9 @@ routes.query(f"{_ASSEMBLY}/record", GetAssemblyRecord, ORGANISERS, problems=("no
 def convene_assembly(body: dict[str, Any]) -> Response:
     """召集: convene an assembly of your community, by a rule that is in force.
 
-    If the topic needs a hearing, that must have been held. Empty `counts` are taken from the roster or the
-    register of representatives; others that contradict it need `counts_reason` and `confirmed`.
+    If the topic needs a hearing, the hearing must have been held. Empty `counts` are taken from the roster or
+    the register of representatives. Counts that contradict those sources need `counts_reason` and
+    `confirmed`.
     """
     command = command_id(principal().subject)
     points = [
@@ -123,10 +124,11 @@ def convene_assembly(body: dict[str, Any]) -> Response:
     example={"counts": {"n": 2950}, "counts_reason": "五十户已迁出，名册尚未更新。", "confirmed": True},
 )
 def correct_entitled(body: dict[str, Any], assembly_id: UUID) -> Response:
-    """更正应到人数: before the assembly opens, take the number entitled from the register again, or type it.
+    """更正应到人数: correct the number of people entitled to attend, before the assembly opens.
 
-    The fields mean the same as when it is convened. Sign-ins that no longer count are taken back, and so is
-    a typed attendance.
+    The number is taken from the register again, or you enter it. The fields mean the same as when the
+    assembly is convened. Sign-ins that no longer count are removed, and so is an attendance that was entered
+    by hand.
     """
     command = assemblies.CorrectEntitled(
         command_id=command_id(principal().subject),

@@ -112,7 +112,7 @@ routes.command(f"{VOTE}/announcement", boxes.AnnounceResult, LEADERS, problems=(
 def reveal_signing_list(body: dict[str, Any], vote_id: UUID) -> Response:
     """签到名册: return the signing list of a box with full names, once online voting has ended.
 
-    Whoever has voted online is on no list. The look is recorded for each person, once a day.
+    People who have voted online are not on any list. The access is logged for each person, once a day.
     """
     listed = send_query(queries.GetListedEntitlements(vote_id=vote_id, **body))
     query = RevealSigningList(roll_id=listed.roll_id, entitlements=listed.entitlements)

@@ -109,6 +109,10 @@ def _build_money_lines(civic: CivicSummary) -> Iterator[ReportLine]:
 
 
 def _build_care_line(key: str, count: int) -> ReportLine:
+    """Build a report line for a count of care work, showing a small count only as "fewer than" a limit.
+
+    From an exact small count, neighbours could tell who received the care. Zero is shown as it is.
+    """
     if 0 < count < _SMALLEST_SHOWN:
         return ReportLine(label=_format_label(key), value=_format_label("few", count=_SMALLEST_SHOWN))
     return _build_line(key, count)

@@ -111,9 +111,10 @@ routes.command(f"{_TASK}/release-revocation", RevokeTaskNames, CLERK, problems=(
     example={"text": "已在全部楼道张贴。"},
 )
 def report_task_done(body: dict[str, Any], task_id: UUID) -> Response:
-    """Report a task of your community as done. The day is public; the rest is for the department.
+    """Report a task of your community as done.
 
-    The service centre can add files, and `with_counts` the present counts of the task's check or list.
+    The date is public; the rest of the report is for the department. The service centre can add files. With
+    `with_counts`, it also adds the current counts of the task's door-to-door check or list.
     """
     caller = principal()
     if (body["evidence"] or body["with_counts"]) and not caller.has(Role.CLERK):
@@ -137,7 +138,10 @@ def task_counts(task_id: UUID) -> Response:
 
 @routes.view("GET", f"{_TASK}/media/<uuid:media_id>", HANDLERS, binary=SHOWN_TYPES, problems=("not_found",))
 def task_media(task_id: UUID, media_id: UUID) -> Response:
-    """Return a file of a report. After 30 days or a reopening, only the community can read it."""
+    """Return a file of a task's report.
+
+    After 30 days, or once the task is reopened, only the community can read the file.
+    """
     for report in send_query(GetOwnTask(task_id=task_id)).reports:
         for each in report.evidence:
             if each.media_id == media_id:
@@ -160,7 +164,7 @@ def task_media(task_id: UUID, media_id: UUID) -> Response:
     example={"title": "商铺消防排查", "due_on": "2026-03-31"},
 )
 def start_task_canvass(body: dict[str, Any], task_id: UUID) -> Response:
-    """Start the door-to-door check that a task asks for. The latest one gives the task its counts."""
+    """Start the door-to-door check that a task asks for. The task's counts come from its latest check."""
     task, key = send_query(GetOwnTask(task_id=task_id)), command_id(principal().subject)
     request = _require_request_in_force(task, TaskKind.CHECK)
     if task.done_at:
@@ -191,7 +195,7 @@ def start_task_canvass(body: dict[str, Any], task_id: UUID) -> Response:
 def release_task_names(body: dict[str, Any], task_id: UUID) -> Response:
     """Let the department read these columns of the list that its task asks for, for 30 days.
 
-    The release is recorded, and everybody on the list can see that.
+    The release is logged, and everybody on the list can see the log entry.
     """
     task, key = send_query(GetOwnTask(task_id=task_id)), command_id(principal().subject)
     request = _require_request_in_force(task, TaskKind.LIST)

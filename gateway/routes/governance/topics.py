@@ -130,9 +130,9 @@ declare_csv_route(routes, "/decided-work/csv", ListDecidedWork, _WORK, name="wor
     example={"q": "幼儿园", "community": None},
 )
 def find_decided_work(body: dict[str, Any]) -> Response:
-    """Find up to twenty items of decided work by their words, newest first.
+    """Search the text of decided work, and return up to twenty items, newest first.
 
-    A search of cases does not find them, because their words stay with the decision.
+    A search of cases does not find these items, because their text is stored with the decision.
     """
     return answer(send_query(FindDecidedWork(**body)))
 
@@ -150,6 +150,7 @@ def find_decided_work(body: dict[str, Any]) -> Response:
 def find_doubted_subjects(body: dict[str, Any]) -> Response:
     """Find the subjects that a question's wording suggests and that need a hearing or the owners' vote.
 
-    These are the `doubted_subjects` that it would have on an agenda under `subject`. Nothing is stored.
+    The result is the `doubted_subjects` that the question would get if it were put on an agenda under
+    `subject`. Nothing is stored.
     """
     return answer(send_query(FindDoubtedSubjects(**body)))

@@ -67,7 +67,10 @@ def get_roll_call(incident_id: UUID) -> Response:
     problems=("not_found", "illegal_transition"),
 )
 def start_roll_call(incident_id: UUID) -> Response:
-    """Have grid workers check on everybody with a care need in the area. A repeat adds who is missing."""
+    """Ask grid workers to check on everybody with a care need in the area.
+
+    Repeating the request adds the people who are not on the roll call yet.
+    """
     incident = send_query(GetPublicIncident(incident_id=incident_id))
     if incident.state is IncidentState.DISMISSED:
         raise IllegalTransition(incident.state, StartRollCall.method)
@@ -91,5 +94,8 @@ def start_roll_call(incident_id: UUID) -> Response:
     example={"building": "c02-g02-s01"},
 )
 def reveal_unreached(body: dict[str, Any], incident_id: UUID) -> Response:
-    """Return name, door and phone of those not reached in a building. The look is recorded for each."""
+    """Return the name, door and phone of the people in a building who have not been reached.
+
+    The access is logged for each person.
+    """
     return answer(send_query(RevealUnreached(incident_id=incident_id, **body)))

@@ -87,7 +87,8 @@ def find_progress(body: dict[str, Any]) -> Response:
 def phone_for_question(case_id: UUID) -> Response:
     """Return a caller's phone number while a question to them is open. The access is logged.
 
-    Only for a report that the hotline or a clerk took, and for those who may enter the answer.
+    The report must have been taken by the hotline or a clerk. Only staff who may enter the answer may send
+    this request.
     """
     caller = send_query(GetCallerWithQuestion(case_id=case_id))
     asked = RevealPhone(
@@ -105,9 +106,10 @@ def phone_for_question(case_id: UUID) -> Response:
     problems=("not_found", "reporter_unknown", "phone_withheld", "no_phone"),
 )
 def phone_for_ticket(case_id: UUID) -> Response:
-    """Return the phone number of a city ticket's caller, so that the hotline can answer them itself.
+    """Return the phone number of a city ticket's caller, so that the hotline can answer the caller.
 
-    Not if the ticket is confidential, or once a department has signed for it. The access is logged.
+    The request is refused if the ticket is confidential, or once a department has signed for it. The access
+    is logged.
     """
     caller = send_query(GetTicketCaller(case_id=case_id))
     return answer(send_query(RevealPhone(person_id=caller.account_id, number=caller.number, ticket=True)))

@@ -130,7 +130,7 @@ routes.query(f"{CASE}/supporters", CountSupporters, READERS, problems=("not_foun
     example={"grid": "c02-g01", "text": "路灯不亮"},
 )
 def find_nearby_cases(body: dict[str, Any]) -> Response:
-    """Find the same cases as `GET /cases/nearby`, with the reporter's words and position in no URL."""
+    """Find the same cases as `GET /cases/nearby`, without putting the text and position into a URL."""
     return answer(lists.enrich_nearby(send_query(ListNearbyCases(**body))))
 
 

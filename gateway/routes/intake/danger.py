@@ -118,7 +118,7 @@ def try_danger_rules(body: dict[str, Any]) -> Response:
 def phone_in_danger(case_id: UUID) -> Response:
     """Return the reporter's phone number until a department has answered a danger. The access is logged.
 
-    For a dispatcher, and for the grid's worker unless the report is confidential.
+    A dispatcher may send this request. The grid's worker may send it unless the report is confidential.
     """
     reporter = send_query(GetReporterInDanger(case_id=case_id))
     asked = RevealPhone(

@@ -94,7 +94,8 @@ routes.command(f"{CASE}/archive", commands.ArchiveCase, ARCHIVIST, problems=STEP
 def contact_of_reporter(case_id: UUID) -> Response:
     """Return a reporter's name and phone for the return visit. The access is logged.
 
-    For the community's clerk, or for the centre where the procedure or a conflict of interest says so.
+    The community's clerk may send this request. The district centre may send it where the procedure or a
+    conflict of interest gives the return visit to the centre.
     """
     reporter = send_query(GetReporterToCall(case_id=case_id))
     return answer(

@@ -49,7 +49,7 @@ _STEP = ("not_found", "stale_version", "key_reused")
 def public_matters(query: dict[str, Any]) -> Response:
     """Return the public matters of a place: the newest 300 open ones, and 50 closed in the last 30 days.
 
-    All readers share one answer for five seconds. Nothing that anybody has written is in it.
+    All readers share one answer for five seconds. The answer contains no text that anybody has written.
     """
     place = query.get("place") or ""
     body = app_services().nearby.get((place, ""), partial(_encode_matters, place))

@@ -59,9 +59,10 @@ def notes_on_case(case_id: UUID) -> Response:
     example={"text": "上报人上午不在家, 请下午六点后联系。"},
 )
 def add_note(body: dict[str, Any], case_id: UUID) -> Response:
-    """Write a note that only the staff of the district and of the case's place see.
+    """Write an internal note that only the staff of the district and of the case's place can see.
 
-    The case itself does not change. With `to`, it is handed over 交接 to a colleague, who gets a message.
+    The case itself does not change. With `to`, the case is handed over 交接 to a colleague, who gets a
+    message.
     """
     to = body.get("to")
     if to is not None and all(each.account_id != to for each in list_colleagues(case_id).items):

@@ -64,7 +64,10 @@ def recurring_problem(problem_id: UUID) -> Response:
     example={"subject": "public_facility", "title": "向阳街反复积水", "text": "请大家商议如何根治。"},
 )
 def raise_problem_topic(body: dict[str, Any], problem_id: UUID) -> Response:
-    """Raise a recurring problem as a topic of your community. A repeat with the same key completes it."""
+    """Raise a recurring problem as a topic of your community.
+
+    If the request is interrupted, repeat it with the same key to complete it.
+    """
     key = command_id(principal().subject)
     topic_id = derived_id(key, "topic")
     # No topic is raised for a problem that the caller cannot see.

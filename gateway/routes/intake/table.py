@@ -32,7 +32,7 @@ routes = Routes("table", "The table of cases, and its export.")
 def table_page(body: dict[str, Any]) -> Response:
     """Return a page of the cases that you may see, sorted by a column, with the totals of all that match.
 
-    `figure` and `work` are for those who see the whole district.
+    Only users who can see the whole district may use `figure` and `work`.
     """
     page = send_query(GetTablePage(**body))
     return answer(replace(page, items=decided.add_decisions_to_excerpts(page.items)))

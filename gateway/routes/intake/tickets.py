@@ -34,7 +34,7 @@ _REMOVAL_TIMEOUT_S = 25.0
 
 
 class TicketsForm(SheetForm):
-    """The columns, whether the file is only checked, and the grids that its addresses do not name."""
+    """The options of a ticket import: the columns, a dry run, and grids for rows with unclear addresses."""
 
     dry_run = QueryFlag(load_default=False)
     grids = Text(load_default="{}", metadata={"description": 'JSON by row number: `{"7": "c01-g03"}`.'})
@@ -47,7 +47,7 @@ class DayOfImport(Strict):
 
 
 class HistoryForm(SheetForm):
-    """The columns, whether the file is only checked, and where an import goes on."""
+    """The options of a history import: the columns, a dry run, and the row at which to resume."""
 
     dry_run = QueryFlag(load_default=False)
     start = fields.Integer(load_default=0, validate=validate.Range(0, 2**31, error="out_of_range"))
@@ -70,8 +70,8 @@ def open_city_tickets() -> Response:
 def import_city_tickets(form: dict[str, Any]) -> Response:
     """Make a case of each new ticket in a spreadsheet of up to 2,000 rows, sent as the part `file`.
 
-    A danger to life in any cell goes to the dispatchers first, also from a faulty row or a known ticket.
-    Other rows with faults are left out. The columns are remembered.
+    A danger to life in any cell goes to the dispatchers first, even if its row is faulty or its ticket was
+    imported before. Other rows with faults are left out. The choice of columns is saved for the next import.
     """
     key, grids = command_id(principal().subject), pop_pairs(form, "grids")
     found = _read_sheet(form, SheetKind.TICKETS)
@@ -112,7 +112,8 @@ def _answer_with_workbook(content: bytes, name: str) -> Response:
 def import_history(form: dict[str, Any]) -> Response:
     """Add a previous system's closed cases from a spreadsheet of up to 100,000 rows in the part `file`.
 
-    They can be searched, and are never dispatched, sealed or counted. Known numbers are left as they are.
+    These cases can be searched, but are never dispatched, sealed or counted. A row whose number is already
+    known changes nothing.
     """
     key = command_id(principal().subject)
     report = importing.import_history(
@@ -154,7 +155,8 @@ def remove_history(_body: dict[str, Any], import_id: UUID) -> Response:
 def find_history(body: dict[str, Any]) -> Response:
     """Find up to fifty historical cases by number, words, category or department, newest first.
 
-    A community's staff find those of their community; only dispatchers and inspectors confidential ones.
+    A community's staff find only the cases of their community. Only dispatchers and inspectors find
+    confidential cases.
     """
     return answer(send_query(FindHistory(**body)))
 

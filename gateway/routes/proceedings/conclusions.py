@@ -70,8 +70,8 @@ routes.command(
 def conclude_case(body: dict[str, Any], case_id: UUID) -> Response:
     """作出结论: end an application, a mediation or a petition as its lead, which completes the order.
 
-    Until the result is checked, the lead can correct its conclusion. If the order was completed without
-    one, whoever checks the result copies the finding from it.
+    Until the result is checked, the lead can correct the conclusion. If the order was completed without a
+    conclusion, the person who checks the result copies the finding from that result.
     """
     command = ConcludeCase(
         command_id=command_id(principal().subject),

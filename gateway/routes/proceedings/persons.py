@@ -29,7 +29,7 @@ def check_persons(person_ids: Iterable[UUID]) -> None:
 def reveal_case_persons(case_id: UUID) -> Response:
     """Return the applicant, parties or petitioner to those who handle the case. The access is logged.
 
-    A department gets nobody once the case is closed, or if it is confidential or about that department.
+    The result is empty for a department if the case is closed, confidential, or about that department.
     """
     name = (app_services().names.get() or {}).get(principal().department or "")
     allowed = send_query(GetCasePersons(case_id=case_id, department_name="" if name is None else name.zh))

@@ -65,10 +65,12 @@ routes.query(_TERM, queries.GetTerm, only(*_STAFF, Role.RESIDENT), problems=("no
     problems=("not_found", "account_closed"),
 )
 def issue_office_invitation(election_id: UUID, person_id: UUID) -> Response:
-    """Issue the invitation to a winner's committee account. It is recorded, and replaces earlier ones.
+    """Issue the invitation to an election winner's committee account.
 
-    Winners collect their own. Until the account is in use, the district can print it as a letter, and so can
-    the election committee for 30 days. For 30 days after a letter, the winner can take the account back.
+    The invitation is recorded, and replaces earlier invitations. Winners may collect their own invitation.
+    Until the account is in use, the district may print the invitation as a letter, and so may the election
+    committee for 30 days. For 30 days after a letter, the winner may collect a new invitation to take the
+    account back.
     """
     query = queries.IssueOfficeInvitation(election_id=election_id, person_id=person_id, site=public_url())
     invitation = send_query(query, timeout_s=PASSWORD_TIMEOUT_S)

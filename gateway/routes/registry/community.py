@@ -40,10 +40,10 @@ _ONE, *_PAIR = (f"01893f5a-0000-7000-8000-00000000000{each}" for each in (1, 2, 
 
 @routes.view("GET", "/watches", SIGNED_IN, answer=Watches, query=query_of(ListWatches, without={"has_order"}))
 def watches(query: dict[str, Any]) -> Response:
-    """Your own watches, and those in your grids that need attention or whose person is away.
+    """Return your own watches, and those in your grids that need attention or whose person is away.
 
-    Staff can ask for one household's watches, or for the watch behind a case; a department while it has the
-    order. There is no list of all watches.
+    Staff may ask for one household's watches, or for the watch behind a case. A department may ask for the
+    watch behind a case while it has that case's order. There is no list of all watches.
     """
     return make_query_view(ListWatches)(query | {"has_order": _has_order(query.get("case_id"))})
 
@@ -61,8 +61,9 @@ def watches(query: dict[str, Any]) -> Response:
 def watch_contacts(body: dict[str, Any], commitment_id: UUID) -> Response:
     """Return the names and numbers of a watched person, the neighbours and relatives. The access is logged.
 
-    Only while the alarm lasts: for the grid's worker and the community's clerks, and once it is a case, also
-    for the committee, dispatchers and the departments that have its order.
+    This request is allowed only while the alarm lasts. The grid's worker and the community's clerks may send
+    it. Once the alarm is a case, so may the committee, dispatchers and the departments that have the case's
+    order.
     """
     has_order = _has_order(body.get("case_id"))
     return answer(send_query(RevealWatchContacts(commitment_id=commitment_id, has_order=has_order, **body)))
@@ -71,7 +72,7 @@ def watch_contacts(body: dict[str, Any], commitment_id: UUID) -> Response:
 def _has_order(case_id: UUID | None) -> bool:
     """Return whether the caller's department has an open part in a case's order.
 
-    An order that is only offered counts too, so that a rescuer need not sign first.
+    An order that is offered but not signed counts too, so that a rescuer need not sign first.
     """
     if case_id is None or not principal().has(Role.DEPARTMENT):
         return False

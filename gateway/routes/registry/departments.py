@@ -61,7 +61,7 @@ def department_uses() -> Response:
 def remove_department(code: str) -> Response:
     """Remove a department that no category and no open order names. It gets no new orders.
 
-    Its past work, its people's accounts and the access of its software stay.
+    The department's past work, its officers' accounts and its software's access are kept.
     """
     command, code = command_id(principal().subject), check_path_code(code)
     orders = send_query(CountDepartmentOrders()).departments.get(code, 0)

@@ -89,8 +89,8 @@ routes.command(
 def search_electors(body: dict[str, Any]) -> Response:
     """Find adults who may vote in a community by a part of their name or address.
 
-    It is for the community's staff, its election committee and the district centre. The look is recorded
-    for each person found, once a day.
+    The community's staff, its election committee and the district centre may send this request. The access is
+    logged for each person found, once a day.
     """
     return answer(send_query(SearchElectors(**body)))
 
@@ -106,9 +106,9 @@ def search_electors(body: dict[str, Any]) -> Response:
     example={"roll_id": "5a0c8f2e-6d0b-4f52-9d35-1c7a9e6b2f10"},
 )
 def reveal_rulings(body: dict[str, Any], election_id: UUID) -> Response:
-    """Return the rulings on an election's roll with full names, and whether a roll follows them all.
+    """Return the rulings on an election's roll with full names, and whether a roll reflects them all.
 
-    The look is recorded for each person, once a day.
+    The access is logged for each person, once a day.
     """
     return answer(send_query(RevealRulings(election_id=election_id, **body)))
 

@@ -46,7 +46,7 @@ class OutlinePreviewForm(Strict):
 
 
 class OutlineForm(OutlinePreviewForm):
-    """The coordinate system of a file of outlines, and what is let pass."""
+    """The options for loading outlines: the coordinate system, and which problems in the file to accept."""
 
     leave_unmatched = QueryFlag(
         load_default=False, metadata={"description": "Leave out the features of no known place."}

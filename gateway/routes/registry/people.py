@@ -182,7 +182,8 @@ routes.query(
 def reveal_roll(body: dict[str, Any], roll_id: UUID) -> Response:
     """Return a page of your community's roll with full names, to check it or to post it.
 
-    Of residents, only its election committee may. The look is recorded for each person, once a day.
+    Residents may send this request only as members of the community's election committee. The access is
+    logged for each person, once a day.
     """
     return answer(send_query(RevealRoll(roll_id=roll_id, **body)))
 
@@ -216,7 +217,7 @@ def reveal_person(body: dict[str, Any], person_id: UUID) -> Response:
 def reveal_person_facts(body: dict[str, Any], person_id: UUID) -> Response:
     """Return the circumstances, care needs and emergency contact of a person of your community.
 
-    The look is recorded.
+    The access is logged.
     """
     return answer(send_query(RevealPersonFacts(person_id=person_id, **body)))
 
@@ -251,7 +252,7 @@ def find_persons(body: dict[str, Any]) -> Response:
 def reveal_names(body: dict[str, Any]) -> Response:
     """Return the names and homes of persons of your community, for a register or a sign-in sheet.
 
-    The look is recorded for each of them, once a day.
+    The access is logged for each person, once a day.
     """
     return answer(send_query(RevealNames(person_ids=tuple(body["person_ids"]))))
 

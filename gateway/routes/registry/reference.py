@@ -91,5 +91,5 @@ def terms() -> Response:
     example={"text": "翠柳小区五栋门口的路灯不亮"},
 )
 def search_places(body: dict[str, Any]) -> Response:
-    """Return the buildings and grids that a report's words may mean; for an estate, all its buildings."""
+    """Return the buildings and grids that a report's text may mean; for an estate, all its buildings."""
     return answer(Places(items=tuple(find_named_places(body, body.get("near")))))

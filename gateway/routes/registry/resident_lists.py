@@ -33,8 +33,8 @@ _EXAMPLE = {"filter": {"min_age": 80, "needs": ["lives_alone"]}}
 def count_residents(body: dict[str, Any]) -> Response:
     """Count the residents of your community or your grids who match a filter.
 
-    The smallest `place` is a building. The committee and the district name a community, and nothing else.
-    A count that is narrowed to fewer than five people of a grid is recorded, and they can see that.
+    The smallest `place` is a building. The committee and the district may filter only by community. A count
+    that is narrowed to fewer than five people of a grid is logged, and those people can see the log entry.
     """
     return answer(send_query(CountResidents(**body)))
 
@@ -51,7 +51,8 @@ def count_residents(body: dict[str, Any]) -> Response:
 def reveal_resident_list(body: dict[str, Any]) -> Response:
     """Return the residents of your community or your grids who match a filter, unmasked.
 
-    The smallest `place` is a building. The list is recorded, and everybody on it can see that.
+    The smallest `place` is a building. The request is logged, and everybody on the list can see the log
+    entry.
     """
     query = RevealResidentList(in_chinese=wants_chinese(), **body)
     return answer(send_query(query, timeout_s=_LIST_TIMEOUT_S))

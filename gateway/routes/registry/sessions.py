@@ -155,7 +155,10 @@ def open_residents_session(body: dict[str, Any]) -> Response:
     problems=("not_found",),
 )
 def hand_out_window_code(person_id: UUID) -> Response:
-    """Make a code for a person who stands at the window. It ends their earlier one, and is logged."""
+    """Create a sign-in code for a person at the service window.
+
+    The person's earlier code becomes invalid. The request is logged.
+    """
     return answer(send_query(HandOutWindowCode(person_id=person_id)), status=201)
 
 
@@ -240,7 +243,10 @@ def end_session() -> Response:
 def start_session(
     found: AccountView, device: str | None, *, by_window_code: bool = False, lock_when_idle: bool = False
 ) -> Response:
-    """Open a session for an account and return it as the response. It replaces a locked one."""
+    """Open a session for an account, and return it as the response.
+
+    If the browser has a locked session, that session is revoked.
+    """
     account = Account(
         account_id=str(found.account_id),
         display_name=found.display_name,

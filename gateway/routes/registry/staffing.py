@@ -49,10 +49,10 @@ def staff_sample() -> Response:
 def load_staff(form: dict[str, Any]) -> Response:
     """Open accounts and add appointments from a file of up to 1,000 rows and 2 MB, sent as the part `file`.
 
-    Faulty rows change nothing and are returned with their reasons; the other rows count. Whoever has an
-    account gets no second one, so the request can be repeated. With `dry_run` nothing is changed.
-    Posts that the file does not name are returned as `unlisted`, and stay unless their keys are in `ending`.
-    docs/operator/imports.md describes the columns.
+    Faulty rows change nothing and are returned with their reasons; the other rows are imported. A person who
+    has an account gets no second one, so the request can be repeated. With `dry_run` nothing is changed.
+    Posts that the file does not name are returned as `unlisted`, and are kept unless their keys are in
+    `ending`. docs/operator/imports.md describes the columns.
     """
     content = get_only_file(request).stream.read(MAX_STAFF_FILE_BYTES + 1)
     if len(content) > MAX_STAFF_FILE_BYTES:

@@ -46,7 +46,7 @@ _COVER = {"grid": "c02-g01", "account_id": "0195a1b2-7c3d-7e4f-8a5b-6c7d8e9f0a1b
 def find_grid_residents(body: dict[str, Any]) -> Response:
     """Return the residents of one of your households, or search your own grids by name.
 
-    The look is recorded.
+    The access is logged.
     """
     return answer(send_query(FindGridResidents(**body)))
 
@@ -62,7 +62,7 @@ def find_grid_residents(body: dict[str, Any]) -> Response:
     example={"emergency": True},
 )
 def reveal_resident_phone(body: dict[str, Any], person_id: UUID) -> Response:
-    """Return the number of one of your residents, or of their emergency contact. Each look is recorded."""
+    """Return the number of one of your residents, or of their emergency contact. Each access is logged."""
     return answer(send_query(RevealResidentPhone(person_id=person_id, **body)))
 
 
