@@ -90,13 +90,21 @@ class Cell:
         )
 
     def check_owner(self) -> None:
-        """Refuse another user, whose new files the cell could not read. Raises: OperatorError."""
+        """Check that the current user owns the cell.
+
+        The cell could not read the files that another user would create.
+
+        Raises: OperatorError.
+        """
         if self.run.stat().st_uid != os.geteuid():
             owner = self.run.owner()
             raise OperatorError(f"The cell belongs to {owner}. Run this command with sudo -u {owner}.")
 
     def update_file(self, **fields: object) -> None:
-        """Change fields of `cell.json`. Once it exists, the folder's path does not matter."""
+        """Change fields of `cell.json`, and delete the older files that it replaces.
+
+        Once `cell.json` exists, the cell's identity no longer depends on its folder's path.
+        """
         with self.locked("cell-file"):
             content = msgspec.structs.replace(self.file, **fields)
             if content != cell_file.read(self.shared):
@@ -106,7 +114,7 @@ class Cell:
 
     @property
     def samples_journal(self) -> Path:
-        """The file that exists until a demo's past is loaded; browsers have to wait meanwhile."""
+        """The file that exists until a demo's past cases are loaded; browsers have to wait meanwhile."""
         return self.folder / "first-cases"
 
     @property
@@ -146,7 +154,7 @@ class Cell:
 
     @property
     def gateway(self) -> tuple[str, int]:
-        """The host and port at which the demo's people reach the gateway."""
+        """The host and port at which the demo's simulated users reach the gateway."""
         return os.environ.get(GATEWAY_HOST) or self.host_address or ports.LOOPBACK, self.ports["gateway"]
 
     @property
@@ -274,7 +282,7 @@ class Cell:
         return int(path.read_text(encoding="utf-8")) if path.exists() else 1
 
     def rotate_sealing_key(self) -> int:
-        """Encrypt with a new key from the next start on; the old ones are kept for decryption."""
+        """Create a new encryption key for use from the next start; old keys are kept for decryption."""
         with self.locked("sealing"):
             version = self.sealing_version + 1
             self.secret(f"sealing key {version}")
@@ -284,7 +292,8 @@ class Cell:
     def secrets(self) -> dict[str, str]:
         """Return every secret.
 
-        Raises: LostSecretsError if they are lost, since new ones could not decrypt the data; OperatorError.
+        Raises: LostSecretsError if the secrets are lost, because new secrets could not decrypt the data;
+        OperatorError.
         """
         if not self._secrets_path.exists():
             if self.has_data():

@@ -17,8 +17,9 @@ _VARIABLE = re.compile(r'(\w+)="([^"]*)"')
 class CellFile(msgspec.Struct, frozen=True, kw_only=True):
     """The content of `cell.json`.
 
-    `node` is the name of the RabbitMQ node, under which its queues are stored. `processes` has the kinds that
-    run more than once. `settings` is None until those of the cell's last start have been adopted.
+    `node` is the name of the RabbitMQ node, under which the node's queues are stored. `processes` has the
+    count of each kind of process that runs more than once. `settings` is None until the settings of the
+    cell's last start have been copied into this file.
     """
 
     name: str

@@ -88,7 +88,8 @@ def replicate_queues(content: Entry) -> Entry:
 def remove_topic_permissions(content: Entry) -> Entry:
     """Return the definitions for a broker that cannot import topic permissions.
 
-    A user without them may write anything, so those who need them get no access to the virtual host.
+    A user without topic permissions could publish anything. So the users who need topic permissions get no
+    access to the virtual host in these definitions.
     """
     restricted = {row["user"] for row in list_permissions(content, "topic_permissions")}
     permissions = [row for row in list_permissions(content, "permissions") if row["user"] not in restricted]
@@ -108,7 +109,7 @@ def get_shared_path() -> Path:
 
 
 def replace_shared(content: Entry, *, administrator: str) -> None:
-    """Update the docker-compose definitions file if it exists, or a restart would undo the change."""
+    """Update the docker-compose definitions file if it exists, so that a restart keeps the change."""
     if get_shared_path().exists():
         write_shared(content, administrator=administrator)
 
@@ -139,8 +140,8 @@ def to_text(content: Entry) -> str:
 def hash_password(password: str) -> str:
     """Return RabbitMQ's salted SHA-256 of a random password.
 
-    The salt is derived from the password, so that the file does not change without a reason. That is safe
-    since the passwords are random and unique.
+    The salt is derived from the password, so that the definitions file changes only when a password does.
+    That is safe because the passwords are random and unique.
     """
     salt = hashlib.sha256(b"salt:" + password.encode()).digest()[:4]
     return base64.b64encode(salt + hashlib.sha256(salt + password.encode()).digest()).decode()

@@ -58,9 +58,9 @@ def claim(port: int) -> bool:
 def pick_free(taken: Iterable[int] = ()) -> int:
     """Return a free port below the range of ephemeral ports.
 
-    A client that keeps connecting to a stopped server in that range may get the server's port as its own
-    source port, connect to itself, and keep the server from starting again. Other cells of this user do not
-    get the port for ten minutes, in which its server starts.
+    A port in that range is unsafe. A client that keeps connecting to a stopped server may get the server's
+    port as its own source port, connect to itself, and keep the server from starting again. The chosen port
+    is reserved for ten minutes against this user's other cells, which gives its server time to start.
     """
     avoid = set(taken)
     with _open_reservations() as reserved:

@@ -68,7 +68,7 @@ def is_secret(name: str) -> bool:
 
 
 def load_saved(cell: Cell) -> dict[str, str]:
-    """Return the cell's settings; one that has never saved any has those of its last start."""
+    """Return the cell's saved settings or, if it has never saved any, the settings of its last start."""
     plain = cell.file.settings
     found = _read_from_last_start(cell) if plain is None else dict(plain)
     # The commands that report and repair lost secrets must still run.
@@ -130,9 +130,10 @@ def apply_saved(folder: Path) -> Iterator[None]:
 
 
 def restore(cell: Cell, content: bytes | None) -> list[str]:
-    """Take over a backup's `cell.json`, after its keys. Settings that the cell already has are kept.
+    """Restore the settings in a backup's `cell.json`. The backup's keys must be restored first.
 
-    Return the names of the external servers that were not taken over.
+    Settings that the cell already has are kept. Return the names of the external servers that were not
+    restored.
     """
     restored: dict[str, str] = {}
     if content is not None:

@@ -9,7 +9,7 @@ class CollectFiles(build_py):  # type: ignore[misc]
     """Collects the listed files and no others."""
 
     def run(self) -> None:
-        """Start empty: setuptools would keep what an earlier build left, such as a deleted migration."""
+        """Build in an empty folder; setuptools would keep old files, such as a deleted migration."""
         shutil.rmtree(self.build_lib, ignore_errors=True)
         super().run()
 

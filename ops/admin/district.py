@@ -55,7 +55,7 @@ class DistrictAdmin:
             return handlers.name_district(command, uow)
 
     def remove_invented(self, code: str, *, dry_run: bool) -> InventedPlaces:
-        """Remove the bundled places that are foreign to the district `code` and unused."""
+        """Remove the bundled places that are unused and do not exist in the district `code`."""
         foreign = invented.list_invented_codes(reference_data.read().places, code)
         mentioned = {each for service in SERVICES for each in self._find_mentioned_places(service)}
         with (
@@ -71,7 +71,7 @@ class DistrictAdmin:
         return InventedPlaces(removed=unused, kept=[places[each] for each in sorted(kept)])
 
     def _find_mentioned_places(self, service: str) -> Iterator[str]:
-        """Yield the codes of bundled places in a service's data.
+        """Yield the codes of the bundled places that a service's data mentions.
 
         Whole rows of every table are read as text, so that no use is missed in a table or column added later.
         """

@@ -77,7 +77,10 @@ def close(cell: Cell) -> None:
 def _read_certificate_settings(
     certificate: Path | None, key: Path | None, authority: Path | None
 ) -> dict[str, str]:
-    """Return the files' contents as settings: a path would not survive a restore on another machine."""
+    """Return the certificate files' contents as settings.
+
+    The paths are not stored, because they would be invalid after a restore on another machine.
+    """
     found = {}
     if certificate:
         private = certificates.extract_key((key or certificate).read_bytes())
@@ -97,7 +100,7 @@ def _read_certificates(path: Path) -> str:
 
 
 def _check(cell: Cell, listener: Listener) -> None:
-    """Refuse a listener that would not work, while the broker is still untouched. Raises: OperatorError."""
+    """Check that the listener would work, before the broker is changed. Raises: OperatorError."""
     certificates.check(
         listener.provide_key_and_chain(cell), host=listener.host, authorities=listener.get_authorities(cell)
     )

@@ -33,7 +33,8 @@ def is_due(record: Path, now: datetime) -> bool:
 def run(cell: Cell, options: Sequence[str], *, shared: Path) -> None:
     """Call `qiaotou backup` with these options whenever it is due, until the container is stopped.
 
-    `shared` gets the time of the last backup for the gateway, and a marker while the last attempt has failed.
+    The time of the last backup is written to the folder `shared`, for the gateway. A marker file exists there
+    while the last attempt has failed.
     """
     interrupt_on_sigterm()
     not_before = 0.0
@@ -53,7 +54,7 @@ def run(cell: Cell, options: Sequence[str], *, shared: Path) -> None:
 
 
 def _back_up(options: Sequence[str]) -> bool:
-    """Return whether a backup was made; one that is interrupted removes its incomplete folder."""
+    """Make a backup, and return whether it succeeded. An interrupted backup removes its own folder."""
     command = [sys.executable, "-W", "ignore", "-m", "ops", "backup", *options]
     with subprocess.Popen(command, cwd=REPOSITORY) as backup:
         try:

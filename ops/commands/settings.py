@@ -97,7 +97,7 @@ def _check_name(name: str) -> None:
 
 
 def _check_values(cell: Cell, values: Mapping[str, str]) -> None:
-    """Refuse settings with which the next start, perhaps an unattended one, would fail."""
+    """Refuse settings that would make the next start fail; nobody may be there to fix it then."""
     for name, value in values.items():
         try:
             escape_ini_value(value)

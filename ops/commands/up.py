@@ -126,7 +126,7 @@ def down(folder: Path) -> None:
 
 
 def _fill_demo(cell: Cell, display: Display, *, empty: bool) -> None:
-    """Load the sample data that was requested, and let the departments answer from then on."""
+    """Load the requested sample data, and then start the departments' automatic replies."""
     first_cases.load(cell, display)
     if cell.mode == DEMO and not empty:
         auto_replies.start(cell)

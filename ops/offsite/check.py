@@ -38,7 +38,7 @@ _AGAIN = "Run ./qiaotou offsite backup, and check again."
 
 
 class Checked(NamedTuple):
-    """What a restored backup holds. `gone` counts the files that the live cell does not have either."""
+    """The contents of a restored backup. `gone` counts missing files that the live cell lacks too."""
 
     snapshot: Snapshot
     cases: int

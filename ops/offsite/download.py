@@ -54,7 +54,10 @@ def download_backup(
 
 
 def _find_latest(repository: Repository, known: list[Snapshot], work: Path) -> Snapshot:
-    """Return the newest backup, or the one before it if the machine died before it had sent the ballots."""
+    """Return the newest backup or, if its ballots were never uploaded, the backup before it.
+
+    The ballots are missing if the machine died before it had uploaded them.
+    """
     if (work / BALLOTS).exists():
         for each in reversed(known[-2:]):
             (work / manifest.NAME).write_text(repository.read(each, manifest.NAME), encoding="utf-8")

@@ -41,12 +41,12 @@ class Folder:
             self.path.mkdir(mode=archive.DIRECTORY_MODE, parents=True, exist_ok=True)
 
     def list_names(self) -> set[str]:
-        """Return the names of what it holds."""
+        """Return the names of the folder's entries."""
         with self._translate_errors():
             return {each.name for each in self.path.iterdir()}
 
     def is_below(self, name: str) -> bool:
-        """Return whether it, or a folder above it, holds a file of this name."""
+        """Return whether this folder, or a folder above it, holds a file of this name."""
         return any(os.access(each / name, os.F_OK) for each in (self.path, *self.path.parents))
 
     def get(self, names: Sequence[str], into: Path) -> None:
@@ -98,11 +98,11 @@ class SftpFolder:
         self._run(before=[f'-mkdir "{each}"' for each in folders if each.name])
 
     def list_names(self) -> set[str]:
-        """Return the names of what it holds."""
+        """Return the names of the folder's entries."""
         return set(self._run("ls -1a"))
 
     def is_below(self, name: str) -> bool:
-        """Return whether it, or a folder above it, holds a file of this name."""
+        """Return whether this folder, or a folder above it, holds a file of this name."""
         return name in self._run(*(f"-ls -1 {name}", "-cd ..") * _LEVELS_UP)
 
     def get(self, names: Sequence[str], into: Path) -> None:

@@ -91,7 +91,7 @@ class Repository:
         return [line for line in errors if "no such file" not in line]
 
     def remove(self, snapshots: Sequence[Snapshot], *, is_full: bool = False) -> None:
-        """Delete backups, and every byte that no other one needs: erased photos must not linger."""
+        """Delete backups and all data that no other backup needs, so that erased photos do not remain."""
         if is_full and not isinstance(self.place, Bucket):
             self.place.delete(RESERVE)
         self._run("unlock")
@@ -103,7 +103,7 @@ class Repository:
         self._run("prune", "--max-unused=0")
 
     def reserve_room(self) -> None:
-        """Write the reserve file, whose deletion makes room in a full repository, unless it exists."""
+        """Write the reserve file unless it exists. Deleting it later makes room in a full repository."""
         if not isinstance(self.place, Bucket) and RESERVE not in self.place.list_names():
             with tempfile.TemporaryDirectory() as folder:
                 # Random, since a file system may compress.

@@ -68,7 +68,7 @@ def set_up(cell: Cell, wanted: Target, *, take_over: bool = False) -> list[str]:
 
 
 def _create_places(cell: Cell, connection: Connection) -> None:
-    """Create the repository's folder and the key place, which must be apart and outside the cell."""
+    """Create the repository's folder and the key place; they must be separate and outside the cell."""
     repository, key_place = connection.open_repository(), connection.key_place
     if places.is_overlapping(repository.place, key_place):
         raise OperatorError(_SAME_PLACE_ERROR)
@@ -85,7 +85,7 @@ def _create_places(cell: Cell, connection: Connection) -> None:
 
 
 def _check_owner(cell: Cell, connection: Connection, work: Path, *, take_over: bool) -> None:
-    """Check that the key place is this cell's, and bring the fetched keys up to date."""
+    """Check that the key place belongs to this cell, and update the keys that were fetched from it."""
     try:
         keys.write(keys.collect_from_cell(cell), work / KEYS)
     except OperatorError as error:

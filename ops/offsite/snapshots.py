@@ -30,7 +30,11 @@ class Snapshot(msgspec.Struct, frozen=True, order=True):
 def select_expired(
     snapshots: Sequence[Snapshot], *, now: datetime, keep_days: int = KEEP_DAYS
 ) -> list[Snapshot]:
-    """Return the backups to delete. All stay for a day, each hour's last for a week, then each day's last."""
+    """Return the backups to delete.
+
+    Every backup is kept for a day. After that, the last backup of each hour is kept for a week, and then the
+    last backup of each day, up to `keep_days`.
+    """
     ordered = sorted(snapshots)
     last = {_get_slot(each, now): each for each in ordered if now - each.time <= timedelta(days=keep_days)}
     kept = set(last.values())
@@ -46,7 +50,10 @@ def _get_slot(snapshot: Snapshot, now: datetime) -> str:
 
 
 def find_snapshot(snapshots: Sequence[Snapshot], when: str, *, now: datetime) -> Snapshot:
-    """Return the last backup of a day, or the day's last up to a minute. Raises: OperatorError."""
+    """Return the last backup of the day in `when` or, if `when` has a time, the last one up to that time.
+
+    Raises: OperatorError.
+    """
     day_text, _, clock = " ".join(when.lower().split()).removeprefix("last ").partition(" ")
     if ":" in day_text and not clock:
         day_text, clock = "today", day_text

@@ -29,7 +29,10 @@ _SSH = (
 
 
 class Pointer(msgspec.Struct, frozen=True, kw_only=True):
-    """The key place's description of the repository. `writer` is a random id of the cell that backs up."""
+    """The file in the key place that describes the repository.
+
+    `writer` is a random id of the cell that writes the backups.
+    """
 
     repository: str
     s3: S3Access | None
@@ -37,9 +40,10 @@ class Pointer(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Target(msgspec.Struct, frozen=True, kw_only=True):
-    """The addresses and credentials of the repository and the key place.
+    """The addresses and credentials of the backup repository and of the key place, which stores the keys.
 
-    It is in no backup, so that a restored copy never overwrites the keys and ballots of the live cell.
+    The target is not included in any backup, so that a restored copy never overwrites the keys and ballots of
+    the live cell.
     """
 
     keys: str
@@ -55,7 +59,7 @@ class Target(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Connection:
-    """Reaches the places of a target; `folder` is a private one for the files of ssh."""
+    """A connection to a target's repository and key place. `folder` is a private folder for ssh's files."""
 
     def __init__(self, target: Target, folder: Path) -> None:
         self.target = target
@@ -169,7 +173,10 @@ def _read_machine_id() -> str:
 
 @contextmanager
 def open_work_folder(path: Path) -> Iterator[Path]:
-    """Yield an empty private folder. Its name is fixed, so that what a killed run has left is deleted."""
+    """Yield an empty private folder.
+
+    The folder's name is fixed, so that the next run deletes the files that a killed run has left there.
+    """
     shutil.rmtree(path, ignore_errors=True)
     places.Folder(path).create()
     try:

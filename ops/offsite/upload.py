@@ -61,7 +61,7 @@ def thin(cell: Cell, *, keep_days: int) -> int:
 
 @contextmanager
 def _connect_as_writer(cell: Cell) -> Iterator[tuple[Connection, Repository, Path]]:
-    """Yield both places and a folder with the fetched keys, if this cell is the one that may write."""
+    """Yield the repository, the key place and a folder with the fetched keys, if this cell may write."""
     cell.check_owner()
     with (
         cell.locked("backup"),

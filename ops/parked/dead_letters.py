@@ -91,7 +91,9 @@ class DeadLetters:
     def replay(self, code: str, pick: Predicate, *, by: str, because: str) -> list[str]:
         """Send the picked letters to the department's queue again; return their keys.
 
-        If the process dies in between, a letter is sent twice, and none is lost. Raises: OperatorError.
+        If the process dies halfway, a letter may be sent twice, but no letter is lost.
+
+        Raises: OperatorError.
         """
         return self._settle(code, pick, action=REPLAYED, by=by, because=because)
 

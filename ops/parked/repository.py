@@ -138,7 +138,10 @@ class ParkedMessages:
 
 
 def _advance_cursor(connection: psycopg.Connection, each: Parked) -> None:
-    """Move the aggregate's cursor past this message, unless it is already past it (after a fork)."""
+    """Move the aggregate's cursor past this message, unless it is already past it (after a fork).
+
+    Raises: OperatorError if an earlier event of the aggregate is still missing.
+    """
     row = connection.execute(_CURSOR, (each.source, each.aggregate)).fetchone()
     at, sequence = (int(row[0]) if row else 0), each.sequence or 0
     if sequence > at + 1:

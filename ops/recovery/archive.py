@@ -43,7 +43,10 @@ def _add_file(tar: tarfile.TarFile, path: Path, name: str) -> bool:
 
 
 def unpack(archive: Path, folder: Path, *, user: str | None) -> None:
-    """Extract an archive into a folder for one user. Raises: OperatorError for unexpected content."""
+    """Extract an archive into a folder, with the files owned by `user`.
+
+    Raises: OperatorError for unexpected content.
+    """
     owner = None if user is None else pwd.getpwnam(user)
     made: list[Path] = [folder]
     folder.mkdir(mode=DIRECTORY_MODE, parents=True, exist_ok=True)
@@ -82,7 +85,7 @@ def _extract_file(tar: tarfile.TarFile, member: tarfile.TarInfo, path: Path) -> 
 
 
 def copy(source: Path, folder: Path, *, user: str | None, link: bool = False) -> None:
-    """Copy a folder's content for one user; with `link`, share the files where the disk allows it."""
+    """Copy a folder's content, owned by `user`. With `link`, use hard links where the disk allows it."""
     owner = (os.geteuid(), os.getegid()) if user is None else pwd.getpwnam(user)[2:4]
     for root, _, names in os.walk(source):
         into = folder / Path(root).relative_to(source)

@@ -56,8 +56,9 @@ _RUNNING = (
 def take_out(url: str, database: str) -> list[SecretBallot]:
     """Remove the ballots that voters cast from a temporary copy of the cluster, and return them.
 
-    No file keeps anything of them but the write-ahead log, of which a later base backup takes only what is
-    new. Ballots that clerks have entered stay: they were written with their slips, which name no voter.
+    Afterwards only the write-ahead log has traces of these ballots, and a later base backup takes only the
+    new part of that log. Ballots that clerks have entered are kept: they were written together with their
+    slips, which name no voter.
     """
     with psycopg.connect(url, dbname=database, autocommit=True) as connection:
         ballots = [SecretBallot(*row) for row in connection.execute(_BOX)]
@@ -77,7 +78,7 @@ def put_back(servers: Servers, ballots: Sequence[SecretBallot]) -> None:
 
 
 def settle_votes(cell: Cell, servers: Servers, display: Display, *, mode: str) -> None:
-    """Void the secret votes that have fewer ballots than voters, and name every vote that was running.
+    """Void the secret votes that have fewer ballots than voters, and warn about every interrupted vote.
 
     Raises: OperatorError.
     """

@@ -41,7 +41,7 @@ def get_path(keys_file: Path) -> Path:
 
 
 def replace(path: Path, ballots: Iterable[SecretBallot], backup: Manifest, *, secret: str) -> None:
-    """Replace the previous backup's ballots by this one's, or delete the file if it has none."""
+    """Replace the previous backup's ballots by this backup's. If it has no ballots, delete the file."""
     ordered, new = sorted(ballots), path.with_name(f".{path.name}.new")
     # Asked first, since keys that do not change may lie on a medium that is read-only.
     if not (ordered or path.exists() or new.exists()):

@@ -74,7 +74,7 @@ def run_temporary_copy(cell: Cell, postgres: PostgresServer) -> Iterator[str]:
 
 
 def remove_temporary_copy(postgres: PostgresServer) -> None:
-    """Delete the temporary copy, also that of a backup that was killed; its server then ends by itself."""
+    """Delete the temporary copy, even one left by a killed backup. Its server then exits by itself."""
     shutil.rmtree(_get_copy_folder(postgres), ignore_errors=True)
 
 

@@ -23,7 +23,7 @@ def warn(found: Manifest, keys_file: Path, display: Display) -> None:
 
 
 def remove_unreadable(cell: Cell, servers: Servers, display: Display, *, mode: str) -> None:
-    """Remove from restored databases what a destroyed key has encrypted. Raises: OperatorError."""
+    """Remove from restored databases the data whose encryption key was destroyed. Raises: OperatorError."""
     if period_keys.read_if_exists(cell) is None:
         return
     with display.stage("Checking personal data"):

@@ -165,8 +165,10 @@ def resume_databases(
 ) -> RollbackResult:
     """Prepare restored databases for an empty broker.
 
-    `known_until`, if given, is the time up to which nothing was lost, and is told to departments and staff.
-    `ballots` are the secret ballots that were kept apart from the backup. Raises: OperatorError.
+    `known_until`, if given, is the time up to which nothing was lost; departments and staff are notified of
+    that time. `ballots` are the secret ballots that were stored separately from the backup.
+
+    Raises: OperatorError.
     """
     period_keys.allow_earlier_periods(cell)
     with display.stage("Migrating databases"):

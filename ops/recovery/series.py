@@ -24,9 +24,11 @@ def name_next_folder(series: Path, *, now: datetime) -> Path:
 
 
 def prune(series: Path, *, keep: timedelta, seal: str, now: datetime) -> list[Path]:
-    """Delete the backups under a cell's seal that are older than `keep`; return their folders.
+    """Delete this cell's backups that are older than `keep`; return their folders.
 
-    Backups that were renamed and those of other cells stay. Raises: OperatorError.
+    The cell's backups are recognised by `seal`. Renamed backups and other cells' backups are kept.
+
+    Raises: OperatorError.
     """
     old = [
         folder for began_at, folder in _list_backups(series, seal)[:-_ALWAYS_KEPT] if now - began_at > keep
@@ -43,7 +45,7 @@ def prune(series: Path, *, keep: timedelta, seal: str, now: datetime) -> list[Pa
 
 
 def _list_backups(series: Path, seal: str) -> list[tuple[datetime, Path]]:
-    """Return the time and folder of each backup under a seal, the oldest first."""
+    """Return the time and folder of each backup that is sealed with `seal`, oldest first."""
     backups = []
     for folder in _list_folders(series, _NAME):
         try:

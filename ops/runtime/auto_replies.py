@@ -12,17 +12,23 @@ _NAME = "auto-replies"
 
 
 def get_marker(cell: Cell) -> Path:
-    """Return the file that says since when orders are answered; it is deleted with the cell's data."""
+    """Return the file that records since when orders are answered automatically.
+
+    The file is deleted with the cell's data.
+    """
     return cell.departments / _NAME
 
 
 def enable(cell: Cell) -> None:
-    """Record that the sample cases are complete: their orders stay open, and later ones are answered."""
+    """Record that the sample cases are complete.
+
+    Their orders stay open. Orders that are created later are answered automatically.
+    """
     replace_private(get_marker(cell), datetime.now(UTC).isoformat())
 
 
 def start(cell: Cell) -> None:
-    """Start the program if the cell has sample cases. It ends with the cell's other processes."""
+    """Start the automatic replies if the cell has sample cases. They stop with the cell's other processes."""
     if not get_marker(cell).exists():
         return
     program = Program(

@@ -52,7 +52,10 @@ def read_settings(cell: Cell, code: str) -> dict[str, str]:
 
 
 def write_settings(cell: Cell, servers: Servers, *, renewed: Collection[str] = ()) -> None:
-    """Write the settings of every department; only those in `renewed` or without a token get a new one."""
+    """Write every department's settings.
+
+    A department gets a new token only if it is in `renewed` or has no token yet.
+    """
     codes = DepartmentList(cell).codes()
     known = {
         code: token

@@ -74,9 +74,9 @@ def drain(*, databases: UrlSource, broker: UrlSource, within_s: float = TIMEOUT_
 class TrafficMonitor:
     """Checks databases and queues over permanent connections.
 
-    Events that had been processed when the cell was last idle are not checked again. With `events_only`, no
-    queue is looked at, which is much cheaper. That suffices for a caller who alone sends commands, has all
-    their answers, and uses no department's queue.
+    Events that had been processed when the cell was last idle are not checked again. With `events_only`, the
+    queues are not checked, which is much cheaper. That is enough if the caller is the only sender of
+    commands, has received all their answers, and uses no department's queue.
     """
 
     def __init__(

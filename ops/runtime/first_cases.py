@@ -21,7 +21,7 @@ _ANY = sa.text("SELECT EXISTS (SELECT FROM cases)")
 
 
 def request(cell: Cell) -> None:
-    """Begin the journal of the sample data, unless the running demo cell has cases or a moved clock."""
+    """Request sample data by creating its journal, unless the demo cell has cases or a moved clock."""
     if cell.samples_journal.exists():
         return
     with (
@@ -33,7 +33,7 @@ def request(cell: Cell) -> None:
 
 
 def load(cell: Cell, display: Display) -> None:
-    """Load the demo's past if it was requested and is not complete. Raises: OperatorError."""
+    """Load the demo's past cases if they were requested and are not complete. Raises: OperatorError."""
     _run("demo.first_cases", cell.samples_journal, cell, display, title="Adding sample data")
 
 

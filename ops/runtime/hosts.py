@@ -61,7 +61,10 @@ def share(cell: Cell, shared: Path, address: str) -> None:
 
 
 def join(cell: Cell, shared: Path, address: str) -> None:
-    """Make an empty cell folder a further host, or the successor of one. Raises: OperatorError."""
+    """Turn an empty cell folder into an additional host, or into the replacement for a host.
+
+    Raises: OperatorError.
+    """
     if not os.access(shared / HOSTS, os.R_OK | os.W_OK):
         raise OperatorError(
             f"This user finds no cell in {shared}. Run ./qiaotou hosts share on the first host, mount its "

@@ -18,7 +18,8 @@ _OFF = ("off", "no", "false", "0")
 def apply_prometheus_choice(cell: Cell, display: Display, *, wanted: bool | None) -> None:
     """Start or stop the cell's own Prometheus; a failure is only a warning.
 
-    By default it is started, unless it is turned off, another Prometheus is set, or the cell is for tests.
+    By default Prometheus is started, unless a setting turns it off, another Prometheus is configured, or the
+    cell is for tests.
     """
     if wanted is None and os.environ.get("QIAOTOU_PROMETHEUS", "").lower() in _OFF:
         wanted = False

@@ -39,7 +39,7 @@ def is_older(path: Path, age: timedelta, *, now: datetime) -> bool:
 
 
 def build_program(cell: Cell) -> Program:
-    """Return the program, which every cell has, and which is started once backups are set up."""
+    """Return the off-site backup program. Every cell has it, but it starts only once backups are set up."""
     return Program(
         name=NAME,
         command=(sys.executable, "-W", "ignore", "-m", "ops.runtime.offsite_schedule"),

@@ -38,7 +38,10 @@ def read_if_exists(cell: Cell) -> KeyFile | None:
 
 
 def restore_from(cell: Cell, copy: KeyFile | None) -> None:
-    """Restore the keys from a copy, merging the deleted persons and the erasures of both files."""
+    """Restore the keys from a copy of the key file.
+
+    The deleted persons and the erasures in the copy are merged with those in the current file.
+    """
     if copy is None:
         return
     known = read_if_exists(cell)

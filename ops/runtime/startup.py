@@ -117,7 +117,10 @@ class Startup:
             retire_shared_replies(servers.broker.url("operator"))
 
     def _start_processes(self) -> None:
-        """Start all at once: the gateway takes longest, and alone it would use only one core."""
+        """Start all processes at once.
+
+        The gateway takes longest to start, and starting it alone would use only one core.
+        """
         names = self._cell.list_process_names((*SERVICES, "relay", "live", "gateway"))
         with self._display.stage("Starting services, relay and gateway"):
             self._supervisor.launch(names)
@@ -158,7 +161,7 @@ def _keep_waiting() -> None:
 
 
 def install_packages(cell: Cell, display: Display, configured: Mapping[str, str]) -> None:
-    """Install missing Debian packages, but no servers of which `configured` names others.
+    """Install missing Debian packages, except for servers that `configured` says are external.
 
     Raises: OperatorError if a required one cannot be installed.
     """

@@ -22,10 +22,12 @@ class BrokerAccess:
         self._broker = broker
 
     def grant(self, code: str) -> None:
-        """Create a department's queue, and its user with all permissions. Raises: OperatorError.
+        """Create a department's queue, and its broker user with all permissions.
 
-        A user without its topic permissions could publish in the name of others, so it is deleted again.
-        Nobody has its password before this returns.
+        If the topic permissions turn out to be missing, the user is deleted again, because it could publish
+        in the name of other departments. Nobody knows the user's password before this method returns.
+
+        Raises: OperatorError.
         """
         user = name_department_user(code)
         self._broker.import_definitions()

@@ -40,9 +40,10 @@ ssl_options.fail_if_no_peer_cert = false
 
 @dataclass(frozen=True, kw_only=True)
 class Listener:
-    """Listens on `interface` and `port`; departments connect to `host` and `public_port`.
+    """The broker's TLS listener for departments.
 
-    `supplied` is the operator's key and certificates, and `district_authorities` those that are not public.
+    It listens on `interface` and `port`; departments connect to `host` and `public_port`. `supplied` is the
+    operator's key and certificates. `district_authorities` are the private certificate authorities.
     """
 
     interface: str

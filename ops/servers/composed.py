@@ -34,7 +34,7 @@ def read_password() -> str:
 
 
 def save_password(cell: Cell) -> None:
-    """Keep the superuser's password among the secrets, so that the keys open a backup without `.env`."""
+    """Save the superuser's password among the secrets, so that a backup can be restored without `.env`."""
     if is_composed():
         cell.restore_secrets(
             cell.secrets() | {"postgres": read_password()}, sealing_version=cell.sealing_version

@@ -26,9 +26,11 @@ class DepartmentQueues:
             return {code: fetch_queue_state(connection, name_department_queue(code)) for code in codes}
 
     def remove(self, code: str, *, drop: bool = False) -> int:
-        """Delete a department's queues, unless they hold messages that are not to be dropped.
+        """Delete a department's queues, unless they hold messages that must not be discarded.
 
-        Returns how many messages are kept. Raises: OperatorError.
+        Return the number of messages that are kept.
+
+        Raises: OperatorError.
         """
         with connect_to_broker(self._url) as connection, ExitStack() as undo:
             channel = connection.channel()

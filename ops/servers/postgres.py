@@ -55,7 +55,8 @@ _ACCESS = (
 class PostgresServer:
     """The private PostgreSQL server of one cell. `durable=False` is for temporary test databases only.
 
-    Its programs are of the version `major`; without it, of the data's, or the preferred ones for a new cell.
+    `durable=False` is for temporary test databases only. `major` selects the version of the server's
+    programs. By default that is the version of the existing data or, for a new cell, the preferred version.
     """
 
     def __init__(self, cell: Cell, *, durable: bool = True, major: int | None = None) -> None:

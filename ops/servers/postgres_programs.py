@@ -28,9 +28,11 @@ class Installation(NamedTuple):
 
 
 def list_installations(user: str | None = None) -> list[Installation]:
-    """Return the supported installations that a user can run: the one that is named, then the newest.
+    """Return the supported installations that a user can run.
 
-    Raises: OperatorError if the named one is of no use.
+    The installation that the environment names comes first, then the others, newest first.
+
+    Raises: OperatorError if the named installation cannot be used.
     """
     on_path = filter(None, (shutil.which("initdb", path=each) for each in os.get_exec_path()))
     folders = [*sorted(_DEBIAN.glob("*/bin")), *(Path(each).resolve().parent for each in on_path)]

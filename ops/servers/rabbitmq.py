@@ -145,7 +145,7 @@ class RabbitNode:
         return flags.exists() and not opens_data(self._version, flags.read_text())
 
     def set_data_aside(self) -> Path:
-        """Move the data of a stopped node out of its way; return where it is now."""
+        """Move a stopped node's data to another folder, so that it starts empty; return that folder."""
         return (self._home / "mnesia").rename(self._home / f"mnesia-{time.strftime('%Y%m%d-%H%M%S')}")
 
     def empty(self) -> None:
