@@ -6,6 +6,7 @@ from uuid import UUID
 from flask import Response
 from msgspec.structs import replace
 
+from chassis.rpc_client import RemoteRefusal
 from contracts.dispatch.commands import ConcludeOrder
 from contracts.dispatch.queries import FindOrderToConclude
 from contracts.intake.commands.proceedings import ConcludeCase, FollowUpCase
@@ -79,7 +80,13 @@ def conclude_case(body: dict[str, Any], case_id: UUID) -> Response:
         expected_version=expected_version(),
         **body | {"evidence": evidence.from_own_uploads(body["evidence"])},
     )
-    order_id = send_query(FindOrderToConclude(case_id=case_id))
+    try:
+        order_id = send_query(FindOrderToConclude(case_id=case_id))
+    except RemoteRefusal:
+        # Violence must not wait for a co-handler. The conclusion itself counts only with the order's result.
+        if command.violence:
+            send_command(command)
+        raise
     if order_id is None:
         return answer(send_command(command))
     completion = ConcludeOrder(

@@ -306,6 +306,20 @@ def test_a_write_that_either_service_refuses_stores_nothing(desk, prepare, code)
     assert desk.count("gateway", "pending_commands") == 0
 
 
+def test_violence_reaches_the_police_although_an_open_part_refuses_the_conclusion(desk):
+    case = open_mediation(desk).path.removesuffix("/mediation")
+    departments = {"category": "0602", "lead": "COM", "co_handlers": ["CGJ"], "reason": "需要城管协办。"}
+    desk.post(DISPATCHER, f"{case}/category", departments)
+    before = desk.count("intake", "cases WHERE category = '0590'")
+
+    with pytest.raises(RefusedError, match="parts_open"):
+        desk.post(
+            COMMITTEE, f"{case}/conclusion", {"finding": "not_agreed", "text": "动了手。", "violence": True}
+        )
+
+    assert desk.count("intake", "cases WHERE category = '0590'") == before + 1
+
+
 def test_a_repeated_correction_does_not_complete_the_order_of_a_later_cycle(desk):
     write, key = conclude(desk), uuid4().hex
     case = write.path.removesuffix("/conclusion")
