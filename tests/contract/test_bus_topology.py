@@ -103,10 +103,10 @@ def test_partitions_are_chosen_by_the_header_that_the_relay_sets() -> None:
         assert exchange.arguments == {"hash-header": "ordering-key"}
 
 
-@pytest.mark.parametrize("user", USERS, ids=lambda user: user.name)
+@pytest.mark.parametrize(
+    "user", [user for user in USERS if user.name != "operator"], ids=lambda user: user.name
+)
 def test_a_pattern_is_anchored_at_both_ends(user: topology.User) -> None:
-    if user.name == "operator":
-        return
     topics = [pattern for _, pattern in user.topics]
     for pattern in (user.configure, user.write, user.read, *topics):
         assert pattern.startswith("^")

@@ -1,5 +1,6 @@
 import json
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from prometheus_client import REGISTRY
@@ -182,10 +183,9 @@ def test_a_line_has_the_form_of_every_other_and_heeds_the_level(
 
 
 def test_a_log_that_cannot_be_written_undoes_nothing() -> None:
-    def full(_line: bytes) -> None:
-        raise OSError(28, "No space left on device")
-
+    full = Mock(side_effect=OSError(28, "No space left on device"))
     RequestLog("INFO", write=full).record(method="GET", route="/", status=200, seconds=0.1, request_id="abc")
+    full.assert_called_once()
 
 
 def test_a_request_is_counted_by_route_and_never_by_id(cell: Cell) -> None:

@@ -3,6 +3,7 @@
 import threading
 from collections.abc import Callable
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from amqp.exceptions import ConnectionForced
@@ -299,11 +300,7 @@ def test_heartbeats_are_sent_until_the_session_is_over() -> None:
 
 
 def test_heartbeats_end_quietly_where_the_link_is_gone() -> None:
-    link = ScriptedLink(Clock(), [], lambda: None)
-
-    def gone() -> None:
-        raise ConnectionResetError
-
-    link.send_heartbeat = gone  # type: ignore[method-assign]
-    over = Stopping([])
-    module._send_heartbeats(link, over)  # type: ignore[arg-type]
+    link, over = Mock(), Stopping([])
+    link.send_heartbeat.side_effect = [None, ConnectionResetError]
+    module._send_heartbeats(link, over)
+    assert link.send_heartbeat.call_count == 2

@@ -1,6 +1,6 @@
 """A committee makes mistakes at random before a vote: each is mended, or refused with a way on."""
 
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from typing import Any
 from uuid import uuid4, uuid5
 
@@ -188,20 +188,37 @@ MISTAKES = {
 }
 
 
-@given(st.lists(st.sampled_from(sorted(MISTAKES)), max_size=40))
-def test_whatever_goes_wrong_a_vote_is_announced_with_a_whole_roll_and_in_time(steps: list[str]) -> None:
-    one, announced = Committee(), NOW
+RIGHT_WAY = ("ordinary", "roll", "registry", "freeze", "notice")
+SOME_MISTAKES = st.lists(st.sampled_from(sorted(MISTAKES)), max_size=7)
+
+
+def try_steps(one: Committee, steps: list[str]) -> list[datetime]:
+    """Try each step, and return the times at which a notice was published."""
+    announced = []
     for step in steps:
         before, refusal = one.vote, refused_with(one, step)
         assert refusal is None or one.vote is before
         if isinstance(refusal, IllegalTransition):
             assert refusal.fields.get("possible"), "it names a way on"
         if step in ("notice", "correction") and refusal is None:
-            announced = one.now
+            announced.append(one.now)
+    return announced
+
+
+@given(before_each=st.tuples(*[SOME_MISTAKES] * len(RIGHT_WAY)), afterwards=SOME_MISTAKES)
+def test_whatever_goes_wrong_a_vote_is_announced_with_a_whole_roll_and_in_time(
+    before_each: tuple[list[str], ...], afterwards: list[str]
+) -> None:
+    one, announced = Committee(), []
+    for mistakes, step in zip(before_each, RIGHT_WAY, strict=True):
+        announced += try_steps(one, [*mistakes, step])
+    if not announced:
+        announced += try_steps(one, ["back", "back", "back", "a day", *RIGHT_WAY])
+    announced += try_steps(one, afterwards)
     vote = one.vote
-    if vote.state is State.NOTICED:
-        assert vote.opens_at >= announced + 10 * DAY
-        assert (vote.rule.code, vote.roll_id) == ("CN-2026.residents", uuid5(VOTE, f"roll {vote.rolls}"))
+    assert vote.state is State.NOTICED
+    assert vote.opens_at >= announced[-1] + 10 * DAY
+    assert (vote.rule.code, vote.roll_id) == ("CN-2026.residents", uuid5(VOTE, f"roll {vote.rolls}"))
 
 
 def refused_with(one: Committee, step: str) -> Refusal | None:

@@ -131,7 +131,9 @@ def test_every_state_belongs_to_one_of_the_six_steps_or_stands_aside() -> None:
     assert set(SIX_STEPS.values()) == set(range(7))
 
 
-@pytest.mark.parametrize("row", [row for row in TABLE if row.kind is Trigger.COMMAND], ids=name_row)
+@pytest.mark.parametrize(
+    "row", [row for row in TABLE if row.kind is Trigger.COMMAND and (row.guard or row.evidence)], ids=name_row
+)
 def test_an_empty_request_is_refused_or_taken_but_breaks_no_guard(row: Row) -> None:
     facts = GuardInput(Actor(min(row.roles), NOW), a_case_for(row) if row.source else None)
     for guard in (*row.guard, *row.evidence):
