@@ -31,7 +31,7 @@ class Context(msgspec.Struct, frozen=True, kw_only=True):
             deadline=deadline,
         )
 
-    def required(self) -> Principal:
+    def require_principal(self) -> Principal:
         """Return the authenticated caller. Raises: Forbidden if the request is anonymous."""
         if self.principal is None:
             raise Forbidden("nobody is asking")

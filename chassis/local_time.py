@@ -6,11 +6,11 @@ from datetime import date, datetime, time, timedelta, timezone
 SHANGHAI = timezone(timedelta(hours=8), "Asia/Shanghai")
 
 
-def local_day(at: datetime) -> date:
+def to_local_day(at: datetime) -> date:
     """Return the date of a timestamp in Asia/Shanghai."""
     return at.astimezone(SHANGHAI).date()
 
 
-def first_moment(day: date) -> datetime:
+def get_day_start(day: date) -> datetime:
     """Return the midnight at which a day begins in Asia/Shanghai."""
     return datetime.combine(day, time(), SHANGHAI)

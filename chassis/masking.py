@@ -41,19 +41,19 @@ _MAX_LABEL_CHARS = 16
 # Whatever its label, this may be a mobile, a landline with its area code, an identity number or a bank card.
 _PERSONAL = re.compile(r".*1[2-9][0-9]{9}|1[3-9][0-9]{8,10}|(?:0|86)[1-9][0-9]{8,10}|[0-9]{15,}")
 
-# For PostgreSQL, on a text as the search index has it. It matches at least what `masked` hides.
+# For PostgreSQL, on a text as the search index has it. It matches at least what `mask_numbers` hides.
 _INDEXED_DIGIT = f"[0-9{''.join(_CHINESE_DIGITS)}]"
 INDEXED_NUMBER = f"{_INDEXED_DIGIT}( ?{_INDEXED_DIGIT}){{6,}}( ?x)?"
 
 
-def masked(text: str, *, keep_accounts: bool = False) -> str:
+def mask_numbers(text: str, *, keep_accounts: bool = False) -> str:
     """Mask the phone and identity numbers in a text, but not dates, amounts or flat numbers.
 
     `keep_accounts` leaves the labelled numbers of utility accounts and equipment, which a repair needs.
     """
     # Digits go first: in "张三13800000000" the name is no part of the number.
     for spelling in (_DIGITS_ONLY, _PLAIN):
-        text = _mask_numbers(text, spelling, keep_accounts=keep_accounts)
+        text = _mask_with_spelling(text, spelling, keep_accounts=keep_accounts)
     return text
 
 
@@ -65,8 +65,8 @@ def find_phones(text: str) -> list[str]:
 
 
 def find_numbers(text: str) -> list[str]:
-    """Return the numbers that `masked` hides, as plain digits."""
-    spellings = (text.translate(_DIGITS_ONLY), _mask_numbers(text, _DIGITS_ONLY).translate(_PLAIN))
+    """Return the numbers that `mask_numbers` hides, as plain digits."""
+    spellings = (text.translate(_DIGITS_ONLY), _mask_with_spelling(text, _DIGITS_ONLY).translate(_PLAIN))
     found = (each[0] for spelt in spellings for each in _NUMBER.finditer(spelt) if each["kept"] is None)
     return [re.sub("[^0-9Xx]", "", each) for each in found]
 
@@ -77,7 +77,7 @@ def find_number_spans(text: str, number: str) -> list[tuple[int, int]]:
     return [each.span() for each in re.finditer(pattern, text.translate(_PLAIN), re.IGNORECASE)]
 
 
-def _mask_numbers(text: str, spelling: dict[int, str], *, keep_accounts: bool = False) -> str:
+def _mask_with_spelling(text: str, spelling: dict[int, str], *, keep_accounts: bool = False) -> str:
     """Mask the numbers that are found after mapping the text's characters through `spelling`."""
     found = [each for each in _NUMBER.finditer(text.translate(spelling)) if each["kept"] is None]
     for each in reversed(found):

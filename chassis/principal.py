@@ -127,7 +127,7 @@ def get_system_principal() -> Principal:
     return Principal(subject=SYSTEM, roles=frozenset({SYSTEM}))
 
 
-def own_account(principal: Principal) -> UUID:
+def require_account_id(principal: Principal) -> UUID:
     """Return the caller's account id. Raises: Forbidden if the caller is a part of the system."""
     account = principal.account
     if account is None:

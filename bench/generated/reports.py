@@ -13,7 +13,7 @@ from random import Random
 from typing import Any
 from uuid import UUID
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.intake.events import Closure
 from contracts.intake.views.cases import Channel
 from contracts.registry.events import Tier
@@ -67,7 +67,7 @@ class Reports:
         ((category, words),) = self._random.choices(self._subjects, self._weights)
         (grid,) = self._random.choices(list(self._grids), self._busy)
         by, reporter = self._draw_reporter(grid)
-        day = f"{local_day(at):%Y%m%d}"
+        day = f"{to_local_day(at):%Y%m%d}"
         self._days[day] += 1
         return Case(
             case_id=CaseId(self._draw_id()),

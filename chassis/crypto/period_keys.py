@@ -17,7 +17,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 
 PERIOD = timedelta(days=29)
 # Each period's key is kept during the next one, so that backups of the last four weeks can be restored. The
@@ -86,7 +86,7 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
 
 def compute_period(now: datetime) -> int:
     """Return the number of the key period that contains `now`."""
-    return local_day(now).toordinal() // PERIOD.days
+    return to_local_day(now).toordinal() // PERIOD.days
 
 
 def generate_file() -> KeyFile:

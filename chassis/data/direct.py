@@ -18,14 +18,14 @@ V = TypeVar("V")
 _NO_PARAMETERS: Mapping[str, object] = MappingProxyType({})
 
 
-def driver(connection: Connection) -> PipeliningConnection:
+def get_driver(connection: Connection) -> PipeliningConnection:
     """Return the psycopg connection behind a connection of a `Database`."""
     return cast("PipeliningConnection", connection.connection.dbapi_connection)
 
 
 def is_lost(connection: Connection) -> bool:
     """Return whether the connection was closed without SQLAlchemy noticing."""
-    return not connection.closed and not connection.invalidated and driver(connection).closed
+    return not connection.closed and not connection.invalidated and get_driver(connection).closed
 
 
 def rows(connection: Connection, sql: str, parameters: Mapping[str, object], *, prepare: bool = True) -> Rows:
@@ -33,7 +33,7 @@ def rows(connection: Connection, sql: str, parameters: Mapping[str, object], *, 
 
     Without `prepare` the query is planned anew for these parameters.
     """
-    raw = driver(connection)
+    raw = get_driver(connection)
     (result,) = raw.run([Statement(bind(raw.transformer, sql, parameters), prepare)])
     return raw.rows(result)
 
@@ -42,7 +42,7 @@ def records(
     connection: Connection, sql: str, parameters: Mapping[str, object] = _NO_PARAMETERS
 ) -> list[dict[str, Any]]:
     """Return every row as a dictionary. Raises: psycopg.Error."""
-    raw = driver(connection)
+    raw = get_driver(connection)
     (result,) = raw.run([Statement(bind(raw.transformer, sql, parameters))])
     names = [(result.fname(column) or b"").decode() for column in range(result.nfields)]
     return [dict(zip(names, row, strict=True)) for row in raw.rows(result)]
@@ -58,19 +58,19 @@ def values(
 Query = tuple[str, Mapping[str, object]]
 
 
-def rows_of_each(connection: Connection, queries: Sequence[Query]) -> list[Rows]:
+def fetch_each(connection: Connection, queries: Sequence[Query]) -> list[Rows]:
     """Send several queries in one round trip and return the rows of each. Raises: psycopg.Error."""
-    raw = driver(connection)
+    raw = get_driver(connection)
     results = raw.run([Statement(bind(raw.transformer, sql, parameters)) for sql, parameters in queries])
     return [raw.rows(result) for result in results]
 
 
 def execute(connection: Connection, sql: str, parameters: Mapping[str, object]) -> None:
     """Execute a statement that returns nothing. Raises: psycopg.Error; in a pipeline, only at its end."""
-    raw = driver(connection)
+    raw = get_driver(connection)
     raw.run_or_defer(Statement(bind(raw.transformer, sql, parameters)))
 
 
 def pipeline(connection: Connection) -> AbstractContextManager[None]:
     """Send the statements of this block in one round trip."""
-    return driver(connection).deferring()
+    return get_driver(connection).deferring()

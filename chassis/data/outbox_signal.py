@@ -33,7 +33,7 @@ class OutboxListener:
     """Lets the relay wait for notifications, on the connection with which it reads the outbox."""
 
     def __init__(self, connection: Connection, stopping: threading.Event) -> None:
-        self._connection = direct.driver(connection)
+        self._connection = direct.get_driver(connection)
         self._stopping = stopping
         self._is_signalled = False
         self._connection.add_notify_handler(self._on_notification)

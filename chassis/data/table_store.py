@@ -17,7 +17,7 @@ V = TypeVar("V")
 Lock = Literal["UPDATE", "SHARE"]
 
 
-def columns(table: sa.Table, alias: str = "") -> str:
+def list_columns(table: sa.Table, alias: str = "") -> str:
     """Return the names of a table's columns, for a SELECT.
 
     Do not use `*`: the prepared statement would fail after a migration has added a column.
@@ -52,7 +52,7 @@ class _TableMapping(Generic[V]):
         )
         # One more attribute, because `attrgetter` returns a tuple only for several.
         cls._get = attrgetter(*(cls.paths.get(name, name) for name in cls._mapped_columns), "__class__")
-        cls._select = f"SELECT {columns(table)} FROM {table.name}"  # noqa: S608 - all names are the model's
+        cls._select = f"SELECT {list_columns(table)} FROM {table.name}"  # noqa: S608 - all names are the model's
 
     @classmethod
     def read(cls, connection: Connection, clause: str, parameters: Mapping[str, object]) -> list[V]:

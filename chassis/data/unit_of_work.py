@@ -37,7 +37,7 @@ class UnitOfWork:
         self.context = context
         self.cause: UUID | None = None
         first = (NOW_AND_EPOCH, {"source": source})
-        ((now, epoch),), *self.opened = direct.rows_of_each(connection, [first, *opening])
+        ((now, epoch),), *self.opened = direct.fetch_each(connection, [first, *opening])
         self.now: datetime = now
         self.epoch: int = epoch
         self._parts: dict[type[Staged], Staged] = {}
@@ -50,7 +50,7 @@ class UnitOfWork:
     @property
     def principal(self) -> Principal:
         """The caller of the current message. Raises: Forbidden if there is none."""
-        return self.context.required()
+        return self.context.require_principal()
 
     def store(self, cls: type[S]) -> S:
         """Return this unit's instance of a store or journal."""

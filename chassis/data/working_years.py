@@ -80,7 +80,7 @@ class WorkingYears(TableStore[int, Year], table=working_years, upsert=True):
         return Calendar.of((self._cached.years | changed).values(), hours=self._cached.calendar.hours)
 
 
-def calendar_of(connection: Connection) -> Calendar:
+def read_calendar(connection: Connection) -> Calendar:
     """Return the calendar in a database, outside of a unit of work."""
     return _load_calendar(connection).calendar
 

@@ -34,7 +34,7 @@ class QueryRoute(NamedTuple):
 def answer(message: RequestType[Q, A], handler: Callable[[Database, Principal, Q], A]) -> QueryRoute:
     """Declare the handler of a query that requires an authenticated caller."""
     return answer_in_context(
-        message, lambda database, context, query: handler(database, context.required(), query)
+        message, lambda database, context, query: handler(database, context.require_principal(), query)
     )
 
 
@@ -47,7 +47,7 @@ def answer_system(message: RequestType[Q, A], handler: Callable[[Database, Conte
     """Declare the handler of a query that no user may send, only a part of the system."""
 
     def checked(database: Database, context: Context, query: Q) -> A:
-        if not context.required().has(SYSTEM):
+        if not context.require_principal().has(SYSTEM):
             raise Forbidden
         return handler(database, context, query)
 

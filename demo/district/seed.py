@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 from chassis.config import Settings
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.registry.events import Tier
 from contracts.registry.views.people import Relation
 from demo.district import before_reform, people
@@ -130,7 +130,7 @@ def _add_residents(data: ReferenceData, uow: UnitOfWork, *, few: bool) -> int:
     homes = [] if are_known(uow.connection, first) else list(people.iter_homes(places))
     residents += [resident for home in homes for resident in home.residents]
     uow.store(OrganisationStore).put(derive_organisation_id(people.LANDLORD), people.LANDLORD)
-    for record in people.iter_building_records(local_day(uow.now)) if homes else ():
+    for record in people.iter_building_records(to_local_day(uow.now)) if homes else ():
         uow.store(BuildingRecords).put(record.record_id, record)
     for home in homes:
         uow.store(UnitStore).put(home.unit.unit_id, home.unit)

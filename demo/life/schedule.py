@@ -4,7 +4,7 @@ from collections.abc import Callable
 from datetime import datetime
 from functools import partial
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from demo.actors import Actors
 from demo.life import (
     canvass,
@@ -111,5 +111,5 @@ def plan_life(now: datetime, users: Users) -> dict[datetime, list[Callable[[], N
 
 def grant_this_year(now: datetime, users: Users) -> None:
     """Grant this year's budgets if the first ones were granted last year. It is idempotent."""
-    if local_day(Days(now).moment(_BUDGETS_DAY, 0)).year < local_day(now).year:
+    if to_local_day(Days(now).moment(_BUDGETS_DAY, 0)).year < to_local_day(now).year:
         organisation.begin_year(Actors(users))

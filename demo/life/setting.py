@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from contracts.registry.views.people import Relation
 from demo.district.people import derive_person_id
 from services.registry.demo import HOME_GRID
@@ -20,7 +20,7 @@ class Days(NamedTuple):
 
     def moment(self, day: int, hour: float) -> datetime:
         """Return an hour of a day."""
-        return first_moment(local_day(self.now)) + timedelta(days=day, hours=hour)
+        return get_day_start(to_local_day(self.now)) + timedelta(days=day, hours=hour)
 
     def at(self, day: int, hour: float) -> str:
         """Return an hour of a day as the API takes it."""
@@ -28,7 +28,7 @@ class Days(NamedTuple):
 
     def on(self, day: int) -> str:
         """Return a date as the API takes it."""
-        return local_day(self.moment(day, 0)).isoformat()
+        return to_local_day(self.moment(day, 0)).isoformat()
 
 
 def get_home_code(flat: str) -> str:

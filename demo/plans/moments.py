@@ -6,7 +6,7 @@ from itertools import count, islice, takewhile
 from random import Random
 from typing import NamedTuple, Self
 
-from chassis.local_time import SHANGHAI, local_day
+from chassis.local_time import SHANGHAI, to_local_day
 from chassis.working_calendar import Calendar
 from demo.plans.slots import DAY
 
@@ -37,7 +37,7 @@ class Moments(NamedTuple):
     @classmethod
     def before(cls, now: datetime, calendar: Calendar) -> Self:
         """Return the moments of a demo that begins at `now`; `months` are newest first."""
-        today = local_day(now)
+        today = to_local_day(now)
         past = (at for day in _iter_working_days(today, calendar, -1) for at in _list_moments(day)[::-1])
         recent = sorted(islice((at for at in past if at < now - _MARGIN), _RECENT))
         earlier = _iter_working_days(recent[0].date() - DAY, calendar, -1)

@@ -2,7 +2,7 @@
 
 from datetime import datetime, timedelta
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from demo.users import API, Users
 
 _QUESTIONS = (
@@ -23,7 +23,7 @@ def add(users: Users, now: datetime) -> None:
     for number, (login, text, answer) in enumerate(_QUESTIONS):
         body = {"text": text, "answer": answer, "shared": True}
         users.client.post(f"{API}/questions", body, token=users.token(login), key=f"first:question:{number}")
-    today = local_day(now)
+    today = to_local_day(now)
     rows = [
         f"RX{today:%Y%m%d}{number:04d},{','.join(ticket)},{today + timedelta(days=3 * number)}"
         for number, ticket in enumerate(_TICKETS, start=1)

@@ -15,7 +15,7 @@ from typing import NamedTuple
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Unavailable
 from contracts.retention import get_period
 from gateway.http.refusals import GuestFileLimit
@@ -148,7 +148,7 @@ class Allowances:
             raise
 
     def _build_keys(self, limit: Limit, guest: str, address: str) -> list[bytes]:
-        day = local_day(datetime.now(UTC))
+        day = to_local_day(datetime.now(UTC))
         return [self._hash(f"{day} {limit.name} {each}") for each in (guest, f"at {address}", "all")]
 
     def _build_alarm_key(self) -> bytes:

@@ -14,7 +14,7 @@ from typing import Protocol
 
 import msgspec
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import FURTHER_GRIDS, GUEST, SHARED_PHONE, UNCONFIRMED, WINDOW, Principal
 from contracts.appointments import Appointment, compute_standing
 from contracts.registry.views.sessions import SessionEnd
@@ -395,7 +395,7 @@ class Sessions:
         return session
 
     def _today(self) -> date:
-        return local_day(self._system_time() or datetime.now(UTC))
+        return to_local_day(self._system_time() or datetime.now(UTC))
 
     def _evict_from_cache(self, account_id: str) -> None:
         with self._lock:

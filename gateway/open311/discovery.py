@@ -1,6 +1,6 @@
 """The Open311 discovery document: http://wiki.open311.org/Service_Discovery/."""
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.text import Text
 from gateway.app_services import app_services, public_url, system_time
 from gateway.http.errors import wants_chinese
@@ -13,7 +13,7 @@ _KEY_SERVICE = Text("Ask the operators of the district for an api_key", "请向�
 
 def build_discovery_document() -> Value:
     """Return the discovery document. Its changeset is today's date, since services can change daily."""
-    changeset = f"{local_day(system_time())} 00:00"
+    changeset = f"{to_local_day(system_time())} 00:00"
     is_production = app_services().settings.mode == "production"
     chinese = wants_chinese()
     return {

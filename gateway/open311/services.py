@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Mapping
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import NotFound
 from contracts.registry.queries.reference import ListCategories
 from contracts.registry.views.reference import CategoryView
@@ -24,7 +24,7 @@ class Services:
     """The categories that can be reported now, and the names of all places, categories and departments."""
 
     def __init__(self, categories: Iterable[CategoryView], names: Mapping[str, Name]) -> None:
-        today = local_day(system_time())
+        today = to_local_day(system_time())
         self._names = names
         self._by_code = {
             each.code: each

@@ -5,7 +5,7 @@ from typing import Any
 from flask import Response
 from msgspec.structs import replace
 
-from chassis.principal import GUEST, Principal, own_account
+from chassis.principal import GUEST, Principal, require_account_id
 from contracts.intake.queries import ListCases
 from contracts.registry.queries.privacy import DeleteGuest
 from contracts.vocabulary import Role
@@ -90,7 +90,9 @@ def delete_guest(body: dict[str, Any]) -> Response:
     guest = principal()
     # Anybody can open such sessions without limit, and nothing is stored of one that has not reported.
     if guest.scope.get(GUEST) != _BY or send_query(ListCases(mine=True, limit=1)).items:
-        send_query(DeleteGuest(**body, open_cases=count_open_cases(own_account(guest), confidential=True)))
+        send_query(
+            DeleteGuest(**body, open_cases=count_open_cases(require_account_id(guest), confidential=True))
+        )
         app_services().erasure_signal.send()
     app_services().sessions.close_account(guest.subject)
     return Response(status=204)

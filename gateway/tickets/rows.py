@@ -13,7 +13,7 @@ from typing import NamedTuple, TypeVar
 import msgspec
 
 from chassis.local_time import SHANGHAI
-from chassis.masking import MASK, masked
+from chassis.masking import MASK, mask_numbers
 from chassis.numerals import convert_to_digits
 from chassis.tables.cells import Cell, compact, to_half_width
 from chassis.tables.errors import Unreadable
@@ -260,7 +260,7 @@ def remove_caller(text: str, line: Line) -> str:
     # "市民" and "匿名" stand in this column for no name.
     if len(name) > 1 and name not in {"市民", "匿名", "居民", "群众", "保密", "先生", "女士"}:
         text = text.replace(name, MASK)
-    return masked(text, keep_accounts=True).strip()
+    return mask_numbers(text, keep_accounts=True).strip()
 
 
 def _read_short_text(line: Line, column: str, longest: int) -> str:

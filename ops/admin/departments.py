@@ -7,7 +7,7 @@ from contextlib import contextmanager
 import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.dispatch.queries import CountDepartmentOrders
 from contracts.envelope import uuid7
 from contracts.registry.commands.reference import DefineDepartment
@@ -104,7 +104,7 @@ class DepartmentAdmin:
                 if known is not None and (zh or en):
                     with _write_to_registry(servers) as uow:
                         renaming = DefineDepartment(
-                            command_id=uuid7(), code=code, on=local_day(uow.now), name_zh=zh, name_en=en
+                            command_id=uuid7(), code=code, on=to_local_day(uow.now), name_zh=zh, name_en=en
                         )
                         define_department(renaming, uow)
                 wait_for_reference_data(servers.databases, seconds=_REFERENCE_S)

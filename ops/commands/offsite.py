@@ -11,7 +11,7 @@ import click
 from msgspec.structs import replace
 from rich.markup import escape
 
-from chassis.local_time import SHANGHAI, local_day
+from chassis.local_time import SHANGHAI, to_local_day
 from ops.cell import Cell
 from ops.commands.common import F, cell_option, format_cell_option, interrupt_on_sigterm, require_cell
 from ops.commands.recovery import check_outside_data_folders, restore_backup
@@ -134,7 +134,7 @@ def list_(folder: Path, keys: str | None, repository: str | None, ssh_key: Path 
         known = connection.open_repository().list_snapshots()
     rows = [
         (f"{day:%Y-%m-%d}", f"{day:%A}", " ".join(f"{each.time.astimezone(SHANGHAI):%H:%M}" for each in made))
-        for day, made in groupby(known, key=lambda each: local_day(each.time))
+        for day, made in groupby(known, key=lambda each: to_local_day(each.time))
     ]
     display = Display()
     display.print(escape(f"Repository  {connection.target.repository}\nKeys        {connection.target.keys}"))

@@ -5,7 +5,7 @@ from datetime import date, datetime, time, timedelta
 
 import msgspec
 
-from chassis.local_time import SHANGHAI, local_day
+from chassis.local_time import SHANGHAI, to_local_day
 from ops.errors import OperatorError
 
 # Shorter than a period of the keys, so that every backup can be restored with its names (ADR 0030).
@@ -58,13 +58,13 @@ def find_snapshot(snapshots: Sequence[Snapshot], when: str, *, now: datetime) ->
     if ":" in day_text and not clock:
         day_text, clock = "today", day_text
     try:
-        day = _parse_day(day_text, local_day(now))
+        day = _parse_day(day_text, to_local_day(now))
         until = time.fromisoformat(clock.zfill(5)).replace(second=59, tzinfo=None) if clock else time.max
     except ValueError as error:
         raise OperatorError(
             f"{when!r} is not understood. Write 2027-03-02, '2027-03-02 14:30', yesterday or tuesday."
         ) from error
-    of_day = (each for each in snapshots if local_day(each.time) == day)
+    of_day = (each for each in snapshots if to_local_day(each.time) == day)
     if fitting := [each for each in of_day if each.time.astimezone(SHANGHAI).time() <= until]:
         return max(fitting)
     raise OperatorError(

@@ -17,7 +17,7 @@ import psycopg
 from psycopg import sql
 
 from chassis.data.epochs import ADVANCE_EPOCHS
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from contracts import envelope
 from contracts.naming import EVENTS_EXCHANGE
 from contracts.streams import STREAMS, is_subscribed
@@ -117,13 +117,13 @@ def compute_next_epoch(last: int, *, now: datetime) -> int:
 
 def compute_last_skipped_number(now: datetime) -> int:
     """Return a case number above all that can have been issued today, even after earlier restores."""
-    return int((now - first_moment(local_day(now))).total_seconds() * _NUMBERS_A_SECOND)
+    return int((now - get_day_start(to_local_day(now))).total_seconds() * _NUMBERS_A_SECOND)
 
 
 def _skip_case_numbers(intake: psycopg.Connection) -> None:
     """Skip the numbers that lost cases may have had, because callers and departments still use them."""
     ((now,),) = intake.execute("SELECT cell_now()").fetchall()
-    intake.execute(_SKIP_NUMBERS, (local_day(now), compute_last_skipped_number(now)))
+    intake.execute(_SKIP_NUMBERS, (to_local_day(now), compute_last_skipped_number(now)))
 
 
 def _mark_for_resending(source: str, services: Mapping[str, psycopg.Connection]) -> int:

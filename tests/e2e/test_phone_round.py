@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from contracts.registry.views.people import Relation
 from demo.district.people import derive_person_id
 from demo.life.community_life import open_community_life
@@ -92,7 +92,7 @@ def entries(person: Person) -> dict[str, dict[str, object]]:
 def let_it_be(district, hour, minute=0, *, days=0):
     now = clock.now(district)
     clock.advance(
-        district, first_moment(local_day(now)) + timedelta(days=days, hours=hour, minutes=minute) - now
+        district, get_day_start(to_local_day(now)) + timedelta(days=days, hours=hour, minutes=minute) - now
     )
 
 
@@ -231,7 +231,7 @@ def a_promise_is_corrected_and_kept(district, page):
     card = page.get_by_role("listitem").filter(has_text=DARK)
     card.get_by_text("更正", exact=True).click()
     card.get_by_label("答应了要办的事").fill("带灯泡上门")
-    card.get_by_label("哪天办好").fill(str(local_day(clock.now(district)) + timedelta(days=2)))
+    card.get_by_label("哪天办好").fill(str(to_local_day(clock.now(district)) + timedelta(days=2)))
     has_no_barriers(page)
     card.get_by_role("button", name="保存").click()
     expect(card).to_contain_text(re.compile("带灯泡上门.*待办.*改过1次.*带手电筒上门"))
@@ -253,7 +253,7 @@ def a_promise_is_opened_again(phone):
 
 def an_entry_is_withdrawn(district, phone):
     worker, mistaken = district.person(WORKER), "答应帮忙换纱窗。"
-    promise = {"promise": "上门换纱窗", "promise_by": str(local_day(clock.now(district)))}
+    promise = {"promise": "上门换纱窗", "promise_by": str(to_local_day(clock.now(district)))}
     assert worker.post("/diary", {"household": HOME, "met": "spoke", "heard": mistaken, **promise}).ok
     page = phone.open("/diary")
     card = page.get_by_role("listitem").filter(has_text=mistaken)

@@ -3,7 +3,7 @@
 from datetime import date
 from typing import Any
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
 from tests.support import clock
@@ -13,7 +13,7 @@ OWN = {"name_zh": "无人机扰民", "name_en": "drone noise", "kind": "S", "urg
 
 def today(district: District) -> date:
     """Return the day of the services."""
-    return local_day(clock.now(district))
+    return to_local_day(clock.now(district))
 
 
 def reported(district: District) -> Any:

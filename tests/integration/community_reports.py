@@ -9,7 +9,7 @@ from msgspec.structs import asdict
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from contracts.governance.queries import GetCivicSummary
 from contracts.registry.queries.rounds import GetCareCounts
@@ -41,7 +41,7 @@ def reported_care(database: Database, code: str = "c02", *, days_ago: int = 0) -
 
 def _today(database: Database) -> date:
     with database.reading() as connection:
-        return local_day(cell_now(connection))
+        return to_local_day(cell_now(connection))
 
 
 def _clerk(code: str) -> Principal:

@@ -7,7 +7,7 @@ to c08 as members.
 from datetime import timedelta
 from uuid import UUID, uuid4, uuid5
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.governance import election_queries
 from contracts.governance.commands import boxes, votes
 from contracts.governance.commands import committee_elections as elections
@@ -67,7 +67,7 @@ def form(database, *numbers, by=DISTRICT, **said):
         name_zh="",
         name_en="",
         fictional=True,
-        valid_from=local_day(now(database)) - 999 * DAY,
+        valid_from=to_local_day(now(database)) - 999 * DAY,
     )
     EVENTS.process(database, [an_event(place, subject="place:c01", sequence=1, source="registry")])
     numbers = numbers or (0, 1, 2)
@@ -76,14 +76,14 @@ def form(database, *numbers, by=DISTRICT, **said):
 
 
 def call(database, **changes):
-    day = local_day(now(database)) + 22 * DAY
+    day = to_local_day(now(database)) + 22 * DAY
     given = {"title": "居委会换届选举", "deputies": 1, "members": 3, "form": "adults", "day": day}
     return take(database, elections.CallElection, **{**given, **changes})
 
 
 def freeze(database, count=ELECTORS, **changes):
     """Call the election, and take it to its frozen roll."""
-    day = local_day(now(database)) + 22 * DAY
+    day = to_local_day(now(database)) + 22 * DAY
     vote = UUID(call(database, day=day, **changes)["vote_id"])
     hear_roll(database, entries(count), roll_id=uuid5(vote, "roll 1"), as_of=day, chunk=500)
     pass_time(database, 5 * DAY + HOUR)

@@ -11,7 +11,7 @@ from itertools import count
 import psycopg
 
 from bench.participants import make_photo
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from demo.district.before_reform import LEADERS, NEW, OFFICE, OLD
 from demo.http_client import RefusedError
 from demo.reform import Reform
@@ -53,7 +53,7 @@ class Merger:
     def __init__(self, cell: RunningCell, users: Users) -> None:
         self.cell, self.users, self.reform = cell, users, Reform(users)
         self.get, self.post = self.reform.get, self.reform.post
-        self.today = local_day(clock.now(cell))
+        self.today = to_local_day(clock.now(cell))
         self.cases: dict[str, dict] = {}
         self.closed: dict = {}
         self._photos: dict[tuple[str, str], str] = {}

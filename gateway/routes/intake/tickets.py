@@ -7,7 +7,7 @@ import msgspec
 from flask import Response, request
 from marshmallow import fields, validate
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.intake.commands.hotline import RemoveHistory
 from contracts.intake.hotline_queries import FindHistory, GetColumns, ListHistoryImports, ListTickets
 from contracts.intake.views.hotline import HistoricalCases, HistoryReceipt, SheetKind, TicketCases
@@ -97,7 +97,7 @@ def city_ticket_results(form: dict[str, Any]) -> Response:
 @routes.view("GET", "/city-tickets/results", _HOTLINE, query=DayOfImport, binary=(_XLSX,))
 def city_ticket_results_of_day(query: dict[str, Any]) -> Response:
     """Return the results of the tickets that were imported on one day as .xlsx, by the city's number."""
-    day = query["on"] or local_day(system_time())
+    day = query["on"] or to_local_day(system_time())
     return _answer_with_workbook(exporting.export_day(day), f"12345-results-{day}")
 
 

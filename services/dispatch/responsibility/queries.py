@@ -6,7 +6,7 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import NotFound
 from contracts.dispatch.queries import (
@@ -51,7 +51,7 @@ def get_responsibility(database: Database, query: GetResponsibilities) -> Respon
     A category without a department falls to the guidance centre.
     """
     with database.reading() as connection:
-        day = query.on or local_day(cell_now(connection))
+        day = query.on or to_local_day(cell_now(connection))
         if query.category is not None and not _load_assignments(connection, query.category):
             raise NotFound
         rows = connection.execute(_ON_A_DAY, {"category": query.category, "on": day}).mappings().all()

@@ -13,7 +13,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
-from chassis.local_time import first_moment
+from chassis.local_time import get_day_start
 from contracts.dispatch.events import SupervisionChange
 from services.dispatch.deadline.clock import get_clock
 from services.dispatch.steering import steps
@@ -98,4 +98,4 @@ def _build_day_params(uow: UnitOfWork) -> dict[str, date]:
     clock = get_clock(uow)
     today, calendar = clock.today, clock.calendar
     following = date.fromordinal(calendar.find_day(calendar.count_days_before(today.toordinal() + 1)))
-    return {"today": today, "next_working_day": following, "midnight": first_moment(today)}
+    return {"today": today, "next_working_day": following, "midnight": get_day_start(today)}

@@ -8,7 +8,7 @@ from uuid import UUID
 import msgspec
 from msgspec.structs import replace
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Invalid
 from contracts.department import OrderSupervised, OrderUrged
 from contracts.dispatch import events
@@ -132,7 +132,7 @@ def check_instruction(
 ) -> SupervisionEntry:
     """督办: check an instruction and its date. Raises: Invalid, TextTooShort, TextTooLong."""
     text = fit_text(command.text, "text", 1, MAX_TEXT_LENGTH)
-    if command.due_on < local_day(now):
+    if command.due_on < to_local_day(now):
         raise Invalid("choose today or a later day", field="due_on")
     return SupervisionEntry(at=now, by=by, role=role, text=text, due_on=command.due_on)
 
@@ -165,7 +165,7 @@ def supervise(order: WorkOrder, supervision: Supervision, *, now: datetime) -> S
 
 def remind(order: WorkOrder, supervision: Supervision, *, now: datetime) -> tuple[StepOutcome, Supervision]:
     """督办提醒: say that the date of a supervision is near, or that it has passed."""
-    changed, passed = _change_parts(order), supervision.due_on < local_day(now)
+    changed, passed = _change_parts(order), supervision.due_on < to_local_day(now)
     told = build_events(
         events.WorkOrderSupervisionDue,
         changed,

@@ -7,8 +7,8 @@ from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
-from chassis.masking import masked
-from chassis.principal import own_account
+from chassis.masking import mask_numbers
+from chassis.principal import require_account_id
 from chassis.processing.commands import command
 from chassis.processing.events import on
 from chassis.processing.loading import Load
@@ -74,7 +74,9 @@ def report_progress(command: commands.ReportCentreProgress, uow: UnitOfWork) -> 
     if supervision is None:
         raise NotFound
     text = fit_text(command.text, "text", 1, commands.MAX_TEXT_LENGTH)
-    entry = SupervisionEntry(at=uow.now, by=own_account(uow.principal), role=By.DISPATCHER.value, text=text)
+    entry = SupervisionEntry(
+        at=uow.now, by=require_account_id(uow.principal), role=By.DISPATCHER.value, text=text
+    )
     save_change(replace(supervision, entries=(*supervision.entries, entry)), SupervisionChange.PROGRESS, uow)
     return SupervisionReceipt(case_id=command.case_id)
 
@@ -142,10 +144,12 @@ def _supervise(
     by: Caller,
 ) -> None:
     """Start or renew a case's supervision, and notify the departments if they have its order."""
-    entry = steps.check_instruction(command, by=own_account(uow.principal), role=by.role.value, now=uow.now)
+    entry = steps.check_instruction(
+        command, by=require_account_id(uow.principal), role=by.role.value, now=uow.now
+    )
     order, earlier = _find_current_order(case_id, uow), uow.store(Supervisions).get(case_id)
     if (order.access if order else label.restriction).confidential:
-        entry = replace(entry, text=masked(entry.text))
+        entry = replace(entry, text=mask_numbers(entry.text))
     entries = () if earlier is None else earlier.entries
     supervision = Supervision(
         case_id=case_id,

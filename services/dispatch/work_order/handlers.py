@@ -6,7 +6,7 @@ import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.events import EventRoute, on
 from contracts.intake.events import (
     AcceptedCaseEvent,
@@ -153,7 +153,7 @@ def _choose_next_handlers(event: CaseReopened, uow: UnitOfWork) -> Handlers:
     if event.lead is not None:
         return Handlers(event.lead, designated=True)
     matrix = uow.store(Responsibilities).get(event.category)
-    return Handlers(find_responsible(matrix, local_day(event.at)))
+    return Handlers(find_responsible(matrix, to_local_day(event.at)))
 
 
 def _get_previous_handlers(last: CaseRecord) -> Handlers:
@@ -166,7 +166,7 @@ def _find_original_limit(event: AcceptedCaseEvent, uow: UnitOfWork) -> str:
     if last is not None:
         return last.limit
     matrix = uow.store(Responsibilities).get(event.category)
-    return find_limit(matrix, local_day(event.at), event.urgency, rescue=event.rescue is True)
+    return find_limit(matrix, to_local_day(event.at), event.urgency, rescue=event.rescue is True)
 
 
 def _derive_first_order_id(event: AcceptedCaseEvent) -> UUID:

@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 from chassis.cursors import Cursors
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.principal import COMMUNITY_WORK, Principal, own_account
+from chassis.principal import COMMUNITY_WORK, Principal, require_account_id
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.queries import (
@@ -215,7 +215,7 @@ def _choose_assignee_to_list(principal: Principal, query: ListOrders, department
     Only a department's own staff may filter its orders by assignee.
     """
     if query.mine:
-        return own_account(principal)
+        return require_account_id(principal)
     if query.assignee is not None and (department is None or department != principal.department):
         raise Forbidden("only a department can list the orders of its people")
     return query.assignee

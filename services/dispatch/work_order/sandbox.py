@@ -4,7 +4,7 @@ from uuid import uuid5
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.dispatch.commands import MakeSandboxOrder
 from contracts.dispatch.views import OrderReceipt
 from contracts.intake.events import CaseClassified, Classifier
@@ -80,7 +80,7 @@ def _find_current_assignment(command: MakeSandboxOrder, uow: UnitOfWork) -> Assi
     """Return today's assignment of the command's category. Raises: UnknownCategory."""
     known = "\0" not in command.category
     matrix = uow.store(Responsibilities).get(command.category) if known else None
-    assignment = find_assignment(matrix, local_day(uow.now))
+    assignment = find_assignment(matrix, to_local_day(uow.now))
     if assignment is None:
         raise UnknownCategory
     return assignment
@@ -92,7 +92,7 @@ def _simulate_classification(
     """Return the event that intake would have sent if the sandbox order had a real case."""
     return CaseClassified(
         case_id=uuid5(command.order_id, "sandbox case"),
-        number=f"{SANDBOX}-{local_day(uow.now):%Y%m%d}-{command.order_id.hex[-6:]}",
+        number=f"{SANDBOX}-{to_local_day(uow.now):%Y%m%d}-{command.order_id.hex[-6:]}",
         community=_NOWHERE,
         grid=_NOWHERE,
         cycle=1,

@@ -6,7 +6,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Invalid
 from contracts.governance.commands.assemblies import (
     AnswerAssemblyObjection,
@@ -156,7 +156,7 @@ def count_hands(assembly: Assembly, command: CountHands, *, by: Actor, now: date
     point = get_point(assembly, command.point_id)
     facts = GuardInput(by=by.role, now=now, assembly=assembly, point=point)
     row = transition(assembly.state, Step.COUNT_HANDS, facts)
-    if command.due_on < local_day(now):
+    if command.due_on < to_local_day(now):
         raise Invalid("the due date is before the decision", field="due_on")
     counted = msgspec.structs.replace(
         apply_rule(assembly, point, Hands(command.yes, command.no, command.abstain)),
@@ -253,7 +253,7 @@ def apply_row(assembly: Assembly, row: Row, **changes: object) -> Assembly:
 
 def _require_rule_in_force(code: str, held_at: datetime) -> DecisionRule:
     """Return a rule if it is in force that day and suits a show of hands. Raises: UnsuitableRule."""
-    for rule in list_rules_in_force(local_day(held_at)):
+    for rule in list_rules_in_force(to_local_day(held_at)):
         if rule.code == code and rule.subject is Subject.QUESTION and MEETING.issuperset(rule.electorates):
             return rule
     raise UnsuitableRule(field="rule")

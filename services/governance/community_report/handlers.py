@@ -3,7 +3,7 @@
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import NotFound
 from contracts.governance.commands.community_reports import (
@@ -33,7 +33,7 @@ from services.wording import fit_text
 def save_draft(message: SaveCommunityReport, uow: UnitOfWork) -> CommunityReportReceipt:
     """保存草稿: save the texts of a draft report. Raises: Forbidden, Invalid, TextTooLong."""
     authorize(uow.principal, message.code, Role.COMMITTEE, Role.CLERK)
-    compute_period(message.year, message.quarter, today=local_day(uow.now))
+    compute_period(message.year, message.quarter, today=to_local_day(uow.now))
     for subject, text in validate_texts(message.texts).items():
         key = (message.code, message.year, message.quarter, subject)
         uow.store(DraftTexts).put(key, DraftText(subject=subject, text=text, saved_at=uow.now))

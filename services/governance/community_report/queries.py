@@ -5,7 +5,7 @@ import sqlalchemy as sa
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.sql import fetch_values
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from contracts.governance.queries import GetCivicSummary, ListCommunityReports
@@ -44,8 +44,8 @@ def get_civic_summary(database: Database, principal: Principal, query: GetCivicS
     """Return a period's decisions, money and saved texts. Raises: Forbidden, Invalid."""
     authorize(principal, query.code, Role.COMMITTEE, Role.CLERK)
     with database.snapshot() as connection:
-        since, until = compute_period(query.year, query.quarter, today=local_day(cell_now(connection)))
-        params = {"community": query.code, "begin": first_moment(since), "end": first_moment(until)}
+        since, until = compute_period(query.year, query.quarter, today=to_local_day(cell_now(connection)))
+        params = {"community": query.code, "begin": get_day_start(since), "end": get_day_start(until)}
         draft = {"community": query.code, "year": query.year, "quarter": query.quarter}
         return CivicSummary(
             since=since,

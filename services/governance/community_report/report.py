@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 import msgspec
 from msgspec.structs import replace
 
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from chassis.refusal import Invalid
 from contracts.governance.views.community_reports import (
     MAX_TEXT_LENGTH,
@@ -44,7 +44,7 @@ def compute_period(year: int, quarter: int, *, today: date) -> tuple[date, date]
 
 def compute_display_end(posted_at: datetime) -> datetime:
     """Return the last second at which a report is on display. The day of posting does not count."""
-    return first_moment(local_day(posted_at) + timedelta(days=DISPLAY_DAYS + 1)) - timedelta(seconds=1)
+    return get_day_start(to_local_day(posted_at) + timedelta(days=DISPLAY_DAYS + 1)) - timedelta(seconds=1)
 
 
 def validate_texts(texts: Iterable[ReportText]) -> dict[ReportSubject, str]:

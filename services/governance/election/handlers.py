@@ -7,7 +7,7 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, Forbidden, Invalid
 from contracts.governance.commands import committee_elections as commands
@@ -107,7 +107,7 @@ def call_election(message: commands.CallElection, uow: UnitOfWork) -> ElectionRe
     step = rounds.begin_first_round(election, message, uow.principal, now=uow.now)
     vote = step.vote
     assert vote.rule is not None, "a round has its rule"
-    if message.day <= local_day(uow.now + timedelta(days=vote.rule.roll_days)):
+    if message.day <= to_local_day(uow.now + timedelta(days=vote.rule.roll_days)):
         raise Invalid(
             "the roll is published twenty days before the election; choose a later day", field="day"
         )
@@ -190,7 +190,7 @@ def take_office(message: commands.TakeOffice, uow: UnitOfWork) -> ElectionReceip
         members=tuple(ElectedMember(person_id=each.account, post=each.post) for each in won),
         presiding=tuple(each.person_id for each in election.sitting),
         is_by_election=election.is_by_election,
-        first_day=local_day(uow.now),
+        first_day=to_local_day(uow.now),
         at=uow.now,
     )
     uow.outbox.event(event, subject=f"elected:{election.id}", sequence=1, ordering_key=str(election.id))

@@ -7,7 +7,7 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
@@ -57,11 +57,11 @@ def record_arrival(command: commands.RecordArrival, uow: UnitOfWork) -> LedgerRe
 
     Raises: Forbidden, NotFound, Invalid, TextTooShort, TextTooLong.
     """
-    task, today = _load_own_task(command.task_id, uow), local_day(uow.now)
+    task, today = _load_own_task(command.task_id, uow), to_local_day(uow.now)
     missing = task.funding_fen - uow.store(Ledger).sum_arrived_fen(task.id)
     if command.amount_fen > missing:
         raise Invalid("more than is still to come for this task", field="amount_fen")
-    if not local_day(task.proposed_at) <= (command.day or today) <= today:
+    if not to_local_day(task.proposed_at) <= (command.day or today) <= today:
         raise Invalid("choose a day between the task's proposal and today", field="day")
     if command.amount_fen == missing:
         uow.store(Tasks).put(task.id, replace(task, paused=False))
@@ -115,7 +115,7 @@ def reverse_entry(command: commands.ReverseEntry, uow: UnitOfWork) -> LedgerRece
     changes: dict[str, Any] = {
         "entry_id": command.entry_id,
         "reverses": command.reverses,
-        "day": local_day(uow.now),
+        "day": to_local_day(uow.now),
         "purpose": fit_text(command.reason, "reason", _MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH),
         "made_by": require_account(uow.principal),
     }
@@ -147,7 +147,7 @@ def _may_reverse(wrong: Transfer, uow: UnitOfWork) -> bool:
 def pause_task(command: commands.PauseTask, uow: UnitOfWork) -> TaskReceipt:
     """暂停: pause a task whose funding is overdue. Raises: Forbidden, NotFound, MoneyNotLate."""
     task = _load_own_task(command.task_id, uow)
-    if not task.is_late(uow.store(Ledger).sum_arrived_fen(task.id), local_day(uow.now)):
+    if not task.is_late(uow.store(Ledger).sum_arrived_fen(task.id), to_local_day(uow.now)):
         raise MoneyNotLate
     uow.store(Tasks).put(task.id, replace(task, paused=True))
     return TaskReceipt(task_id=task.id)
@@ -176,7 +176,7 @@ def _build_transfer(
     uow: UnitOfWork,
     **accounts: Any,
 ) -> Transfer:
-    today = local_day(uow.now)
+    today = to_local_day(uow.now)
     # An arrival may be as old as its task.
     if command.day is not None and kind is not EntryKind.ARRIVAL:
         ledger.check_day(command.day, today)
@@ -196,7 +196,7 @@ def _post_transfers(transfers: Sequence[Transfer], uow: UnitOfWork) -> LedgerRec
     books = uow.store(Ledger)
     givers, year = {each.giver for each in transfers}, transfers[0].day.year
     ledger.check_covered(books.read_balances(givers), transfers)
-    if year < local_day(uow.now).year:
+    if year < to_local_day(uow.now).year:
         ledger.check_covered_at_year_end(books.read_closing_balances(givers, year), transfers)
     for each in transfers:
         books.append(each)

@@ -9,7 +9,7 @@ from sqlalchemy import Connection, RowMapping
 from chassis.cursors import Cursors
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, Invalid, NotFound
@@ -38,7 +38,7 @@ _CURSORS = Cursors(_Cursor)
 def list_balances(database: Database, _query: ListBalances) -> Balances:
     """Return each community's balance, and the totals received and paid."""
     with database.snapshot() as connection:
-        year = local_day(cell_now(connection)).year
+        year = to_local_day(cell_now(connection)).year
         received, paid = reads.sum_received_and_paid(connection)
         items = reads.list_balances(connection, **_compute_year_bounds(year))
     return Balances(year=year, received_fen=received, paid_fen=paid, items=items)
@@ -68,7 +68,7 @@ def _load_accounts(database: Database, query: GetAccounts | GetBooks, *, masked:
     with database.snapshot() as connection:
         if not is_known(connection, query.code):
             raise NotFound
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         year = query.year or today.year
         if year not in _YEARS:
             raise Invalid(f"from {_YEARS[0]} to {_YEARS[-1]}", field="year")

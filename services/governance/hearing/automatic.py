@@ -6,7 +6,7 @@ The committee still opens, closes and archives the hearing, since only it knows 
 from collections.abc import Sequence
 from datetime import datetime
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.governance.commands.hearings import PlainStep
 from contracts.vocabulary import Role
 from services.governance.hearing import stages
@@ -38,7 +38,7 @@ def _needs_no_input(step: Step, facts: GuardInput) -> bool:
         case Step.LOCK_SEATS:
             return len(facts.registrations) <= hearing.seats
         case Step.BEGIN_CHECK_IN:
-            return hearing.held_at is not None and local_day(facts.now) >= local_day(hearing.held_at)
+            return hearing.held_at is not None and to_local_day(facts.now) >= to_local_day(hearing.held_at)
         case Step.COMPLETE_MINUTES:
             # After a refusal or an absence, the committee decides whether to correct, to wait or to go on.
             return all(each.signed for each in facts.registrations if each.present)

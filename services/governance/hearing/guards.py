@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 
 import msgspec
 
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from chassis.refusal import IllegalTransition, Invalid
 from contracts.governance.commands.hearings import NoticeHearing, SignMinutes
 from contracts.governance.views.hearings import Side
@@ -155,8 +155,8 @@ def require_seat(facts: GuardInput) -> None:
 def require_day_reached(facts: GuardInput) -> None:
     """Check-in is not before the day of the hearing. Raises: TooEarly."""
     held_at = facts.existing.held_at
-    if held_at is not None and local_day(facts.now) < local_day(held_at):
-        raise TooEarly(not_before=first_moment(local_day(held_at)).isoformat())
+    if held_at is not None and to_local_day(facts.now) < to_local_day(held_at):
+        raise TooEarly(not_before=get_day_start(to_local_day(held_at)).isoformat())
 
 
 def require_start_time_reached(facts: GuardInput) -> None:

@@ -6,7 +6,7 @@ import msgspec
 import sqlalchemy as sa
 
 from chassis.data.table_store import TableStore
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 
 metadata = sa.MetaData()
 
@@ -71,7 +71,7 @@ class Grid(msgspec.Struct, frozen=True):
 
     def exists(self, at: datetime) -> bool:
         """Return whether the grid exists on the day of `at`."""
-        day = local_day(at)
+        day = to_local_day(at)
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
 
 
@@ -98,7 +98,7 @@ class Category(msgspec.Struct, frozen=True):
 
     def is_in_force(self, at: datetime) -> bool:
         """Return whether the category is in force on the day of `at`."""
-        day = local_day(at)
+        day = to_local_day(at)
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
 
 

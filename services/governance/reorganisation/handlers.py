@@ -10,7 +10,7 @@ from sqlalchemy import Connection
 from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import first_moment
+from chassis.local_time import get_day_start
 from chassis.principal import Principal
 from chassis.processing.events import EventRoute, on
 from chassis.processing.queries import answer
@@ -50,7 +50,7 @@ def apply_reorganisation(event: ReorganisationInForce, uow: UnitOfWork) -> None:
 
 def _reorganise_places(event: ReorganisationInForce, uow: UnitOfWork) -> None:
     """Update the places of open consultations and small hearings, so that they cover the same households."""
-    since = {"since": first_moment(event.on)}
+    since = {"since": get_day_start(event.on)}
     kinds: tuple[tuple[TableStore[UUID, Any], str], ...] = (
         (uow.store(Consultations), "WHERE closes_at > %(since)s ORDER BY id FOR UPDATE"),
         (uow.store(SmallHearings), "WHERE state = 'announced' ORDER BY id FOR UPDATE"),

@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.data.sql import Condition, fetch_values
-from chassis.local_time import first_moment
+from chassis.local_time import get_day_start
 from contracts.governance.views.funds import UnderWay
 from contracts.registry.events import ReorganisationInForce
 from services.governance.assembly.repository import assembly
@@ -72,7 +72,7 @@ def _build_moves(event: ReorganisationInForce) -> tuple[_Move, ...]:
     def move(table: sa.Table, is_open: Condition, *taker: sa.ColumnElement[str]) -> _Move:
         return _Move(table, is_open, sa.func.coalesce(*taker, _build_heir(table, event)))
 
-    is_asking = consultation.c.reason.is_(None) & (consultation.c.closes_at > first_moment(event.on))
+    is_asking = consultation.c.reason.is_(None) & (consultation.c.closes_at > get_day_start(event.on))
     is_voting = vote.c.state.not_in(("failed_quorum", "certified", "rejected", "voided"))
     return (
         move(topic, topic.c.state.in_(("raised", "admitted"))),

@@ -4,7 +4,7 @@ from datetime import date
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.queries import answer_anyone
 from contracts.governance.queries import JudgeCounts, ListDecisionRules
 from contracts.governance.views.rules import DecisionRules, RuleView, Verdict
@@ -29,7 +29,7 @@ def get_rule_outcome(_database: Database, query: JudgeCounts) -> Verdict:
 
 def _read_today(database: Database) -> date:
     with database.reading() as connection:
-        return local_day(cell_now(connection))
+        return to_local_day(cell_now(connection))
 
 
 QUERIES = (

@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 from msgspec.structs import replace
 
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from chassis.refusal import Conflict, Invalid
 from contracts.governance.commands.courtyard import (
     AnnounceSmallHearing,
@@ -69,8 +69,8 @@ def correct(hearing: SmallHearing, command: CorrectSmallHearing, *, now: datetim
 def record(hearing: SmallHearing, command: RecordSmallHearing, *, now: datetime) -> SmallHearing:
     """记录: write or correct the record. Raises: Conflict, TooEarly, TextTooShort, TextTooLong."""
     _refuse_if_cancelled(hearing)
-    if local_day(now) < local_day(hearing.held_at):
-        raise TooEarly(not_before=first_moment(local_day(hearing.held_at)).isoformat())
+    if to_local_day(now) < to_local_day(hearing.held_at):
+        raise TooEarly(not_before=get_day_start(to_local_day(hearing.held_at)).isoformat())
     if hearing.state is State.RECORDED:
         earlier = (hearing.heard, hearing.agreement, f"到场{hearing.attended}人")
         hearing = _amend(hearing, command, earlier, now=now)

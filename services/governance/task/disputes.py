@@ -5,7 +5,7 @@ from uuid import UUID
 
 from msgspec.structs import replace
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Conflict, Invalid
 from contracts.governance.commands.tasks import DisputeTask, RuleOnTask
 from contracts.governance.views.tasks import TaskDispute, TaskOutcome, TaskRuling
@@ -49,7 +49,7 @@ def retract(task: Task, *, now: datetime) -> Task:
 
 def rule_on_dispute(task: Task, command: RuleOnTask, *, arrived_fen: int, by: UUID, now: datetime) -> Task:
     """裁定: rule on a dispute, or correct the last ruling. Raises: Conflict, Invalid, a text's length."""
-    index, today = _find_dispute(task, ruled=command.corrects), local_day(now)
+    index, today = _find_dispute(task, ruled=command.corrects), to_local_day(now)
     disputed, withdraws = task.disputes[index], command.ruling is TaskOutcome.WITHDRAWN
     if withdraws and task.done_at:
         raise Conflict("this task is reported as done; reopen it if that is wrong")
@@ -60,7 +60,7 @@ def rule_on_dispute(task: Task, command: RuleOnTask, *, arrived_fen: int, by: UU
     stopped_at = task.disputed_at or task.withdrawn_at
     task = replace(
         _end_dispute(task, index, replace(disputed, rulings=(*disputed.rulings, ruling))),
-        due_on=task.due_on + (today - local_day(stopped_at or now)),
+        due_on=task.due_on + (today - to_local_day(stopped_at or now)),
         withdrawn_at=now if withdraws else None,
         funding_fen=funding_fen,
         funding_on=funding_on,

@@ -10,8 +10,8 @@ from sqlalchemy.dialects.postgresql import JSONB
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.sql import fetch_values, json_at, text_at
-from chassis.local_time import local_day
-from chassis.principal import Principal, own_account
+from chassis.local_time import to_local_day
+from chassis.principal import Principal, require_account_id
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
 from contracts.desks import Desk, DeskCount, DeskCounts
@@ -183,7 +183,7 @@ def count_desks(database: Database, principal: Principal, _query: CountDesks) ->
     """Return how many tasks wait for the caller's committee, if any do. Raises: Forbidden."""
     community = require_community(principal, Role.COMMITTEE)
     with database.reading() as connection:
-        params = {"community": community, "today": local_day(cell_now(connection))}
+        params = {"community": community, "today": to_local_day(cell_now(connection))}
         waiting, oldest, late = connection.execute(_OPEN, params).one()
     count = DeskCount(desk=Desk.TASKS, waiting=waiting, oldest=oldest, late=late)
     return DeskCounts(items=(count,) if waiting else ())
@@ -200,7 +200,7 @@ def check_release(database: Database, principal: Principal, query: CheckTaskRele
     if task is None:
         raise NotFound
     authorize(principal, task.community, Role.CLERK)
-    release_names(task, query.release, by=own_account(principal), now=now)
+    release_names(task, query.release, by=require_account_id(principal), now=now)
 
 
 QUERIES = (

@@ -8,7 +8,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Conflict, Forbidden, Invalid
 from contracts.governance.commands.tasks import ProposeTask, ReleaseTaskNames, ReportTaskDone
 from contracts.governance.views.tasks import TaskDispute, TaskKind, TaskRelease, TaskReport, TaskRequest
@@ -61,7 +61,7 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def money_due_on(self) -> date:
         """The date by which the funding is due."""
-        return self.funding_on or local_day(self.proposed_at) + MONEY_WITHIN
+        return self.funding_on or to_local_day(self.proposed_at) + MONEY_WITHIN
 
     def compute_promised_fen(self, arrived_fen: int) -> int:
         """Return the funding that is owed in total. For a withdrawn task, that is only what has arrived."""
@@ -80,12 +80,12 @@ def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -
     entry = ENTRY_LIST.get(command.item)
     if entry is None or department not in entry.departments:
         raise NotOnEntryList(item=command.item, department=department)
-    if command.due_on < local_day(now):
+    if command.due_on < to_local_day(now):
         raise Invalid("the due date is before the request", field="due_on")
     if not 0 <= command.funding_fen <= MAX_FUNDING_FEN:
         raise Invalid("not a valid amount", field="funding_fen")
     funding_on = command.funding_on or None
-    if funding_on is not None and funding_on < local_day(now):
+    if funding_on is not None and funding_on < to_local_day(now):
         raise Invalid("choose today or a later day", field="funding_on")
     return Task(
         id=command.task_id,

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Refusal
 from contracts.governance.views.actions import DecisionAction, DecisionLack
@@ -116,7 +116,7 @@ def _build_guard_fields(vote: Vote, step: Step, context: VoteContext, now: datet
     of_result = vote.published_at is not None
     to_roll, to_result = context.to_roll, context.to_result
     more = {
-        "on": local_day(now),
+        "on": to_local_day(now),
         "roll": context.roll,
         "entitlements": 0 if context.roll is None else context.roll.count or 0,
         "about": context.about if step is Step.BIND_RULE else SubjectMatch(),

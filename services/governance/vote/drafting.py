@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.governance.commands import votes as commands
@@ -102,7 +102,7 @@ def _check_draft(
     facts = GuardInput(
         by=authorize_in_community(principal, community, step, state),
         now=now,
-        today=local_day(now),
+        today=to_local_day(now),
         repeats=None if before.repeats is None else before.repeats.state.value,
         subject=command.subject,
         roll_kind=command.roll_kind,

@@ -8,7 +8,7 @@ import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.events import EventRoute, on
 from contracts.governance.commands import votes as commands
@@ -127,7 +127,7 @@ def bind_rule(command: commands.BindRule, uow: UnitOfWork) -> VoteReceipt:
         vote,
         rule,
         uow.principal,
-        in_force=rule in list_rules_in_force(local_day(uow.now)),
+        in_force=rule in list_rules_in_force(to_local_day(uow.now)),
         about=drafting.match_subjects(vote, topic),
         heard=topic is not None and topic.hearing_id is not None,
         now=uow.now,

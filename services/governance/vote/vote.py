@@ -8,7 +8,7 @@ from uuid import UUID, uuid5
 import msgspec
 
 from chassis.lifecycle import Trigger
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.governance.commands import votes as commands
@@ -199,7 +199,7 @@ def build_guard_input(vote: Vote, *, by: str, now: datetime, **more: Any) -> Gua
     facts = GuardInput(
         by=by,
         now=now,
-        today=local_day(now),
+        today=to_local_day(now),
         important=vote.important,
         studied=vote.studied_on is not None,
         subject=vote.subject,

@@ -11,7 +11,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.intake.events import CancelCause, Closure
 from contracts.intake.views.cases import (
     Addition,
@@ -416,7 +416,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def list_urgers_on_day(self, at: datetime) -> tuple[UUID, ...]:
         """Return the accounts that have urged the case on the local day of `at`."""
         urging = self.urging
-        return urging.by if urging is not None and local_day(urging.at) == local_day(at) else ()
+        return urging.by if urging is not None and to_local_day(urging.at) == to_local_day(at) else ()
 
     def is_checked_on_site(self, by: By) -> bool:
         """Return whether a verifier in this role must visit the place. A stand-in only asks about it."""

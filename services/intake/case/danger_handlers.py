@@ -10,7 +10,7 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.sql import equals_any, is_one_of
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
@@ -89,7 +89,7 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
         cases = [each for each in found if is_staff_for(principal, each.access_scope)]
         if not cases:
             return OpenDangers(items=())
-        recogniser, today = load_recogniser(connection), local_day(cell_now(connection))
+        recogniser, today = load_recogniser(connection), to_local_day(cell_now(connection))
         in_force = {
             each.code: each for each in CategoryStore.read(connection, "", {}) if each.in_force(today)
         }

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from chassis.masking import masked
+from chassis.masking import mask_numbers
 from chassis.principal import COMMUNITY_WORK, Principal
 from contracts.intake.views.danger import DangerStatus
 from contracts.procedures import CENTRE
@@ -148,12 +148,12 @@ def hide_unreadable(case: Case, disclosure: Disclosure) -> Case:
             is_named = not case.anonymous
             return msgspec.structs.replace(
                 case,
-                text=masked(case.text, keep_accounts=is_named),
-                address=masked(case.address, keep_accounts=is_named),
-                question=case.question and masked(case.question, keep_accounts=is_named),
-                answer=case.answer and masked(case.answer, keep_accounts=is_named),
+                text=mask_numbers(case.text, keep_accounts=is_named),
+                address=mask_numbers(case.address, keep_accounts=is_named),
+                question=case.question and mask_numbers(case.question, keep_accounts=is_named),
+                answer=case.answer and mask_numbers(case.answer, keep_accounts=is_named),
                 additions=tuple(
-                    msgspec.structs.replace(each, text=masked(each.text, keep_accounts=is_named))
+                    msgspec.structs.replace(each, text=mask_numbers(each.text, keep_accounts=is_named))
                     for each in case.additions
                 ),
             )
@@ -175,7 +175,7 @@ def _apply_redaction(case: Case) -> Case:
     return msgspec.structs.replace(
         _hide_text(case),
         text=_build_placeholder(case) if redaction is None else redaction.text,
-        address=masked(case.address),
+        address=mask_numbers(case.address),
         documents=tuple(
             each
             for each in case.documents

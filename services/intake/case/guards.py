@@ -5,7 +5,7 @@ Each docstring states the condition that must hold, because the generated page q
 
 from datetime import datetime, timedelta
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.intake.events import CancelCause, Closure
 from contracts.intake.views.danger import DangerStatus
@@ -390,7 +390,7 @@ def require_enough_attempts(facts: GuardInput) -> None:
     Days are those of Asia/Shanghai. Raises: TooFewAttempts.
     """
     times = {each.at for each in facts.case.attempts}
-    if len(times) < ATTEMPTS or len(set(map(local_day, times))) < ATTEMPT_DAYS:
+    if len(times) < ATTEMPTS or len(set(map(to_local_day, times))) < ATTEMPT_DAYS:
         raise TooFewAttempts(attempts=ATTEMPTS, days=ATTEMPT_DAYS)
 
 

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import NotFound
 from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
@@ -68,7 +68,7 @@ def get_current_grid(uow: UnitOfWork, case: Case) -> Grid:
 
 def take_case_number(uow: UnitOfWork, district: str) -> str:
     """Allocate the day's next case number."""
-    day = local_day(uow.now)
+    day = to_local_day(uow.now)
     return f"{district}-{day:%Y%m%d}-{uow.store(NumberStore).next_on(day):06d}"
 
 

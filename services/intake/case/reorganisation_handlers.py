@@ -8,7 +8,7 @@ from datetime import datetime
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
 from services.intake.case.permissions import check_timer_step
@@ -46,7 +46,7 @@ def move_all(database: Database) -> None:
         with database.writing(Context.for_system()) as uow:
             places = uow.store(PlaceStore)
             places.prefetch(code for each in changes for code in (each.grid, each.successor))
-            goes_to = map_destinations(changes, places.get, local_day(uow.now))
+            goes_to = map_destinations(changes, places.get, to_local_day(uow.now))
             found = uow.store(CaseStore).lock_open_at(list(goes_to), limit=_BATCH_SIZE)
             for case in found:
                 save(move(case, goes_to[case.community, case.grid], now=uow.now), uow)

@@ -6,7 +6,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.working_calendar import Calendar
 from chassis.working_time import Due, Limit, compute_due, compute_yellow_at
 from contracts.vocabulary import Card, Urgency
@@ -137,7 +137,7 @@ def start_wait(case: Case, calendar: Calendar, *, known_at: datetime | None = No
 
 def _compute_review_due(case: Case, calendar: Calendar) -> Due:
     """Return the end of a suspended case's review day; dispatch resumes the order when that day begins."""
-    return compute_end_of_day(case.review_on or local_day(case.state_since), calendar)
+    return compute_end_of_day(case.review_on or to_local_day(case.state_since), calendar)
 
 
 def compute_end_of_day(day: date, calendar: Calendar) -> Due:

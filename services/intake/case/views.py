@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from chassis.masking import masked
+from chassis.masking import mask_numbers
 from chassis.principal import Principal
 from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, MergedReport, TimelineEntry
 from contracts.limits import EXCERPT_CHARACTERS
@@ -137,7 +137,9 @@ def build_entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
         case Access.ORIGINAL:
             pass
         case Access.MASKED:
-            detail = {name: masked(value) if name in _FREE_TEXT else value for name, value in detail.items()}
+            detail = {
+                name: mask_numbers(value) if name in _FREE_TEXT else value for name, value in detail.items()
+            }
         case Access.REDACTED if entry.step is Step.CORRECT_RESULT and disclosure.results:
             pass  # It is read with the result, which is not the reporter's either.
         case Access.REDACTED:

@@ -13,7 +13,7 @@ from chassis.data.engine import Database
 from chassis.data.sql import fetch_values
 from chassis.data.table_store import TableJournal
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
@@ -61,7 +61,9 @@ def save_list(save: SaveDutyList, uow: UnitOfWork) -> DutyList:
     if not uow.principal.has(*_EDITORS):
         raise Forbidden
     levels = tuple(sorted(save.levels, key=attrgetter("after_min")))
-    uow.store(SavedLists).append(SavedList(save.command_id, uow.now, own_account(uow.principal), levels))
+    uow.store(SavedLists).append(
+        SavedList(save.command_id, uow.now, require_account_id(uow.principal), levels)
+    )
     return DutyList(levels=levels, saved_at=uow.now)
 
 

@@ -2,7 +2,7 @@
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound, StaleVersion
@@ -41,7 +41,7 @@ def save_rules(save: SaveDangerRules, uow: UnitOfWork) -> DangerRulesReceipt:
     if save.expected_version not in (None, latest):
         raise StaleVersion(expected=save.expected_version, actual=latest)
     saved = SavedRules(
-        version=latest + 1, saved_at=uow.now, saved_by=own_account(uow.principal), rules=save.rules
+        version=latest + 1, saved_at=uow.now, saved_by=require_account_id(uow.principal), rules=save.rules
     )
     versions.put(saved.version, saved)
     return DangerRulesReceipt(version=saved.version)

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.masking import find_numbers
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
@@ -56,7 +56,7 @@ def propose(command: ProposeErasure, uow: UnitOfWork) -> ErasureReceipt:
         case_id=case.case_id,
         cause=ErasureCause(command.cause),
         at=uow.now,
-        proposed_by=own_account(principal),
+        proposed_by=require_account_id(principal),
         media_id=command.media,
         state=ErasureState.PROPOSED,
         wording=_parse_wording(command, case),
@@ -90,7 +90,9 @@ def decide(command: DecideErasure, uow: UnitOfWork) -> ErasureReceipt:
     view = _build_view(erasure, case, principal)
     if not (view.may_confirm if command.agreed else view.may_decline):
         raise Forbidden("a dispatcher or an inspector who has not proposed it must decide")
-    decided = replace(erasure, state=ErasureState.QUEUED, decided_by=own_account(principal), at=uow.now)
+    decided = replace(
+        erasure, state=ErasureState.QUEUED, decided_by=require_account_id(principal), at=uow.now
+    )
     if command.agreed:
         copies = reads.find_cases(uow.connection, erasure.copies).values()
         queue(decided, (each for each in copies if _can_read(principal, each)), uow)

@@ -6,7 +6,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.refusal import Forbidden, Refusal
 from contracts.intake.commands.exports import ExportFilters, Language, MakeExport
 from contracts.intake.views.cases import PageOrder
@@ -59,7 +59,7 @@ class Export(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def account_id(self) -> UUID:
         """The account that requested the export."""
-        return own_account(self.principal)
+        return require_account_id(self.principal)
 
     @property
     def listing(self) -> Listing:

@@ -1,7 +1,7 @@
 """The command that queues an export."""
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import own_account
+from chassis.principal import require_account_id
 from chassis.processing.commands import command
 from contracts.intake.commands.exports import MakeExport
 from contracts.intake.views.exports import ExportReceipt
@@ -11,7 +11,7 @@ from services.intake.export.repository import PendingExports
 
 def queue_export(command: MakeExport, uow: UnitOfWork) -> ExportReceipt:
     """导出: queue an export of a case list."""
-    account = own_account(uow.principal)
+    account = require_account_id(uow.principal)
     unfinished = uow.store(PendingExports).get(account) or ()
     export = exports.create(command, uow.principal, len(unfinished), now=uow.now)
     uow.store(PendingExports).put(account, (*unfinished, export))

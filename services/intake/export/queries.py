@@ -1,7 +1,7 @@
 """Queries on an export, for the account that requested it only."""
 
 from chassis.data.engine import Database
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.processing.queries import answer
 from chassis.refusal import NotFound
 from contracts.intake.queries import GetExport, GetExportChunk
@@ -12,7 +12,7 @@ from services.intake.export import repository
 def get_export(database: Database, principal: Principal, query: GetExport) -> ExportView:
     """Return an export's progress. Raises: NotFound if it has expired or belongs to another account."""
     with database.reading() as connection:
-        export = repository.find_export(connection, query.export_id, own_account(principal))
+        export = repository.find_export(connection, query.export_id, require_account_id(principal))
     if export is None:
         raise NotFound
     return export.to_view()
@@ -21,7 +21,7 @@ def get_export(database: Database, principal: Principal, query: GetExport) -> Ex
 def get_export_chunk(database: Database, principal: Principal, query: GetExportChunk) -> ExportChunk:
     """Return one chunk of an export's file. Raises: NotFound."""
     with database.reading() as connection:
-        export = repository.find_export(connection, query.export_id, own_account(principal))
+        export = repository.find_export(connection, query.export_id, require_account_id(principal))
         content = None if export is None else repository.find_chunk(connection, query.export_id, query.number)
     if content is None:
         raise NotFound

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from chassis.data.engine import Database
 from chassis.data.sql import Query, fetch_values, inline, is_one_of, text_at
-from chassis.local_time import first_moment
+from chassis.local_time import get_day_start
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
@@ -81,7 +81,7 @@ def get_procedure_counts(
     if not (visibility.district or (community is not None and community == visibility.community)):
         raise Forbidden
     check_period(query.since, query.until)
-    since, until = first_moment(query.since), first_moment(query.until)
+    since, until = get_day_start(query.since), get_day_start(query.until)
     counted = _select_counts(_select_matters(since=since, until=until, community=community))
     with database.reading() as connection:
         (counts,) = fetch_values(connection, ProcedureCounts, counted)

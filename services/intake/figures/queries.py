@@ -14,8 +14,8 @@ from chassis.cursors import Cursors
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.sql import Condition, inline
-from chassis.data.working_years import calendar_of
-from chassis.local_time import local_day
+from chassis.data.working_years import read_calendar
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone, answer_in_context
 from chassis.refusal import Forbidden, Invalid
@@ -102,7 +102,7 @@ def _load_figures(database: Database, scope: Scope, query: GetFigures | RankComm
         now = cell_now(connection)
         cut_on = query.cut_on if isinstance(query, GetFigures) and scope is Scope.COMMUNITY else None
         return compute_figures(
-            connection, scope, _parse_period(query, today=local_day(now)), now=now, cut_on=cut_on
+            connection, scope, _parse_period(query, today=to_local_day(now)), now=now, cut_on=cut_on
         )
 
 
@@ -113,7 +113,7 @@ def compute_figures(
 
     With `cut_on`, cases are grouped by the community that their grid belonged to on that day.
     """
-    calendar = calendar_of(connection)
+    calendar = read_calendar(connection)
     working_days = count_working_days(period.since, period.last, calendar)
     communities = reads.load_grid_communities(connection, period, on=cut_on or period.last)
     summed = scope if cut_on is None else Scope.GRID
@@ -199,7 +199,7 @@ def list_figure_cases(database: Database, principal: Principal, query: ListFigur
     after = _CURSORS.decode(query.cursor)
     with database.reading() as connection:
         now = cell_now(connection)
-        period = _parse_period(query, today=local_day(now))
+        period = _parse_period(query, today=to_local_day(now))
         found = reads.list_counted_cases(
             connection, (scope, group), formula, period, now=now, after=after, limit=limit + 1
         )
@@ -230,7 +230,7 @@ class FigureCondition(NamedTuple):
 
 def build_figure_condition(query: ListFigureCases, *, now: datetime) -> FigureCondition:
     """Return the SQL that selects the same cases as `list_figure_cases`. Raises: Invalid."""
-    formula, period = _parse_formula(query.figure), _parse_period(query, today=local_day(now))
+    formula, period = _parse_formula(query.figure), _parse_period(query, today=to_local_day(now))
     added = reads.build_contribution(_parse_scope(query.scope), query.group, formula, period, now=now)
     return FigureCondition(
         condition=added.is_counted,

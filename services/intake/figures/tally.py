@@ -8,7 +8,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.vocabulary import SATISFIED_FROM
 from services.intake.case.advancing import Entry
 from services.intake.case.states import By, State, Step
@@ -88,7 +88,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         """Return the empty tally for a case's first entry, before that entry is counted."""
         return cls(
             case_id=entry.case_id,
-            day=local_day(entry.at),
+            day=to_local_day(entry.at),
             community=community,
             grid=grid,
             begun_by=entry.step,

@@ -10,7 +10,7 @@ from sqlalchemy.dialects.postgresql import ARRAY
 from chassis.data import bulk
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound
@@ -88,7 +88,7 @@ def add_cases(command: AddHistory, uow: UnitOfWork) -> HistoryReceipt:
     ]
     if rows:
         bulk.insert(uow.connection, history, rows)
-        count = {"import_id": command.import_id, "cases": len(rows), "by": own_account(uow.principal)}
+        count = {"import_id": command.import_id, "cases": len(rows), "by": require_account_id(uow.principal)}
         uow.connection.execute(_COUNT, count | {"now": uow.now})
     return HistoryReceipt(cases=len(rows))
 
@@ -104,7 +104,7 @@ def build_row(case: HistoricalCase) -> dict[str, object]:
 def remove_import(command: RemoveHistory, uow: UnitOfWork) -> HistoryReceipt:
     """Delete the cases that one imported file has added. Raises: Forbidden, NotFound."""
     _check_operator(uow.principal)
-    params = {"import_id": command.import_id, "now": uow.now, "by": own_account(uow.principal)}
+    params = {"import_id": command.import_id, "now": uow.now, "by": require_account_id(uow.principal)}
     if not uow.connection.execute(_MARK_REMOVED, params).rowcount:
         raise NotFound
     return HistoryReceipt(cases=uow.connection.execute(_REMOVE, params).rowcount)

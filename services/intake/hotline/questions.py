@@ -11,7 +11,7 @@ from sqlalchemy.dialects.postgresql import TIMESTAMP
 from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
@@ -102,7 +102,7 @@ def record_question(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt
     question = Question(
         question_id=command.question_id,
         at=uow.now,
-        by=own_account(principal),
+        by=require_account_id(principal),
         community=None if principal.has(Role.HOTLINE) else principal.scope[COMMUNITY],
         caller=command.caller,
         text=text,
@@ -148,7 +148,9 @@ def withdraw_answer(command: WithdrawQuestion, uow: UnitOfWork) -> QuestionRecei
     if found is None or not _can_manage(principal, found):
         raise NotFound
     if found.withdrawn_at is None:
-        changed = msgspec.structs.replace(found, withdrawn_at=uow.now, withdrawn_by=own_account(principal))
+        changed = msgspec.structs.replace(
+            found, withdrawn_at=uow.now, withdrawn_by=require_account_id(principal)
+        )
         store.put(found.question_id, changed)
     return QuestionReceipt(question_id=found.question_id)
 
@@ -191,7 +193,7 @@ def list_own_questions(
 ) -> AnsweredQuestions:
     """Return what the caller has asked."""
     with database.reading() as connection:
-        found = Questions.read(connection, _OWN, {"caller": own_account(principal)})
+        found = Questions.read(connection, _OWN, {"caller": require_account_id(principal)})
     return _build_views(
         [each for each in found if principal.may_read_secrets_of(each.at) or not asks_for_secrecy(each.text)]
     )
@@ -203,7 +205,7 @@ def find_answers(database: Database, principal: Principal, query: FindAnswers) -
     asked = list_pairs(query.text)
     with database.reading() as connection:
         shared = Questions.read(connection, _SHARED, {"patterns": [f"%{pair}%" for pair in asked]})
-        replies = load_replies(connection, own_account(principal))
+        replies = load_replies(connection, require_account_id(principal))
     known = [
         *(KnownAnswer(answer=each.answer, question=each.text, at=each.at) for each in shared),
         *(KnownAnswer(answer=each.text) for each in replies),

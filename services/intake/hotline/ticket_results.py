@@ -10,7 +10,7 @@ from sqlalchemy import Connection
 
 from chassis.data.engine import Database
 from chassis.data.sql import equals_any
-from chassis.local_time import first_moment
+from chassis.local_time import get_day_start
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.intake.hotline_queries import FindTicketResults
@@ -64,7 +64,7 @@ def _build_condition(query: FindTicketResults) -> sa.ColumnElement[bool]:
         return equals_any(
             tickets.c.key, (normalise_ticket_number(each) for each in query.tickets if "\0" not in each)
         )
-    since, until = first_moment(day), first_moment(day + timedelta(days=1))
+    since, until = get_day_start(day), get_day_start(day + timedelta(days=1))
     of_day = sa.select(cases.c.case_id).where(cases.c.reported_at >= since, cases.c.reported_at < until)
     return tickets.c.case_id.in_(of_day)
 

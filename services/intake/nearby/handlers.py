@@ -6,7 +6,7 @@ from uuid import UUID
 import sqlalchemy as sa
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import own_account
+from chassis.principal import require_account_id
 from chassis.processing.commands import command
 from chassis.refusal import Forbidden, StaleVersion
 from contracts.intake.commands import nearby as commands
@@ -68,7 +68,7 @@ def save_categories(command: commands.SavePublicCategories, uow: UnitOfWork) -> 
         version=latest + 1,
         categories=tuple(sorted({*command.categories})),
         saved_at=uow.now,
-        saved_by=own_account(uow.principal),
+        saved_by=require_account_id(uow.principal),
     )
     lists.put(saved.version, saved)
     return PublicCategoriesReceipt(version=saved.version)

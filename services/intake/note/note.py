@@ -5,7 +5,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.refusal import Invalid, NotFound
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.events import CaseEvent, CaseHandedOver
@@ -34,7 +34,7 @@ def write(case: Case, command: AddNote, principal: Principal, *, now: datetime) 
     """Validate and return a new note by a member of staff. Raises: NotFound, Invalid."""
     if not is_staff_for(principal, case.access_scope):
         raise NotFound
-    text, writer = clean_text(command.text, "text"), own_account(principal)
+    text, writer = clean_text(command.text, "text"), require_account_id(principal)
     if not 1 <= len(text) <= MAX_TEXT_LENGTH:
         raise Invalid(f"1 to {MAX_TEXT_LENGTH} characters", field="text")
     if command.to == writer:

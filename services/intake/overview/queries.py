@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 from chassis.cursors import Cursors
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
@@ -65,8 +65,8 @@ def get_overview(database: Database, principal: Principal, _query: GetOverview) 
 
 def compute_overview(connection: Connection, *, now: datetime) -> Overview:
     """Compute the overview using the given connection and time."""
-    tomorrow = local_day(now) + A_DAY
-    standing = reads.count_by_group(connection, now=now, tomorrow=first_moment(tomorrow))
+    tomorrow = to_local_day(now) + A_DAY
+    standing = reads.count_by_group(connection, now=now, tomorrow=get_day_start(tomorrow))
     period = Period(tomorrow - HALF_A_YEAR, tomorrow)
     return Overview(
         at=now,
@@ -163,7 +163,7 @@ def list_current_cases(database: Database, principal: Principal, query: ListCurr
     after = _CURSORS.decode(query.cursor)
     with database.reading() as connection:
         now = cell_now(connection)
-        end_of_today = first_moment(local_day(now) + A_DAY)
+        end_of_today = get_day_start(to_local_day(now) + A_DAY)
         due = {None: None, "late": DueRange(None, now), "today": DueRange(now, end_of_today)}[query.due]
         found = reads.list_current_cases(
             connection, query, principal.roles, due=due, after=after, limit=query.limit + 1

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.masking import masked
+from chassis.masking import mask_numbers
 from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
@@ -70,7 +70,7 @@ def get_proceeding(database: Database, principal: Principal, query: GetProceedin
             for each in (record.conclusion, record.broken_agreement)
         )
     if not (disclosure.access is Access.ORIGINAL or is_lead(case, principal)):
-        text, broken_terms = masked(text), masked(broken_terms)
+        text, broken_terms = mask_numbers(text), mask_numbers(broken_terms)
     return ProceedingView(
         case_id=case.case_id,
         procedure=case.procedure,

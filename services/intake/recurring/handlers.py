@@ -5,7 +5,7 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import own_account
+from chassis.principal import require_account_id
 from chassis.processing.commands import command
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
 from contracts.intake.commands import recurring as commands
@@ -70,7 +70,7 @@ def _load(uow: UnitOfWork, problem_id: UUID, roles: tuple[Role, ...]) -> Problem
 
 
 def _build_decision(uow: UnitOfWork, step: ProblemStep, result_id: UUID | None = None) -> ProblemDecision:
-    return ProblemDecision(step=step, at=uow.now, by=own_account(uow.principal), result_id=result_id)
+    return ProblemDecision(step=step, at=uow.now, by=require_account_id(uow.principal), result_id=result_id)
 
 
 def _save(uow: UnitOfWork, problem: Problem, *others: Problem) -> ProblemReceipt:

@@ -15,7 +15,7 @@ from sqlalchemy.dialects.postgresql import aggregate_order_by
 
 from chassis.data.clock import cell_now
 from chassis.data.sql import Condition, Expression, Query, equals_any, fetch_values, inline, text_at
-from chassis.data.working_years import calendar_of
+from chassis.data.working_years import read_calendar
 from chassis.principal import Principal
 from chassis.refusal import Invalid, NotFound
 from contracts.intake.recurring_queries import ListRecurringProblems
@@ -189,7 +189,7 @@ def _read_summaries(
     found = fetch_values(
         connection, ProblemSummary, query, {**load_eligibility_params(connection), **parameters, **params}
     )
-    calendar = calendar_of(connection)
+    calendar = read_calendar(connection)
     return [
         msgspec.structs.replace(each, due_at=compute_conference_due(each.referred_at, calendar).at)
         if each.referred_at

@@ -9,9 +9,9 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.data import direct
-from chassis.data.table_store import TableStore, columns
+from chassis.data.table_store import TableStore, list_columns
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from services.intake.reference.changes import GridChange
 from services.intake.reference.values import Category, Department, Grid, Place, is_code
 
@@ -69,7 +69,7 @@ _PLACES = (
     "WHERE place.code = ANY(%(codes)s)"
 )
 _CATEGORIES = f"""
-SELECT {columns(categories)}, (
+SELECT {list_columns(categories)}, (
     SELECT coalesce(jsonb_agg(jsonb_build_object('code', d.code, 'name', d.name, 'remit', d.remit)), '[]')
     FROM departments AS d WHERE NOT d.removed AND d.remit -> 'categories' ? categories.code
 ) AS local_leads
@@ -159,19 +159,19 @@ def count_open_cases_by_code(connection: Connection) -> tuple[int, dict[str, dic
 def find_grid(uow: UnitOfWork, code: str) -> Grid | None:
     """Return a grid that exists today."""
     place = uow.store(PlaceStore).get(code) if is_code(code) else None
-    return None if place is None else place.as_grid(local_day(uow.now))
+    return None if place is None else place.as_grid(to_local_day(uow.now))
 
 
 def list_grids(uow: UnitOfWork) -> list[Grid]:
     """Return the grids that exist today, in the order of their codes."""
     found = uow.store(PlaceStore).load_many(list(uow.connection.scalars(_GRID_CODES)))
-    return [grid for code in sorted(found) if (grid := found[code].as_grid(local_day(uow.now)))]
+    return [grid for code in sorted(found) if (grid := found[code].as_grid(to_local_day(uow.now)))]
 
 
 def find_category(uow: UnitOfWork, code: str | None) -> Category | None:
     """Return a category that is in force today."""
     category = uow.store(CategoryStore).get(code) if code is not None and is_code(code) else None
-    return category if category is not None and category.in_force(local_day(uow.now)) else None
+    return category if category is not None and category.in_force(to_local_day(uow.now)) else None
 
 
 def find_unknown_departments(uow: UnitOfWork, codes: Iterable[str]) -> tuple[str, ...]:

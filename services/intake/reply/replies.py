@@ -4,7 +4,7 @@ from operator import attrgetter
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from contracts.intake.commands.notes import DropReply, WriteReply
@@ -33,7 +33,7 @@ def list_replies(database: Database, principal: Principal, _query: ListReplies) 
     """Return the caller's own replies and the district's. Raises: Forbidden."""
     reply.check_staff(principal)
     with database.reading() as connection:
-        found = load_replies(connection, own_account(principal))
+        found = load_replies(connection, require_account_id(principal))
     return ReadyReplies(
         items=tuple(
             ReadyReply(

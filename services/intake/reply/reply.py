@@ -5,7 +5,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
 from contracts.intake.commands.notes import WriteReply
 from contracts.limits import MAX_TEXT_LENGTH
@@ -31,7 +31,7 @@ def write(command: WriteReply, existing: Reply | None, principal: Principal, *, 
     text = clean_text(command.text, "text")
     if not 1 <= len(text) <= MAX_TEXT_LENGTH:
         raise Invalid(f"1 to {MAX_TEXT_LENGTH} characters", field="text")
-    owner = None if command.shared else own_account(principal)
+    owner = None if command.shared else require_account_id(principal)
     if not is_editable(owner, principal):
         raise Forbidden("operators write the replies of the district")
     return Reply(reply_id=command.reply_id, owner=owner, text=text, written_at=now)

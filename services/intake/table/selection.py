@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.data.sql import Condition, Expression, equals_any, inline
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import GetWorkload, ListCases, ListFigureCases
@@ -130,7 +130,7 @@ def _list_progress_conditions(query: TableQuery[Any], *, now: datetime) -> list[
     if query.due == "late":
         terms += [IS_OPEN, now > DUE_AT]
     elif query.due == "today":
-        terms += [IS_OPEN, now <= DUE_AT, first_moment(local_day(now) + timedelta(days=1)) > DUE_AT]
+        terms += [IS_OPEN, now <= DUE_AT, get_day_start(to_local_day(now) + timedelta(days=1)) > DUE_AT]
     elif query.due is not None:
         raise Invalid("not one of the choices", field="due")
     return terms

@@ -13,7 +13,7 @@ from chassis.cursors import Cursors
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.sql import execute_unprepared
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
@@ -76,7 +76,7 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
     with database.reading() as connection:
         ids = _read_page_ids(connection, principal, query, order, behind)
         now, found = cell_now(connection), reads.find_cases(connection, ids)
-        suggester.refresh(connection, local_day(now))
+        suggester.refresh(connection, to_local_day(now))
         waits = WaitStore.find(connection, ids)
         cases = [found[each] for each in ids if each in found]
         page, next_cursor = CURSORS.page(

@@ -7,7 +7,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from services.intake.case.states import By, State, Step
 from services.intake.suggestion.linear import READ_CHARACTERS
 from services.intake.suggestion.suggesting import build_samples, load_categories_in_force
@@ -63,7 +63,7 @@ def load_department_examples(connection: Connection) -> list[tuple[str, str]]:
 
 def load_samples(connection: Connection) -> dict[str, str]:
     """Return the sample words of the categories in force."""
-    return build_samples(load_categories_in_force(connection, local_day(cell_now(connection))).values())
+    return build_samples(load_categories_in_force(connection, to_local_day(cell_now(connection))).values())
 
 
 def compute_marker(connection: Connection) -> str | None:

@@ -4,8 +4,8 @@ import msgspec
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
-from chassis.masking import masked
+from chassis.local_time import to_local_day
+from chassis.masking import mask_numbers
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.intake.queries import ListNearbyCases
@@ -52,7 +52,7 @@ def list_nearby_cases(database: Database, principal: Principal, query: ListNearb
     with database.reading() as connection:
         now = cell_now(connection)
         if query.text:
-            suggester.refresh(connection, local_day(now))
+            suggester.refresh(connection, to_local_day(now))
             # What was learned would lead from a guessed name to the category of that person's report.
             suggested = (
                 code for code, share in suggester.rank_by_sample_words(query.text) if share >= _MIN_SHARE
@@ -105,7 +105,7 @@ def _build_view(found: Match[Case], support: Support, principal: Principal) -> N
     return NearbyCase(
         case_id=case.case_id,
         category=case.category or "",
-        excerpt=masked(excerpt.excerpt),
+        excerpt=mask_numbers(excerpt.excerpt),
         distance_m=None if found.distance_m is None else round(found.distance_m),
         reported_at=case.reported_at,
         supporters=support.number,

@@ -8,7 +8,7 @@ from weakref import WeakKeyDictionary
 import sqlalchemy as sa
 from sqlalchemy import Connection, Engine
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from services.intake.case.lists.expressions import IS_CONFIDENTIAL
 from services.intake.case.models import cases
 from services.intake.case.search.wording import COMPARED_CHARACTERS, Rarity
@@ -39,7 +39,7 @@ def load_district_rarity(connection: Connection) -> Rarity:
     rows = connection.execute(_TEXTS, {"most": _REPORTS}).all()
     groups: dict[tuple[date, str], list[str]] = defaultdict(list)
     for reported_at, grid, text in rows:
-        groups[local_day(reported_at), grid].append(text)
+        groups[to_local_day(reported_at), grid].append(text)
     rarity = Rarity(groups[key] for key in sorted(groups))
     _CACHE[connection.engine] = (monotonic() + _KEPT_S * (len(rows) / _REPORTS) ** 2, rarity)
     return rarity

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
@@ -28,7 +28,7 @@ def list_colleagues(database: Database, principal: Principal, query: ListColleag
     """Return the staff who work at a place today, except the caller. Raises: Forbidden."""
     _check_staff(principal)
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         found = [account.as_of(today) for account in staff_reads.list_open_accounts(connection)]
     return _build_colleagues_view(
         each
@@ -53,7 +53,7 @@ def list_case_handlers(database: Database, principal: Principal, _query: ListHan
     if department is None:
         raise Forbidden("only a department may do this")
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         found = [account.as_of(today) for account in staff_reads.list_open_accounts(connection)]
     if community is None:
         return _build_colleagues_view(

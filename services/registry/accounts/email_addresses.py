@@ -23,7 +23,7 @@ from services.registry.messaging.delivery.settings import is_configured
 
 def get_account_email(database: Database, context: Context, query: GetAccountEmail) -> AccountEmail:
     """Return the e-mail address of a staff account. Raises: Forbidden, NotFound."""
-    require_operator(context.required())
+    require_operator(context.require_principal())
     with database.reading() as connection:
         return _load_email(connection, query.account_id)
 
@@ -33,7 +33,7 @@ def set_account_email(database: Database, context: Context, query: SetAccountEma
 
     Raises: Forbidden, Invalid, NotFound, AccountClosed.
     """
-    require_operator(context.required())
+    require_operator(context.require_principal())
     account_id, email = query.account_id, query.email
     if email is not None and not is_address(email):
         raise Invalid("no e-mail address", field="email")

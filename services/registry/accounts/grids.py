@@ -6,7 +6,7 @@ from datetime import date
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
@@ -28,7 +28,7 @@ def list_grids(database: Database, principal: Principal, query: ListGrids) -> Gr
     if not principal.has(*_STAFF):
         raise Forbidden("only staff can see who their colleagues are")
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         found = list_places_on(connection, today, parent=query.community, tier=Tier.GRID, ended=False)
         accounts = staff_reads.list_open_accounts(connection)
     charged = group_workers_by_grid(accounts, today)

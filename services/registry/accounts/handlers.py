@@ -3,7 +3,7 @@
 from datetime import date
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import command
 from chassis.refusal import Conflict
 from contracts.appointments import Appointment
@@ -45,7 +45,7 @@ def load_posting(
 
     They are loaded as of today, or as of `first_day` if that is later.
     """
-    today, code = local_day(uow.now), source.department
+    today, code = to_local_day(uow.now), source.department
     department = uow.store(DepartmentStore).get(code) if code is not None and is_code(code) else None
     return Posting(
         day=today if first_day is None else max(today, first_day),

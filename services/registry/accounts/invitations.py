@@ -52,7 +52,7 @@ def issue(database: Database, context: Context, query: IssueInvitation) -> Invit
 
     Raises: Forbidden, Invalid, NotFound, AccountClosed.
     """
-    require_operator(context.required())
+    require_operator(context.require_principal())
     if query.email is not None and not is_address(query.email):
         raise Invalid("no e-mail address", field="email")
     lost = get_password_hasher().get_unknown_hash()
@@ -147,7 +147,7 @@ def change_password(database: Database, context: Context, query: ChangePassword)
 
     Raises: NotFound if the caller signs in without a password; WrongPassword, TooManyRequests, Invalid.
     """
-    account_id = context.required().account
+    account_id = context.require_principal().account
     with database.reading() as connection:
         found = None if account_id is None else repository.find_by_id(connection, account_id)
         if found is None or not found.login:

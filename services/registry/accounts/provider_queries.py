@@ -10,7 +10,7 @@ from sqlalchemy import Connection
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Refusal
 from contracts.registry.queries.accounts import SignInByProvider
@@ -46,7 +46,7 @@ def _sign_in(database: Database, context: Context, query: SignInByProvider) -> A
             uow.connection, issuer=query.issuer, subject=query.subject
         )
         holder = _find_account(uow.connection, linked, query.login)
-        account = holder.account.as_of(local_day(uow.now))
+        account = holder.account.as_of(to_local_day(uow.now))
         if not account.roles:
             raise NoRoleToday
         refusal = None if query.second_factor else _verify_second_factor(uow.connection, holder, query.code)

@@ -5,7 +5,7 @@ from sqlalchemy import Connection
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone, answer_in_context
 from chassis.refusal import NotFound
@@ -71,7 +71,7 @@ def check_password(database: Database, context: Context, query: CheckPassword) -
 def _sign_in(database: Database, context: Context, query: CheckPassword) -> AccountView:
     holder = authenticate(database, context, login=query.login, password=query.password, code=query.code)
     with database.writing(context) as uow:
-        account = holder.account.as_of(local_day(uow.now))
+        account = holder.account.as_of(to_local_day(uow.now))
         check_second_factor_set(uow.connection, account)
         if account.roles == (Role.RESIDENT,):
             return _add_session_fields(uow.connection, account.to_view(holder.login), holder.password_hash)

@@ -9,7 +9,7 @@ import msgspec
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import command
 from chassis.refusal import Conflict, NotFound
 from contracts.appointments import Appointment
@@ -30,7 +30,7 @@ from services.registry.accounts.staff_reads import Member
 def invite(command: InviteAccount, uow: UnitOfWork) -> StaffAccount:
     """Open an account whose owner will set the password through an invitation."""
     staff.require_operator(uow.principal)
-    account = staff.invite(command, _make_posting_loader(uow), today=local_day(uow.now))
+    account = staff.invite(command, _make_posting_loader(uow), today=to_local_day(uow.now))
     if uow.store(AccountStore).get(account.account_id) is not None:
         raise Conflict(account_id=str(account.account_id))
     open_invited(account, uow, login=command.login, unknown_hash=get_password_hasher().get_unknown_hash())
@@ -58,7 +58,7 @@ def change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
 
 def apply_change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
     """Change an account for a caller whose permission has been checked."""
-    found, today = _load_member(command.account_id, uow), local_day(uow.now)
+    found, today = _load_member(command.account_id, uow), to_local_day(uow.now)
     account = staff.change(found.account, command, _make_posting_loader(uow), today=today)
     if staff.is_permanent_operator(found.account) and not staff.is_permanent_operator(account):
         staff.require_other_operator(_lock_other_active_accounts(uow, command.account_id))
@@ -70,7 +70,7 @@ def apply_change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
 def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
     """Close an account, and hand its appointments over to the successor, if one is named."""
     staff.require_operator(uow.principal)
-    found, today = _load_member(command.account_id, uow), local_day(uow.now)
+    found, today = _load_member(command.account_id, uow), to_local_day(uow.now)
     others = _lock_other_active_accounts(uow, command.account_id)
     if staff.is_permanent_operator(found.account):
         staff.require_other_operator(others)
@@ -92,7 +92,7 @@ def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
 def publish_appointment_changes(database: Database) -> None:
     """Update and publish the accounts whose appointments have started or ended."""
     with database.writing(Context.for_system()) as uow:
-        today = local_day(uow.now)
+        today = to_local_day(uow.now)
         appointed = AccountStore.read(uow.connection, "WHERE closed_at IS NULL AND appointments <> '[]'", {})
         changed = [each.value.account_id for each in appointed if each.value.as_of(today) != each.value]
         accounts = uow.store(AccountStore)
@@ -104,7 +104,7 @@ def publish_appointment_changes(database: Database) -> None:
 
 def _transfer_appointments(leaver: Account, successor_id: UUID, uow: UnitOfWork) -> None:
     before = _load_member(successor_id, uow).account
-    after = staff.take_over(before, leaver, today=local_day(uow.now))
+    after = staff.take_over(before, leaver, today=to_local_day(uow.now))
     if after != before:
         define_account(after, uow)
     record(

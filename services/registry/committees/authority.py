@@ -2,7 +2,7 @@
 
 from datetime import date, timedelta
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from contracts.registry.views.committees import InvitationWay
 from contracts.vocabulary import Role
@@ -49,6 +49,6 @@ def choose_invitation_way(
 
 def _was_recently_invited_by_letter(holder: Holder, today: date) -> bool:
     return any(
-        each.way is InvitationWay.LETTER and today <= local_day(each.at) + LETTERS
+        each.way is InvitationWay.LETTER and today <= to_local_day(each.at) + LETTERS
         for each in holder.invitations[-1:]
     )

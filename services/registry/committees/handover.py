@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import own_account
+from chassis.principal import require_account_id
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden, NotFound
 from contracts.registry.commands.committees import MAX_NOTE_LENGTH, RecordHandoverItem
@@ -41,7 +41,7 @@ def record_item(message: RecordHandoverItem, uow: UnitOfWork) -> CommitteeReceip
         subject=message.subject,
         received=message.received,
         note=fit_text(message.note, "note", 0 if message.received else 2, MAX_NOTE_LENGTH),
-        account_id=own_account(uow.principal),
+        account_id=require_account_id(uow.principal),
         at=uow.now,
     )
     uow.store(HandoverEntries).append(entry)

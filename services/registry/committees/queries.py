@@ -4,7 +4,7 @@ from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, NotFound
 from contracts.registry.events import CommitteeNews
@@ -54,7 +54,7 @@ def list_terms(database: Database, principal: Principal, _query: ListTerms) -> C
 
 def list_own_offices(database: Database, principal: Principal, _query: GetOwnOffices) -> OwnOffices:
     """Return what the caller can do as an election winner, election committee member or supervisor."""
-    person_id = own_account(principal)
+    person_id = require_account_id(principal)
     with database.snapshot() as connection:
         found = repository.find_committees_naming(connection, person_id)
         if not found:
@@ -82,7 +82,7 @@ def issue_invitation(database: Database, context: Context, query: IssueOfficeInv
 
     Raises: NotFound, Forbidden.
     """
-    principal, lost = context.required(), get_password_hasher().get_unknown_hash()
+    principal, lost = context.require_principal(), get_password_hasher().get_unknown_hash()
     with database.writing(context) as uow:
         committee, found = uow.store(Committees).lock_by_election(query.election_id)
         holder = found.find_holder(query.person_id)
@@ -96,7 +96,7 @@ def issue_invitation(database: Database, context: Context, query: IssueOfficeInv
             holder.account_id, uow, unknown_hash=lost, remove_second_factor=post.is_active
         )
         link, expires_at = replace_invitation(account, uow, login=login, site=query.site)
-        issued = IssuedInvitation(at=uow.now, way=way, by=own_account(principal))
+        issued = IssuedInvitation(at=uow.now, way=way, by=require_account_id(principal))
         invited = replace(holder, invitations=(*holder.invitations, issued))
         uow.store(Committees).write(committee.replace_term(found.replace_holder(invited)))
         if way is InvitationWay.LETTER:

@@ -6,7 +6,7 @@ from uuid import UUID
 from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from contracts.registry.views import committees as views
 from contracts.registry.views.accounts import AccountState
@@ -25,7 +25,7 @@ class Incumbents:
     """The current state of some committees and of their members' accounts."""
 
     def __init__(self, connection: Connection, committees: Sequence[Committee]) -> None:
-        self.today = local_day(cell_now(connection))
+        self.today = to_local_day(cell_now(connection))
         self._staff = {each.account.account_id: each for each in staff_reads.list_members(connection)}
         places = PlaceStore.find(connection, [each.community for each in committees])
         self._existing = {code for code, each in places.items() if each.value.exists_on(self.today)}
@@ -156,7 +156,7 @@ def list_supervisory_committees(
         each.community: views.SupervisoryCommittee(
             names=tuple(names[person] for person in each.supervising if person in names),
             assembly_id=each.supervisors.assembly_id,
-            chosen_on=local_day(each.supervisors.held_at),
+            chosen_on=to_local_day(each.supervisors.held_at),
         )
         for each in committees
         if each.supervisors is not None

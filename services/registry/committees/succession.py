@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.events import EventRoute, on
 from chassis.refusal import Forbidden, NotFound
@@ -94,7 +94,7 @@ def _load_winner_names(event: CommitteeElected, uow: UnitOfWork) -> dict[UUID, _
 
 def _seat_winner(member: ElectedMember, name: _Names, committee: Committee, uow: UnitOfWork) -> Holder:
     """Give a winner the committee's role: in the account that they still use, or else in a new one."""
-    today, kept = local_day(uow.now), _find_active_account(member.person_id, committee, uow)
+    today, kept = to_local_day(uow.now), _find_active_account(member.person_id, committee, uow)
     account = kept or Account(account_id=uuid4(), display_name=name.published, roles=())
     seated = grant_seat(account, committee.community, today)
     if kept is None:
@@ -111,7 +111,7 @@ def _find_active_account(person_id: UUID, committee: Committee, uow: UnitOfWork)
     """Return a person's account from an earlier election, if it still has a role."""
     earlier = [each.account_id for term in committee.terms if (each := term.find_holder(person_id))]
     known = uow.store(AccountStore).get(earlier[-1]) if earlier else None
-    return known.value if known and known.value.as_of(local_day(uow.now)).roles else None
+    return known.value if known and known.value.as_of(to_local_day(uow.now)).roles else None
 
 
 def _find_replaced_accounts(
@@ -122,7 +122,7 @@ def _find_replaced_accounts(
         each.account_id for each in find_displaced_posts(committee, winners, is_by_election=is_by_election)
     }
     if not is_by_election:
-        today, staff = local_day(uow.now), staff_reads.list_open_accounts(uow.connection)
+        today, staff = to_local_day(uow.now), staff_reads.list_open_accounts(uow.connection)
         found.update(
             each.account_id for each in staff if revoke_seat(each, committee.community, today) != each
         )
@@ -131,7 +131,7 @@ def _find_replaced_accounts(
 
 def _end_rights(account_ids: Iterable[UUID], community: str, uow: UnitOfWork) -> list[UUID]:
     """End these accounts' seats in a community; return the accounts that had one."""
-    accounts, today, ended = uow.store(AccountStore), local_day(uow.now), []
+    accounts, today, ended = uow.store(AccountStore), to_local_day(uow.now), []
     for account_id in sorted(account_ids):
         known = accounts.get(account_id)
         if known is not None and _save_change(revoke_seat(known.value, community, today), uow):
@@ -169,7 +169,7 @@ def end_post(message: EndPost, uow: UnitOfWork) -> CommitteeReceipt:
         raise NotFound
     reason = fit_text(message.reason, "reason", 2, MAX_NOTE_LENGTH)
     _end_rights([holder.account_id], committee.community, uow)
-    uow.store(Committees).write(end_posts(committee, [holder], on=local_day(uow.now), reason=reason))
+    uow.store(Committees).write(end_posts(committee, [holder], on=to_local_day(uow.now), reason=reason))
     notify(CommitteeNews.RIGHTS_ENDED, term.election_id, [holder.person_id], uow)
     return CommitteeReceipt(community=committee.community)
 
@@ -179,7 +179,7 @@ def remove_person(person_id: UUID, uow: UnitOfWork, *, name: str) -> None:
 
     The display name of each closed account is replaced by `name`.
     """
-    store, today = uow.store(Committees), local_day(uow.now)
+    store, today = uow.store(Committees), to_local_day(uow.now)
     for found in repository.find_committees_naming(uow.connection, person_id):
         committee = store.lock_by_community(found.community)
         held = [each for term in committee.terms if (each := term.find_holder(person_id))]

@@ -3,7 +3,7 @@
 from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import own_account
+from chassis.principal import require_account_id
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden, Invalid
 from contracts.registry.commands.committees import RecordSupervisors
@@ -34,7 +34,7 @@ def record_supervisors(message: RecordSupervisors, uow: UnitOfWork) -> Committee
         members=message.members,
         assembly_id=message.assembly_id,
         held_at=assembly.held_at,
-        recorded_by=own_account(principal),
+        recorded_by=require_account_id(principal),
     )
     uow.store(Committees).write(replace_supervisors(committee, chosen, uow))
     return CommitteeReceipt(community=committee.community)

@@ -12,7 +12,7 @@ from sqlalchemy import Connection
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, Invalid, NotFound
@@ -77,7 +77,7 @@ def count_residents(database: Database, principal: Principal, query: CountReside
     """Return the numbers of the residents who match a filter. Raises: Forbidden, NotFound, Invalid."""
     wanted = query.filter
     with database.reading() as connection:
-        today = local_day(connection.execute(_NOW).scalar_one())
+        today = to_local_day(connection.execute(_NOW).scalar_one())
         if not principal.has(Role.CLERK, Role.GRID_WORKER):
             return count_people(_select_community(connection, principal, wanted, today=today))
         # A count of zero reveals something too, so what matters is the size of the group without facts.
@@ -112,7 +112,9 @@ def _log_count(database: Database, principal: Principal, people: list[SelectedPe
 def reveal_list(database: Database, context: Context, query: RevealResidentList) -> ResidentListing:
     """Return a list of residents, and log the disclosure. Raises: Forbidden, Invalid."""
     with database.writing(context) as uow:
-        people = _select_own_residents(uow.connection, uow.principal, query.filter, today=local_day(uow.now))
+        people = _select_own_residents(
+            uow.connection, uow.principal, query.filter, today=to_local_day(uow.now)
+        )
         return disclose(
             uow,
             people,

@@ -7,7 +7,7 @@ import sqlalchemy as sa
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Forbidden, Invalid, NotFound
@@ -39,7 +39,7 @@ def release_list(message: ReleaseList, uow: UnitOfWork) -> ReleasedList:
     Raises: Forbidden, Invalid.
     """
     within = [require_served_community(uow.principal)]
-    people = select_people(uow.connection, message.filter, within=within, today=local_day(uow.now))
+    people = select_people(uow.connection, message.filter, within=within, today=to_local_day(uow.now))
     if not people:
         raise Invalid("nobody in your register matches; report the task as done with its counts")
     reason = _describe_release(message.department, uow)
@@ -73,7 +73,7 @@ def reveal_released(database: Database, context: Context, query: RevealReleasedL
             uow.connection,
             PeopleFilter(age_on=query.filter.age_on),
             within=found.households,
-            today=local_day(uow.now),
+            today=to_local_day(uow.now),
         )
         return disclose(
             uow,

@@ -65,7 +65,7 @@ def begin_link(database: Database, context: Context, query: BeginLink) -> LinkBe
 
     Raises: Forbidden, ProofNeeded, NotFound.
     """
-    account_id, client = _get_account_and_client(context.required(), query.channel)
+    account_id, client = _get_account_and_client(context.require_principal(), query.channel)
     with database.writing(context) as uow:
         state = _sign_oauth_state(account_id, uow.now + LIFETIME)
     params = {
@@ -83,7 +83,7 @@ def accept_link(database: Database, context: Context, query: AcceptLink) -> OwnC
 
     Raises: Forbidden, ProofNeeded, NotFound, Invalid, Unavailable.
     """
-    principal = context.required()
+    principal = context.require_principal()
     account_id, client = _get_account_and_client(principal, query.channel)
     with database.writing(context) as uow:
         if not _is_valid_state(query.state, account_id, now=uow.now):
@@ -102,7 +102,7 @@ def accept_link(database: Database, context: Context, query: AcceptLink) -> OwnC
 
 def remove_link(database: Database, context: Context, query: RemoveLink) -> OwnContacts:
     """Delete the caller's link on a channel. Raises: Forbidden."""
-    principal = context.required()
+    principal = context.require_principal()
     with database.writing(context) as uow:
         contact_repository.delete(uow.connection, _require_account(principal), query.channel)
     publish_reach_changes(database)

@@ -2,7 +2,7 @@
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.registry.queries.announcements import (
@@ -42,18 +42,20 @@ def preview_announcement(
     channels = [each for each in settings.channels if template in settings.approved.get(each, (template,))]
     with database.reading() as connection:
         now = cell_now(connection)
-        repository.load_place_names(connection, query.places, on=local_day(now))
+        repository.load_place_names(connection, query.places, on=to_local_day(now))
         check_may_announce(connection, community, query)
-        allowance = list_allowances(connection, local_day(now)).get(community) if community else None
+        allowance = list_allowances(connection, to_local_day(now)).get(community) if community else None
         by_sms = query.danger or not query.without_sms
         texts = (
-            repository.count_max_texts(connection, query.places, on=local_day(now))
+            repository.count_max_texts(connection, query.places, on=to_local_day(now))
             if allowance and by_sms
             else 0
         )
         by_sms = by_sms and (allowance is None or texts <= allowance.left)
         channels = [each for each in channels if by_sms or each != Channel.SMS]
-        audience = repository.count_audience(connection, query.places, on=local_day(now), channels=channels)
+        audience = repository.count_audience(
+            connection, query.places, on=to_local_day(now), channels=channels
+        )
     sms, wechat = (
         _preview_fields(query, Channel.SMS) if by_sms else None,
         _preview_fields(query, Channel.WECHAT),

@@ -20,7 +20,7 @@ import structlog
 from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.retention import get_period
 from services.quiet_hours import is_day
 from services.registry import metrics
@@ -177,7 +177,7 @@ def _fetch_receipt(delivery: ClaimedDelivery) -> Outcome:
     client = find_sms_client()
     if client is None or not isinstance(delivery.content, TextMessage):
         return known
-    found = client.inquire(delivery.delivery_id, delivery.content, on=local_day(delivery.attempted_at))
+    found = client.inquire(delivery.delivery_id, delivery.content, on=to_local_day(delivery.attempted_at))
     return known if found is None else found
 
 

@@ -7,7 +7,7 @@ import structlog
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.mail import is_address
-from chassis.principal import own_account
+from chassis.principal import require_account_id
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.notify.events import Notice
@@ -30,12 +30,12 @@ _WARNING = "测试消息，这是险情通知模板的发送测试，本次测�
 
 def send_test_message(database: Database, context: Context, query: SendTestMessage) -> VendorAnswer:
     """Send a test message at once, and return the vendor's answer. Raises: Forbidden, NotFound, Invalid."""
-    principal, channel = context.required(), query.channel
+    principal, channel = context.require_principal(), query.channel
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     if not is_configured(channel):
         raise NotFound("this channel is not set up")
-    operator = own_account(principal)
+    operator = require_account_id(principal)
     with database.writing(context) as uow:
         own = load_contacts(uow.connection, [operator]).get(operator, {})
         config = load_channel_config(uow)

@@ -7,7 +7,7 @@ import msgspec
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import own_account
+from chassis.principal import require_account_id
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Forbidden, NotFound
@@ -107,12 +107,12 @@ def delete_guest(database: Database, context: Context, query: DeleteGuest) -> No
 
     Raises: Forbidden, DataStillNeeded.
     """
-    principal = context.required()
+    principal = context.require_principal()
     if not principal.is_guest:
         raise Forbidden("you are on the register; ask for the deletion at My data")
     if query.open_cases:
         raise DataStillNeeded([StillNeeded.CASE])
-    guest_id, name = own_account(principal), "".join(filter(str.isprintable, query.name)).strip()
+    guest_id, name = require_account_id(principal), "".join(filter(str.isprintable, query.name)).strip()
     with database.writing(context) as uow:
         if not reads.was_deleted(uow.connection, guest_id):
             delete_person(uow, guest_id, at=uow.now, stated_name=name)

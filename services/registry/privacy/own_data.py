@@ -80,7 +80,7 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
 
     Raises: Forbidden, UnknownPerson, ReasonMissing.
     """
-    principal, person_id = context.required(), query.person_id
+    principal, person_id = context.require_principal(), query.person_id
     community, why = require_managed_community(principal), validate_reason(query.reason)
     with database.writing(context) as uow:
         if reads.find_person_community(uow.connection, person_id) != community:

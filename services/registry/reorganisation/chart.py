@@ -9,7 +9,7 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
@@ -44,7 +44,7 @@ class _District:
     """The data from which the chart is built."""
 
     def __init__(self, connection: Connection) -> None:
-        self.today = today = local_day(cell_now(connection))
+        self.today = today = to_local_day(cell_now(connection))
         self._all = reorganisations.load_district(connection)
         self.tree = {code: each for code, each in self._all.places.items() if each.exists_on(today)}
         self._grids = group_grids(self.tree)
@@ -135,7 +135,7 @@ def list_unit_staff(database: Database, principal: Principal, _query: ListStaffO
     if not principal.has(Role.DISPATCHER):
         raise Forbidden
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         staff = [
             each.as_of(today) for each in staff_reads.list_open_accounts(connection) if find_unit(each, today)
         ]

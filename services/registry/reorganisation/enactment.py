@@ -9,7 +9,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.registry.views.accounts import AccountAction
 from contracts.registry.views.organisation import ElectedBody
 from services.registry.accounts.handlers import define_account
@@ -43,12 +43,12 @@ def enact_due(database: Database) -> None:
     reference.apply_due(database)
     with database.writing(Context.for_system()) as uow:
         lock_definitions(uow.connection)
-        found = _find_next_due(uow.store(Reorganisations).load_all(), local_day(uow.now))
+        found = _find_next_due(uow.store(Reorganisations).load_all(), to_local_day(uow.now))
         if found is None:
             return
         transfers.lock_staff_and_listings(uow.connection)
         try:
-            outcome = repository.compute_outcome(uow.connection, found, today=local_day(uow.now))
+            outcome = repository.compute_outcome(uow.connection, found, today=to_local_day(uow.now))
         except InvalidPlan:
             return
         _enact(found, outcome, uow)

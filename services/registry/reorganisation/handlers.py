@@ -6,7 +6,7 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid, NotFound, StaleVersion
 from contracts.envelope import Payload
@@ -36,7 +36,7 @@ class _ReorganisationCommand(Protocol):
 
 def draft(command: asks.DraftReorganisation, uow: UnitOfWork) -> ReorganisationReceipt:
     """起草: draft a reorganisation. Raises: Forbidden, Invalid, InvalidPlan, TextTooShort, TextTooLong."""
-    facts = authorize(None, Step.DRAFT, uow.principal, today=local_day(uow.now))
+    facts = authorize(None, Step.DRAFT, uow.principal, today=to_local_day(uow.now))
     lock_definitions(uow.connection)
     drafted = decisions.draft(command, _resolve_plan(command, uow), facts)
     _compute_outcome(drafted, uow).check_names()
@@ -151,7 +151,7 @@ def withdraw(command: asks.WithdrawReorganisation, uow: UnitOfWork) -> Reorganis
 
 
 def _compute_outcome(found: Reorganisation, uow: UnitOfWork) -> Outcome:
-    return repository.compute_outcome(uow.connection, found, today=local_day(uow.now))
+    return repository.compute_outcome(uow.connection, found, today=to_local_day(uow.now))
 
 
 def save(changed: Reorganisation, uow: UnitOfWork, event: Payload | None = None) -> ReorganisationReceipt:
@@ -176,7 +176,7 @@ def _load_for_command(
     """
     lock_definitions(uow.connection)
     found = uow.store(Reorganisations).get(command.reorganisation_id)
-    facts = authorize(found, step, uow.principal, today=local_day(uow.now))
+    facts = authorize(found, step, uow.principal, today=to_local_day(uow.now))
     if found is None:
         raise NotFound
     expected = getattr(command, "expected_version", None)

@@ -8,7 +8,7 @@ import msgspec
 
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
-from chassis.local_time import first_moment
+from chassis.local_time import get_day_start
 from contracts.registry.events import ReorganisationInForce, RepresentativesElected
 from contracts.registry.views.organisation import ReorganisationState as State
 from services.registry.reorganisation.errors import AnotherReorganisation, HandoverOpen, TooEarly
@@ -66,7 +66,7 @@ def is_due(facts: GuardInput) -> bool:
 def require_comments_over(facts: GuardInput) -> None:
     """The time for comments is over. Raises: TooEarly."""
     if facts.today < facts.not_before:
-        raise TooEarly(not_before=first_moment(facts.not_before).isoformat())
+        raise TooEarly(not_before=get_day_start(facts.not_before).isoformat())
 
 
 def require_no_other_waiting(facts: GuardInput) -> None:

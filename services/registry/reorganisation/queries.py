@@ -9,7 +9,7 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
@@ -141,7 +141,7 @@ def _may_take_step(found: Reorganisation, step: Step, principal: Principal) -> b
 
 def _list_summaries(database: Database, *, with_drafts: bool) -> views.Reorganisations:
     with database.reading() as connection:
-        found, today = repository.load_all(connection), local_day(cell_now(connection))
+        found, today = repository.load_all(connection), to_local_day(cell_now(connection))
     shown = (each for each in found if with_drafts or each.consulted_until)
     return views.Reorganisations(items=tuple(_build_summary_view(each, today) for each in shown))
 
@@ -152,7 +152,7 @@ def _load_reorganisation(
     found = Reorganisations.find(connection, [key]).get(key)
     if found is None or not (with_drafts or found.consulted_until):
         raise NotFound
-    return found, local_day(cell_now(connection))
+    return found, to_local_day(cell_now(connection))
 
 
 def _compute_pending_outcome(

@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
@@ -41,7 +41,7 @@ def get_setup(database: Database, principal: Principal, _query: GetSetup) -> Set
     """Return what the district has entered, and what it lacks. Raises: Forbidden."""
     require_operator(principal)
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         needed = _list_required_posts(connection, today)
         accounts = [
             each for each in staff_reads.list_open_accounts(connection) if Role.RESIDENT not in each.roles

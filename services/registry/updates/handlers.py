@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, NotFound
 from chassis.tables.values import normalise_name
@@ -132,7 +132,7 @@ def _validate_and_link(submitted: UpdateDetails, uow: UnitOfWork) -> UpdateDetai
     home, _ = load_place_for_carer(submitted.household, uow)
     if home.household is None:
         raise UnknownHousehold(household=submitted.household)
-    details = validate(submitted, demo=get_person_settings().demo, today=local_day(uow.now))
+    details = validate(submitted, demo=get_person_settings().demo, today=to_local_day(uow.now))
     if details.kind in ARRIVALS:
         return details
     matches = [

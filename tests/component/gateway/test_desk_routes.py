@@ -155,7 +155,7 @@ def test_who_looks_after_several_grids_sees_the_checks_of_all(cell: Cell) -> Non
     assert cell.get("/desks/checks", token=cell.worker_of("c01-g01", "c02-g03")).status_code == 200
     asked = cell.rpc.last()
     assert asked.said == {"state": "answered", "follow_up": True, "order": "oldest"}
-    assert asked.context.required().grids == ("c01-g01", "c02-g03")
+    assert asked.context.require_principal().grids == ("c01-g01", "c02-g03")
 
 
 @pytest.mark.parametrize(("desk", "role"), [("checks", "grid_worker"), ("visits", "clerk")])

@@ -10,7 +10,7 @@ from urllib.parse import urljoin
 import pytest
 from playwright.sync_api import Page, expect
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from tests.e2e.committee import FOR_PROGRAMS, assert_plain, begin, printed
 from tests.e2e.conftest import SitDown
 from tests.e2e.desk import check
@@ -96,7 +96,7 @@ def sign_in_and_open(page: Page, names: list[str]) -> None:
 
 
 def assert_dated_as_held(minutes: str, dates: dict[str, str]) -> None:
-    planned, opened = (local_day(datetime.fromisoformat(dates[each])) for each in ("held_at", "opened_at"))
+    planned, opened = (to_local_day(datetime.fromisoformat(dates[each])) for each in ("held_at", "opened_at"))
     assert planned < opened
     assert f"时间：{opened.year}年{opened.month}月{opened.day}日" in minutes
 

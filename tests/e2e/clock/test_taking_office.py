@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from chassis.context import Context
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.governance.events import CommitteeElected, ElectedMember
 from contracts.governance.views.elections import Post
 from tests.e2e.committee import printed
@@ -69,7 +69,7 @@ def put_in_office(district, people):
             ),
             presiding=(id_of(people[SUPERVISORS[0]]),),
             is_by_election=False,
-            first_day=local_day(uow.now),
+            first_day=to_local_day(uow.now),
             at=uow.now,
         )
         uow.outbox.event(event, subject=str(key), sequence=1, ordering_key=str(key))

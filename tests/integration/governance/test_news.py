@@ -5,7 +5,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from contracts.governance import queries as reads
 from contracts.governance.commands import courtyard, hearings
@@ -166,7 +166,7 @@ def reorganise(database: Database, *, successor: str, ended: tuple[Succession, .
     change = GridChange(grid="c01-g01", successor=successor, community_before="c01", community_after="c02")
     event = ReorganisationInForce(
         reorganisation_id=uuid4(),
-        on=local_day(now(database) - timedelta(minutes=1)),
+        on=to_local_day(now(database) - timedelta(minutes=1)),
         founded=(),
         ended=ended,
         grids=(change,),

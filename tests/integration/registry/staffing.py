@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Refusal
 from contracts.appointments import Appointment
@@ -91,7 +91,7 @@ def close(database: Database, account_id: UUID, **how: Any) -> dict[str, Any]:
 
 def today(database: Database) -> date:
     with database.writing(NOBODY) as uow:
-        return local_day(uow.now)
+        return to_local_day(uow.now)
 
 
 def history(database: Database, account_id: UUID) -> list[str]:

@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 from msgspec.structs import replace
 
-from chassis.local_time import first_moment
+from chassis.local_time import get_day_start
 from chassis.principal import INHERITED
 from chassis.refusal import Forbidden, Invalid
 from contracts.governance.commands.community_reports import (
@@ -103,7 +103,7 @@ def test_drafts_and_the_reports_on_tasks_expire(town):
 
     def left_after(days):
         town.wait(days)
-        delete_old(town.databases["governance"], now=first_moment(town.today))
+        delete_old(town.databases["governance"], now=get_day_start(town.today))
         (own,), (sent,) = (town.ask(GetOwnTask(task_id=key), by).reports for by in (CLERK, "officer-cgj"))
         assert own.evidence == (file,)
         return bool(sent.evidence), bool(own.text), bool(town.ask(GetCivicSummary(**period), CLERK).texts)

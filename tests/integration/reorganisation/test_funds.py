@@ -7,7 +7,7 @@ import pytest
 import sqlalchemy as sa
 from msgspec.structs import replace
 
-from chassis.local_time import first_moment
+from chassis.local_time import get_day_start
 from chassis.principal import WINDOW
 from chassis.refusal import Forbidden
 from contracts.governance.commands import funds as asks
@@ -186,7 +186,7 @@ def test_supervisors_read_the_books_of_their_community_until_they_are_replaced(t
 
     def choose(chosen):
         assembly = ChoosingAssembly(
-            community="east", held_at=first_moment(town.today), has_passed=True, is_certified=False
+            community="east", held_at=get_day_start(town.today), has_passed=True, is_certified=False
         )
         found = tuple(PublishedPerson(person_id=each.account, name="") for each in chosen)
         members = tuple(each.person_id for each in found)

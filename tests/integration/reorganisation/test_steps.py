@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 from msgspec.structs import replace
 
-from chassis.local_time import first_moment
+from chassis.local_time import get_day_start
 from chassis.principal import INHERITED
 from chassis.refusal import Forbidden, NotFound
 from contracts.governance.commands.assemblies import ConveneAssembly, Point
@@ -143,7 +143,7 @@ def test_no_representatives_meet_before_they_are_elected(town):
     assembly = {
         "title": "居民代表会议",
         "rule": "CN-2026.assembly",
-        "held_at": first_moment(town.today + timedelta(days=20)),
+        "held_at": get_day_start(town.today + timedelta(days=20)),
         "venue": "活动室",
         "counts": Counts(m=30, reps=25),
         "agenda": (Point(point_id=uuid4(), question="是否通过年度工作报告", topic_subject="other"),),

@@ -10,7 +10,7 @@ import sqlalchemy as sa
 from chassis.bus.inbound import Inbound
 from chassis.context import Context
 from chassis.data.clock import set_offset
-from chassis.local_time import first_moment
+from chassis.local_time import get_day_start
 from chassis.principal import Principal
 from contracts.governance.commands.funds import GrantBudget
 from contracts.governance.queries import ListBalances
@@ -123,7 +123,7 @@ class Town:
     def wait(self, days):
         """Let days pass, and the timers run."""
         self.today += timedelta(days=days)
-        ahead = first_moment(self.today) + timedelta(hours=9) - datetime.now(UTC)
+        ahead = get_day_start(self.today) + timedelta(hours=9) - datetime.now(UTC)
         for each in self.databases.values():
             with each.engine.begin() as connection:
                 set_offset(connection, ahead, mode="test")
@@ -254,7 +254,7 @@ class Town:
     def report(self, code, by="resident"):
         said = {
             "text": "楼前的路灯三天不亮了，请来看看。",
-            "occurred_at": first_moment(self.today),
+            "occurred_at": get_day_start(self.today),
             "channel": Channel.APP,
             "separate": True,
         }
@@ -264,7 +264,7 @@ class Town:
         """Let the worker of a grid settle a matter on the spot, which closes its case."""
         said = {
             "text": "已经当场办好，居民满意。",
-            "occurred_at": first_moment(self.today),
+            "occurred_at": get_day_start(self.today),
             "confirmed": True,
         }
         said |= {"case_id": uuid4(), "grid": code, "category": "1201", "before": (), "after": ()}

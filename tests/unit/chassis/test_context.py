@@ -19,7 +19,7 @@ def test_a_principal_has_any_of_the_roles_asked_for() -> None:
 def test_each_context_of_the_system_has_a_new_correlation_id_unless_it_is_given_one() -> None:
     first, second = Context.for_system(), Context.for_system()
 
-    assert first.required().has(SYSTEM)
+    assert first.require_principal().has(SYSTEM)
     assert first.correlation_id != second.correlation_id
     assert Context.for_system(correlation_id="").correlation_id == ""
 
@@ -72,8 +72,8 @@ def test_a_deadline_has_passed_from_its_very_moment_on() -> None:
 
 def test_nobody_is_not_a_principal() -> None:
     with pytest.raises(Forbidden):
-        Context(correlation_id="c1").required()
-    assert Context(principal=WORKER, correlation_id="c1").required() is WORKER
+        Context(correlation_id="c1").require_principal()
+    assert Context(principal=WORKER, correlation_id="c1").require_principal() is WORKER
 
 
 def test_a_context_cannot_be_changed_on_the_way() -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from chassis import working_time
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.working_calendar import Calendar
 from demo.plans.history import plan_history
 from demo.plans.last_days import plan_last_days
@@ -49,7 +49,7 @@ def test_on_any_day_the_steps_are_in_past_office_hours_and_can_be_compared(now: 
         turn.at < now and 8 <= turn.at.hour < 17 and CALENDAR.is_working_day(turn.at.date()) for turn in turns
     )
     reported = {turn.case.key: turn.at for turn in turns if turn.steps[0] in REPORTS}
-    today = local_day(now)
+    today = to_local_day(now)
     assert {1, 12} <= {12 * (today.year - at.year) + today.month - at.month for at in reported.values()}
     (urged,) = (turn for turn in turns if "urge" in turn.steps)
     assert working_time.compute_due(reported[urged.case.key], urged.case.matter.limit, CALENDAR).at < urged.at

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from chassis.masking import INDEXED_NUMBER, find_phones, masked
+from chassis.masking import INDEXED_NUMBER, find_phones, mask_numbers
 from services.intake.case.disclosure import Access, Disclosure, hide_unreadable
 from services.intake.case.search.terms import normalise
 from tests.unit.intake.builders import a_case
@@ -43,7 +43,7 @@ NUMBERS = [
 @pytest.mark.parametrize("number", NUMBERS)
 def test_a_number_is_masked_in_a_text_and_cannot_be_searched_for(number: str) -> None:
     text = f"请联系{number}，谢谢"
-    assert masked(text) == "请联系****，谢谢"
+    assert mask_numbers(text) == "请联系****，谢谢"
     assert re.sub(INDEXED_NUMBER, "", normalise(text)).split() == ["请联系", "谢谢"]
 
 
@@ -59,7 +59,7 @@ def test_a_number_is_masked_in_a_text_and_cannot_be_searched_for(number: str) ->
     ],
 )
 def test_what_stands_beside_a_number_stays(text: str, shown: str) -> None:
-    assert masked(text) == shown
+    assert mask_numbers(text) == shown
 
 
 @pytest.mark.parametrize(
@@ -75,12 +75,12 @@ def test_what_stands_beside_a_number_stays(text: str, shown: str) -> None:
     ],
 )
 def test_flats_dates_amounts_and_case_numbers_stay(text: str) -> None:
-    assert masked(text) == text
+    assert mask_numbers(text) == text
 
 
 @pytest.mark.parametrize("address", ["长安路288-1502", "238/1502室", "28栋302 1501"])
 def test_a_house_number_with_a_flat_is_no_phone_number(address: str) -> None:
-    assert masked(f"{address}，电话2881502，3号楼138 0000 0000") == f"{address}，电话****，3号楼****"
+    assert mask_numbers(f"{address}，电话2881502，3号楼138 0000 0000") == f"{address}，电话****，3号楼****"
 
 
 @pytest.mark.parametrize(
@@ -98,7 +98,7 @@ def test_the_phone_numbers_of_a_text_can_be_dialled(text, phones):
 def test_a_department_reads_the_account_number_that_redactions_and_neighbours_do_not_get() -> None:
     text = "供热户号30012345，电话2881502"
     seen = hide_unreadable(a_case(text=text), Disclosure(access=Access.MASKED))
-    assert (seen.text, masked(text)) == ("供热户号30012345，电话****", "供热户号****，电话****")
+    assert (seen.text, mask_numbers(text)) == ("供热户号30012345，电话****", "供热户号****，电话****")
 
 
 def test_an_account_number_does_not_give_an_anonymous_reporter_away() -> None:

@@ -5,8 +5,8 @@ from pathlib import Path
 
 TESTS = Path(__file__).parents[2]
 DAY_AT_IMPORT = re.compile(
-    r"^\w+ = (?:local_day\(datetime\.now\(|datetime\.now\(\w+\)\.date\(\))"
-    r"|^(\w+) = datetime\.now\(\w+\)$(?s:.*)\b(?:local_day\(\1\)|\1\.date\(\))",
+    r"^\w+ = (?:to_local_day\(datetime\.now\(|datetime\.now\(\w+\)\.date\(\))"
+    r"|^(\w+) = datetime\.now\(\w+\)$(?s:.*)\b(?:to_local_day\(\1\)|\1\.date\(\))",
     re.MULTILINE,
 )
 

@@ -8,7 +8,7 @@ import pytest
 from click.testing import CliRunner
 
 from chassis.crypto.period_keys import PERIOD
-from chassis.local_time import SHANGHAI, local_day
+from chassis.local_time import SHANGHAI, to_local_day
 from ops.cell import Cell
 from ops.cli import main
 from ops.errors import OperatorError
@@ -30,7 +30,7 @@ def test_repeated_thinning_keeps_every_day_and_nothing_that_outlives_its_key() -
         kept.update(MADE[start : start + 48])
         kept.difference_update(select_expired(list(kept), now=max(kept).time))
     assert kept >= set(MADE[-96:])
-    assert len({local_day(each.time) for each in kept}) == 29
+    assert len({to_local_day(each.time) for each in kept}) == 29
     assert NOW - min(kept).time < PERIOD
     assert len(kept) < 270
 

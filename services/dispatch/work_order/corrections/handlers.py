@@ -4,7 +4,7 @@ import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.intake.events import (
     CaseCancelled,
     CaseCategoryCorrected,
@@ -162,7 +162,7 @@ def _save_category(record: CaseRecord, event: Assignment, uow: UnitOfWork) -> Ca
     if record.category != event.category or (is_rescue and not fits_a_rescue(record.limit)):
         limit = find_limit(
             uow.store(Responsibilities).get(event.category),
-            local_day(event.at),
+            to_local_day(event.at),
             event.urgency,
             rescue=is_rescue,
         )

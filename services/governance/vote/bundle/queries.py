@@ -42,7 +42,7 @@ def _read_authorized_view(
     if vote is None:
         raise UnknownVote
     if query.audience is Audience.ELECTORS and not _may_see_open_ballots(
-        connection, context.required(), vote
+        connection, context.require_principal(), vote
     ):
         raise Forbidden("only its electors can see the ballots of an open vote")
     found = repository.find_view(connection, vote.id, query.audience) if vote.result_is_public else None

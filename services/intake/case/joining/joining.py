@@ -8,7 +8,7 @@ from uuid import UUID
 from chassis.data import direct
 from chassis.data.store import Change, Store
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Invalid
 from contracts.intake.commands.cases import MergeCase, ReportCase
 from services.intake.case.advancing import Actor, Entry, Outcome
@@ -59,7 +59,7 @@ def find_incident_to_join(
     incidents = uow.store(OpenIncidents).all()
     if not any(each.covers(case) for each in incidents):
         return None
-    suggester = load_suggester(uow.connection, local_day(uow.now))
+    suggester = load_suggester(uow.connection, to_local_day(uow.now))
     return match_incident(case, timeline, incidents, suggester, chosen=chosen)
 
 

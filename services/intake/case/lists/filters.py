@@ -7,8 +7,8 @@ from uuid import UUID
 import msgspec
 
 from chassis.cursors import Cursors
-from chassis.local_time import first_moment
-from chassis.principal import Principal, own_account
+from chassis.local_time import get_day_start
+from chassis.principal import Principal, require_account_id
 from chassis.refusal import Invalid
 from contracts.intake.commands.exports import ExportFilters
 from contracts.intake.queries import ListCases
@@ -72,7 +72,7 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
     Raises: Invalid for a malformed filter; Forbidden if `mine` is set and the caller has no account.
     """
     if mine:
-        own_account(principal)
+        require_account_id(principal)
     is_handed = isinstance(request, ListCases) and request.handed_over
     since, until = request.since or None, request.until or None
     if since is not None and until is not None and since >= until:
@@ -85,11 +85,13 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
         lead=_parse_code(request.lead, "lead"),
         mine=mine,
         sought=None if request.q is None else terms.parse_search(request.q),
-        since=None if since is None else first_moment(since),
-        until=None if until is None else first_moment(until),
+        since=None if since is None else get_day_start(since),
+        until=None if until is None else get_day_start(until),
         archivable=isinstance(request, ListCases) and request.archivable,
-        handed_to=own_account(principal) if is_handed else None,
-        follow_up=own_account(principal) if isinstance(request, ListCases) and request.follow_up else None,
+        handed_to=require_account_id(principal) if is_handed else None,
+        follow_up=require_account_id(principal)
+        if isinstance(request, ListCases) and request.follow_up
+        else None,
         ever_in=_parse_code(request.ever_in, "ever_in") if isinstance(request, ListCases) else None,
         confidential=request.confidential if isinstance(request, ListCases) else None,
         to_redact=isinstance(request, ListCases) and request.to_redact,

@@ -12,7 +12,7 @@ from sqlalchemy import Connection
 from chassis.cursors import Cursors
 from chassis.data.engine import Database
 from chassis.data.sql import equals_any, fetch_values, json_at, text_at
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.processing.queries import answer
 from contracts.intake.queries import ListOwnReports
 from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
@@ -71,7 +71,7 @@ _CURSORS = Cursors(_Cursor)
 
 def list_own_reports(database: Database, principal: Principal, query: ListOwnReports) -> OwnReports:
     """Return a page of the caller's reports. Raises: Forbidden, MalformedCursor."""
-    account, behind = own_account(principal), _CURSORS.decode(query.cursor)
+    account, behind = require_account_id(principal), _CURSORS.decode(query.cursor)
     reported_at, case_id = behind or (None, None)
     params = {"account": account, "reported_at": reported_at, "case_id": case_id, "limit": _PAGE + 1}
     with database.reading() as connection:

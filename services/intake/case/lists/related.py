@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.sql import Condition, Expression, Query, execute_unprepared, inline
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.intake.views.cases import CaseSummary
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
@@ -74,7 +74,7 @@ class _Clause(NamedTuple):
 
 def read_meaning(connection: Connection, listing: Listing) -> Meaning:
     """Interpret a list's search by the categories that are in force."""
-    categories = load_categories_in_force(connection, local_day(cell_now(connection)))
+    categories = load_categories_in_force(connection, to_local_day(cell_now(connection)))
     return interpret_search(listing.sought.words, build_samples(categories.values()))
 
 

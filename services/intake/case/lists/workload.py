@@ -13,7 +13,7 @@ from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.sql import Condition, equals_any, execute_unprepared, inline
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
@@ -76,15 +76,15 @@ def get_workload(database: Database, principal: Principal, query: GetWorkload) -
         raise Forbidden
     with database.reading() as connection:
         now = cell_now(connection)
-        since, until = _parse_period(query, today=local_day(now))
-        if until <= local_day(now):
+        since, until = _parse_period(query, today=to_local_day(now))
+        if until <= to_local_day(now):
             return _compute_past_workload(connection, since=since, until=until)
         return compute_workload(connection, since=since, until=until, now=now)
 
 
 def _compute_past_workload(connection: Connection, *, since: date, until: date) -> Workload:
     """Return the workload of a period that is over, as it was at its end."""
-    begin, end = first_moment(since), first_moment(until)
+    begin, end = get_day_start(since), get_day_start(until)
     cases = load_cases_of_period(connection, since=begin, until=end)
     late = sorted(
         (
@@ -124,8 +124,8 @@ def _count_past_case(case: PastCase, *, begin: datetime, end: datetime) -> _Case
 def compute_workload(connection: Connection, *, since: date, until: date, now: datetime) -> Workload:
     """Return the workload of the days from `since` up to, not including, `until`, and what is open now."""
     params = {
-        "since": first_moment(since),
-        "until": first_moment(until),
+        "since": get_day_start(since),
+        "until": get_day_start(until),
         "now": now,
         "handled": [state.value for state in WITH_A_DEPARTMENT],
     }
@@ -142,9 +142,9 @@ def build_count_condition(
     """
     if count not in _COUNTS:
         raise Invalid("not one of the choices", field="work")
-    since, until = _parse_period(query, today=local_day(now))
-    begin, end = first_moment(since), first_moment(until)
-    if until <= local_day(now):
+    since, until = _parse_period(query, today=to_local_day(now))
+    begin, end = get_day_start(since), get_day_start(until)
+    if until <= to_local_day(now):
         cases = load_cases_of_period(connection, since=begin, until=end)
         counted = {each.case_id: _count_past_case(each, begin=begin, end=end) for each in cases}
         if lead is not None:
@@ -220,7 +220,7 @@ QUERIES = (answer(GetWorkload, get_workload),)
 def publish_weekly_summary(database: Database) -> None:
     """Publish last week's summary once, from Monday morning on, unless the week had no activity."""
     with database.writing(Context.for_system()) as uow:
-        day = local_day(uow.now - _MORNING)
+        day = to_local_day(uow.now - _MORNING)
         monday = day - timedelta(days=day.weekday()) - A_WEEK
         if uow.connection.scalar(_FIRST, {"monday": monday}) is None:
             return

@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import NamedTuple
 
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from contracts.intake.commands.cases import FailCheck, PassCheck
 from contracts.intake.events import Closure
 from contracts.vocabulary import Evidence
@@ -66,7 +66,7 @@ def _validate_check(
     now: datetime,
 ) -> ValidatedCheck:
     actor = authorize_actor(case, step, principal, command.expected_version, now=now, done_at=command.done_at)
-    own_account(principal)
+    require_account_id(principal)
     own_point = validation.clean_point(command.point)
     afar_reason = validation.clean_text(command.afar_reason or "", "afar_reason")
     evidence = filter_new_evidence(case, validation.clean_evidence(command.evidence))

@@ -4,7 +4,7 @@ from datetime import datetime
 
 import msgspec
 
-from chassis.masking import masked
+from chassis.masking import mask_numbers
 from chassis.principal import Principal
 from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
 from contracts.intake.events import ReadersChange
@@ -87,7 +87,7 @@ def redact(case: Case, command: RedactCase, principal: Principal, *, now: dateti
     files = (
         each.media_id for each in case.report_files if command.with_files and each.kind is not MediaKind.SOUND
     )
-    redaction = Redaction(text=masked(text), place=command.with_place, files=tuple(files))
+    redaction = Redaction(text=mask_numbers(text), place=command.with_place, files=tuple(files))
     detail = {
         "text": redaction.text,
         "place": str(redaction.place).lower(),

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from chassis.lifecycle import Trigger
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.dispatch.events import (
     WorkOrderCompleted,
     WorkOrderCorrected,
@@ -176,7 +176,7 @@ def _extend_petition(case: Case, fact: WorkOrderEvent) -> dict[str, object]:
         petition,
         answer_by=petition.answer_by and petition.answer_by + timedelta(days=days),
         extended_days=petition.extended_days + days,
-        extended_on=local_day(fact.at),
+        extended_on=to_local_day(fact.at),
     )
     return {"proceeding": replace(record, petition=extended)}
 

@@ -7,7 +7,7 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.refusal import Invalid
 from contracts.intake.commands.cases import MergeCase, SupportCase
 from services.intake.case.advancing import Outcome, advance, describe_limit_end
@@ -138,7 +138,7 @@ def support(
     case = joined.case
     actor = authorize_actor(case, Step.SUPPORT, principal, command.expected_version, now=now)
     row = check_step(case, Step.SUPPORT, actor)
-    account = own_account(principal)
+    account = require_account_id(principal)
     own = joined.entry_of(account)
     if account == case.reporter_id or (own is not None and own.affected):
         return None

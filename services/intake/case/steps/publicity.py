@@ -5,7 +5,7 @@ from datetime import datetime
 
 import msgspec
 
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.refusal import Forbidden, IllegalTransition, NotFound
 from contracts.intake.commands.nearby import ReleasePicture, WithdrawPicture
 from contracts.intake.events import CaseFollowingChanged
@@ -38,7 +38,7 @@ def follow(
 
     Raises: NotFound, Forbidden, ForeignGrid, IllegalTransition.
     """
-    case, account = joined.case, own_account(principal)
+    case, account = joined.case, require_account_id(principal)
     if not is_public(case, categories):
         raise NotFound
     authorize(principal, FOLLOWERS, case.access_scope)

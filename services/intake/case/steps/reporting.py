@@ -8,7 +8,7 @@ from uuid import UUID
 import msgspec
 
 from chassis.lifecycle import Trigger
-from chassis.principal import GUEST, Principal, own_account
+from chassis.principal import GUEST, Principal, require_account_id
 from chassis.refusal import Invalid
 from contracts.governance.events import ResolutionCertified
 from contracts.intake.commands.cases import Allowance, ReportCase, SettleOnSpot
@@ -105,7 +105,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     if not context.form_of_staff:
         case = screening.screen_report(_add_files(case, evidence))
     detail = _describe_report(command, case, principal)
-    account = None if command.anonymous else own_account(principal)
+    account = None if command.anonymous else require_account_id(principal)
     outcome = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
     may_join = not command.allowance or command.may_join is True
     if may_join and (joined := context.join_incident(outcome.case, outcome.entries)):
@@ -148,7 +148,7 @@ def _add_flags(outcome: Outcome, **flags: bool) -> Outcome:
 
 def _choose_reporter(command: ReportCase, principal: Principal, by: By) -> UUID:
     """Return the reporter's account; hotline staff and clerks may name a phone caller. Raises: Invalid."""
-    account = own_account(principal)
+    account = require_account_id(principal)
     if not command.caller:
         return account
     if by not in _FOR_OTHERS:
@@ -172,7 +172,7 @@ def settle_on_spot(
     )
     text = validation.clean_text(command.text, _TEXT)
     row = check_step(None, Step.SETTLE_ON_SPOT, Actor(by, now), text=text, evidence=after, request=request)
-    account = own_account(principal)
+    account = require_account_id(principal)
     case = _create_case(command, context, channel=Channel.APP, by=by, reporter_id=account, now=now)
     documents = add_documents(case, before, Stage.REPORT) + add_documents(case, after, Stage.RESULT)
     return advance(

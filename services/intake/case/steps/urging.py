@@ -3,7 +3,7 @@
 from datetime import datetime
 from uuid import UUID
 
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from contracts.intake.commands.nearby import UrgeCase
 from services.intake.case.advancing import Outcome, advance
 from services.intake.case.case import Case, Urging
@@ -49,7 +49,7 @@ def urge(
 
     Raises: NotFound, NotOverdue, NotWithDepartment, UrgedToday, StaleVersion.
     """
-    case, account = joined.case, own_account(principal)
+    case, account = joined.case, require_account_id(principal)
     related = add_timing(Related(caller_follows=joined.entry_of(account) is not None), case, wait, now)
     actor = authorize_actor(case, Step.URGE, principal, command.expected_version, now=now, related=related)
     row, earlier = check_step(case, Step.URGE, actor, related=related), case.list_urgers_on_day(now)

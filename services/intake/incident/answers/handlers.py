@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.masking import masked
+from chassis.masking import mask_numbers
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
@@ -57,7 +57,7 @@ def share_result(command: ShareResult, uow: UnitOfWork) -> CaseReceipt:
         raise Forbidden
     text = validation.clean_text(command.text, "text")
     guards.check_length(text)
-    result = SharedResult(text=masked(text), at=uow.now, actor=uow.principal.account)
+    result = SharedResult(text=mask_numbers(text), at=uow.now, actor=uow.principal.account)
     uow.store(SharedResults).put((main.case_id, main.cycle), result)
     return main.receipt()
 

@@ -13,7 +13,7 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.sql import equals_any, fetch_values, inline, is_one_of, text_at
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import SYSTEM, Principal
 from chassis.refusal import Forbidden
 from contracts.envelope import uuid7
@@ -162,10 +162,10 @@ def _find_bursts(
     if len(reports) < _BURST:
         return {}
     since = {row[0]: row[1] for row in connection.execute(_SETTLED, {"since": recently})} | since
-    suggester.refresh(connection, local_day(now))
+    suggester.refresh(connection, to_local_day(now))
     eligible = {
         code
-        for code, each in load_categories_in_force(connection, local_day(now)).items()
+        for code, each in load_categories_in_force(connection, to_local_day(now)).items()
         if each.may_be_incident
     }
     running = [each for each in current if each.state is IncidentState.OPEN]

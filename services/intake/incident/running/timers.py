@@ -11,7 +11,7 @@ from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import SYSTEM
 from contracts.intake.incident_events import IncidentNews
 from contracts.intake.views.incidents import IncidentLogKind, IncidentState, IncidentUpdate
@@ -41,7 +41,7 @@ def advance_all(database: Database) -> None:
         if not current:
             return
         now, mains = cell_now(connection), CaseStore.find(connection, [each.incident_id for each in current])
-        yesterday = local_day(now - timedelta(days=1))
+        yesterday = to_local_day(now - timedelta(days=1))
         changes = [each for each in load_grid_changes(connection) if each.day >= yesterday]
     for each in current:
         touching = [change for change in changes if change.community_before in each.communities]

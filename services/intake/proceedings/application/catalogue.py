@@ -14,7 +14,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import COMMUNITY_WORK
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.intake.application_queries import GetCatalogue
@@ -78,14 +78,14 @@ def _list_district_departments(connection: Connection) -> set[str]:
 def get_catalogue(database: Database, _query: GetCatalogue) -> Catalogue:
     """Return the catalogue to anybody."""
     with database.reading() as connection:
-        return load_catalogue(connection, local_day(connection.execute(_NOW).scalar_one()))
+        return load_catalogue(connection, to_local_day(connection.execute(_NOW).scalar_one()))
 
 
 def save_item(command: SaveCatalogueItem, uow: UnitOfWork) -> CatalogueReceipt:
     """Add or change a service. Raises: Forbidden, NotFound, Invalid."""
     if not uow.principal.has(Role.OPERATOR):
         raise Forbidden
-    known, item = load_catalogue(uow.connection, local_day(uow.now)), _build_item(command)
+    known, item = load_catalogue(uow.connection, to_local_day(uow.now)), _build_item(command)
     if command.code not in {None, *(each.code for each in known.items)}:
         raise NotFound
     if item.category not in known.categories:

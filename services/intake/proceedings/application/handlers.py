@@ -9,7 +9,7 @@ from chassis.data.engine import Database
 from chassis.data.sql import equals, equals_any, text_at
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer, answer_anyone
@@ -43,7 +43,7 @@ _LISTED = CaseStore.select().where(c.proceeding.is_not(None)).order_by(c.reporte
 def take(command: TakeApplication, uow: UnitOfWork) -> CaseReceipt:
     """一口受理: create the case of an application, checking its remark for a danger to life."""
     check_id_unused(uow, command.case_id)
-    items = catalogue.load_catalogue(uow.connection, local_day(uow.now)).items
+    items = catalogue.load_catalogue(uow.connection, to_local_day(uow.now)).items
     item = next((each for each in items if each.code == command.item and each.offered), None)
     if item is None:
         raise Invalid("not one of the choices", field="item")

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.refusal import Forbidden, Invalid
 from chassis.working_calendar import Calendar
@@ -61,7 +61,7 @@ def take(
         raise Forbidden
     application = Application(
         item=item,
-        taken_on=local_day(now),
+        taken_on=to_local_day(now),
         missing=_list_missing(item, command.received),
         errand_id=command.errand,
     )
@@ -141,7 +141,7 @@ def _pass_on(
     item, is_urgent = application.item, case.urgency is Urgency.URGENT
     if application.missing and not is_urgent:
         return _notify_missing(case, application, principal, now)
-    application = replace(application, accepted_on=local_day(now))
+    application = replace(application, accepted_on=to_local_day(now))
     # The community has to look into somebody who is not on its register.
     if (
         item.certificate_text
@@ -151,7 +151,7 @@ def _pass_on(
     ):
         return _issue(_set_application(case, application), item, principal, now)
     limit = Limit(item.working_days, Unit.WORKING_DAYS)
-    due_on = None if is_urgent else local_day(compute_due(now, limit, destination.calendar).at)
+    due_on = None if is_urgent else to_local_day(compute_due(now, limit, destination.calendar).at)
     accepted = _set_application(case, replace(application, due_on=due_on))
     return classify_by_rule(accepted, destination.category, now=now, lead=item.department, due_on=due_on)
 
@@ -160,7 +160,7 @@ def _notify_missing(case: Case, application: Application, principal: Principal, 
     return advance(
         case,
         *_check_implied_step(case, Step.NOTIFY_MISSING, principal, now),
-        changes={"proceeding": replace(get_record(case), waits_until=local_day(now) + TIME_FOR_PAPERS)},
+        changes={"proceeding": replace(get_record(case), waits_until=to_local_day(now) + TIME_FOR_PAPERS)},
         detail=_describe_missing(application),
         event_fields={"news": "papers_missing"},
     )
@@ -171,7 +171,7 @@ def _issue(case: Case, item: CatalogueItem, principal: Principal, now: datetime)
         finding=Finding.APPROVED,
         cycle=case.cycle,
         position=case.version + 1,
-        on=local_day(now),
+        on=to_local_day(now),
         department=COMMUNITY_WORK,
     )
     record = replace(get_record(case), conclusion=conclusion)

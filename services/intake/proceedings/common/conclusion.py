@@ -4,7 +4,7 @@ from datetime import date, datetime, timedelta
 
 from msgspec.structs import replace
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import IllegalTransition, Invalid, Refusal
 from contracts.intake.commands.cases import FailCheck, PassCheck, RecordSatisfied
@@ -52,7 +52,7 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
         finding=command.finding,
         cycle=case.cycle,
         position=case.version + 1,
-        on=local_day(case.state_since if copied else actor.now),
+        on=to_local_day(case.state_since if copied else actor.now),
         department=case.lead or "",
         reference=reference,
         copied=copied,
@@ -60,7 +60,7 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
     record = replace(
         get_record(case),
         conclusion=conclusion,
-        waits_until=_compute_follow_up_day(case, command, local_day(actor.now)),
+        waits_until=_compute_follow_up_day(case, command, to_local_day(actor.now)),
     )
     if record.mediation is not None and command.finding in AGREEMENTS:
         record = replace(record, mediation=replace(record.mediation, kept=None), broken_agreement=None)

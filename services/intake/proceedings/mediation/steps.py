@@ -6,8 +6,8 @@ from uuid import UUID
 
 from msgspec.structs import replace
 
-from chassis.local_time import local_day
-from chassis.principal import COMMUNITY_WORK, Principal, own_account
+from chassis.local_time import to_local_day
+from chassis.principal import COMMUNITY_WORK, Principal, require_account_id
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.commands.cases import ReportCase
 from contracts.intake.commands.mediation import (
@@ -57,13 +57,13 @@ def record_dispute(
             finding=Finding.AGREED_ORALLY,
             text=terms,
             # The phone may have been offline until after that day.
-            follow_up_on=command.follow_up_on and max(command.follow_up_on, local_day(now)),
+            follow_up_on=command.follow_up_on and max(command.follow_up_on, to_local_day(now)),
         )
         outcome = chain_step(outcome, lambda case: mediate_at_door(case, principal, now=now))
         return chain_step(outcome, lambda case: record_conclusion(case, agreement, actor))
     if terms:
         talk = RecordMediationMeeting(
-            command_id=command.command_id, case_id=command.case_id, on=local_day(now), text=terms
+            command_id=command.command_id, case_id=command.case_id, on=to_local_day(now), text=terms
         )
         outcome = chain_step(outcome, lambda case: _add_meeting(add_worker(case, principal), talk, actor))
     if is_held:
@@ -129,7 +129,7 @@ def open_mediation(case: Case, command: OpenMediation, principal: Principal, *, 
     actor = authorize_actor(case, Step.OPEN_MEDIATION, principal, command.expected_version, now=now)
     row = check_step(case, Step.OPEN_MEDIATION, actor)
     parties, lay = [each.person_id for each in command.parties], command.lay_mediator_id
-    mediator = lay or command.mediator_id or own_account(principal)
+    mediator = lay or command.mediator_id or require_account_id(principal)
     if len(parties) < MIN_PARTIES or len({*parties, mediator}) <= len(parties):
         raise Invalid(
             "name at least two different parties, and a mediator who is not one of them", field="parties"
@@ -175,7 +175,7 @@ def record_meeting(
 def _add_meeting(case: Case, command: RecordMediationMeeting, actor: Actor) -> Outcome:
     text, before = validation.clean_text(command.text, "text"), get_mediation(case)
     row = check_step(case, Step.RECORD_MEDIATION_MEETING, actor, text=text, request=Meeting(command.violence))
-    if command.on > local_day(actor.now):
+    if command.on > to_local_day(actor.now):
         raise OccurredInFuture
     meetings = (*before.meetings, MediationMeeting(on=command.on, position=case.version + 1))
     mediation = replace(before, meetings=meetings, violence=before.violence or command.violence)

@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from msgspec.structs import replace
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Conflict
 from contracts.intake.commands.proceedings import ConcludeCase
@@ -30,7 +30,7 @@ def get_visible_part(case: Case, principal: Principal) -> Petition | None:
 
 def compute_notice_day(case: Case) -> date:
     """Return the last day for the notice of acceptance."""
-    return local_day(case.reported_at) + NOTICE_WITHIN
+    return to_local_day(case.reported_at) + NOTICE_WITHIN
 
 
 def get_next_due_day(case: Case) -> date | None:

@@ -5,7 +5,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Conflict, Invalid
 from contracts.intake.commands.petitions import MAX_POST_LENGTH
 from contracts.intake.views.petitions import BACKLOG, Petition, PetitionStage
@@ -29,7 +29,7 @@ def accept(case: Case, row: Row, actor: Actor, leader_post: str) -> Outcome:
 
     Raises: Conflict, Invalid.
     """
-    petition, today = get_petition(case), local_day(actor.now)
+    petition, today = get_petition(case), to_local_day(actor.now)
     rules.check_reviewer(case)
     leader = fit_text(leader_post, "leader_post", 0, MAX_POST_LENGTH) or petition.leader_post
     if case.category == BACKLOG and not leader:
@@ -84,8 +84,8 @@ def build_review_case(case: Case, actor: Actor, request: SecondCase, *, answer: 
 
     Raises: Conflict.
     """
-    petition, today = get_petition(case), local_day(actor.now)
-    if actor.by is By.REPORTER and today > local_day(case.closed_at or actor.now) + rules.REVIEW_WITHIN:
+    petition, today = get_petition(case), to_local_day(actor.now)
+    if actor.by is By.REPORTER and today > to_local_day(case.closed_at or actor.now) + rules.REVIEW_WITHIN:
         raise Conflict("the 30 days for a review are over; ask the guidance centre if the answer came late")
     is_first = petition.stage is PetitionStage.FIRST
     review = Petition(

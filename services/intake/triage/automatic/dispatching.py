@@ -11,7 +11,7 @@ from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.intake.views.automatic import AutomaticSetting
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
@@ -58,7 +58,7 @@ def _judge_batch(database: Database) -> int:
             _switch_off(uow, setting)
             return 0
         suggester = get_suggester(database)
-        suggester.refresh(uow.connection, local_day(uow.now))
+        suggester.refresh(uow.connection, to_local_day(uow.now))
         cases = uow.store(CaseStore).lock_unlocked(_list_new_reports(uow.connection, setting, uow.now))
         uow.store(StoredTimelines).prefetch(case.case_id for case in cases)
         for case in cases:

@@ -3,8 +3,8 @@
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
-from chassis.principal import Principal, own_account
+from chassis.local_time import to_local_day
+from chassis.principal import Principal, require_account_id
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
@@ -39,7 +39,7 @@ def set_switch(change: SetAutomaticDispatch, uow: UnitOfWork) -> AutomaticReceip
         enabled=change.enabled,
         precision_percent=change.precision_percent,
         saved_at=uow.now,
-        saved_by=own_account(uow.principal),
+        saved_by=require_account_id(uow.principal),
     )
     uow.store(Settings).put(saved.version, saved)
     return AutomaticReceipt(version=saved.version)
@@ -51,7 +51,7 @@ def get_switch(database: Database, principal: Principal, _query: GetAutomaticDis
         raise Forbidden
     suggester = get_suggester(database)
     with database.reading() as connection:
-        suggester.refresh(connection, local_day(cell_now(connection)))
+        suggester.refresh(connection, to_local_day(cell_now(connection)))
         changes = repository.list_latest_settings(connection, limit=_MAX_CHANGES)
     return AutomaticDispatch(
         enabled=bool(changes) and changes[0].enabled,

@@ -11,7 +11,7 @@ import msgspec
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.queries import answer_anyone, answer_in_context
 from chassis.refusal import Refusal, Unavailable
 from chassis.tables.values import is_phone
@@ -81,7 +81,7 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
         if asked.number >= CODES_A_DAY:
             raise TooManyCodes(retry_after_s=max(1, ceil(asked.oldest_counts_for_s)))
         takes_guests = _can_send_to_guest(repository.count_sent(uow.connection, address_index, window=DAY))
-        holders = reads_people.find_phone_holders(uow.connection, phone_index, on=local_day(uow.now))
+        holders = reads_people.find_phone_holders(uow.connection, phone_index, on=to_local_day(uow.now))
         is_guest = not holders and takes_guests and _is_mobile(phone)
         made = repository.add(
             uow.connection,
@@ -208,7 +208,7 @@ def _sign_in_holder(
 def _still_has_phone(person: Person, request_id: UUID, uow: UnitOfWork) -> bool:
     phone_index = repository.find_phone_index(uow.connection, request_id)
     return person.person_id in reads_people.find_phone_holders(
-        uow.connection, phone_index, on=local_day(uow.now)
+        uow.connection, phone_index, on=to_local_day(uow.now)
     )
 
 
@@ -243,7 +243,7 @@ def _find_holders(tried: repository.StoredCode | None, uow: UnitOfWork) -> dict[
     """Return the persons whose phone received a code, as a map from person id to household."""
     if tried is None:
         return {}
-    return reads_people.find_phone_holders(uow.connection, tried.phone_index, on=local_day(uow.now))
+    return reads_people.find_phone_holders(uow.connection, tried.phone_index, on=to_local_day(uow.now))
 
 
 def delete_old_codes(database: Database) -> None:
@@ -274,7 +274,7 @@ def refresh_account(person: Person, uow: UnitOfWork) -> AccountView:
     """Create or update a resident's account, in the community where they live or own property."""
     revision = sessions.get_revision(uow.connection)
     known = uow.store(AccountStore).get(person.person_id)
-    (standing,) = sessions.list_eligibilities(uow.connection, [person.person_id], on=local_day(uow.now))
+    (standing,) = sessions.list_eligibilities(uow.connection, [person.person_id], on=to_local_day(uow.now))
     account = build_account(person, standing)
     check_account(account, load_posting(account, uow))
     if define_account(account, uow) and known is not None:

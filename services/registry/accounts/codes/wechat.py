@@ -2,7 +2,7 @@
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Unavailable
 from contracts.registry.queries.sessions import SignInByWechat
@@ -30,7 +30,7 @@ def sign_in(database: Database, context: Context, query: SignInByWechat) -> Acco
     with metrics.count_sign_in():
         with database.writing(context) as uow:
             linked = contact_repository.find_linked_accounts(uow.connection, open_id) if open_id else []
-            found = sessions.list_eligibilities(uow.connection, linked, on=local_day(uow.now))
+            found = sessions.list_eligibilities(uow.connection, linked, on=to_local_day(uow.now))
             persons = [uow.store(PersonStore).get(each.person_id) for each in found if each.may_sign_in]
             if len(persons) == 1 and persons[0] is not None:
                 return refresh_account(persons[0], uow)

@@ -12,7 +12,7 @@ from uuid import UUID
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.queries import answer_in_context
 from contracts.registry.queries.sessions import HandOutWindowCode, SignInByWindowCode
 from contracts.registry.views.accounts import AccountView
@@ -38,7 +38,7 @@ def issue_code(database: Database, context: Context, query: HandOutWindowCode) -
 
     Raises: Forbidden, UnknownPerson.
     """
-    principal, person_id = context.required(), query.person_id
+    principal, person_id = context.require_principal(), query.person_id
     community, code = require_managed_community(principal), f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
     index = _hash(str(person_id))
     with database.writing(context) as uow:
@@ -79,7 +79,7 @@ def sign_in(database: Database, context: Context, query: SignInByWindowCode) -> 
 
 
 def _may_sign_in(person_id: UUID, uow: UnitOfWork) -> bool:
-    found = sessions.list_eligibilities(uow.connection, [person_id], on=local_day(uow.now))
+    found = sessions.list_eligibilities(uow.connection, [person_id], on=to_local_day(uow.now))
     return any(each.may_sign_in for each in found)
 
 

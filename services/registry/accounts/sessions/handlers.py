@@ -5,7 +5,7 @@ from uuid import UUID
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from contracts.envelope import uuid7
 from contracts.registry.commands.sessions import SignOutPerson
@@ -78,7 +78,7 @@ def _review_batch(reviews: dict[UUID, Review], uow: UnitOfWork) -> None:
     accounts.prefetch(reviews)
     known = [key for key in reviews if accounts.get(key) is not None]
     persons = PersonStore.find(uow.connection, known)
-    for standing in repository.list_eligibilities(uow.connection, list(persons), on=local_day(uow.now)):
+    for standing in repository.list_eligibilities(uow.connection, list(persons), on=to_local_day(uow.now)):
         _save_account(build_account(persons[standing.person_id], standing), uow)
         if reviews[standing.person_id].is_first:
             _sign_out_if_corrected(standing.person_id, uow)

@@ -9,7 +9,7 @@ import msgspec
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.queries import answer, answer_in_context
 from chassis.tables.errors import InvalidFile
 from chassis.tables.matching import Match, match_file
@@ -65,7 +65,7 @@ def load_staff(database: Database, context: Context, query: LoadStaff) -> Listed
 
     Raises: Forbidden, InvalidFile.
     """
-    require_operator(context.required())
+    require_operator(context.require_principal())
     match = _match_columns(database, query)
     if query.choice.ask and not match.is_settled:
         return ListedStaff(people=(), faults=(), match=match.view(get_column_role))
@@ -86,7 +86,7 @@ def load_staff(database: Database, context: Context, query: LoadStaff) -> Listed
             present_rows=frozenset(query.present_rows),
             separate_rows=frozenset(query.separate_rows),
         )
-        unlisted = _find_unlisted_posts(plan, query, today=local_day(uow.now))
+        unlisted = _find_unlisted_posts(plan, query, today=to_local_day(uow.now))
         if not query.dry_run:
             opened = _open_accounts(
                 [each for each in plan.people if each.member is None], uow, unknown_hash=unknown_hash
@@ -142,7 +142,7 @@ def _open_accounts(people: list[Person], uow: UnitOfWork, *, unknown_hash: str) 
     accounts = {
         each.login: Account(
             account_id=uuid4(), display_name=each.name, roles=(), appointments=each.appointments
-        ).as_of(local_day(uow.now))
+        ).as_of(to_local_day(uow.now))
         for each in people
     }
     uow.store(CredentialStore).prefetch(accounts)
@@ -160,7 +160,7 @@ def _update_appointments(person: Person, unlisted: tuple[UnlistedPost, ...], uow
     known = uow.store(AccountStore).get(person.member.account.account_id)
     assert known is not None, "accounts are never deleted"
     appointments = (*remove_posts(list_appointments(known.value), ended), *person.added)
-    account = msgspec.structs.replace(known.value, appointments=appointments).as_of(local_day(uow.now))
+    account = msgspec.structs.replace(known.value, appointments=appointments).as_of(to_local_day(uow.now))
     define_account(account, uow)
     record(uow, account.account_id, AccountAction.CHANGED, appointments=appointments)
 
@@ -200,7 +200,7 @@ def _build_person_view(
 
 def issue_slips(database: Database, context: Context, query: IssueSlips) -> InvitationSlips:
     """Issue new invitations for the requested accounts that have no password yet. Raises: Forbidden."""
-    require_operator(context.required())
+    require_operator(context.require_principal())
     with database.writing(context) as uow:
         invitation_repository.lock(uow.connection, query.account_ids)
         slips = [_issue_slip(each, uow, site=query.site) for each in dict.fromkeys(query.account_ids)]

@@ -5,7 +5,7 @@ from uuid import UUID, uuid5
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid, NotFound
 from contracts.registry.commands import agreements as asks
@@ -32,7 +32,7 @@ def draft(command: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
     Raises: Forbidden, NotFound, IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
     community = require_own_community(uow.principal)
-    if command.ends_on < max(command.starts_on, local_day(uow.now)):
+    if command.ends_on < max(command.starts_on, to_local_day(uow.now)):
         raise Invalid("it must not end before it begins, or before today", field="ends_on")
     in_term = all(command.starts_on <= each.due_on <= command.ends_on for each in command.pledges)
     if not in_term or not 1 <= len(command.pledges) <= asks.MAX_PLEDGES:
@@ -72,7 +72,7 @@ def _build_pledge(commitment_id: UUID, command: asks.Pledge, of: Agreement, uow:
 
 def sign(command: asks.SignAgreement, uow: UnitOfWork) -> AgreementReceipt:
     """双方签署: record that both sides have signed. Raises: Forbidden, NotFound, IllegalTransition."""
-    signed = replace(_apply_step(Step.SIGN, command.agreement_id, uow), signed_on=local_day(uow.now))
+    signed = replace(_apply_step(Step.SIGN, command.agreement_id, uow), signed_on=to_local_day(uow.now))
     earlier = signed.renews and uow.store(Agreements).get(signed.renews)
     if earlier and earlier.state is AgreementState.RUNNING:
         _save(_apply_step(Step.RENEW, earlier.agreement_id, uow), uow)
@@ -90,7 +90,7 @@ def end(command: asks.EndAgreement, uow: UnitOfWork) -> AgreementReceipt:
         owed = uow.store(Commitments).get(each.commitment_id)
         if owed is not None and owed.ended_at is None:
             _save_pledge(commitment.end(owed, reason=reason, by=Role.CLERK, at=uow.now), uow)
-    return _save(replace(ended, reason=reason, ends_on=min(ended.ends_on, local_day(uow.now))), uow)
+    return _save(replace(ended, reason=reason, ends_on=min(ended.ends_on, to_local_day(uow.now))), uow)
 
 
 def settle_pledge(command: asks.SettlePledge, uow: UnitOfWork) -> AgreementReceipt:

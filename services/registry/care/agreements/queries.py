@@ -5,7 +5,7 @@ from datetime import date
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
@@ -38,7 +38,7 @@ def list_own_agreements(database: Database, principal: Principal, _query: ListOw
 
 def _load_agreement_views(database: Database, community: str, *, for_staff: bool) -> Agreements:
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         found = repository.list_agreements(connection, community, drafts=for_staff)
         pledges = repository.list_pledges(connection, (each.agreement_id for each in found))
     owed = [pledge for each in found if each.signed_on for pledge in pledges[each.agreement_id]]
@@ -56,7 +56,7 @@ def _load_agreement_views(database: Database, community: str, *, for_staff: bool
 
 def _was_missed(pledge: Commitment, today: date) -> bool:
     """Return whether a pledge passed its due date while open and was never kept."""
-    owed_until = today if pledge.ended_at is None else local_day(pledge.ended_at)
+    owed_until = today if pledge.ended_at is None else to_local_day(pledge.ended_at)
     return pledge.state is not CommitmentState.KEPT and pledge.due_on < owed_until
 
 

@@ -4,7 +4,7 @@ from collections.abc import Collection
 from functools import partial
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.envelope import uuid7
 from contracts.registry.views.canvasses import CanvassSubject
 from contracts.registry.views.facts import BusinessKind
@@ -61,6 +61,6 @@ def _select_targets(
             household=each.household,
             person_id=each.person_id,
         )
-        for each in select_people(uow.connection, people, within=buildings, today=local_day(uow.now))
+        for each in select_people(uow.connection, people, within=buildings, today=to_local_day(uow.now))
         if each.household in doors
     ]

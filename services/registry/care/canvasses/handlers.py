@@ -5,7 +5,7 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import own_account
+from chassis.principal import require_account_id
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, Invalid, NotFound
 from contracts.registry.commands.canvasses import AddCanvassPremises, AnswerCanvass, EndCanvass, StartCanvass
@@ -58,7 +58,7 @@ def answer_canvass(message: AnswerCanvass, uow: UnitOfWork) -> CanvassReceipt:
     if canvass is None or target is None or target.canvass_id != canvass.canvass_id:
         raise OffTheList
     grid = require_own_grid(uow.connection, uow.principal, target.building)
-    answer = build_answer(canvass, message, by=own_account(uow.principal), now=uow.now)
+    answer = build_answer(canvass, message, by=require_account_id(uow.principal), now=uow.now)
     if all(each.answer_id != answer.answer_id for each in target.answers):
         (target,) = repository.follow_moves(uow.connection, [target])
         answer = replace(

@@ -11,8 +11,8 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
-from chassis.principal import Principal, own_account
+from chassis.local_time import to_local_day
+from chassis.principal import Principal, require_account_id
 from chassis.processing.queries import answer
 from chassis.refusal import NotFound
 from contracts.registry.queries.canvasses import (
@@ -87,7 +87,7 @@ def list_canvasses(database: Database, principal: Principal, _query: ListCanvass
             connection, rounds.list_grids(connection, require_served_community(principal))
         )
         canvasses = Canvasses.find(connection, [each.canvass_id for each in found])
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
     return CanvassSummaries(
         items=tuple(
             sorted(
@@ -125,7 +125,7 @@ def draft_case(database: Database, principal: Principal, query: DraftCanvassCase
             raise OffTheList
         grid = require_own_grid(connection, principal, target.building)
         canvass = Canvasses.find(connection, [target.canvass_id])[target.canvass_id]
-        recorded = build_answer(canvass, message, by=own_account(principal), now=cell_now(connection))
+        recorded = build_answer(canvass, message, by=require_account_id(principal), now=cell_now(connection))
         (target,) = repository.follow_moves(connection, [target])
         building, household, moved_to = target.building, target.household, ""
         if household and repository.find_grid(connection, household) != grid:
@@ -175,7 +175,7 @@ def _build_summary(canvass: Canvass, found: Progress, today: date) -> CanvassSum
 def _load_and_log_access(database: Database, principal: Principal, found: Progress) -> CanvassView:
     """Load a canvass, and log the access for each listed person and each door that has an answer."""
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         canvass = Canvasses.find(connection, [found.canvass_id])[found.canvass_id]
         targets = repository.list_targets(connection, found)
         readable = _add_diary_notes(connection, principal, canvass, targets)
@@ -279,7 +279,7 @@ def _build_target_views(
 def _build_answer_view(recorded: Answer, author: str) -> CanvassAnswerView:
     return CanvassAnswerView(
         answer_id=recorded.answer_id,
-        day=local_day(recorded.at),
+        day=to_local_day(recorded.at),
         author=author,
         result=recorded.result,
         failed=recorded.failed,

@@ -20,7 +20,7 @@ from chassis.data.sql import (
     equals_any,
 )
 from chassis.data.table_store import TableStore
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.registry.views.facts import BuildingPremises
 from contracts.registry.views.privacy import HomeNote
 from services.registry.care.canvasses.canvass import Canvass, Target
@@ -143,7 +143,7 @@ class Targets(SealedStore[UUID, Target], table=targets, lock="UPDATE", upsert=Tr
         ).all():
             if target := self.get(target_id):
                 answers = tuple(
-                    replace(each, note="") if since <= local_day(each.at) <= (until or date.max) else each
+                    replace(each, note="") if since <= to_local_day(each.at) <= (until or date.max) else each
                     for each in target.answers
                 )
                 self.put(target_id, replace(target, answers=answers))

@@ -11,7 +11,7 @@ from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer, answer_in_context
@@ -78,7 +78,7 @@ def start_roll_call(message: StartRollCall, uow: UnitOfWork) -> CanvassReceipt:
             person_id=person_id,
         )
         for person_id, each in find_people_at_risk(
-            uow.connection, buildings, today=local_day(uow.now)
+            uow.connection, buildings, today=to_local_day(uow.now)
         ).items()
         if each.household in doors
     ]
@@ -145,7 +145,7 @@ def reveal_unreached(database: Database, context: Context, query: RevealUnreache
 
     Raises: Forbidden, NotFound.
     """
-    principal = context.required()
+    principal = context.require_principal()
     if not principal.has(Role.DISPATCHER, Role.CLERK):
         raise Forbidden
     with database.writing(context) as uow:
@@ -176,7 +176,7 @@ def _reveal_person(target: Target, canvass: Canvass, uow: UnitOfWork) -> Unreach
         person_id=target.person_id,
         revealed_to=uow.principal.subject,
         fields=list(_REVEALED),
-        reason=f"突发事件中未联系上（{local_day(canvass.started_at)}）",
+        reason=f"突发事件中未联系上（{to_local_day(canvass.started_at)}）",
         confidential=False,
     )
     person = decrypt_person(reads.find_person(uow.connection, target.person_id), get_person_settings().vault)
@@ -193,7 +193,7 @@ def _build_roll_call(message: StartRollCall, uow: UnitOfWork) -> Canvass:
         office="区指导中心",
         subject=CanvassSubject.PEOPLE,
         questions=("是否平安",),
-        due_on=local_day(uow.now),
+        due_on=to_local_day(uow.now),
         category=None,
         started_by=uow.principal.account,
         started_at=uow.now,
@@ -219,7 +219,7 @@ def _notify_workers(canvass_id: UUID, buildings: Collection[str], uow: UnitOfWor
 
 def _load_workers(connection: Connection) -> dict[str, list[UUID]]:
     """Return today's grid workers and stand-ins by grid."""
-    today = local_day(cell_now(connection))
+    today = to_local_day(cell_now(connection))
     return {
         grid: [each.account_id for each in charges if (each.first_day or today) <= today]
         for grid, charges in group_workers_by_grid(list_open_accounts(connection), today).items()

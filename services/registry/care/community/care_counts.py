@@ -6,7 +6,7 @@ import sqlalchemy as sa
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import first_moment
+from chassis.local_time import get_day_start
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.registry.queries.rounds import GetCareCounts
@@ -36,7 +36,7 @@ def get_care_counts(database: Database, principal: Principal, query: GetCareCoun
     """
     if not principal.has(Role.CLERK, Role.COMMITTEE) or query.code not in principal.communities:
         raise Forbidden
-    begin, end = first_moment(query.since), first_moment(query.until)
+    begin, end = get_day_start(query.since), get_day_start(query.until)
     with database.reading() as connection:
         age = cell_now(connection) - begin
         params = {"community": query.code, "begin": begin, "end": end}

@@ -5,7 +5,7 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid, NotFound
 from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing, SaveOffice
@@ -34,7 +34,7 @@ def save_listing(command: SaveListing, uow: UnitOfWork) -> ListingReceipt:
         else _load_own_listing(command.replaces, uow).listing_id,
         community=community,
         name=fit_text(command.name, "name", MIN_ABOUT_LENGTH, _MAX_NAME_LENGTH),
-        checked_on=local_day(uow.now),
+        checked_on=to_local_day(uow.now),
         facility=command.facility,
         premises=command.premises,
         provider=command.provider
@@ -65,7 +65,7 @@ def remove_listing(command: RemoveListing, uow: UnitOfWork) -> ListingReceipt:
         fit_text(command.reason, "reason", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
     )
     uow.store(Listings).put(
-        entry.listing_id, replace(entry, removed_because=why, checked_on=local_day(uow.now))
+        entry.listing_id, replace(entry, removed_because=why, checked_on=to_local_day(uow.now))
     )
     return ListingReceipt(listing_id=entry.listing_id)
 
@@ -79,7 +79,7 @@ def _load_own_listing(listing_id: UUID, uow: UnitOfWork) -> StoredListing:
 
 def count_contact(command: CountContact, uow: UnitOfWork) -> ContactCounted:
     """一口受理: count an enquiry at the service window. Raises: Forbidden."""
-    today = local_day(uow.now)
+    today = to_local_day(uow.now)
     uow.store(Counts).append(
         Count(require_own_community(uow.principal), today, "settled_at_once", int(command.settled))
     )

@@ -7,7 +7,7 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import NotFound
 from contracts.registry.commands.community import MAX_HOURS_LENGTH, MAX_LOCATION_LENGTH, SaveOffice
 from contracts.registry.events import Tier
@@ -49,7 +49,7 @@ class OfficeStore(TableStore[str, StoredOffice], table=office_table, upsert=True
 
 def save_office(command: SaveOffice, uow: UnitOfWork) -> OfficeReceipt:
     """Replace the public details of an office. Raises: Forbidden, NotFound, Invalid, TextTooLong."""
-    community, today = require_own_community(uow.principal), local_day(uow.now)
+    community, today = require_own_community(uow.principal), to_local_day(uow.now)
     grids = list_places_on(uow.connection, today, parent=community, tier=Tier.GRID, ended=False)
     if command.code not in {community, *(each.code for each in grids)}:
         raise NotFound
@@ -66,7 +66,7 @@ def save_office(command: SaveOffice, uow: UnitOfWork) -> OfficeReceipt:
 def list_offices(database: Database, query: GetOffices) -> Offices:
     """Return the offices and staff that serve a community, a grid or a building today. Raises: NotFound."""
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         above = {each.tier: each for each in load_with_ancestors(connection, query.code)}
         community, grid = above.get(Tier.COMMUNITY), above.get(Tier.GRID)
         # Which flats exist is not public.

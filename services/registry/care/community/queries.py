@@ -6,7 +6,7 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
@@ -30,7 +30,7 @@ _HALF_A_YEAR, _DAYS_AHEAD = timedelta(days=183), 14
 def get_directory(database: Database, _query: GetDirectory) -> Directory:
     """Return the directory entries that are in use today."""
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         return Directory(
             items=tuple(each for each in repository.list_listings(connection) if is_in_use(each, today))
         )
@@ -45,7 +45,7 @@ def get_community(database: Database, principal: Principal, query: GetCommunityL
     if not is_own and not principal.has(Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         rota, listed = (
             _compute_staffing_figure(connection, query.code, today),
             repository.list_listings(connection),

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, Forbidden, IllegalTransition, Invalid, NotFound
 from contracts.registry.commands import party as asks
@@ -43,7 +43,7 @@ def appoint_secretary(command: asks.NameSecretary, uow: UnitOfWork) -> PartyRece
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
     known = uow.store(AccountStore).get(command.account_id)
-    unit = None if known is None else find_unit(known.value, local_day(uow.now))
+    unit = None if known is None else find_unit(known.value, to_local_day(uow.now))
     if unit is None:
         raise NotFound
     uow.store(Secretaries).put(unit, Secretary(organisation=unit, account_id=command.account_id))
@@ -71,7 +71,7 @@ def save_unit(command: asks.SavePartyUnit, uow: UnitOfWork) -> PartyReceipt:
         raise Invalid("choose either grids or buildings of this community", field="places")
     name = fit_text(command.name, "name", _MIN_TEXT_LENGTH, 60)
     uow.store(PartyUnits).append(
-        PartyUnit(command.replaces or command.unit_id, name, community, places, local_day(uow.now))
+        PartyUnit(command.replaces or command.unit_id, name, community, places, to_local_day(uow.now))
     )
     return _build_receipt(uow)
 
@@ -144,7 +144,7 @@ def record_service(command: asks.RecordPartyService, uow: UnitOfWork) -> PartyRe
     Raises: Forbidden, NotFound, IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
     offer = _load_offer(command.offer_id, OfferState.ACTIVE, "record", uow)
-    if command.day > local_day(uow.now) or not 1 <= command.minutes <= _MINUTES_A_DAY:
+    if command.day > to_local_day(uow.now) or not 1 <= command.minutes <= _MINUTES_A_DAY:
         raise Invalid("choose a day up to today, and at most 24 hours", field="day")
     done = PartyService(
         day=command.day, what=fit_text(command.what, "what", _MIN_TEXT_LENGTH, 100), minutes=command.minutes
@@ -188,7 +188,7 @@ def _save(offer: Offer, uow: UnitOfWork) -> PartyReceipt:
 
 
 def _build_receipt(uow: UnitOfWork) -> PartyReceipt:
-    return PartyReceipt(day=local_day(uow.now))
+    return PartyReceipt(day=to_local_day(uow.now))
 
 
 COMMANDS: tuple[CommandRoute, ...] = (

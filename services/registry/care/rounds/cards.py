@@ -13,7 +13,7 @@ from chassis.data.sql import (
     equals_any,
     inline,
 )
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import NotFound
@@ -70,7 +70,7 @@ def get_card(database: Database, query: GetServiceCard) -> ServiceCard:
 
 def _load_cards(connection: Connection, condition: Condition) -> tuple[ServiceCard, ...]:
     rows = connection.execute(_CARDS.where(condition)).all()
-    today = local_day(cell_now(connection))
+    today = to_local_day(cell_now(connection))
     charges = group_workers_by_grid(staff_reads.list_open_accounts(connection), today) if rows else {}
     return tuple(
         ServiceCard(

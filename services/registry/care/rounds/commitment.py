@@ -8,7 +8,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Invalid
 from contracts.registry.commands.rounds import CorrectErrand, TakeErrand
 from contracts.registry.views.rounds import CommitmentKind as Kind
@@ -132,7 +132,7 @@ def plan_visits(
         row,
         kind=Kind.VISIT,
         about=fit_text(about, "about", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
-        due_on=validate_due_date(first_on or local_day(now), "first_on", now=now),
+        due_on=validate_due_date(first_on or to_local_day(now), "first_on", now=now),
         by=by,
         now=now,
         every_days=every_days,
@@ -386,7 +386,7 @@ def require_transition(commitment: Commitment, step: Step, by: Role) -> Row:
 
 def validate_due_date(day: date, field: str, *, now: datetime) -> date:
     """Return `day` if it is between today and a year from now. Raises: Invalid."""
-    today = local_day(now)
+    today = to_local_day(now)
     if not today <= day <= today + _FARTHEST:
         raise Invalid("from today, for a year", field=field)
     return day

@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid, NotFound
 from contracts.appointments import Appointment
@@ -29,7 +29,7 @@ def arrange_cover(message: ArrangeCover, uow: UnitOfWork) -> CoverReceipt:
     Raises: Forbidden, NotFound, Invalid, InvalidPeriod.
     """
     account, community = _load_stand_in(message, uow)
-    first_day = max(message.first_day, local_day(uow.now))
+    first_day = max(message.first_day, to_local_day(uow.now))
     if not uow.principal.has(Role.OPERATOR):
         if message.last_day - first_day > _MAX_COVER_PERIOD:
             raise Invalid("cover lasts a year at most; choose an earlier last day", field="last_day")
@@ -53,7 +53,7 @@ def end_cover(message: EndCover, uow: UnitOfWork) -> CoverReceipt:
         each
         for each in list_appointments(account)
         if (each.roles, each.grid, each.last_day) != (_ROLES, message.grid, message.last_day)
-        or not is_stand_in(account, each, local_day(uow.now))
+        or not is_stand_in(account, each, to_local_day(uow.now))
     )
     if others == list_appointments(account):
         raise NotFound

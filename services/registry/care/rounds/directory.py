@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import NotFound
 from chassis.tables.values import normalise_name
@@ -28,7 +28,7 @@ _MAX_RESULTS = 30
 
 def find_residents(database: Database, context: Context, query: FindGridResidents) -> GridResidents:
     """Return a household's residents, or search by name. Raises: Forbidden, NotFound."""
-    require_carer(context.required())
+    require_carer(context.require_principal())
     with database.writing(context) as uow:
         if query.household is None:
             part = normalise_name(query.name).casefold()
@@ -52,13 +52,13 @@ def find_residents(database: Database, context: Context, query: FindGridResident
             )
     fields = ("name", FACTS) if query.household and query.with_facts else ("name",)
     shown = (each.person_id for each in result.items)
-    residents.log_access(database, context.required(), (), persons=shown, fields=fields)
+    residents.log_access(database, context.require_principal(), (), persons=shown, fields=fields)
     return result
 
 
 def _load_residents(households: list[str], uow: UnitOfWork, *, with_facts: bool) -> tuple[GridResident, ...]:
     """Return the residents of these households, with their phone numbers masked."""
-    homes = residents.list_by_household(uow.connection, households, today=local_day(uow.now))
+    homes = residents.list_by_household(uow.connection, households, today=to_local_day(uow.now))
     persons = PersonStore.find(uow.connection, (each.person_id for home in homes.values() for each in home))
     return tuple(
         GridResident(

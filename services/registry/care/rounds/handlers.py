@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import IllegalTransition, Invalid
 from contracts.registry.commands.rounds import (
@@ -186,7 +186,7 @@ def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
             entry.promise_id,
             home,
             about=command.promise,
-            due_on=max(command.promise_by, local_day(uow.now)),
+            due_on=max(command.promise_by, to_local_day(uow.now)),
             entry_id=entry.entry_id,
             by=by,
             now=uow.now,
@@ -266,7 +266,7 @@ def _undo_visit(entry: Entry, visits: Commitment, by: Carer, uow: UnitOfWork) ->
         return decisions.end_without_reason(visits, by=by.role, at=uow.now)
     if entry.met is None:
         return visits
-    day = local_day(entry.at)
+    day = to_local_day(entry.at)
     # An entry from before they were agreed has counted only if it arrived late; the schedule then shows it.
     if entry.at < visits.made_at and decisions.record_visit(visits, entry.met, by=by.role, on=day) != visits:
         return visits
@@ -275,7 +275,9 @@ def _undo_visit(entry: Entry, visits: Commitment, by: Carer, uow: UnitOfWork) ->
 
 def _list_visit_results(entries: Iterable[Entry]) -> list[tuple[Met, date]]:
     """Return the results of the visits among entries with their days, oldest first."""
-    return [(each.met, local_day(each.at)) for each in sorted(entries, key=lambda each: each.at) if each.met]
+    return [
+        (each.met, to_local_day(each.at)) for each in sorted(entries, key=lambda each: each.at) if each.met
+    ]
 
 
 def _reopen_promise(promise_id: UUID, mistaken: Entry, uow: UnitOfWork) -> None:
@@ -329,7 +331,7 @@ def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
                 if each.entry_id != found.entry_id
             )
             made = _list_visit_results(each for each in (*others, corrected) if each.household == household)
-            anew = decisions.reschedule_visits(visits, made, by=by.role, corrected_on=local_day(found.at))
+            anew = decisions.reschedule_visits(visits, made, by=by.role, corrected_on=to_local_day(found.at))
             store.put(anew.commitment_id, anew)
     return replace(corrected, community=home.community, grid=home.grid)
 
@@ -392,7 +394,7 @@ def _update_commitments(
     store = uow.store(Commitments)
     if visits is not None:
         if entry.met is not None:
-            visits = decisions.record_visit(visits, entry.met, by=by.role, on=local_day(entry.at))
+            visits = decisions.record_visit(visits, entry.met, by=by.role, on=to_local_day(entry.at))
         store.put(visits.commitment_id, visits)
     # A colleague may have kept it while the entry waited for a network.
     if promised is not None and promised.state is not CommitmentState.KEPT:

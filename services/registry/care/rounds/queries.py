@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 from chassis.cursors import Cursors
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
@@ -74,12 +74,12 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
     require_carer(principal)
     assert principal.account is not None, "only accounts look after households"
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         found = repository.list_due(
             connection, _load_reader(connection, principal), until=today + _AHEAD, limit=MAX_DUE
         )
         addresses = repository.load_addresses(connection, {each.household for each in found})
-        done = repository.count_activity(connection, principal.account, since=first_moment(today))
+        done = repository.count_activity(connection, principal.account, since=get_day_start(today))
         lapsed = repository.find_lapsed_errands(connection, found)
         deaths = repository.find_recent_deaths(connection, found, today=today)
     residents.log_note_access(database, principal, found)
@@ -125,7 +125,7 @@ def get_ledger(database: Database, principal: Principal, query: GetHomeLedger) -
         if home is None or not find_carer(principal, community=home.community, grid=home.grid):
             raise NotFound
         found = residents.list_by_household(
-            connection, [query.household], today=local_day(cell_now(connection))
+            connection, [query.household], today=to_local_day(cell_now(connection))
         )
     residents.log_access(database, principal, [home.household])
     return HomeLedger(items=found.get(query.household, ()))
@@ -136,7 +136,7 @@ def get_grid_ledger(database: Database, principal: Principal, _query: GetGridLed
     require_carer(principal)
     with database.reading() as connection:
         homes = [each.code for each in repository.list_doorsteps(connection, list_worked_grids(principal))]
-        found = residents.list_by_household(connection, homes, today=local_day(cell_now(connection)))
+        found = residents.list_by_household(connection, homes, today=to_local_day(cell_now(connection)))
     return GridLedger(households=found)
 
 
@@ -151,7 +151,7 @@ def list_entries(database: Database, principal: Principal, query: ListEntries) -
             _load_reader(connection, principal),
             household=query.household,
             case_id=query.case_id,
-            since=None if query.since is None else first_moment(query.since),
+            since=None if query.since is None else get_day_start(query.since),
             withdrawn=query.withdrawn,
             behind=CURSORS.decode(query.cursor),
             limit=query.limit + 1,
@@ -173,7 +173,7 @@ def _build_entry_views(
     staff = {each.written_by for each in entries} | {each.corrected_by for each in versions}
     named = {each.person_id for each in entries} | {each.person_id for each in versions}
     names = repository.load_account_names(connection, staff)
-    speakers = residents.load_speakers(connection, named, today=local_day(cell_now(connection)))
+    speakers = residents.load_speakers(connection, named, today=to_local_day(cell_now(connection)))
     return tuple(
         DiaryEntryView(
             entry_id=each.entry_id,
@@ -277,7 +277,7 @@ def _build_errand_views(connection: Connection, found: Sequence[Commitment]) -> 
     staff = {each.made_by for each in found} | {each.corrected_by for each in versions}
     named = {each.person_id for each in found} | {each.person_id for each in versions}
     names = repository.load_account_names(connection, staff)
-    principals = residents.load_speakers(connection, named, today=local_day(cell_now(connection)))
+    principals = residents.load_speakers(connection, named, today=to_local_day(cell_now(connection)))
     lapsed = repository.find_lapsed_errands(connection, found)
     return tuple(
         ErrandView(

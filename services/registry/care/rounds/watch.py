@@ -7,7 +7,7 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from chassis.lifecycle import Trigger
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from chassis.refusal import Invalid
 from contracts.registry.commands.watches import AgreeWatch
 from contracts.registry.views.rounds import CommitmentKind as Kind
@@ -55,7 +55,7 @@ def agree(command: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, 
         row,
         kind=Kind.WATCH,
         about=fit_text(command.about, "about", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
-        due_on=local_day(now),
+        due_on=to_local_day(now),
         by=by,
         now=now,
         person_id=command.person_id,
@@ -64,7 +64,7 @@ def agree(command: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, 
             neighbours=command.neighbours, weekdays=command.weekdays, hour=command.hour, expected_at=now
         ),
     )
-    return _schedule_next_sign(agreed, row.target, after=local_day(now))
+    return _schedule_next_sign(agreed, row.target, after=to_local_day(now))
 
 
 def record_sign_of_life(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
@@ -86,16 +86,16 @@ def _find_day_of_sign(commitment: Commitment, at: datetime) -> date:
 
     A sign that ends the alarm of an earlier day does not count as today's sign.
     """
-    day = local_day(at)
+    day = to_local_day(at)
     is_earlier_alarm = commitment.state is not State.OPEN and commitment.due_on < day
-    if is_earlier_alarm and at < first_moment(day) + get_terms(commitment).hour * _HOUR:
+    if is_earlier_alarm and at < get_day_start(day) + get_terms(commitment).hour * _HOUR:
         return day - _DAY
-    return local_day(at - _NIGHT)
+    return to_local_day(at - _NIGHT)
 
 
 def pause_for_absence(commitment: Commitment, *, until: date, by: Carer, at: datetime) -> Commitment:
     """外出: pause a watch while the person is away. Raises: Forbidden, IllegalTransition, Invalid."""
-    row, today = require_transition(commitment, Step.AWAY, by.role), local_day(at)
+    row, today = require_transition(commitment, Step.AWAY, by.role), to_local_day(at)
     if not today <= until <= today + _MAX_ABSENCE:
         raise Invalid(f"choose a day within the next {_MAX_ABSENCE.days} days", field="until")
     if _is_outdated(commitment, today):
@@ -104,7 +104,7 @@ def pause_for_absence(commitment: Commitment, *, until: date, by: Carer, at: dat
     watch = replace(
         get_terms(paused), away_until=until, away_reported_by=find_role(commitment, by.account_id)
     )
-    return replace(paused, watch=watch, seen_on=local_day(at - _NIGHT))
+    return replace(paused, watch=watch, seen_on=to_local_day(at - _NIGHT))
 
 
 def compute_short_absence_end(at: datetime) -> date:
@@ -112,7 +112,7 @@ def compute_short_absence_end(at: datetime) -> date:
 
     A short absence can be reported without proof of identity, and nobody is notified of it.
     """
-    return local_day(at) + _SHORT_ABSENCE
+    return to_local_day(at) + _SHORT_ABSENCE
 
 
 def find_role(commitment: Commitment, account: UUID | None) -> WatchRole:
@@ -133,7 +133,7 @@ def _is_outdated(commitment: Commitment, day: date) -> bool:
 def take_over(agreed: Commitment, earlier: Commitment) -> Commitment:
     """Return the new watch with the due sign of life, alarm or absence of the watch that it replaces."""
     new, old = get_terms(agreed), get_terms(earlier)
-    today = local_day(agreed.made_at)
+    today = to_local_day(agreed.made_at)
     if earlier.state is State.OPEN and earlier.due_on > today:
         begun = _schedule_next_sign(agreed, agreed.state, after=max(today, old.away_until or today))
         watch = replace(get_terms(begun), away_until=old.away_until, away_reported_by=old.away_reported_by)
@@ -194,7 +194,7 @@ def escalate(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitm
     assert commitment.alarm_at is not None, "it is due"
     if step is Step.ESCALATE:
         # From now: days on which the system was down make no further cases, and today is not skipped.
-        after = local_day(now - get_terms(commitment).hour * _HOUR)
+        after = to_local_day(now - get_terms(commitment).hour * _HOUR)
         watch = replace(get_terms(commitment), cases=(*get_terms(commitment).cases, case_id))
         return replace(
             commitment,
@@ -211,7 +211,7 @@ def escalate(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitm
             commitment,
             state=row.target,
             watch=watch,
-            due_on=local_day(commitment.alarm_at),
+            due_on=to_local_day(commitment.alarm_at),
             alarm_at=commitment.alarm_at + _HOUR,
         )
     return replace(commitment, state=row.target, alarm_at=commitment.alarm_at + _HOUR)
@@ -226,11 +226,11 @@ def get_terms(commitment: Commitment) -> Watch:
 def _schedule_next_sign(commitment: Commitment, state: State, *, after: date) -> Commitment:
     at = _compute_next_sign_time(get_terms(commitment), after)
     watch = replace(get_terms(commitment), expected_at=at, away_until=None, away_reported_by=None, cases=())
-    return replace(commitment, state=state, watch=watch, due_on=local_day(at), alarm_at=at, case_id=None)
+    return replace(commitment, state=state, watch=watch, due_on=to_local_day(at), alarm_at=at, case_id=None)
 
 
 def _compute_next_sign_time(watch: Watch, after: date) -> datetime:
     day = after + _DAY
     while day.isoweekday() not in watch.weekdays:
         day += _DAY
-    return first_moment(day) + watch.hour * _HOUR
+    return get_day_start(day) + watch.hour * _HOUR

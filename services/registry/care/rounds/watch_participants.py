@@ -4,7 +4,7 @@ from uuid import UUID
 
 from sqlalchemy import Connection
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.residents import filter_still_at_home
 from services.registry.care.rounds.watch import get_terms
@@ -13,7 +13,7 @@ from services.registry.care.rounds.watch import get_terms
 def list_neighbours(connection: Connection, commitment: Commitment) -> tuple[UUID, ...]:
     """Return the neighbours who have not died or moved since they agreed."""
     return filter_still_at_home(
-        connection, get_terms(commitment).neighbours, since=local_day(commitment.made_at)
+        connection, get_terms(commitment).neighbours, since=to_local_day(commitment.made_at)
     )
 
 

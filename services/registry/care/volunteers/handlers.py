@@ -5,7 +5,7 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.registry.commands.volunteers import (
@@ -184,7 +184,7 @@ def record_hours(command: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
         raise Forbidden
     if any(each.person_id not in task.helpers for each in command.given):
         raise Invalid("record time only for those who took the task", field="given")
-    day = min(task.due_on, local_day(done_at))
+    day = min(task.due_on, to_local_day(done_at))
     for each in command.given:
         uow.store(Services).append(
             Service(

@@ -15,7 +15,7 @@ from chassis.data.sql import (
     equals_any,
     inline,
 )
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.registry.queries.rounds import GetCertificate, GetVolunteering
@@ -42,7 +42,7 @@ def get_volunteering(database: Database, principal: Principal, _query: GetVolunt
     with database.reading() as connection:
         home, today = (
             residents.find_person_home(connection, principal.account),
-            local_day(cell_now(connection)),
+            to_local_day(cell_now(connection)),
         )
         community = principal.scope.get("community") if home is None else home.community
         teams, members = (
@@ -173,7 +173,10 @@ def get_certificate(database: Database, principal: Principal, query: GetCertific
                 fields=["name"],
                 reason="志愿服务记录证明 certificate",
             )
-        lines, today = repository.list_services(connection, person.person_id), local_day(cell_now(connection))
+        lines, today = (
+            repository.list_services(connection, person.person_id),
+            to_local_day(cell_now(connection)),
+        )
     number = sha256(msgspec.json.encode((person_id, lines))).hexdigest()[:12].upper()
     return Certificate(number=number, name=person.name, issued_on=today, lines=lines)
 

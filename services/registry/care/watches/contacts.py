@@ -29,7 +29,7 @@ def reveal_contacts(database: Database, context: Context, query: RevealWatchCont
 
     Raises: UnknownCommitment, NoWatchAlarm.
     """
-    principal = context.required()
+    principal = context.require_principal()
     with database.writing(context) as uow:
         watch = uow.store(Commitments).get(query.commitment_id)
         if watch is None or watch.kind is not Kind.WATCH:

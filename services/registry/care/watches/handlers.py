@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid
 from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
@@ -102,7 +102,7 @@ def record_sign_of_life(command: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
         and (late := at - watch.get_terms(commitment).expected_at) > timedelta()
     ):
         uow.store(Counts).append(
-            Count(commitment.community, local_day(at), "minutes_to_door", late // timedelta(minutes=1))
+            Count(commitment.community, to_local_day(at), "minutes_to_door", late // timedelta(minutes=1))
         )
     return save(seen, uow)
 

@@ -15,7 +15,7 @@ from chassis.data.sql import (
     equals_any,
     inline,
 )
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.processing.queries import answer, answer_in_context
 from contracts.registry.queries.rounds import ListWatches, RevealWatchContacts
@@ -120,7 +120,7 @@ def _matches_query(
         return query.case_id in get_terms(commitment).cases
     if query.household is not None:
         return commitment.household == query.household
-    is_away = (until := get_terms(commitment).away_until) is not None and local_day(now) <= until
+    is_away = (until := get_terms(commitment).away_until) is not None and to_local_day(now) <= until
     return (
         is_own
         or is_away

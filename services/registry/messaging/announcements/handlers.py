@@ -7,8 +7,8 @@ from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
-from chassis.principal import Principal, own_account
+from chassis.local_time import to_local_day
+from chassis.principal import Principal, require_account_id
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.events import EventRoute, on
 from chassis.refusal import Forbidden, IllegalTransition, NotFound
@@ -71,7 +71,7 @@ def announce(command: Announce, uow: UnitOfWork) -> AnnouncementReceipt:
 
     Raises: Forbidden, UnknownPlace, TextTooShort, TextTooLong.
     """
-    community, today = get_sending_community(uow.principal), local_day(uow.now)
+    community, today = get_sending_community(uow.principal), to_local_day(uow.now)
     places = repository.load_place_names(uow.connection, command.places, on=today)
     check_may_announce(uow.connection, community, command)
     persons = repository.list_residents(uow.connection, command.places, on=today)
@@ -85,7 +85,7 @@ def announce(command: Announce, uow: UnitOfWork) -> AnnouncementReceipt:
         text=fit_text(command.text, "text", MIN_ANNOUNCEMENT_LENGTH, MAX_ANNOUNCEMENT_LENGTH),
         danger=command.danger,
         persons=len(persons),
-        made_by=own_account(uow.principal),
+        made_by=require_account_id(uow.principal),
         made_at=uow.now,
         public_at=command.places if command.public else (),
         community=community,
@@ -122,7 +122,7 @@ def set_allowance(command: SetTextAllowance, uow: UnitOfWork) -> TextAllowance:
     """Set a community's monthly allowance of text messages. Raises: Forbidden, NotFound."""
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
-    store, today = uow.store(Allowances), local_day(uow.now)
+    store, today = uow.store(Allowances), to_local_day(uow.now)
     if command.community not in list_allowances(uow.connection, today):
         raise NotFound
     changed = replace(store.load_current(command.community, on=today), monthly_texts=command.monthly_texts)
@@ -132,7 +132,7 @@ def set_allowance(command: SetTextAllowance, uow: UnitOfWork) -> TextAllowance:
 
 def forward_courtyard_news(event: CourtyardChanged, uow: UnitOfWork) -> None:
     """Announce news of a consultation or a small hearing to the residents of the places that it concerns."""
-    persons = repository.list_residents(uow.connection, event.places, on=local_day(uow.now))
+    persons = repository.list_residents(uow.connection, event.places, on=to_local_day(uow.now))
     for first in range(0, len(persons), BATCH_SIZE):
         some = tuple(persons[first : first + BATCH_SIZE])
         told = CourtyardTold(matter_id=event.matter_id, news=event.news, persons=some, at=event.at)

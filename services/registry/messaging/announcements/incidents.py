@@ -7,7 +7,7 @@ import sqlalchemy as sa
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import SHANGHAI, local_day
+from chassis.local_time import SHANGHAI, to_local_day
 from chassis.processing.events import EventRoute, on
 from contracts.envelope import uuid7
 from contracts.intake.incident_events import IncidentTold
@@ -33,7 +33,7 @@ _NAMES = sa.text("SELECT name_zh, name_en FROM place WHERE code = ANY(:places) O
 def announce_incident(event: IncidentTold, uow: UnitOfWork) -> None:
     """Announce news of an incident to the residents of its places and to its reporters, once each."""
     store, announcement_id = uow.store(AnnouncementStore), _derive_announcement_id(event, event.position)
-    residents = repository.list_residents(uow.connection, event.places, on=local_day(event.at))
+    residents = repository.list_residents(uow.connection, event.places, on=to_local_day(event.at))
     if (made := store.get(announcement_id)) is None:
         _end_earlier(event, uow)
         made, persons = _build_announcement(event, uow), list(dict.fromkeys((*residents, *event.reporters)))

@@ -4,7 +4,7 @@ import msgspec
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
@@ -56,7 +56,7 @@ def list_text_allowances(
     if not principal.has(Role.DISPATCHER):
         raise Forbidden
     with database.reading() as connection:
-        found = list_allowances(connection, local_day(cell_now(connection)))
+        found = list_allowances(connection, to_local_day(cell_now(connection)))
     return TextAllowances(items=tuple(each.view for each in found.values()))
 
 

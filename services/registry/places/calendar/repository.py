@@ -4,7 +4,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.working_calendar import Year
 from services.registry.definitions import DefinitionStore
 from services.registry.places.organisation.hours import WorkingHours
@@ -60,5 +60,5 @@ def find_working_hours(connection: Connection) -> str | None:
 def list_unpublished_years(connection: Connection) -> list[int]:
     """Return the unpublished years among the current year and, from December on, the next year."""
     settled = {each.year for each in list_years(connection) if not each.provisional}
-    today = local_day(cell_now(connection))
+    today = to_local_day(cell_now(connection))
     return [year for year in range(today.year, today.year + 1 + today.month // 12) if year not in settled]

@@ -9,7 +9,7 @@ from msgspec.structs import asdict, replace
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
@@ -79,7 +79,7 @@ def add(command: asks.AddDepartment, uow: UnitOfWork) -> DepartmentView:
             )
         raise InvalidReference.from_error(ReferenceDataError(name, "like_department", like=like.name_zh))
     new = Department(code=make_code(name, known), name_zh=name, name_en=names["name_en"], browser_only=True)
-    Draft(uow, local_day(uow.now)).save_department(new)
+    Draft(uow, to_local_day(uow.now)).save_department(new)
     return _build_view(new)
 
 
@@ -102,7 +102,7 @@ def set_remit(command: asks.SetDepartmentRemit, uow: UnitOfWork) -> DepartmentVi
     Raises: Forbidden, UnknownDepartment, InvalidReference.
     """
     _authorize(uow)
-    new, today = replace(_load(command.code, uow), remit=command.remit), local_day(uow.now)
+    new, today = replace(_load(command.code, uow), remit=command.remit), to_local_day(uow.now)
     if new.removed or new.code == _SANDBOX:
         raise UnknownDepartment(department=new.code)
     if new.remit is not None:
@@ -125,7 +125,7 @@ def move_categories(command: asks.MoveCategories, uow: UnitOfWork) -> ReferenceC
         raise UnknownDepartment(department=command.department)
     versions, present = uow.store(Versions), uow.store(CategoryStore).load_all()
     changes: list[ReferenceChange] = []
-    for day in _list_change_days(versions.load_all(), local_day(uow.now)):
+    for day in _list_change_days(versions.load_all(), to_local_day(uow.now)):
         named = [
             each
             for each in _list_open_categories(day, present, versions.load_all())
@@ -144,7 +144,7 @@ def check_removable(code: str, uow: UnitOfWork, *, open_orders: int) -> None:
     known, present = _load(code, uow), uow.store(CategoryStore).load_all()
     if code in NEEDED:
         raise InvalidReference.from_error(ReferenceDataError(known.name_zh, "department_needed"))
-    if named := _group_categories(present, uow.store(Versions).load_all(), local_day(uow.now)).get(code):
+    if named := _group_categories(present, uow.store(Versions).load_all(), to_local_day(uow.now)).get(code):
         raise InvalidReference.from_error(
             ReferenceDataError(known.name_zh, "department_has_categories", count=len(named))
         )
@@ -175,7 +175,7 @@ def set_standing(
         # Its places are free for a successor.
         new = replace(new, remit=replace(new.remit, places=()))
     if new != known:
-        Draft(uow, local_day(uow.now)).save_department(new)
+        Draft(uow, to_local_day(uow.now)).save_department(new)
     return new
 
 
@@ -188,7 +188,7 @@ def list_uses(database: Database, principal: Principal, _query: ListDepartmentUs
             list_all_departments(connection),
             {each.code: each for each in list_all_categories(connection)},
         )
-        named = _group_categories(present, list_versions(connection), local_day(cell_now(connection)))
+        named = _group_categories(present, list_versions(connection), to_local_day(cell_now(connection)))
     return DepartmentUses(
         items=tuple(
             DepartmentUse(

@@ -5,7 +5,7 @@ from collections.abc import Collection
 import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import SYSTEM
 from chassis.processing.commands import command
 from chassis.refusal import Forbidden, Invalid
@@ -39,7 +39,7 @@ def name_district(command: NameDistrict, uow: UnitOfWork) -> DistrictView:
     places = uow.store(PlaceStore).load_all()
     if places.get(named.code, named).tier is not Tier.DISTRICT:
         raise Invalid("a community or a grid has this code already", field="code")
-    Draft(uow, local_day(uow.now)).save_district(named)
+    Draft(uow, to_local_day(uow.now)).save_district(named)
     others = [each for each in places.values() if each.tier is Tier.DISTRICT and each.code != named.code]
     _move_communities(places.values(), {each.code for each in others}, named.code, uow)
     remove_places(others, uow)

@@ -6,7 +6,7 @@ from importlib import resources
 import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import SYSTEM, Principal
 from chassis.refusal import Forbidden
 from contracts.registry.commands.outlines import LoadOutlines
@@ -116,7 +116,7 @@ def _build_change_view(
     return ReferenceChange(
         kind=ReferenceKind.PLACE,
         code=place.code,
-        on=local_day(uow.now),
+        on=to_local_day(uow.now),
         name_zh=place.name_zh,
         name_en=place.name_en,
         fields=(area,),

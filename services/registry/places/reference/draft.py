@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import SYSTEM
 from chassis.refusal import Invalid
 from chassis.yielding import iter_yielding
@@ -44,7 +44,7 @@ class Draft:
 
     def __init__(self, uow: UnitOfWork, on: date, progress: Progress = iter_without_progress) -> None:
         self._progress = progress
-        self._uow, self._on, self._today = uow, on, local_day(uow.now)
+        self._uow, self._on, self._today = uow, on, to_local_day(uow.now)
         self._present = load_current_definitions(uow)
         self._hours = uow.store(WorkingHoursStore).load_all()
         self._versions = {each.key: each for each in uow.store(Versions).load_all()}

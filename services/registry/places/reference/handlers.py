@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import SYSTEM
 from chassis.processing.commands import command
 from chassis.refusal import Forbidden, Invalid, NotFound
@@ -102,7 +102,7 @@ def remove_place(command: asks.RemovePlace, uow: UnitOfWork) -> ReferenceChanges
 
     Raises: Forbidden, NotFound, InvalidReference.
     """
-    today = local_day(uow.now)
+    today = to_local_day(uow.now)
     draft = _start_draft(uow, today)
     places = {code: each for code, each in draft.list_definitions(Place).items() if each.exists_on(today)}
     place = places.get(command.code)
@@ -207,7 +207,7 @@ def load_file(
     command: asks.LoadReference, uow: UnitOfWork, progress: Progress
 ) -> tuple[ReferenceChanges, tuple[str, ...]]:
     """Load a file as `load` does; return its changes, and the unused columns of a list by name."""
-    on = command.on or local_day(uow.now)
+    on = command.on or to_local_day(uow.now)
     if has_outlines(command.content):
         return _load_outlines(command, uow, on=on), ()
     draft = _start_draft(uow, on, progress)
@@ -251,7 +251,7 @@ def _convert_errors() -> Iterator[None]:
 
 
 def _load_outlines(command: asks.LoadReference, uow: UnitOfWork, *, on: date) -> ReferenceChanges:
-    if on != local_day(uow.now):
+    if on != to_local_day(uow.now):
         raise Invalid("outlines hold from today on", field="on")
     asked = LoadOutlines(
         command_id=command.command_id, content=command.content, coordinates=command.coordinates
@@ -266,7 +266,7 @@ def apply_due(database: Database) -> int:
             return 0
     with database.writing(Context.for_system()) as uow:
         lock_definitions(uow.connection)
-        today = local_day(uow.now)
+        today = to_local_day(uow.now)
         versions = uow.store(Versions).load_all()
         due = [each for each in versions if each.number is None and each.since <= today]
         return len(publish_versions(due, uow, last=find_last_number(versions)))

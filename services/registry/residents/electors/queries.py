@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import NotFound
 from contracts.registry.queries.electors import RevealRulings
@@ -38,7 +38,7 @@ def reveal_rulings(database: Database, context: Context, query: RevealRulings) -
         items = _build_views(connection, rulings)
         if items:
             names = load_electorate(
-                connection, committee.community, today=local_day(uow.now)
+                connection, committee.community, today=to_local_day(uow.now)
             ).build_published_names()
             items = tuple(msgspec.structs.replace(it, name=names.get(it.person_id, it.name)) for it in items)
         log_access(uow, (each.person_id for each in items), fields=("name",), reason=_REASON)

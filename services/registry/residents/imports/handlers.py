@@ -10,7 +10,7 @@ import msgspec
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Unavailable
@@ -46,9 +46,9 @@ _PERSON_BATCH_SIZE = 1000
 
 def check_rows(database: Database, context: Context, query: CheckRows) -> ImportReport:
     """试导入: return the changes that a file would make, and its faults. Raises: Forbidden, InvalidFile."""
-    community = require_managed_community(context.required())
+    community = require_managed_community(context.require_principal())
     with database.transaction(context) as uow:
-        today = local_day(uow.now)
+        today = to_local_day(uow.now)
         return plan_import(uow.connection, query, community=community, today=today).report
 
 
@@ -58,7 +58,7 @@ def import_rows(message: ImportRows, uow: UnitOfWork) -> ImportReport:
     if not repository.try_lock_imports(uow.connection):
         # Waiting would keep every other command waiting too.
         raise Unavailable("another file is being imported; try again in a minute")
-    today = local_day(uow.now)
+    today = to_local_day(uow.now)
     found = plan_import(uow.connection, message, community=community, today=today)
     if found.report.faults:
         raise BrokenRows(found.report.faults)

@@ -13,7 +13,7 @@ from chassis.crypto.transit import UnreadableFileError, seal_for
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.jobs.runner import AttemptLimit, JobRunner, iter_with_progress
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Invalid
 from chassis.tables.errors import InvalidFile
 from chassis.tables.matching import Forms, Match, match_file
@@ -96,7 +96,7 @@ def _import_file(job: Job, uow: UnitOfWork, database: Database) -> Job:
         job.kind,
         job.correct,
         community,
-        local_day(uow.now),
+        to_local_day(uow.now),
         frozenset(job.present_rows),
         is_previewed=job.choice.ask,
         estates=job.estates,

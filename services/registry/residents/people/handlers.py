@@ -3,7 +3,7 @@
 from datetime import date
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Conflict
 from contracts.registry.commands.people import MovePerson, RegisterPerson
 from contracts.registry.views.people import IdKind, PersonReceipt, Relation
@@ -34,7 +34,7 @@ from services.registry.residents.people.settings import get_person_settings
 
 def get_today(uow: UnitOfWork) -> date:
     """Return today's date on the cell clock."""
-    return local_day(uow.now)
+    return to_local_day(uow.now)
 
 
 def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:

@@ -87,7 +87,7 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
 
     Raises: Forbidden, UnknownPerson, ReasonMissing, Invalid.
     """
-    principal, person_id = context.required(), query.person_id
+    principal, person_id = context.require_principal(), query.person_id
     is_for_confidential = _is_for_confidential_case(principal, query)
     community = None if is_for_confidential else require_managed_community(principal)
     wanted = sorted(set(query.fields))
@@ -123,7 +123,7 @@ def reveal_phone(database: Database, context: Context, query: RevealPhone) -> Ph
 
     Raises: Forbidden, NoPhone.
     """
-    principal = context.required()
+    principal = context.require_principal()
     record: dict[str, Any] = {
         "revealed_to": principal.subject,
         "reason": _describe_call_reason(principal, query),

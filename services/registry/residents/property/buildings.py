@@ -15,7 +15,7 @@ from sqlalchemy import Connection
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
@@ -97,7 +97,7 @@ def mark_flats(buildings: Mapping[str, str], uow: UnitOfWork, *, is_vacant: bool
     """
     for flat, building in iter_yielding(sorted(buildings.items())):
         record = _lock_record(building, uow)
-        vacant = record.vacant | {flat: local_day(uow.now)}
+        vacant = record.vacant | {flat: to_local_day(uow.now)}
         if not is_vacant:
             del vacant[flat]
         _save_record(replace(record, vacant=vacant), uow)

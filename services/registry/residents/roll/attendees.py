@@ -5,7 +5,7 @@ import sqlalchemy as sa
 from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Invalid
@@ -40,7 +40,7 @@ def find_adults(database: Database, principal: Principal, query: FindAdults) -> 
     """Return which of the given persons are on the community's roll of adults today. Raises: Forbidden."""
     params = {"ids": list(query.person_ids), "community": require_managed_community(principal)}
     with database.reading() as connection:
-        rows = connection.execute(_ADULTS, {**params, "today": local_day(cell_now(connection))})
+        rows = connection.execute(_ADULTS, {**params, "today": to_local_day(cell_now(connection))})
         return tuple(AdultResident(**row) for row in rows.mappings())
 
 
@@ -49,7 +49,7 @@ def reveal_names(database: Database, context: Context, query: RevealNames) -> Na
 
     Raises: Forbidden, Invalid.
     """
-    principal, vault = context.required(), get_person_settings().vault
+    principal, vault = context.require_principal(), get_person_settings().vault
     community = require_managed_community(principal)
     if len(query.person_ids) > MAX_NAMES:
         raise Invalid(f"1 to {MAX_NAMES}", field="person_ids")

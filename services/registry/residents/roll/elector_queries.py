@@ -9,7 +9,7 @@ from sqlalchemy import Connection
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Invalid, NotFound
@@ -146,7 +146,7 @@ def _load_electorate(uow: UnitOfWork, community: str) -> Electorate:
     _require_organiser(uow.connection, uow.principal, community)
     if not is_code(community):
         raise NotFound
-    return load_electorate(uow.connection, community, today=local_day(uow.now))
+    return load_electorate(uow.connection, community, today=to_local_day(uow.now))
 
 
 def _load_entitlements(connection: Connection, query: SearchElectors) -> dict[UUID, UUID]:

@@ -7,7 +7,7 @@ from sqlalchemy import Connection
 from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
@@ -99,7 +99,7 @@ def reveal_roll(database: Database, context: Context, query: RevealRoll) -> Roll
 
     Raises: Forbidden, NotFound, Invalid, MalformedCursor.
     """
-    principal = context.required()
+    principal = context.require_principal()
     with database.writing(context) as uow:
         connection, caller = uow.connection, principal.subject
         _require_full_names(connection, principal, find_roll_community(connection, query.roll_id))
@@ -128,7 +128,7 @@ def preview_roll(database: Database, principal: Principal, query: PreviewRoll) -
     if not parts:
         return RollPreview(households=0, adults=0, owners=0)
     with database.reading() as connection:
-        today = local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
         adults = repository.list_adults(connection, community, parts, as_of=today)
         shares = repository.list_shares(connection, community, parts, as_of=today)
     return RollPreview(

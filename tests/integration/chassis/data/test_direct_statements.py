@@ -99,8 +99,8 @@ def test_what_an_abandoned_pipeline_has_deferred_is_never_sent(notes: Database) 
 def test_statements_work_after_psycopg_has_dropped_all_prepared_ones(notes: Database) -> None:
     assert _stored(notes) == []
     with notes.engine.connect() as connection:
-        direct.driver(connection).execute("SELECT 1", prepare=True)
-        direct.driver(connection).rollback()
+        direct.get_driver(connection).execute("SELECT 1", prepare=True)
+        direct.get_driver(connection).rollback()
     assert _stored(notes) == []
 
 
@@ -126,7 +126,7 @@ def test_a_connection_that_the_server_ends_is_an_infrastructure_error_and_is_rep
 ) -> None:
     end = "SELECT pg_terminate_backend(pg_backend_pid()), pg_sleep(5)"
     with pytest.raises(psycopg.Error) as raised, notes.reading() as connection:
-        direct.rows_of_each(connection, [(end, {}), (ALL, {})])
+        direct.fetch_each(connection, [(end, {}), (ALL, {})])
     assert is_infrastructure_error(raised.value)
     assert _stored(notes) == []
 

@@ -6,7 +6,7 @@ import sqlalchemy as sa
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.data.working_years import WorkingYears, calendar_of, get_default_hours
+from chassis.data.working_years import WorkingYears, get_default_hours, read_calendar
 from chassis.working_calendar import Calendar, Hours, Year
 from chassis.working_time import Limit, compute_due
 from contracts.dispatch.queries import CountReferences
@@ -35,7 +35,7 @@ def publish(database: Database, *years: Year) -> None:
 
 def held(database: Database) -> Calendar:
     with database.reading() as connection:
-        return calendar_of(connection)
+        return read_calendar(connection)
 
 
 def due_day(calendar: Calendar) -> date:

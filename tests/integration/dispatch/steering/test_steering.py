@@ -11,7 +11,7 @@ import sqlalchemy as sa
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.dispatch import steering
@@ -73,7 +73,7 @@ def urge(database: Database, role: str, *, first_today: bool) -> None:
 
 
 def supervise(database: Database, who: Principal = INSPECTOR, order_id: UUID = ORDER, days: int = 5) -> str:
-    due_on = local_day(let_pass(database, timedelta())) + timedelta(days=days)
+    due_on = to_local_day(let_pass(database, timedelta())) + timedelta(days=days)
     return do(database, steering.SuperviseOrder, who, order_id, text="周五前办结", due_on=due_on)
 
 
@@ -218,7 +218,7 @@ def reminded_after(database: Database, days: int) -> list[bool]:
 
 
 def test_each_supervision_date_is_reminded_of_once_before_and_once_after(database: Database) -> None:
-    let_pass(database, timedelta(days=7 - local_day(let_pass(database, timedelta())).weekday()))
+    let_pass(database, timedelta(days=7 - to_local_day(let_pass(database, timedelta())).weekday()))
     supervise(database, days=7)
     from_tuesday = [reminded_after(database, 1) for _ in range(9)]
     assert from_tuesday == [[], [], [], [False], [], [], [], [True], []]

@@ -7,7 +7,7 @@ from uuid import uuid4
 import pytest
 
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from contracts.dispatch import steering
 from contracts.dispatch.commands import RecallOrder, RedirectOrder
@@ -36,7 +36,7 @@ def do(database: Database, kind: Any, who: Principal, **fields: Any) -> str:
 
 
 def supervise(database: Database, who: Principal = INSPECTOR) -> str:
-    due_on = local_day(let_pass(database, timedelta())) + timedelta(days=5)
+    due_on = to_local_day(let_pass(database, timedelta())) + timedelta(days=5)
     label = {"number": CASE.number, "community": CASE.community, "grid": CASE.grid}
     return do(database, steering.SuperviseCase, who, text="今天派遣", due_on=due_on, **label)
 

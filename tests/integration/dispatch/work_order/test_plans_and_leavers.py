@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.dispatch import commands
 from contracts.dispatch.queries import GetOrder, ListOrdersOfCase
 from contracts.dispatch.steering import AssignOrder
@@ -26,7 +26,7 @@ FROST = "冻土期不能开挖"
 
 
 def waiting(database: Database, days: int) -> dict[str, Any]:
-    day = local_day(let_pass(database, timedelta())) + timedelta(days=days)
+    day = to_local_day(let_pass(database, timedelta())) + timedelta(days=days)
     return {"command_id": uuid4(), "order_id": ORDER, "review_on": day}
 
 

@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import text
 
 from chassis.context import Context
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.governance.commands import boxes, representatives, votes
 from contracts.governance.commands import committee_elections as commands
 from contracts.governance.commands.elections import WithdrawCandidate
@@ -197,7 +197,7 @@ def test_each_post_needs_more_candidates_than_seats_and_all_are_on_the_roll(data
 
 def test_election_day_is_more_than_twenty_days_after_the_roll(database):
     election.form(database)
-    assert election.call(database, day=local_day(now(database)) + 20 * DAY)["fields"]["field"] == "day"
+    assert election.call(database, day=to_local_day(now(database)) + 20 * DAY)["fields"]["field"] == "day"
 
 
 def test_representatives_elect_from_among_all_electors_and_have_no_proxies(database):

@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 from msgspec.structs import astuple, replace
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import NotFound
 from contracts.governance import queries as reads
 from contracts.governance.commands import funds, tasks
@@ -52,7 +52,7 @@ def test_an_inspector_rules_on_a_task_of_the_centre(database, step) -> None:
     }
     assert step(tasks.DisputeTask, COMMITTEE, **DISPUTE) is None
     disputed = read(database, COMMITTEE)
-    assert disputed.rule_by == local_day(disputed.disputed_at) + timedelta(days=7)
+    assert disputed.rule_by == to_local_day(disputed.disputed_at) + timedelta(days=7)
     assert queries.count_desks(database, COMMITTEE, reads.CountDesks()).items == ()
     assert step(tasks.ReportTaskDone, COMMITTEE) == "conflict"
     assert "不是普查" not in repr(queries.list_tasks(database, reads.ListTasks()))

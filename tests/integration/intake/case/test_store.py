@@ -6,9 +6,9 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.context import Context
-from chassis.data.working_years import calendar_of
 from chassis.data.working_years import metadata as calendar_tables
-from chassis.local_time import local_day
+from chassis.data.working_years import read_calendar
+from chassis.local_time import to_local_day
 from chassis.processing.commands import Request
 from chassis.refusal import Forbidden
 from chassis.working_calendar import Calendar, Year
@@ -61,7 +61,7 @@ def test_the_mirror_keeps_the_days_that_are_worked(intake: Intake) -> None:
     (subject, year) = a_year()
     intake.tell("registry", (subject, year))
     with intake.database.reading() as connection:
-        calendar = calendar_of(connection)
+        calendar = read_calendar(connection)
     assert calendar == Calendar.of([Year(year=2012, holidays=year.holidays)])
     assert count_references(intake.database, CountReferences()).years == 1
 
@@ -77,7 +77,7 @@ def test_open_cases_are_counted_by_the_codes_that_they_name(intake: Intake) -> N
 
 def test_a_category_is_in_force_from_its_first_day(intake: Intake) -> None:
     ((subject, known), *_) = categories()
-    tomorrow = local_day(datetime.now(UTC)) + timedelta(days=1)
+    tomorrow = to_local_day(datetime.now(UTC)) + timedelta(days=1)
     intake.tell("registry", (subject, msgspec.structs.replace(known, valid_from=tomorrow)))
     assert code_of(intake.ask((a_report(), RESIDENT))[0]) == "unknown_category"
     move_clock(intake, timedelta(days=1))

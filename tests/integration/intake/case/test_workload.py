@@ -3,7 +3,7 @@ from uuid import uuid4
 
 import pytest
 
-from chassis.local_time import first_moment, local_day
+from chassis.local_time import get_day_start, to_local_day
 from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled
 from contracts.intake.queries import GetWorkload
@@ -56,7 +56,7 @@ def test_a_past_week_stays_as_it_was_at_its_end(intake: Intake) -> None:
     reopened, handled, order = closed(intake), reported(intake), uuid4()
     due_at = datetime.now(UTC) + timedelta(hours=1)
     intake.tell("dispatch", an_order(WorkOrderOffered, handled, order, due_at=due_at))
-    until = local_day(due_at) + timedelta(days=2)
+    until = to_local_day(due_at) + timedelta(days=2)
 
     move_clock(intake, timedelta(days=4))
     receipt(*intake.ask((a_reopening(reopened), RESIDENT)))
@@ -68,7 +68,7 @@ def test_a_past_week_stays_as_it_was_at_its_end(intake: Intake) -> None:
     )
 
     week = get_workload(intake.database, DISPATCHER, GetWorkload(until=until))
-    assert week.at == first_moment(until)
+    assert week.at == get_day_start(until)
     assert week.communities == (GroupWork(group="c01", reported=2, closed=1, open=1, late=1),)
     assert week.departments == (GroupWork(group="CGJ", reported=2, closed=1, open=1, late=1),)
     assert [(each.number, each.department, each.due_at) for each in week.late_cases] == [
@@ -78,7 +78,7 @@ def test_a_past_week_stays_as_it_was_at_its_end(intake: Intake) -> None:
 
 def test_a_day_belongs_to_one_period_alone(intake: Intake) -> None:
     closed(intake)
-    today = local_day(datetime.now(UTC))
+    today = to_local_day(datetime.now(UTC))
     ending = get_workload(intake.database, DISPATCHER, GetWorkload(until=today))
     beginning = get_workload(intake.database, DISPATCHER, GetWorkload(since=today))
     assert ending.communities == ()
@@ -88,7 +88,7 @@ def test_a_day_belongs_to_one_period_alone(intake: Intake) -> None:
 def test_a_workload_is_for_those_who_work_for_the_district_and_for_days_that_make_sense(
     intake: Intake,
 ) -> None:
-    today = local_day(datetime.now(UTC))
+    today = to_local_day(datetime.now(UTC))
     with pytest.raises(Forbidden):
         get_workload(intake.database, CLERK, GetWorkload())
     for since in (today, today - timedelta(days=400)):

@@ -13,7 +13,7 @@ from qiaotou_verifier.check import verify
 
 from chassis.context import Context
 from chassis.crypto.signing import SigningKey
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled, WorkOrderSigned
@@ -52,7 +52,7 @@ from tests.support import released
 KEY = SigningKey("11" * 32, district="140303")
 _BEGAN = datetime.now(UTC)
 # Wide enough for a run that passes midnight.
-PERIOD = Period(*(local_day(_BEGAN + timedelta(days=days)) for days in (-28, 3)))
+PERIOD = Period(*(to_local_day(_BEGAN + timedelta(days=days)) for days in (-28, 3)))
 
 
 def asking(principal: Principal | None) -> Context:
@@ -240,7 +240,7 @@ def test_merged_reports_count_as_households_of_their_own_community(intake: Intak
 def test_whole_months_count_what_their_days_do(intake: Intake) -> None:
     case = answered(intake, by=WORKER)
     ((reported_at,),) = intake.rows("SELECT reported_at FROM cases")
-    day = local_day(reported_at)
+    day = to_local_day(reported_at)
     month = day.replace(day=1)
     following = (month + timedelta(days=31)).replace(day=1)
     periods = {

@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 
 from chassis.context import Context
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderReturned
 from contracts.intake.queries import (
@@ -57,7 +57,7 @@ def a_mixed_week(intake: Intake) -> dict[str, date]:
         an_order(WorkOrderOffered, pushed, uuid4(), due_at=now + timedelta(days=3)),
     )
     project_all(intake.database)
-    return {"since": local_day(now) - timedelta(days=3), "until": local_day(now) + timedelta(days=4)}
+    return {"since": to_local_day(now) - timedelta(days=3), "until": to_local_day(now) + timedelta(days=4)}
 
 
 def test_a_review_has_every_group_with_its_counts_and_nobody_s_grid(intake: Intake) -> None:

@@ -8,7 +8,7 @@ import msgspec
 import pytest
 import sqlalchemy as sa
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound
 from contracts.intake import hotline_queries as asks
@@ -207,7 +207,7 @@ def test_results_are_found_by_number_or_day_with_the_readable_texts_of_withdrawa
         receipt(intake.ask((WithdrawCase(command_id=uuid4(), case_id=each.case_id), HOTLINE))[0])
     secrecy = UpdateTicket(command_id=uuid4(), ticket="2", urgency="", confidential=True)
     assert isinstance(intake.ask((secrecy, HOTLINE))[0], bytes)
-    today = local_day(get_case(intake.database, HOTLINE, GetCase(case_id=plain.case_id)).reported_at)
+    today = to_local_day(get_case(intake.database, HOTLINE, GetCase(case_id=plain.case_id)).reported_at)
 
     def find(**fields: Any) -> tuple[set[str], dict[UUID, str]]:
         found = find_ticket_results(intake.database, HOTLINE, asks.FindTicketResults(**fields))

@@ -7,7 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 from chassis.context import Context
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.refusal import NotFound
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderSigned
 from contracts.intake.commands.cases import MarkConfidential
@@ -216,7 +216,7 @@ def test_an_incident_follows_its_order_and_its_grid(intake):
     assert take(intake, PostIncidentUpdate, main, OFFICER, text="好了") == "forbidden"
     with intake.database.writing(Context.for_system()) as uow:
         change = GridChange(
-            day=local_day(uow.now),
+            day=to_local_day(uow.now),
             grid="c01-g01",
             successor="c01-g02",
             community_before="c01",

@@ -8,7 +8,7 @@ import pytest
 from msgspec.structs import replace
 
 from chassis.context import Context
-from chassis.principal import Principal, own_account
+from chassis.principal import Principal, require_account_id
 from chassis.refusal import Invalid, NotFound
 from contracts.intake.application_queries import GetCatalogue, ListApplications
 from contracts.intake.commands.applications import (
@@ -50,7 +50,7 @@ from tests.integration.intake.district import (
 from tests.integration.intake.running import Intake
 
 PAPERS = ("身份证", "户口簿", "本人银行卡或社保卡")
-APPLICANT = own_account(RESIDENT)
+APPLICANT = require_account_id(RESIDENT)
 HOME = ChosenPlace(
     grid="c01-g01", building=Building(code="s1", name=Name(zh="1号楼", en="1")), name="101", household="h101"
 )

@@ -7,7 +7,7 @@ from uuid import uuid4
 import pytest
 from msgspec.structs import replace
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import NotFound
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderSigned
@@ -77,11 +77,11 @@ def consents(*, agree: bool = True) -> tuple[PartyConsent, ...]:
 
 
 def test_a_quarrel_settled_at_the_door_has_no_order_and_waits_for_a_colleague(intake: Intake) -> None:
-    day = local_day(datetime.now(UTC)) + timedelta(days=20)
+    day = to_local_day(datetime.now(UTC)) + timedelta(days=20)
     case = recorded(intake, WORKER, terms=TERMS, follow_up_on=day)
     assert [each.type.split(".")[2] for each in intake.emitted(case.case_id)] == ["reported", "answered"]
     view = get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
-    assert (view.lead, view.waits_for, local_day(view.due_at)) == ("COM", "clerk", day)
+    assert (view.lead, view.waits_for, to_local_day(view.due_at)) == ("COM", "clerk", day)
     assert receipt(take(intake, case, CLERK, FollowUpCase, holds=True, score=5)).state == "closed"
     assert record_for(intake, case, WORKER).mediation.kept is True
 
@@ -133,7 +133,9 @@ def test_a_danger_at_the_door_or_in_a_meeting_wakes_the_centre(intake: Intake) -
     assert recorded(intake, WORKER, text=threat, terms=TERMS).state == "reported"
     case = recorded(intake, WORKER)
     receipt(take(intake, case, CLERK, OpenMediation, parties=consents(), violence=False))
-    receipt(take(intake, case, CLERK, RecordMediationMeeting, on=local_day(datetime.now(UTC)), text=threat))
+    receipt(
+        take(intake, case, CLERK, RecordMediationMeeting, on=to_local_day(datetime.now(UTC)), text=threat)
+    )
     assert len(intake.rows("SELECT case_id FROM cases WHERE danger_due_at IS NOT NULL")) == 2
 
 
@@ -147,7 +149,7 @@ def test_violence_can_come_up_with_the_outcome(intake: Intake) -> None:
 def test_an_account_of_violence_is_kept_out_of_the_dispute(intake: Intake) -> None:
     case, account = recorded(intake, WORKER, terms=TERMS), "她说昨晚被推倒了"
     receipt(take(intake, case, CLERK, FollowUpCase, holds=False, text=account, violence=True))
-    today = local_day(datetime.now(UTC))
+    today = to_local_day(datetime.now(UTC))
     receipt(take(intake, case, CLERK, RecordMediationMeeting, on=today, text=account, violence=True))
     with intake.database.reading() as connection:
         assert account not in str(load_timeline(connection, case.case_id))

@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 import pytest
 from msgspec.structs import replace
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.dispatch.events import WorkOrderExtended, WorkOrderOffered, WorkOrderSigned
@@ -65,7 +65,7 @@ def _categories(intake: Intake) -> None:
 
 
 def day(ahead: int = 0) -> date:
-    return local_day(datetime.now(UTC)) + timedelta(days=ahead)
+    return to_local_day(datetime.now(UTC)) + timedelta(days=ahead)
 
 
 def counts(intake: Intake, by: Principal = DISPATCHER, community: str | None = None) -> ProcedureCounts:

@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 import pytest
 import sqlalchemy as sa
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.dispatch.events import WorkOrderOffered
@@ -119,7 +119,7 @@ def test_every_number_of_a_week_is_the_total_of_its_view(intake: Intake, days_la
     answered(intake)
     offered(intake, hours=-1)
     reported(intake, NEIGHBOUR, grid="c02-g01", category=None)
-    until = local_day(datetime.now(UTC)) + timedelta(days=2)
+    until = to_local_day(datetime.now(UTC)) + timedelta(days=2)
     move_clock(intake, timedelta(days=days_later))
     reported(intake)
     week = get_workload(intake.database, DISPATCHER, GetWorkload(until=until))

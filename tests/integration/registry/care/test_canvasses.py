@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import FURTHER_GRIDS, Principal
 from contracts.registry.commands.canvasses import AddCanvassPremises, AnswerCanvass, EndCanvass, StartCanvass
 from contracts.registry.commands.rounds import CorrectEntry, WithdrawEntry
@@ -44,7 +44,7 @@ COVER = a_worker("c02-g02", **{FURTHER_GRIDS: GRID})
 
 def today(database: Database) -> date:
     with database.reading() as connection:
-        return local_day(cell_now(connection))
+        return to_local_day(cell_now(connection))
 
 
 def execute(database: Database, statement: str) -> None:

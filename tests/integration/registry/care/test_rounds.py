@@ -10,7 +10,7 @@ import pytest
 from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from chassis.principal import FURTHER_GRIDS, Principal
 from contracts.registry.commands.rounds import (
     CorrectEntry,
@@ -70,7 +70,7 @@ def wrote(database: Database, by: Principal = WORKER, **said: Any) -> dict[str, 
 
 def today(database: Database) -> date:
     with database.reading() as connection:
-        return local_day(cell_now(connection))
+        return to_local_day(cell_now(connection))
 
 
 def the_round(database: Database, by: Principal = WORKER) -> Round:

@@ -142,7 +142,7 @@ class Early(Spy):
 
 @pytest.fixture
 def uow(monkeypatch: pytest.MonkeyPatch) -> UnitOfWork:
-    monkeypatch.setattr("chassis.data.direct.rows_of_each", lambda _connection, _queries: [[(None, 1)]])
+    monkeypatch.setattr("chassis.data.direct.fetch_each", lambda _connection, _queries: [[(None, 1)]])
     Spy.order.clear()
     driver = SimpleNamespace(deferring=nullcontext)
     connection: Any = SimpleNamespace(connection=SimpleNamespace(dbapi_connection=driver))

@@ -44,7 +44,7 @@ def test_every_message_of_a_department_has_a_sample() -> None:
 
 
 def test_the_sender_is_whom_the_broker_vouches_for_with_that_departments_role_alone() -> None:
-    principal = read(said(SIGN)).context.required()
+    principal = read(said(SIGN)).context.require_principal()
     assert principal.scope == {"department": LEAD}
     assert principal.roles == {"department"}
 

@@ -2,7 +2,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from chassis.local_time import local_day
+from chassis.local_time import to_local_day
 from contracts.registry.events import Tier
 from services.intake.reference.values import Grid, Place
 
@@ -43,5 +43,5 @@ def test_a_grid_exists_from_its_first_day_and_no_more_on_its_last() -> None:
 
 
 def test_a_day_begins_at_midnight_in_shanghai() -> None:
-    assert local_day(datetime(2026, 3, 1, 15, 59, 59, tzinfo=UTC)) == date(2026, 3, 1)
-    assert local_day(datetime(2026, 3, 1, 16, 0, tzinfo=UTC)) == DAY
+    assert to_local_day(datetime(2026, 3, 1, 15, 59, 59, tzinfo=UTC)) == date(2026, 3, 1)
+    assert to_local_day(datetime(2026, 3, 1, 16, 0, tzinfo=UTC)) == DAY
