@@ -105,7 +105,7 @@ class SqlSessions:
             connection.execute(_RECORD_USE, msgspec.structs.asdict(session))
 
     def record_lock(self, session: Session) -> None:
-        """Store when a session locks."""
+        """Save the time at which a session will lock."""
         with self._database.engine.begin() as connection:
             connection.execute(_RECORD_LOCK, msgspec.structs.asdict(session))
 

@@ -159,7 +159,7 @@ class SessionRepository(Protocol):
         """Store a session's last use and its new expiry."""
 
     def record_lock(self, session: Session) -> None:
-        """Store when a session locks."""
+        """Save the time at which a session will lock."""
 
     def record_place(self, session: Session) -> None:
         """Store a session's new place after a reorganisation or a change in the register."""

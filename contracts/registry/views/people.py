@@ -326,10 +326,10 @@ class RollChanges(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RollEntryView(msgspec.Struct, frozen=True, kw_only=True):
-    """An entry of a roll: the households or buildings that it stands for, and who can use it.
+    """One voting right on a roll: the households or buildings that it stands for, and who may cast it.
 
-    `electors` are names, masked unless revealed. The `organisations` among its owners vote on paper.
-    `addresses` name its places; the place of somebody whom a ruling has added is the community itself.
+    `electors` are names, masked unless revealed. `organisations` are owners that vote on paper. `addresses`
+    name the `places`. For a voter whom a ruling has added, the place is the whole community.
     """
 
     entitlement_id: UUID

@@ -25,7 +25,7 @@ class Pollings(TableStore[UUID, Polling], table=polling):
     """The boxes of each vote, protected by the lock on the vote."""
 
     def find_current(self, vote: Vote) -> Polling | None:
-        """Return a vote's boxes, or None if it has none."""
+        """Return a vote's boxes, or None if it has none or they were set up for an earlier roll."""
         return _keep_if_current(self.get(vote.id), vote)
 
 

@@ -288,10 +288,11 @@ def require_times_in_order(facts: GuardInput) -> None:
         )
 
 
-def require_polls_after_online_voting(facts: GuardInput) -> None:
-    """With ballot boxes, online voting ends before the polls open, so that signing lists omit online voters.
+def check_polling_times(facts: GuardInput) -> None:
+    """A vote with ballot boxes is not extended, and its online voting ends an hour before the polls open.
 
-    Raises: TimesNotInOrder.
+    The signing lists are printed in that hour, without those who have voted online. Only a vote with boxes
+    has polling hours, and they lie within its period. Raises: TimesNotInOrder.
     """
     opens_at, online_until, polls = facts.opens_at, facts.online_until, facts.polls_open_at
     if not facts.with_boxes and (online_until or polls):

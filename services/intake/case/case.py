@@ -354,7 +354,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_private_matter(self) -> bool:
-        """Whether the case is confidential or about people, as opposed to merely unread by the centre."""
+        """Whether the case is confidential, or hidden from the community even after its classification."""
         return self.confidential or self.lasting_audience is not CaseAudience.COMMUNITY
 
     @property

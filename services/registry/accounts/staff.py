@@ -163,15 +163,15 @@ def require_cover(leaver: Account, others: Iterable[Account], *, today: date) ->
 
     Raises: PlaceUnattended.
     """
-    held = {post for each in others for post in _iter_roles_with_places(each, today)}
-    for post in _iter_roles_with_places(leaver, today):
+    held = {post for each in others for post in _iter_transferable_roles(each, today)}
+    for post in _iter_transferable_roles(leaver, today):
         if post not in held:
             role, *places = post
             raise PlaceUnattended(role=role, place=next(filter(None, reversed(places)), None))
 
 
-def _iter_roles_with_places(account: Account, today: date) -> Iterator[tuple[Role | str | None, ...]]:
-    """Yield each current role with the places that it requires, the smallest place last."""
+def _iter_transferable_roles(account: Account, today: date) -> Iterator[tuple[Role | str | None, ...]]:
+    """Yield each current role that a successor can take over, followed by its places from large to small."""
     for each in list_appointments(account):
         if account.closed_at is None and each.counts_on(today):
             for role in each.roles:

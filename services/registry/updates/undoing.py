@@ -67,7 +67,7 @@ def undo(details: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> None:
     elif details.kind is Kind.CARE_NEED:
         change_facts(person.person_id, uow, **replaced.needs)
     elif details.kind is Kind.MOVE_OUT:
-        _check_head(homes[0], uow)
+        _refuse_second_head(homes[0], uow)
         _reopen(homes[0], replaced, uow)
         _record_undone_move(homes[0], uow)
     else:
@@ -108,7 +108,7 @@ def _undo_arrival(
         change_facts(person.person_id, uow, tenure=replaced.tenure)
         _record_undone_move(homes[0], uow)
     if replaced.had_home:
-        _check_head(homes[1], uow)
+        _refuse_second_head(homes[1], uow)
     # Without a residence, deleting the person leaves the household's diary alone.
     uow.connection.execute(_DELETE_RESIDENCE, params)
     if replaced.had_home:
@@ -132,7 +132,8 @@ def _restore_numbers(person: Person, details: UpdateDetails, replaced: Replaced,
         _correct(person, uow, remove=(Removable.ID_NUMBER,))
 
 
-def _check_head(ended: Residence, uow: UnitOfWork) -> None:
+def _refuse_second_head(ended: Residence, uow: UnitOfWork) -> None:
+    """Refuse to restore a head of household if the household has another by now. Raises: HeadKnown."""
     if ended.relation is Relation.HEAD and repository.find_heads(uow.connection, [ended.household]):
         raise HeadKnown
 

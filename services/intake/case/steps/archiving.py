@@ -25,18 +25,18 @@ def archive(
 ) -> Outcome:
     """Seal and archive a case on the archivist's command."""
     actor = authorize_actor(case, Step.ARCHIVE, principal, expected_version, now=now)
-    row = check_step(case, Step.ARCHIVE, actor, request=_inspect_timeline(case, entries))
+    row = check_step(case, Step.ARCHIVE, actor, request=_look_for_gaps(case, entries))
     return _seal_and_archive(case, row, actor, entries=entries, salt=salt)
 
 
 def archive_if_due(case: Case, entries: Entries, *, salt: bytes, now: datetime) -> Outcome | None:
     """Seal and archive a case that has been closed for fifteen days; otherwise return None."""
     actor = Actor(By.SYSTEM, now)
-    row = find_timer_row(case, Step.ARCHIVE, now, request=_inspect_timeline(case, entries))
+    row = find_timer_row(case, Step.ARCHIVE, now, request=_look_for_gaps(case, entries))
     return None if row is None else _seal_and_archive(case, row, actor, entries=entries, salt=salt)
 
 
-def _inspect_timeline(case: Case, entries: Entries) -> Sealing:
+def _look_for_gaps(case: Case, entries: Entries) -> Sealing:
     return Sealing(has_gaps=[entry.position for entry in entries] != list(range(1, case.version + 1)))
 
 

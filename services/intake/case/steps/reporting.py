@@ -68,8 +68,8 @@ class ReportContext(NamedTuple):
 def report(command: ReportCase, principal: Principal, context: ReportContext, *, now: datetime) -> Outcome:
     """上报: create a case, and classify it by rule if the reporter chose a category.
 
-    A report goes to a dispatcher first if it is a danger to life, is confidential or spoken, or mentions a
-    staff post, unless it is urgent. A guest's report always goes to a dispatcher first, unless it joins an
+    Unless its category is urgent, a report waits for a dispatcher if it is a danger to life, confidential or
+    a voice recording, or if it mentions a staff post. A guest's report always waits, unless it joins an
     incident.
     """
     is_confidential = command.confidential is True or command.category == WRONGDOING
