@@ -3,7 +3,7 @@
 from contracts.intake import hotline_queries as queries
 from contracts.intake.commands import hotline as commands
 from contracts.intake.views import hotline as views
-from tests.contract.samples.common import AT, CASE, COMMAND, LATER, MASTER, WORKER
+from tests.contract.samples.common import AT, CASE, COMMAND, DAY, LATER, MASTER, WORKER
 
 _QUESTION, _ANSWER, _TICKET = "高龄津贴在哪里申请?", "带身份证到社区服务中心申请。", "DH2026030200017"
 _COLUMNS = {"number": "工单编号", "text": "诉求内容", "phone": ""}
@@ -59,7 +59,7 @@ QUERIES = (
     queries.FindAnswers(text=_QUESTION),
     queries.ListTickets(),
     queries.FindProgress(number="140303-20260302-000001"),
-    queries.FindTicketResults(tickets=(_TICKET,)),
+    queries.FindTicketResults(tickets=(_TICKET,), imported_on=DAY),
     queries.FindTickets(tickets=(_TICKET,)),
     queries.RecogniseDangers(texts=("电表箱着火了",)),
     queries.FindRaisedDangers(digests=(_DIGEST,)),

@@ -32,8 +32,17 @@ USED = {
     "devtools/compatibility/metrics.py": {"_labelnames"},
     "gateway/schemas/fields.py": {"_hooks"},
 }
-# Public in spite of their spelling: of named tuples, `os`, and marshmallow's fields.
-DOCUMENTED = {"_asdict", "_fields", "_field_defaults", "_make", "_replace", "_exit", "_deserialize"}
+# Public in spite of their spelling: of named tuples, enums, `os`, and marshmallow's fields.
+DOCUMENTED = {
+    "_asdict",
+    "_fields",
+    "_field_defaults",
+    "_make",
+    "_replace",
+    "_value_",
+    "_exit",
+    "_deserialize",
+}
 PRIVATE = re.compile(r"_[A-Za-z]\w*")
 
 

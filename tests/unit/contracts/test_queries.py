@@ -9,12 +9,13 @@ import pytest
 
 from chassis.processing.queries import QueryProcessor
 from contracts.parked import ListParked
+from contracts.receipts import FindReceipt
 from contracts.rpc import Query
 from contracts.traces import ListReceived, ListSent
 from tests.contract import goldens
 
 SERVICES = ("registry", "intake", "dispatch", "governance", "notify")
-OF_EVERY_SERVICE = {ListParked, ListReceived, ListSent}
+OF_EVERY_SERVICE = {FindReceipt, ListParked, ListReceived, ListSent}
 
 
 def declared(service: str) -> set[type[Query[Any]]]:

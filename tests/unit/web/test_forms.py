@@ -15,7 +15,7 @@ from services.governance.hearing import lifecycle as hearing
 from services.governance.topic import lifecycle as topic
 from services.governance.vote import lifecycle as vote
 from services.intake.case import lifecycle as case
-from services.intake.case.states import RECORDED_AS
+from services.intake.case.states import RECORDED_AS, Step
 from tests.support.contracts import commands_in
 from tests.unit.web.test_texts import SOURCE, texts_of_list
 
@@ -23,12 +23,12 @@ FORMS = forms.build_forms(json.loads(forms.API.read_text("utf-8")))
 WORDS = {key for file in (SOURCE / "steps").rglob("words.ts") for key in texts_of_list(file, "zh")}
 FIELDS = [(step, field) for step, form in FORMS.items() for field in form["fields"]]
 MADE_BY_HAND = {
-    case.Step.MEDIATE_AT_DOOR: "phone/mediation/NewDispute.vue: a dispute that is settled at once",
-    case.Step.NOTIFY_MISSING: "desk/window/Applications.vue: a paper is left unticked",
-    case.Step.ISSUE_CERTIFICATE: "desk/window/Applications.vue: all papers are ticked",
-    case.Step.COMPLETE_PAPERS: "case/application/StepForm.vue: the last missing paper",
-    case.Step.REPORT: "phone/Report.vue: there is no case yet that could offer it",
-    case.Step.SETTLE_ON_SPOT: "phone/Report.vue: a report that is settled at once",
+    Step.MEDIATE_AT_DOOR: "phone/mediation/NewDispute.vue: a dispute that is settled at once",
+    Step.NOTIFY_MISSING: "desk/window/Applications.vue: a paper is left unticked",
+    Step.ISSUE_CERTIFICATE: "desk/window/Applications.vue: all papers are ticked",
+    Step.COMPLETE_PAPERS: "case/application/StepForm.vue: the last missing paper",
+    Step.REPORT: "phone/Report.vue: there is no case yet that could offer it",
+    Step.SETTLE_ON_SPOT: "phone/Report.vue: a report that is settled at once",
 }
 OF_A_MEETING = dict.fromkeys(command.method for command in commands_in(conference))
 WITH_OWN_COMPONENT = {
@@ -83,8 +83,8 @@ def test_a_field_and_its_choices_have_names(step: str, field: dict[str, Any]) ->
     assert {f"values.{kind}.{value}" for value in field.get("values", ())} <= WORDS
 
 
-@pytest.mark.parametrize("step", sorted({*case.Step} - {*RECORDED_AS}))
-def test_a_step_in_the_story_of_a_case_has_a_name(step: case.Step) -> None:
+@pytest.mark.parametrize("step", sorted({*Step} - {*RECORDED_AS}))
+def test_a_step_in_the_story_of_a_case_has_a_name(step: Step) -> None:
     words = texts_of_list(SOURCE / "case" / "words.ts", "zh")
     assert f"deeds.{step}" in words
 

@@ -9,7 +9,7 @@ from tests.unit.dispatch.builders import classified
 
 
 def test_the_red_card_passes_the_order_to_the_bureau_once(database):
-    define(database, COMPANY.event())
+    define(database, COMPANY.to_event())
     hear(database, classified(lead=COMPANY.code))
     let_pass(database, timedelta(days=20))
     for _ in range(2):

@@ -1,8 +1,6 @@
 """The checker's own life-cycle table equals the published one, and no allowed timeline is a violation."""
 
-import re
 from itertools import count
-from pathlib import Path
 from typing import NamedTuple
 
 from hypothesis import given, settings
@@ -12,10 +10,10 @@ from fault.checks import lifecycle
 from fault.checks.lifecycle import TRANSITIONS
 from fault.checks.recorded_run import RecordedRun
 from fault.final_state import FinalCase, FinalState
+from services.intake.case.lifecycle import LOOP
 from tests.support.examples import examples
 from tests.unit.fault.checks.runs import line
 
-PAGE = Path(__file__).parents[4] / "docs" / "reference" / "lifecycle.md"
 LONGEST = 40
 # These steps begin a new cycle; a case goes to the conference in its current one.
 NEW_CYCLE = ("fail_check", "record_dissatisfied", "reopen", "resolution.adopted")
@@ -29,10 +27,8 @@ class Row(NamedTuple):
 
 
 def published() -> tuple[Row, ...]:
-    """Return the rows of the case's table on the page that is generated from the services' own."""
-    chapter = PAGE.read_text(encoding="utf-8").partition("## Case ")[2].partition("\n## ")[0]
-    rows = re.findall(r"^\| (\S+)[^|]*\| (command|fact|timer) \| (\S+)[^|]*\| (\w+)", chapter, re.MULTILINE)
-    return tuple(Row("" if source == "—" else source, *rest) for source, *rest in rows)
+    """Return the rows of the loop in the service's own table."""
+    return tuple(Row(str(row.source or ""), str(row.kind), str(row.step), str(row.target)) for row in LOOP)
 
 
 def test_the_checkers_table_is_the_published_one() -> None:
