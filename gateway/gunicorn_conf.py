@@ -29,7 +29,7 @@ os.environ["PROMETHEUS_MULTIPROC_DIR"] = str(_FOLDER)
 
 from chassis.garbage import tune_garbage_collector  # noqa: E402
 from gateway.app_services import close  # noqa: E402
-from gateway.background.process import assign_role  # noqa: E402
+from gateway.background.process import assign_role, clear_roles  # noqa: E402
 from gateway.master import Master  # noqa: E402
 from gateway.server.listeners import open_shared_listeners  # noqa: E402
 
@@ -45,6 +45,7 @@ worker_class = "gateway.background.process.GatewayChild"
 # One of them is the background process.
 workers = _settings.workers + 1
 pre_fork = assign_role
+on_reload = clear_roles
 _master = Master(_settings, workers_at=_workers_at, children=workers)
 
 threads = _settings.threads

@@ -59,3 +59,9 @@ class GatewayChild(Worker):
 def assign_role(arbiter: Any, child: GatewayChild) -> None:
     """Make a new child the background process if the master has none."""
     child.is_background = not any(each.is_background for each in arbiter.WORKERS.values())
+
+
+def clear_roles(arbiter: Any) -> None:
+    """Let a new child become the background process, because a reload is about to stop all present ones."""
+    for child in arbiter.WORKERS.values():
+        child.is_background = False

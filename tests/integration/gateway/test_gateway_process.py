@@ -148,6 +148,8 @@ def test_one_background_process_works_and_a_killed_one_is_replaced(gateway: Gate
     assert wait_until(lambda: count_takeovers() == 1, seconds=60)
     os.kill(gateway.workers()[0], signal.SIGKILL)
     assert wait_until(lambda: count_takeovers() == 2, seconds=60)
+    gateway.process.send_signal(signal.SIGHUP)
+    assert wait_until(lambda: count_takeovers() == 3, seconds=60)
 
 
 def test_it_logs_json_lines_without_tokens_and_ends_on_sigterm(
