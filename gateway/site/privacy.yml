@@ -192,8 +192,8 @@ kinds:
     zh: "已上传但没有随上报提交的文件：等待手机联网后补交。"
     en: "Uploads that no report uses, in case your phone sends the report later."
   - rules: [gateway.pending_commands]
-    zh: "因系统故障未保存完的办理记录：用于恢复后补存，存好即删除。"
-    en: "Records of staff that an outage left half saved, until they are saved in full."
+    zh: "正在保存的办理记录的副本：遇到系统故障时用于补存，存好即删除。"
+    en: "A copy of a record of staff while it is being saved, so that an outage cannot leave it half saved."
   - rules: [registry.login_code, gateway.guest_counts]
     zh: "索取验证码和访客提交的次数，号码和网络地址不存原文：用于防止滥用。"
     en: "Counts of sign-in codes and of guests' submissions, with numbers and network addresses hashed, to prevent abuse."
