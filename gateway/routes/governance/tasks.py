@@ -5,6 +5,7 @@ from uuid import UUID
 
 from flask import Response
 from msgspec import UNSET
+from msgspec.structs import replace
 
 from chassis.refusal import Conflict, Forbidden, NotFound
 from contracts.governance.commands.tasks import (
@@ -212,9 +213,9 @@ def release_task_names(body: dict[str, Any], task_id: UUID) -> Response:
     released = ReleasedList(release_id=release.release_id, people=0, until=system_time())
     opening = ReleaseTaskNames(command_id=key, task_id=task_id, released=released, **body)
     send_query(CheckTaskRelease(release=opening))
-    # The department reaches the list only through the task, so never before the release is on record there.
-    _, receipt = send_pair(release, opening, receipt_field="released")
-    return answer(receipt)
+    # The department reaches the list only through the task, so the first command alone discloses nothing.
+    # This is no pair, because a second command sent later could undo the clerk's revocation.
+    return answer(send_command(replace(opening, released=send_command(release))))
 
 
 @routes.view(

@@ -6,7 +6,7 @@ from uuid import UUID
 from flask import Response
 from msgspec.structs import replace
 
-from chassis.rpc_client import RemoteRefusal
+from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.dispatch.commands import ConcludeOrder
 from contracts.dispatch.queries import FindOrderToConclude
 from contracts.intake.commands.proceedings import ConcludeCase, FollowUpCase
@@ -82,8 +82,8 @@ def conclude_case(body: dict[str, Any], case_id: UUID) -> Response:
     )
     try:
         order_id = send_query(FindOrderToConclude(case_id=case_id))
-    except RemoteRefusal:
-        # Violence must not wait for a co-handler. The conclusion itself counts only with the order's result.
+    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+        # Violence must not wait for dispatch. The conclusion itself counts only with the order's result.
         if command.violence:
             send_command(command)
         raise

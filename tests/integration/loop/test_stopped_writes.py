@@ -216,7 +216,7 @@ def expect_effects(write, times):
     assert [now - then for now, then in zip(write.measure(), before, strict=True)] == [times] * len(before)
 
 
-PAIRS = (conclude, start_task_canvass, release_names, fail_canvass, raise_problem_topic)
+PAIRS = (conclude, start_task_canvass, fail_canvass, raise_problem_topic)
 # Before and after each command; a mediation has one, and its event does the rest.
 STOPS = [*((each, moment) for each in PAIRS for moment in range(4)), (open_mediation, 0), (open_mediation, 1)]
 
@@ -233,6 +233,19 @@ def test_a_stopped_write_is_finished_or_absent_and_a_repeat_adds_nothing(desk, p
         desk.post(write.login, write.path, write.body, key)
 
     assert desk.count("gateway", "pending_commands") == 0
+
+
+@pytest.mark.parametrize(("moment", "releases"), [(0, 0), (1, 0), (2, 0), (3, 1)])
+def test_a_stopped_release_of_names_is_not_finished_behind_the_clerks_back(desk, moment, releases):
+    write, key = release_names(desk), uuid4().hex
+
+    with before_and_after_requests(desk.cell, kill_at(moment)), pytest.raises(Killed):
+        desk.post(write.login, write.path, write.body, key)
+    desk.work_in_background()
+    assert write.measure()[1] == releases
+
+    desk.post(write.login, write.path, write.body, key)
+    assert write.measure()[1] == 1
 
 
 def test_the_order_of_a_mediation_is_signed_in_the_name_of_who_opened_it(desk):
@@ -313,6 +326,25 @@ def test_violence_reaches_the_police_although_an_open_part_refuses_the_conclusio
     before = desk.count("intake", "cases WHERE category = '0590'")
 
     with pytest.raises(RefusedError, match="parts_open"):
+        desk.post(
+            COMMITTEE, f"{case}/conclusion", {"finding": "not_agreed", "text": "动了手。", "violence": True}
+        )
+
+    assert desk.count("intake", "cases WHERE category = '0590'") == before + 1
+
+
+def test_violence_reaches_the_police_although_dispatch_is_down(desk):
+    def refuse_dispatch(key):
+        if "dispatch" in key:
+            raise ServiceUnavailable
+
+    case = open_mediation(desk).path.removesuffix("/mediation")
+    before = desk.count("intake", "cases WHERE category = '0590'")
+
+    with (
+        before_and_after_requests(desk.cell, refuse_dispatch),
+        pytest.raises(RefusedError, match="unavailable"),
+    ):
         desk.post(
             COMMITTEE, f"{case}/conclusion", {"finding": "not_agreed", "text": "动了手。", "violence": True}
         )
