@@ -95,6 +95,8 @@ def test_the_hens_take_three_forms(
     publish(page, 原因="12号楼也来了人")
     expect(page.get_by_text(f"{BUILDING} / 四矿小区12号楼").first).to_be_visible()
     page.goto(f"{people.district.base}/public/")
+    # The gateway keeps the home page for 20 seconds, and an earlier test may just have opened it.
+    eventually(lambda: page.reload().text(), lambda html: WORK in html)
     page.get_by_role("link", name=WORK).click()
     expect(page).to_have_url(re.compile(hearing))
     page.goto(link)
