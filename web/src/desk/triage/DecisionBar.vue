@@ -28,7 +28,9 @@ const HIGH_CONFIDENCE = 0.5
 const suggestions = computed(() => {
   const report = decisions.targets.find(target => target === queue.currentReport) ?? decisions.targets[0]
   // An unlikely complaint is shown too, because any other category lets the accused read the report.
-  return report?.suggestions?.filter(each => each.share >= MIN_CONFIDENCE || each.category === WRONGDOING_CATEGORY) ?? []
+  return (
+    report?.suggestions?.filter(each => each.share >= MIN_CONFIDENCE || each.category === WRONGDOING_CATEGORY) ?? []
+  )
 })
 const isConfident = computed(() => (suggestions.value[0]?.share ?? 0) >= HIGH_CONFIDENCE)
 const canSplit = computed(() => !selection.ids.size && !!view && allows(view, 'split'))
