@@ -107,7 +107,13 @@ def test_a_job_whose_connection_is_killed_resumes_after_its_last_whole_part(chor
 def test_a_running_job_is_not_claimed_again(chores: Database) -> None:
     queue(chores, parts=2)
     claimed = []
-    assert after_each_part(lambda *_: claimed.append(CHORES.run_next(chores))).run_next(chores)
+
+    # Before the job's own writes, which would lock its row too.
+    def claim_again_and_run(job, uow, database):
+        claimed.append(CHORES.run_next(chores))
+        CHORES.run(job, uow, database)
+
+    assert replace(CHORES, run=claim_again_and_run).run_next(chores)
     assert (claimed, states(chores)) == ([False], [("queued", 1)])
 
 
