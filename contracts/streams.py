@@ -37,6 +37,7 @@ PASSING_TYPES = (
     "registry.announcement.",
     "registry.committee.",
     "registry.courtyard.",
+    "registry.person.changed.",
     "registry.roll_call.",
     "registry.update.",
     "registry.watch.",

@@ -2,6 +2,7 @@
 
 from chassis.features.feature import Feature
 from chassis.features.hooks import Hook
+from chassis.features.matters import Matter, NoOpenMatters
 from chassis.features.tables import NAMES_STAFF, ONLY_IDS, erased, impersonal, kept
 from chassis.features.tasks import AfterChanges, Every, ReplyQueues, WhenDue
 
@@ -12,6 +13,8 @@ __all__ = [
     "Every",
     "Feature",
     "Hook",
+    "Matter",
+    "NoOpenMatters",
     "ReplyQueues",
     "WhenDue",
     "erased",

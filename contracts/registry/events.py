@@ -1,8 +1,8 @@
 """Registry's events: mirrored reference data, accounts, rolls, announcements and watches.
 
-Subject and ordering key are a code with a prefix (`place:c01`, `calendar:2026`, `deletion:` and the id of the
-person), the id of the account or of the roll, or `reorganisations` for all of these. The names are those of
-places and departments; there is no personal data.
+Subject and ordering key are a code with a prefix (`place:c01`, `calendar:2026`, `person:` or `deletion:` and
+the id of the person), the id of the account or of the roll, or `reorganisations` for all of these. The names
+are those of places and departments; there is no personal data.
 """
 
 from datetime import date, datetime
@@ -12,6 +12,7 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.changes import Change, PersonStatus
 from contracts.registry.remits import Remit
 from contracts.vocabulary import CourtyardNews, DeliveryChannel, Kind, Role, Urgency
 
@@ -111,6 +112,21 @@ class PersonDeleted(msgspec.Struct, frozen=True, kw_only=True):
 
     type: ClassVar[str] = "registry.person.deleted.v1"
     person_id: UUID
+
+
+class PersonChanged(msgspec.Struct, frozen=True, kw_only=True):
+    """A person has died or moved, or their death was undone.
+
+    `status`, `community` and `grid` describe the person after the change; the places are empty unless they
+    live in the district. Somebody about whom no such event was sent has not died or left.
+    """
+
+    type: ClassVar[str] = "registry.person.changed.v1"
+    person_id: UUID
+    change: Change
+    status: PersonStatus
+    community: str | None = None
+    grid: str | None = None
 
 
 class CalendarPublished(msgspec.Struct, frozen=True, kw_only=True):
@@ -389,6 +405,7 @@ ALL = (
     AccountOpened,
     AccountSignedOut,
     PersonDeleted,
+    PersonChanged,
     CalendarPublished,
     WorkingHoursDefined,
     RollAnswered,

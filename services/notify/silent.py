@@ -22,6 +22,7 @@ SILENT: dict[type[Payload], str] = {
     registry.RollAnswered: "the announcement of the vote tells those on the roll",
     registry.ReachChanged: "it says how people can be told, not what",
     registry.PersonDeleted: "notify deletes the person's messages, and nobody is left to tell",
+    registry.PersonChanged: "each matter that names the person tells its own owner",
     registry.WatchEscalated: "it becomes a case with a danger to life, which is told of at once",
     registry.ReorganisationInForce: "it was published for comments, and the district announces its day",
     registry.RepresentativesElected: "the residents have elected them",

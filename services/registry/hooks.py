@@ -1,12 +1,13 @@
-"""The hooks by which registry's features react to deletions, sign-outs and changes of keys."""
+"""The hooks by which registry's features react to deaths, moves, deletions, sign-outs and changes of keys."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from uuid import UUID
 
 import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.features import Hook
+from contracts.changes import Change
 from contracts.intake.erasure import DeletedPerson
 
 _SERVICE = "services.registry.service"
@@ -24,6 +25,27 @@ class EncryptedTable(msgspec.Struct, frozen=True):
     columns: tuple[str, ...]
     replacements: Mapping[str, Callable[[], str]] = {}
 
+
+class Whereabouts(msgspec.Struct, frozen=True):
+    """A household, with the grid and the community to which it belongs today."""
+
+    household: str
+    grid: str
+    community: str
+
+
+class PersonChange(msgspec.Struct, frozen=True, kw_only=True):
+    """A person's death, its undoing, or a move. A home is None if they had or have none in the district."""
+
+    person_id: UUID
+    change: Change
+    before: Whereabouts | None
+    after: Whereabouts | None
+
+
+# Functions that apply deaths and moves to a feature's open matters. They run together in one transaction,
+# about a second after the register has changed, and get at most one change for each person.
+APPLY_PERSON_CHANGES = Hook[Callable[[Sequence[PersonChange], UnitOfWork], None]](_SERVICE)
 
 # A deletion runs these three in turn, in one transaction.
 # 1. Functions that have to decrypt data. They are left out if an arrival is undone or the key was destroyed.

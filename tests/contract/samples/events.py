@@ -2,6 +2,7 @@
 
 from datetime import date
 
+from contracts.changes import Change, PersonStatus
 from contracts.dispatch import events as dispatch
 from contracts.envelope import Payload
 from contracts.governance import events as governance
@@ -99,6 +100,13 @@ REGISTRY: tuple[Payload, ...] = (
     ),
     registry.AccountSignedOut(account_id=RESIDENT),
     registry.PersonDeleted(person_id=RESIDENT),
+    registry.PersonChanged(
+        person_id=RESIDENT,
+        change=Change.MOVE_IN_COMMUNITY,
+        status=PersonStatus.RESIDENT,
+        community="c02",
+        grid="c02-g02",
+    ),
     registry.CalendarPublished(
         year=2012,
         version="0f1e2d3c4b5a",
