@@ -21,6 +21,7 @@ from services.registry.places.feature import PLACES
 from services.registry.privacy.feature import PRIVACY
 from services.registry.reference_jobs.feature import REFERENCE_JOBS
 from services.registry.reorganisation.feature import REORGANISATION
+from services.registry.residents.changes.feature import CHANGES
 from services.registry.residents.electors.feature import ELECTORS
 from services.registry.residents.imports.feature import IMPORTS
 from services.registry.residents.moves.feature import MOVES
@@ -51,6 +52,7 @@ FEATURES = (
     SESSIONS,
     MESSAGING,
     ANNOUNCEMENTS,
+    CHANGES,
     ELECTORS,
     IMPORTS,
     MOVES,
