@@ -43,6 +43,21 @@ class PersonChange(msgspec.Struct, frozen=True, kw_only=True):
     after: Whereabouts | None
 
 
+class BuildingTransfer(msgspec.Struct, frozen=True, kw_only=True):
+    """A building that now lies in another `grid` or `community`, or both."""
+
+    building: str
+    grid_before: str
+    community_before: str
+    grid: str
+    community: str
+
+
+# Functions that move a feature's open matters with their buildings. They run together in one transaction,
+# which already sees the new tree: that of a reorganisation, or that of the timer `apply_building_transfers`,
+# about a second after a form, a file or a planned change has moved a building.
+TRANSFER_BUILDINGS = Hook[Callable[[Sequence[BuildingTransfer], UnitOfWork], None]](_SERVICE)
+
 # Functions that apply deaths and moves to a feature's open matters. They run together in one transaction,
 # about a second after the register has changed, and get at most one change for each person.
 APPLY_PERSON_CHANGES = Hook[Callable[[Sequence[PersonChange], UnitOfWork], None]](_SERVICE)

@@ -39,6 +39,7 @@ PLACES = Feature(
         impersonal(
             "community_body", "grouped_household", "place", "place_outline", "removed_place", "resident_group"
         ),
+        impersonal("moved_building"),
         impersonal("calendar_year", "category", "department", "district_profile", "working_hours"),
     ),
 )

@@ -3,7 +3,6 @@
 from datetime import date, timedelta
 
 import structlog
-from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -14,14 +13,13 @@ from contracts.registry.views.accounts import AccountAction
 from contracts.registry.views.organisation import ElectedBody
 from services.registry.accounts.handlers import define_account
 from services.registry.accounts.history import record
-from services.registry.accounts.repository import AccountStore
-from services.registry.accounts.sessions.repository import queue_reviews_of_absent
 from services.registry.care.community.repository import Listings
 from services.registry.care.party.repository import Secretaries, Secretary
 from services.registry.places.organisation.repository import DepartmentStore, lock_definitions
 from services.registry.places.reference import handlers as reference
 from services.registry.places.reference.draft import Draft
 from services.registry.reorganisation import repository, transfers
+from services.registry.reorganisation.buildings import follow_buildings
 from services.registry.reorganisation.errors import InvalidPlan
 from services.registry.reorganisation.handlers import save
 from services.registry.reorganisation.lifecycle import Actor, GuardInput, Step, transition
@@ -94,18 +92,7 @@ def _enact(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
     # The rest is found by the new tree.
     uow.keep()
     uow.flush()
-    transfers.transfer_open_records(uow.connection, outcome.tree)
-    _update_resident_accounts(outcome, uow)
+    follow_buildings(uow, heirs=outcome.tree.heirs, units=outcome.tree.list_changed_units())
+    transfers.transfer_institutions(uow.connection, outcome.tree)
     for department in redraw_remits(list(uow.store(DepartmentStore).load_all().values()), outcome.tree):
         Draft(uow, outcome.tree.on).save_department(department)
-
-
-def _update_resident_accounts(outcome: Outcome, uow: UnitOfWork) -> None:
-    """Move residents' accounts to their new communities, and queue a review of absent owners."""
-    moved, accounts = transfers.find_moved_residents(uow.connection, outcome.tree), uow.store(AccountStore)
-    accounts.prefetch(moved)
-    for key, community in moved.items():
-        if (known := accounts.get(key)) is not None:
-            define_account(replace(known.value, community=community), uow)
-    # Owners who live elsewhere follow their property.
-    queue_reviews_of_absent(uow.connection)

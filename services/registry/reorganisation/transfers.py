@@ -1,6 +1,8 @@
 """The SQL that moves open records to their new communities and grids. Closed records stay."""
 
 import json
+from collections.abc import Mapping
+from typing import NamedTuple
 from uuid import UUID
 
 import sqlalchemy as sa
@@ -56,16 +58,32 @@ _LOCK_STAFF = sa.text(
 _LOCK_LISTINGS = sa.text("LOCK listing IN EXCLUSIVE MODE")
 
 
+class Shift(NamedTuple):
+    """A change of boundaries.
+
+    `heirs` has the heir of each place that ends, `units` are the communities and street offices that change,
+    and `giving_grids` the grids that end or lose a building.
+    """
+
+    heirs: Mapping[str, str]
+    units: list[str]
+    giving_grids: list[str]
+
+
 def lock_staff_and_listings(connection: Connection) -> None:
     """Lock the staff accounts and the directory until the transaction ends."""
     connection.execute(_LOCK_STAFF)
     connection.execute(_LOCK_LISTINGS)
 
 
-def transfer_open_records(connection: Connection, tree: TreeChange) -> None:
+def transfer_open_records(connection: Connection, shift: Shift) -> None:
     """Move open records to the communities and grids that are now responsible."""
-    for transfer in (*_build_grid_transfers(tree), *_build_community_transfers(tree)):
+    for transfer in (*_build_grid_transfers(shift), *_build_community_transfers(shift)):
         connection.execute(transfer)
+
+
+def transfer_institutions(connection: Connection, tree: TreeChange) -> None:
+    """Give new places their allowances and Party branches, and end or rename the bodies of the others."""
     params = {
         "on": tree.on,
         "ended": list(tree.heirs),
@@ -86,14 +104,14 @@ def transfer_open_records(connection: Connection, tree: TreeChange) -> None:
         )
 
 
-def find_moved_residents(connection: Connection, tree: TreeChange) -> dict[UUID, str]:
+def find_moved_residents(connection: Connection, shift: Shift) -> dict[UUID, str]:
     """Return the new community by account id, for the residents whose community has changed."""
     account = accounts.c
     moved = sa.func.coalesce(
-        _select_home_community(account.account_id), _follow_heir(account.community, tree)
+        _select_home_community(account.account_id), _follow_heir(account.community, shift)
     )
     query = sa.select(account.account_id, moved).where(
-        equals_any(account.community, tree.list_changed_units()),
+        equals_any(account.community, shift.units),
         account.roles == ["resident"],
         account.appointments == inline("[]"),
         moved != account.community,
@@ -101,43 +119,37 @@ def find_moved_residents(connection: Connection, tree: TreeChange) -> dict[UUID,
     return {row[0]: row[1] for row in connection.execute(query)}
 
 
-def _build_grid_transfers(tree: TreeChange) -> tuple[sa.Update, ...]:
+def _build_grid_transfers(shift: Shift) -> tuple[sa.Update, ...]:
     """Build the statements that transfer commitments and diary entries.
 
     Each record moves with its household or, if it has no household, with its grid.
     """
 
     def find_new_grid(table: sa.Table) -> sa.ColumnElement[str]:
-        return sa.func.coalesce(place_above(table.c.household, "grid"), _follow_heir(table.c.grid, tree))
+        return sa.func.coalesce(place_above(table.c.household, "grid"), _follow_heir(table.c.grid, shift))
 
-    buildings = (tree.before[code] for code, each in tree.changed.items() if each.tier is Tier.BUILDING)
-    giving_grids = [*tree.heirs, *(each.parent for each in buildings)]
     commitment, grid = commitments.c, find_new_grid(commitments)
-    community = sa.func.coalesce(place_above(grid, "community"), _follow_heir(commitment.community, tree))
+    community = sa.func.coalesce(place_above(grid, "community"), _follow_heir(commitment.community, shift))
     is_open = commitment.ended_at.is_(None) | (commitment.kind == "pledge")
     return (
         sa.update(commitments)
-        .where(equals_any(commitment.community, tree.list_changed_units()), is_open)
+        .where(equals_any(commitment.community, shift.units), is_open)
         .values(grid=grid, community=community),
         sa.update(entries)
-        .where(equals_any(entries.c.grid, giving_grids), entries.c.grid != find_new_grid(entries))
+        .where(equals_any(entries.c.grid, shift.giving_grids), entries.c.grid != find_new_grid(entries))
         .values(grid=find_new_grid(entries)),
     )
 
 
-def _build_community_transfers(tree: TreeChange) -> tuple[sa.Update, ...]:
+def _build_community_transfers(shift: Shift) -> tuple[sa.Update, ...]:
     """Build the statements that transfer a community's records.
 
     Each record moves with the people that it concerns, or else to the community's heir.
     """
 
     def transfer(table: sa.TableClause, *preferred: Expression) -> sa.Update:
-        community = sa.func.coalesce(*preferred, _follow_heir(table.c.community, tree))
-        return (
-            sa.update(table)
-            .where(equals_any(table.c.community, tree.list_changed_units()))
-            .values(community=community)
-        )
+        community = sa.func.coalesce(*preferred, _follow_heir(table.c.community, shift))
+        return sa.update(table).where(equals_any(table.c.community, shift.units)).values(community=community)
 
     community_of_most_households = (
         sa.select(sa.func.mode().within_group(place_above(grouped_households.c.household, "community")))
@@ -157,9 +169,9 @@ def _build_community_transfers(tree: TreeChange) -> tuple[sa.Update, ...]:
     )
 
 
-def _follow_heir(place: Expression, tree: TreeChange) -> sa.ColumnElement[str]:
+def _follow_heir(place: Expression, shift: Shift) -> sa.ColumnElement[str]:
     """Build the expression for the heir of a place, or for the place itself if it does not end."""
-    heir = sa.literal(dict(tree.heirs), JSONB).op("->>", return_type=sa.Text)(place)
+    heir = sa.literal(dict(shift.heirs), JSONB).op("->>", return_type=sa.Text)(place)
     return sa.func.coalesce(heir, place)
 
 

@@ -12,6 +12,7 @@ from contracts.registry.views.reference import ReferenceKind
 from services.registry.definitions import DefinitionStore
 from services.registry.places.calendar.repository import WorkingHoursStore
 from services.registry.places.organisation.community import build_bodies
+from services.registry.places.organisation.moved_buildings import MovedPlaces
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import (
     Bodies,
@@ -43,6 +44,8 @@ def publish_versions(
     for each in progress(ImportState.WRITING, ordered):
         store, subject = _STORES[each.kind]
         value: Any = each.definition
+        if isinstance(value, Place) and _changes_parent(value, uow):
+            uow.store(MovedPlaces).append(value.code)
         uow.store(store).define(each.code, value, value.to_event(), subject=f"{subject}:{each.code}")
         number += 1
         published[each.key] = msgspec.structs.replace(each, number=number)
@@ -51,6 +54,11 @@ def publish_versions(
             for body in build_bodies([value]):
                 uow.store(Bodies).append(body)
     return published
+
+
+def _changes_parent(place: Place, uow: UnitOfWork) -> bool:
+    stored = uow.store(PlaceStore).get(place.code)
+    return stored is not None and stored.value.parent != place.parent
 
 
 def _rank_for_publication(definition: Definition) -> int:

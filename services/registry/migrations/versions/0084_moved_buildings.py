@@ -1,0 +1,20 @@
+"""The buildings whose open records have yet to follow them to another grid or community."""
+
+from alembic import op
+
+revision = "0084"
+down_revision = "0083"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    op.execute("""
+        CREATE TABLE IF NOT EXISTS moved_building (
+            building text PRIMARY KEY, grid text NOT NULL, community text NOT NULL
+        )
+    """)
+
+
+def downgrade() -> None:
+    op.execute("DROP TABLE moved_building")
