@@ -1,6 +1,6 @@
 """What every service has: the tables of the chassis, parked messages and the traces of messages."""
 
-from chassis.features import NAMES_STAFF, Feature, impersonal, kept
+from chassis.features import NAMES_STAFF, Feature, NoOpenMatters, impersonal, kept
 from services import parked, traces
 
 CHASSIS = Feature(
@@ -16,5 +16,8 @@ CHASSIS = Feature(
         ),
         kept("message_settled", why=NAMES_STAFF),
         impersonal("cell_clock", "inbox", "inbox_attempt", "inbox_cursor", "source_epoch"),
+    ),
+    matters=NoOpenMatters(
+        "Receipts and messages record what has happened, and their handlers read today's data."
     ),
 )

@@ -1,6 +1,6 @@
 """What spans all kinds of decision: their record, titles, own statements and the nightly clean-up."""
 
-from chassis.features import ONLY_IDS, Every, Feature, kept
+from chassis.features import ONLY_IDS, Every, Feature, NoOpenMatters, kept
 from services import retention
 from services.governance import own_statements, titles
 
@@ -8,4 +8,5 @@ GENERAL = Feature(
     queries=(*own_statements.QUERIES, *titles.QUERIES),
     timers=(Every("delete_old", retention.delete_nightly, seconds=3600.0),),
     tables=(kept("civic_record", why=ONLY_IDS),),
+    matters=NoOpenMatters("The civic record lists steps that were taken."),
 )

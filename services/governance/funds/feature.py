@@ -1,6 +1,6 @@
 """The money of communities, and its supervisors."""
 
-from chassis.features import Feature, kept
+from chassis.features import Feature, NoOpenMatters, kept
 from services.governance.funds import handlers, queries, supervisors
 
 FUNDS = Feature(
@@ -8,4 +8,5 @@ FUNDS = Feature(
     queries=queries.QUERIES,
     events=supervisors.EVENTS,
     tables=(kept("ledger", "supervisory_committee"),),
+    matters=NoOpenMatters("The ledger belongs to communities, and the supervisors are a copy of registry's."),
 )

@@ -1,7 +1,7 @@
 """The joint conference and its resolutions."""
 
 from chassis.data.engine import Database
-from chassis.features import NAMES_STAFF, Every, Feature, impersonal, kept
+from chassis.features import NAMES_STAFF, Every, Feature, NoOpenMatters, impersonal, kept
 from services.governance import metrics
 from services.governance.meeting import handlers, queries
 
@@ -26,5 +26,9 @@ MEETINGS = Feature(
             why=NAMES_STAFF,
         ),
         impersonal("agenda_item"),
+    ),
+    matters=NoOpenMatters(
+        "The conference deals with cases, departments and committees. It names staff only in the record of "
+        "what they did."
     ),
 )

@@ -1,6 +1,6 @@
 """Lists of residents, and their release to departments."""
 
-from chassis.features import Feature, erased, kept
+from chassis.features import Feature, NoOpenMatters, erased, kept
 from services.registry.hooks import DELETE_ROWS
 from services.registry.lists import queries, releases
 
@@ -13,5 +13,9 @@ LISTS = Feature(
     commands=releases.COMMANDS,
     queries=(*queries.QUERIES, *releases.QUERIES),
     tables=(erased("list_release"), kept("list_reveal")),
+    matters=NoOpenMatters(
+        "A released list is read from today's register, without those who have died or left the district. "
+        "The rest is the log of disclosures."
+    ),
     hooks=(DELETE_ROWS.attach(_REMOVE_FROM_RELEASES),),
 )

@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from chassis.features import ONLY_IDS, Every, Feature, erased, kept
+from chassis.features import ONLY_IDS, Every, Feature, NoOpenMatters, erased, kept
 from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, SIGN_OUT, EncryptedTable
 from services.registry.messaging import contact_queries, preview, sender, trial
 from services.registry.messaging.delivery.message import Channel
@@ -61,6 +61,10 @@ MESSAGING = Feature(
         Every("forget_old_deliveries", sender.delete_old, seconds=3600.0),
     ),
     tables=(erased("contact", "delivery"), kept("reach", why=ONLY_IDS)),
+    matters=NoOpenMatters(
+        "A delivery takes its address from the register when it is made. A death, a deletion or a new "
+        "number cancels the deliveries that wait."
+    ),
     hooks=(
         DELETE_ROWS.attach(
             "DELETE FROM contact WHERE account_id = ANY(:ids)", _DELETE_UNSETTLED, _DELETE_TO_OLD_NUMBERS

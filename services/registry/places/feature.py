@@ -1,6 +1,6 @@
 """Places, departments, categories, the calendar and the district's profile."""
 
-from chassis.features import NAMES_STAFF, Every, Feature, WhenDue, impersonal, kept
+from chassis.features import NAMES_STAFF, Every, Feature, NoOpenMatters, WhenDue, impersonal, kept
 from services.registry.places import locating
 from services.registry.places.calendar import queries as calendar_queries
 from services.registry.places.calendar.handlers import measure_unpublished
@@ -42,4 +42,5 @@ PLACES = Feature(
         impersonal("moved_building"),
         impersonal("calendar_year", "category", "department", "district_profile", "working_hours"),
     ),
+    matters=NoOpenMatters("Places are reference data, and their versions only record who made them."),
 )

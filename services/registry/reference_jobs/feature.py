@@ -1,6 +1,6 @@
 """Files of reference data, loaded in the background."""
 
-from chassis.features import AfterChanges, Every, Feature, kept
+from chassis.features import AfterChanges, Every, Feature, NoOpenMatters, kept
 from services.registry.reference_jobs import handlers, repository, runner
 
 REFERENCE_JOBS = Feature(
@@ -11,4 +11,5 @@ REFERENCE_JOBS = Feature(
         Every("forget_old_reference_files", repository.delete_expired, seconds=3600.0),
     ),
     tables=(kept("reference_job"),),
+    matters=NoOpenMatters("A job loads places or departments, and only records who handed in the file."),
 )

@@ -1,6 +1,6 @@
 """Reorganisations of communities and grids."""
 
-from chassis.features import Feature, WhenDue, kept
+from chassis.features import Feature, NoOpenMatters, WhenDue, kept
 from services.registry.reorganisation import buildings, chart, enactment, handlers, queries
 
 REORGANISATION = Feature(
@@ -11,4 +11,8 @@ REORGANISATION = Feature(
         WhenDue("transfer_buildings", buildings.apply_building_transfers),
     ),
     tables=(kept("reorganisation"),),
+    matters=NoOpenMatters(
+        "A plan belongs to the district, and is checked against the staff and the places of the day on "
+        "which it comes into force."
+    ),
 )

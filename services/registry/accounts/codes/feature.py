@@ -1,6 +1,6 @@
 """Signing in with one-time codes and with WeChat."""
 
-from chassis.features import Every, Feature, erased
+from chassis.features import Every, Feature, NoOpenMatters, erased
 from services.registry.accounts.codes import queries, wechat, window
 from services.registry.hooks import DELETE_ROWS, SIGN_OUT
 
@@ -17,6 +17,7 @@ CODES = Feature(
     queries=(*queries.QUERIES, *window.QUERIES, *wechat.QUERIES),
     timers=(Every("forget_old_codes", queries.delete_old_codes, seconds=60.0),),
     tables=(erased("login_code"),),
+    matters=NoOpenMatters("A code lasts for minutes, and the register is read again when it is used."),
     hooks=(
         DELETE_ROWS.attach("DELETE FROM login_code WHERE person_id = ANY(:ids)"),
         SIGN_OUT.attach(_INVALIDATE_CODES),

@@ -1,6 +1,6 @@
 """Agreements between communities and local organisations."""
 
-from chassis.features import Feature, kept
+from chassis.features import Feature, NoOpenMatters, kept
 from services.registry.care.agreements import handlers, queries
 from services.registry.deleted_persons import NOBODY
 from services.registry.hooks import ENCRYPTED_TABLES, EncryptedTable
@@ -9,6 +9,10 @@ AGREEMENTS = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
     tables=(kept("agreement"),),
+    matters=NoOpenMatters(
+        "An agreement is between a community and an organisation, whose contact is not on the register. It "
+        "goes to the heir of a dissolved community."
+    ),
     hooks=(
         ENCRYPTED_TABLES.attach(
             EncryptedTable(

@@ -1,6 +1,6 @@
 """Election committees and their rulings on a roll."""
 
-from chassis.features import Feature, erased, kept
+from chassis.features import Feature, NoOpenMatters, erased, kept
 from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, EncryptedTable
 from services.registry.residents.electors import handlers, queries
 
@@ -8,6 +8,10 @@ ELECTORS = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
     tables=(erased("roll_ruling"), kept("election_committee")),
+    matters=NoOpenMatters(
+        "A ruling is a decision on record, which is applied to the register whenever a roll is compiled. "
+        "The election committees are a copy of governance's."
+    ),
     hooks=(
         DELETE_ROWS.attach("DELETE FROM roll_ruling WHERE person_id = ANY(:ids)"),
         ENCRYPTED_TABLES.attach(EncryptedTable("roll_ruling", "ruling_id", ("grounds",))),
