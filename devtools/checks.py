@@ -23,6 +23,7 @@ STATIC = (
     Job("OpenAPI document", (*PYTHON, "gateway.openapi", "--check")),
     Job("life cycles", (*PYTHON, "devtools.lifecycle", "--check")),
     Job("retention page", (*PYTHON, "devtools.retention", "--check")),
+    Job("page of changes", (*PYTHON, "devtools.changes", "--check")),
 )
 
 

@@ -35,6 +35,11 @@ class InlineCell(RpcClient):
             yield
         self.statements[process] += len(noted) - (self.statements.total() - before)
 
+    def skip_stored_events(self):
+        """Treat the events in the outboxes as delivered, as they are in a copy of another cell."""
+        for name, database in self.databases.items():
+            self._last[name] = rows(database, "SELECT coalesce(max(position), 0) FROM outbox")[0][0]
+
     def deliver(self):
         """Bring events to the services that follow them, until no new ones arise."""
         while events := [each for source in SERVICES for each in self._new_events(source)]:
