@@ -10,18 +10,16 @@ from devtools.changes import list_matters
 from tests.integration.changes.probe import load_probes
 from tests.support.features import SERVICES, list_features, list_tables
 
-# This finds a table that names somebody although it is declared as impersonal.
-_NAMING_TABLES = """
-SELECT DISTINCT table_name FROM information_schema.columns
-WHERE table_schema = current_schema() AND column_name ~ '(^|_)(person|account|household|reporter)(_ids?|s)?$'
-AND data_type NOT IN ('integer', 'bigint', 'boolean')
+# A table about homes may be declared as impersonal; `tests/integration/features` checks those about persons.
+_TABLES_ABOUT_HOMES = """
+SELECT table_name FROM information_schema.columns WHERE table_schema = 'public' AND column_name = 'household'
 """
 
 
 @pytest.mark.parametrize("service", SERVICES)
 def test_a_feature_that_names_a_person_or_a_home_has_an_entry(world, service):
     features = list_features(service)
-    naming = {each.table_name for each in world.rows(service, _NAMING_TABLES)}
+    naming = {each.table_name for each in world.rows(service, _TABLES_ABOUT_HOMES)}
     naming |= set(list_tables(features)) - set(list_tables(features, PersonalData.NONE))
     silent = [sorted(naming & set(list_tables([each]))) for each in features if each.matters == ()]
     assert [tables for tables in silent if tables] == []
