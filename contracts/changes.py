@@ -25,6 +25,15 @@ class PersonStatus(StrEnum):
     MOVED_AWAY = "moved_away"  # 已迁出本区
 
 
+class Departure(StrEnum):
+    """Why a person whom a community's matter names is no longer there."""
+
+    DIED = "died"  # 已去世
+    MOVED = "moved"  # 已迁往本区其他社区
+    MOVED_AWAY = "moved_away"  # 已迁出本区
+    DELETED = "deleted"  # 个人信息已删除
+
+
 DEATHS = (Change.DEATH, Change.DEATH_UNDONE)
 LOCAL_MOVES = (Change.MOVE_IN_COMMUNITY, Change.MOVE_TO_OTHER_COMMUNITY)
 BOUNDARY_CHANGES = (Change.BUILDING_TRANSFER, Change.REORGANISATION)

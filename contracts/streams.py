@@ -27,6 +27,7 @@ STREAMS: dict[str, tuple[str, ...]] = {
         "governance.topic.#",
         "governance.task.#",
         "governance.meeting.#",
+        "governance.departure.#",
     ),
 }
 

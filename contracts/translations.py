@@ -622,6 +622,9 @@ SENTENCES = {
     "somebody of this household has signed in already; a household counts once": (
         "这一户已经有人签到，每户只算一人"
     ),
+    "this person has died or is no longer on record; if that is wrong, ask the service centre": (
+        "此人已登记去世或个人信息已删除；如登记有误，请联系社区服务中心"
+    ),
     "somebody who votes for others cannot be a candidate": "受他人委托投票的人不能作候选人",
     "staff do not rate their own reports": "工作人员不能评价自己的上报，请等待回访",
     "the ballots have to be recounted first": "请先重新计票",

@@ -292,6 +292,33 @@ class MeetingChanged(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime
 
 
+class NamingMatter(StrEnum):
+    """The kind of open matter that names a person."""
+
+    REGISTER = "register"
+    ASSEMBLY = "assembly"
+    HEARING = "hearing"
+    VOTE = "vote"
+    ELECTION = "election"
+    # The person holds the mandates of those who are told.
+    MANDATE = "mandate"
+
+
+class NamedPersonChanged(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody whom an open matter names has died or left, or `is_back`. Only the matter's page says who.
+
+    The staff who run the matter are to be told, and so are `persons`.
+    """
+
+    type: ClassVar[str] = "governance.departure.noticed.v1"
+    matter: NamingMatter
+    matter_id: UUID
+    community: str
+    persons: tuple[UUID, ...]
+    is_back: bool
+    at: datetime
+
+
 ALL = (
     ResolutionAdopted,
     ResolutionDeclined,
@@ -312,4 +339,5 @@ ALL = (
     CourtyardChanged,
     TaskChanged,
     MeetingChanged,
+    NamedPersonChanged,
 )

@@ -6,6 +6,7 @@ from services.governance.assembly.feature import ASSEMBLIES
 from services.governance.community_report.feature import COMMUNITY_REPORTS
 from services.governance.consultation.feature import CONSULTATIONS
 from services.governance.decided_work.feature import DECIDED_WORK
+from services.governance.departures.feature import DEPARTURES
 from services.governance.election.feature import ELECTIONS
 from services.governance.feature import GENERAL
 from services.governance.funds.feature import FUNDS
@@ -20,6 +21,7 @@ from services.governance.topic.feature import TOPICS
 from services.governance.vote.feature import VOTES
 
 FEATURES = (
+    DEPARTURES,
     COMMUNITY_REPORTS,
     ELECTIONS,
     REORGANISATION,

@@ -14,6 +14,9 @@ SELECT id, title FROM (
     UNION ALL SELECT id, title FROM consultation
     UNION ALL SELECT id, title FROM small_hearing
     UNION ALL SELECT id, title FROM meeting
+    UNION ALL SELECT id, title FROM assembly
+    UNION ALL SELECT id, title FROM hearing WHERE noticed_at IS NOT NULL
+    UNION ALL SELECT id, title FROM vote
     UNION ALL SELECT id, CASE WHEN length(text) > 40 THEN left(text, 40) || '…' ELSE text END
     FROM committee_task
 ) AS matter WHERE id = ANY(:ids)

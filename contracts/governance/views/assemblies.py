@@ -6,6 +6,7 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.changes import Departure
 from contracts.governance.views.rules import Counts, Electorate, Judged
 
 
@@ -49,10 +50,14 @@ class RegisterEntry(AssemblyMember, frozen=True, kw_only=True):
 
 
 class RepresentativeRegister(msgspec.Struct, frozen=True, kw_only=True):
-    """居民代表名册: the members of a community's representative assembly, and those who were removed."""
+    """居民代表名册: the members of a community's representative assembly, and those who were removed.
+
+    `departures` has the members who have died or left. They keep their seats until they are removed.
+    """
 
     members: tuple[RegisterEntry, ...]
     former: tuple[RegisterEntry, ...]
+    departures: dict[UUID, Departure] | msgspec.UnsetType = msgspec.UNSET
 
 
 class Entitled(msgspec.Struct, frozen=True, kw_only=True):
@@ -96,12 +101,14 @@ class AssemblyRecord(msgspec.Struct, frozen=True, kw_only=True):
     """What only the community's staff see of an assembly.
 
     `members` is the register as it stood at the notice. `signed_in` has the persons in the order of their
-    arrival. The last of `minutes` is in force.
+    arrival. The last of `minutes` is in force. `departures` has the members who have died or left, until
+    the assembly closes.
     """
 
     members: tuple[AssemblyMember, ...]
     signed_in: tuple[UUID, ...]
     minutes: tuple[AssemblyMinutes, ...]
+    departures: dict[UUID, Departure] | msgspec.UnsetType = msgspec.UNSET
 
 
 class AssemblyReceipt(msgspec.Struct, frozen=True, kw_only=True):

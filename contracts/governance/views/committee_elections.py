@@ -6,6 +6,7 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.governance.views.departures import DepartedPerson
 from contracts.vocabulary import Post
 
 
@@ -108,13 +109,15 @@ class ElectionDesk(ElectionView, frozen=True, kw_only=True):
     """An election as its organisers and overseers see it.
 
     `presides` says whether the caller is a member of the election committee. Only those members and the
-    district see the declared relatives.
+    district see the declared relatives. `departed` are the members, candidates, winners and parties to unused
+    mandates who have died or left.
     """
 
     presides: bool
     is_chair: bool
     seats: tuple[CommitteeSeat, ...]
     candidates: tuple[NamedCandidate, ...]
+    departed: tuple[DepartedPerson, ...] | msgspec.UnsetType = msgspec.UNSET
 
 
 class ElectionReceipt(msgspec.Struct, frozen=True, kw_only=True):

@@ -6,6 +6,7 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.changes import Departure
 from contracts.governance.views.actions import DecisionAction
 from contracts.governance.views.assemblies import WorkView
 from contracts.vocabulary import Evidence
@@ -245,7 +246,7 @@ class RegistrationView(msgspec.Struct, frozen=True, kw_only=True):
 
     Only the registered person sees `code`. Only the organisers see `name`, or a resident's `person_id`. Both
     see `refusal`, the person's reason for refusing to sign the minutes. `absent` is true if the person was
-    not there to sign the minutes.
+    not there to sign the minutes. The organisers get a `departure` if the person has died or left.
     """
 
     registration_id: UUID
@@ -260,6 +261,7 @@ class RegistrationView(msgspec.Struct, frozen=True, kw_only=True):
     person_id: UUID | None = None
     on_paper: bool = False
     absent: bool = False
+    departure: Departure | msgspec.UnsetType = msgspec.UNSET
 
 
 class Registrations(msgspec.Struct, frozen=True, kw_only=True):

@@ -8,6 +8,7 @@ import msgspec
 
 from contracts.governance.views.actions import DecisionAction
 from contracts.governance.views.courtyard import ConcernedPlace
+from contracts.governance.views.departures import DepartedPerson
 from contracts.governance.views.elections import (
     CandidateView,
     Elected,
@@ -285,7 +286,8 @@ class VoteActions(msgspec.Struct, frozen=True, kw_only=True):
     """The steps that the caller may take on a vote.
 
     `next` is the step that advances the vote; it is null while the vote is waiting and at its end.
-    `study` is the opinion of the Party organisation, which only the vote's own committee gets.
+    `study` is the opinion of the Party organisation, which only the vote's own committee gets. It also gets
+    `departed`: the candidates and the parties to unused mandates who have died or left.
     """
 
     vote_id: UUID
@@ -294,6 +296,7 @@ class VoteActions(msgspec.Struct, frozen=True, kw_only=True):
     actions: tuple[DecisionAction, ...]
     preliminary: PreliminaryResult | None = None
     study: str | None = None
+    departed: tuple[DepartedPerson, ...] | msgspec.UnsetType = msgspec.UNSET
 
 
 class VotePage(msgspec.Struct, frozen=True, kw_only=True):

@@ -25,6 +25,7 @@ from services.governance.decided_work.work import Origin, Source
 from services.governance.hearing.handlers import refer_to_assembly
 from services.governance.live_notices import notify_pages
 from services.governance.record import Record, RecordEntry
+from services.governance.reference.departures import refuse_dead
 from services.governance.reference.reorganisations import has_representatives, refuse_if_ended
 from services.governance.rule.rules import get_rule
 from services.governance.topic import lifecycle as topic_lifecycle
@@ -77,7 +78,7 @@ def correct_entitled(message: commands.CorrectEntitled, uow: UnitOfWork) -> Asse
 def sign_in_attendee(message: commands.SignInAttendee, uow: UnitOfWork) -> AssemblyReceipt:
     """签到: sign a person in, or cancel their sign-in.
 
-    Raises: Forbidden, UnknownAssembly, and the refusals of `attendance.sign_in`.
+    Raises: Forbidden, UnknownAssembly, Conflict, and the refusals of `attendance.sign_in`.
     """
     assembly, by = _load_for_step(message.assembly_id, Step.SIGN_IN, uow)
     sign_ins = uow.store(SignIns)
@@ -86,6 +87,8 @@ def sign_in_attendee(message: commands.SignInAttendee, uow: UnitOfWork) -> Assem
     )
     if entry is None:
         return _build_receipt(assembly)
+    if entry.present:
+        refuse_dead([entry.person_id], uow)
     sign_ins.write(entry)
     return save(attended, uow, step=Step.SIGN_IN, by=by)
 

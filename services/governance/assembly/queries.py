@@ -1,5 +1,7 @@
 """Queries on assemblies and on the register of representatives."""
 
+from msgspec import UNSET
+
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
@@ -13,6 +15,7 @@ from contracts.governance.views.assemblies import (
 from contracts.vocabulary import Role
 from services.governance import paging
 from services.governance.assembly import reads
+from services.governance.assembly.departed import build_register_view, find_departed_members
 from services.governance.assembly.errors import UnknownAssembly
 from services.governance.assembly.register import Register
 from services.governance.assembly.repository import Assemblies, Registers, list_sign_ins
@@ -45,7 +48,10 @@ def get_assembly_record(database: Database, principal: Principal, query: GetAsse
             raise UnknownAssembly
         authorize(principal, found.community, *_STAFF)
         present = tuple(each.person_id for each in list_sign_ins(connection, found))
-    return AssemblyRecord(members=found.members, signed_in=present, minutes=found.minutes)
+        departures = find_departed_members(connection, found) or UNSET
+    return AssemblyRecord(
+        members=found.members, signed_in=present, minutes=found.minutes, departures=departures
+    )
 
 
 def list_representatives(
@@ -54,7 +60,8 @@ def list_representatives(
     """Return the register of the caller's community. Raises: Forbidden."""
     community = require_community(principal, *_STAFF)
     with database.reading() as connection:
-        return Registers.find(connection, [community]).get(community, Register(community=community)).view
+        register = Registers.find(connection, [community]).get(community, Register(community=community))
+        return build_register_view(connection, register)
 
 
 QUERIES = (

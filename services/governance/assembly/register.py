@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import datetime
-from uuid import UUID
+from uuid import UUID, uuid5
 
 import msgspec
 from msgspec.structs import replace
@@ -11,6 +11,7 @@ from chassis.refusal import Invalid
 from contracts.governance.views.assemblies import RegisterEntry, RepresentativeRegister, Seat
 
 MAX_MEMBERS = 500
+_REGISTERS = UUID("5b0f6f0e-3c1d-4a57-9a0b-6d2f8c7e4a19")
 
 
 class Register(msgspec.Struct, frozen=True, kw_only=True):
@@ -32,6 +33,11 @@ class Register(msgspec.Struct, frozen=True, kw_only=True):
         """The register as the community's staff see it."""
         former = tuple(each for each in self.entries if each.removed_at is not None)
         return RepresentativeRegister(members=self.members, former=former)
+
+
+def derive_register_id(community: str) -> UUID:
+    """Return the id by which the civic record and messages name a community's register."""
+    return uuid5(_REGISTERS, community)
 
 
 def add_members(

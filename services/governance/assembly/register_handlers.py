@@ -1,21 +1,17 @@
 """Command handlers for a community's register of representatives."""
 
-from uuid import UUID, uuid5
-
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from contracts.governance.commands import representatives as commands
 from contracts.governance.views.assemblies import RepresentativeRegister
 from contracts.vocabulary import Role
+from services.governance.assembly.departed import build_register_view
 from services.governance.assembly.errors import NotAnAdultResident
-from services.governance.assembly.register import Register, add_members, remove_member
+from services.governance.assembly.register import Register, add_members, derive_register_id, remove_member
 from services.governance.assembly.repository import Registers
 from services.governance.authority import Actor, authorize_actor
 from services.governance.record import Record, RecordEntry
 from services.governance.reference.reorganisations import refuse_if_ended
-
-# The civic record names a register by an id that is derived from its community.
-_REGISTERS = UUID("5b0f6f0e-3c1d-4a57-9a0b-6d2f8c7e4a19")
 
 
 def load_register(community: str, uow: UnitOfWork) -> Register:
@@ -43,9 +39,9 @@ def save_register(register: Register, uow: UnitOfWork, *, step: str, by: Actor) 
     """Save a register and log the step in the civic record. Raises: Forbidden."""
     refuse_if_ended(by.community, uow)
     uow.store(Registers).put(register.community, register)
-    about = uuid5(_REGISTERS, register.community)
+    about = derive_register_id(register.community)
     uow.store(Record).append(RecordEntry(about, uow.now, step, "kept", by.role, by.account_id))
-    return register.view
+    return build_register_view(uow.connection, register)
 
 
 COMMANDS: tuple[CommandRoute, ...] = (

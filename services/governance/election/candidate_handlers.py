@@ -12,8 +12,10 @@ from contracts.governance.commands.elections import (
 )
 from contracts.governance.views.votes import VoteReceipt
 from services.governance.election import mandates, naming
+from services.governance.reference.departures import refuse_dead
 from services.governance.roll.repository import Entries
 from services.governance.vote.box_repository import outdate_lists
+from services.governance.vote.departed import list_standing
 from services.governance.vote.mandate_repository import (
     MandateStore,
     RevokedMandates,
@@ -42,6 +44,7 @@ def name_candidates(command: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
         election=None if earlier is None else load(earlier, uow),
         now=uow.now,
     )
+    refuse_dead_candidates(vote, named.vote, uow)
     return save(named, uow)
 
 
@@ -57,6 +60,8 @@ def give_mandate(command: GiveMandate, uow: UnitOfWork) -> VoteReceipt:
     step, mandate = mandates.give_mandate(
         vote, command, uow.principal, existing=existing, electors=electors, now=uow.now
     )
+    refuse_dead([command.giver], uow, field="giver")
+    refuse_dead([command.holder], uow, field="holder")
     uow.store(MandateStore).put(vote.id, (*existing, mandate))
     outdate_lists(vote, uow)
     return save(step, uow)
@@ -92,6 +97,15 @@ def withdraw_candidate(command: WithdrawCandidate, uow: UnitOfWork) -> VoteRecei
     return save(
         naming.withdraw_candidate(load_for_command(command, uow), command, uow.principal, now=uow.now), uow
     )
+
+
+def refuse_dead_candidates(before: Vote, after: Vote, uow: UnitOfWork) -> None:
+    """Refuse new candidates who have died. A run-off takes over its candidates as they are.
+
+    Raises: Conflict.
+    """
+    if before.run_off_of is None:
+        refuse_dead(list_standing(after), uow, field="candidates")
 
 
 def list_accounts_on_roll(vote: Vote, uow: UnitOfWork) -> frozenset[UUID]:

@@ -23,7 +23,7 @@ from services.governance.assembly.repository import Assemblies
 from services.governance.authority import authorize
 from services.governance.election import election as elections
 from services.governance.election import rounds
-from services.governance.election.candidate_handlers import list_accounts_on_roll
+from services.governance.election.candidate_handlers import list_accounts_on_roll, refuse_dead_candidates
 from services.governance.election.election import MAX_REASON_LENGTH, Election
 from services.governance.election.persistence import identify_actor, load, save
 from services.governance.election.repository import Elections
@@ -154,6 +154,7 @@ def nominate_candidates(message: commands.NominateCandidates, uow: UnitOfWork) -
         holders={each.holder for each in uow.store(MandateStore).get(vote.id) or ()},
         now=uow.now,
     )
+    refuse_dead_candidates(vote, step.vote, uow)
     elections.refuse_conflict_of_interest(election, rounds.list_candidates([step.vote]))
     votes.save(step, uow)
     return save(election, message, uow)

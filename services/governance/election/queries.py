@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from uuid import UUID
 
+from msgspec import UNSET
 from msgspec.structs import asdict
 from sqlalchemy import Connection
 
@@ -12,10 +13,13 @@ from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
 from contracts.governance import election_queries as queries
 from contracts.governance.views import committee_elections as views
+from contracts.governance.views.departures import DepartedPerson, NamedAs
 from contracts.vocabulary import Role
 from services.governance.authority import require_account
 from services.governance.election import repository, rounds
 from services.governance.election.election import Election
+from services.governance.reference.departures import find_departures
+from services.governance.vote.departed import list_departed
 from services.governance.vote.repository import Votes
 from services.governance.vote.vote import Vote, is_presiding
 
@@ -53,9 +57,12 @@ def get_election_desk(
     has_presided = any(each.person_id == principal.account for each in election.sitting)
     if not (sees_relatives or is_staff or has_presided):
         raise Forbidden("only the election committee may do this")
+    with database.snapshot() as connection:
+        departed = () if election.is_over else _list_departed(connection, election, held)
     return views.ElectionDesk(
         **asdict(_build_view(election, held)),
         presides=presides,
+        departed=departed or UNSET,
         is_chair=presides and election.sitting[0].person_id == principal.account,
         seats=tuple(
             views.CommitteeSeat(
@@ -78,6 +85,26 @@ def get_election_desk(
             for each in (held[-1].nominees if held else ())
         ),
     )
+
+
+def _list_departed(
+    connection: Connection, election: Election, held: Sequence[Vote]
+) -> tuple[DepartedPerson, ...]:
+    """Return the members, the winners and the persons named in open rounds who have died or left."""
+    named = [
+        *((each.person_id, each.name, NamedAs.PRESIDING, each.since) for each in election.sitting),
+        *(
+            (each.account, each.name, NamedAs.CANDIDATE, election.formed_at)
+            for each in rounds.list_winners(held)
+        ),
+    ]
+    found = find_departures(connection, election.community, {key: since for key, _, _, since in named})
+    own = (
+        DepartedPerson(name=name, named_as=named_as, departure=found[key])
+        for key, name, named_as, _ in named
+        if key in found
+    )
+    return tuple(dict.fromkeys((*own, *(each for vote in held for each in list_departed(connection, vote)))))
 
 
 def _read(database: Database, election_id: UUID) -> tuple[Election, list[Vote]]:

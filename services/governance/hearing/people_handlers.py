@@ -21,6 +21,7 @@ from services.governance.hearing.handlers import (
 from services.governance.hearing.hearing import Hearing, Registration
 from services.governance.hearing.lifecycle import Step
 from services.governance.hearing.repository import Registrations
+from services.governance.reference.departures import refuse_dead
 
 # Omits characters that are easily confused when read or heard.
 _LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
@@ -30,10 +31,11 @@ _CODE_LENGTH = 8
 def register_for_hearing(message: commands.RegisterForHearing, uow: UnitOfWork) -> RegistrationReceipt:
     """报名: register for a hearing.
 
-    Raises: Forbidden, UnknownHearing, IllegalTransition, RegistrationOver, RegisteredBefore.
+    Raises: Forbidden, UnknownHearing, IllegalTransition, RegistrationOver, RegisteredBefore, Conflict.
     """
     hearing, by = load_for_step(message.hearing_id, Step.REGISTER, uow)
     account = by.account_id if by.role is Role.RESIDENT else message.person_id
+    refuse_dead([account], uow)
     others = uow.store(Registrations).list_active(hearing.id)
     registered = account is not None and any(each.account_id == account for each in others)
     code = "".join(secrets.choice(_LETTERS) for _ in range(_CODE_LENGTH))
@@ -66,13 +68,14 @@ def withdraw_registration(message: commands.WithdrawRegistration, uow: UnitOfWor
 def check_in(message: commands.CheckIn, uow: UnitOfWork) -> HearingReceipt:
     """签到: check in a panel member.
 
-    Raises: Forbidden, UnknownHearing, IllegalTransition, UnknownRegistration.
+    Raises: Forbidden, UnknownHearing, IllegalTransition, UnknownRegistration, Conflict.
     """
     hearing, by = load_for_step(message.hearing_id, Step.CHECK_IN, uow)
     person = find_registration(hearing, message.registration_id, uow) if message.registration_id else None
     attended = taking_part.check_in(
         hearing, message.code or "", build_guard_input(hearing, by, uow, person=person)
     )
+    refuse_dead([attended.registration.account_id], uow)
     uow.store(Registrations).put(attended.registration.id, attended.registration)
     return save(attended.hearing, uow, step=Step.CHECK_IN, by=by)
 
@@ -153,6 +156,8 @@ def sign_minutes(message: commands.SignMinutes, uow: UnitOfWork) -> HearingRecei
     """
     hearing, by = load_for_step(message.hearing_id, Step.SIGN_MINUTES, uow)
     person = _check_ownership(find_registration(hearing, message.registration_id, uow), by)
+    if not (message.absent or message.on_paper):
+        refuse_dead([person.account_id], uow)
     attended = taking_part.sign(hearing, message, build_guard_input(hearing, by, uow, person=person))
     uow.store(Registrations).put(attended.registration.id, attended.registration)
     return save(attended.hearing, uow, step=Step.SIGN_MINUTES, by=by)

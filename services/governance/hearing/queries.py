@@ -2,10 +2,13 @@
 
 from uuid import UUID
 
+from msgspec import UNSET, UnsetType
+
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
+from contracts.changes import Departure
 from contracts.governance.queries import (
     GetDraw,
     GetHearing,
@@ -30,6 +33,8 @@ from services.governance.hearing import reads
 from services.governance.hearing.actions import HearingContext, find_next_step, list_actions
 from services.governance.hearing.errors import UnknownHearing
 from services.governance.hearing.hearing import Hearing, Registration
+from services.governance.hearing.lifecycle import OVER
+from services.governance.reference.departures import find_departures
 
 
 def list_hearings(database: Database, query: ListHearings) -> HearingPage:
@@ -103,10 +108,17 @@ def list_registrations(database: Database, principal: Principal, query: ListRegi
     with database.reading() as connection:
         hearing = _require_announced(reads.find(connection, hearing_id))
         people = reads.list_registrations(connection, hearing_id)
+        since = {each.account_id: each.registered_at for each in people if each.account_id}
+        departures = {} if hearing.state in OVER else find_departures(connection, hearing.community, since)
     role = authorize(principal, hearing.community, Role.COMMITTEE, Role.CLERK, Role.RESIDENT)
     if role is not Role.RESIDENT:
         items = tuple(
-            _build_registration_view(each, name=each.name or None, person_id=each.account_id)
+            _build_registration_view(
+                each,
+                name=each.name or None,
+                person_id=each.account_id,
+                departure=departures.get(each.account_id, UNSET) if each.account_id else UNSET,
+            )
             for each in people
         )
     else:
@@ -128,7 +140,12 @@ def _require_announced(hearing: Hearing | None) -> Hearing:
 
 
 def _build_registration_view(
-    each: Registration, *, name: str | None = None, code: str | None = None, person_id: UUID | None = None
+    each: Registration,
+    *,
+    name: str | None = None,
+    code: str | None = None,
+    person_id: UUID | None = None,
+    departure: Departure | UnsetType = UNSET,
 ) -> RegistrationView:
     return RegistrationView(
         registration_id=each.id,
@@ -143,6 +160,7 @@ def _build_registration_view(
         person_id=person_id,
         on_paper=each.on_paper,
         absent=each.absent,
+        departure=departure,
     )
 
 

@@ -9,6 +9,7 @@ from contracts.governance.views.votes import BallotMode, BallotReceipt, Standing
 from contracts.registry.events import RollEntry
 from services.governance import metrics
 from services.governance.authority import require_account
+from services.governance.reference.departures import filter_able, refuse_dead
 from services.governance.roll.repository import Electorate
 from services.governance.vote.ballots import (
     BallotBox,
@@ -26,7 +27,10 @@ from services.governance.vote.repository import RunningVotes
 
 
 def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
-    """投票: cast a ballot. Raises: UnknownVote, PhoneUnconfirmed, BallotExists, and as `casting.cast`."""
+    """投票: cast a ballot.
+
+    Raises: UnknownVote, PhoneUnconfirmed, BallotExists, Conflict for the dead, and as `casting.cast`.
+    """
     vote = uow.store(RunningVotes).get(command.vote_id)
     if vote is None:
         raise UnknownVote
@@ -35,6 +39,7 @@ def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
     key = _get_entitlement_key(command)
     before = uow.store(OpenBallots).get(key) or () if vote.mode is BallotMode.OPEN else ()
     entry = uow.store(Electorate).get(key)
+    givers = _list_mandate_givers(vote.id, entry, uow)
     outcome = cast(
         vote,
         entry,
@@ -42,9 +47,13 @@ def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
         uow.principal,
         used=uow.store(Participations).get(key),
         before=before,
-        givers=_list_mandate_givers(vote.id, entry, uow),
+        givers=givers,
         now=uow.now,
     )
+    assert entry is not None, "the ballot was accepted"
+    # A household's ballot needs only one living giver.
+    for_whom = givers.intersection(entry.electors)
+    refuse_dead([uow.principal.account, *(filter_able(for_whom, uow) or for_whom)], uow)
     if outcome.standing is Standing.AGREED:
         uow.store(CoOwnerAgreements).append(CoOwnerAgreement(*key, require_account(uow.principal)))
     _save_ballot(outcome, vote.id, uow)

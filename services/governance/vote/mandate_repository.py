@@ -40,6 +40,12 @@ WHERE m.vote_id = :vote_id AND NOT EXISTS (
     SELECT FROM participation p WHERE p.vote_id = v.id AND p.entitlement_id = e.entitlement_id)
 ORDER BY m.giver_name, m.giver
 """)
+_UNUSED = sa.text("""
+SELECT giver, holder, giver_name, holder_name, sha256 FROM mandate m WHERE vote_id = :vote_id AND NOT EXISTS (
+    SELECT FROM vote v JOIN roll_entry e ON e.roll_id = v.roll_id AND e.electors @> ARRAY[m.giver]
+    JOIN participation p ON p.vote_id = v.id AND p.entitlement_id = e.entitlement_id WHERE v.id = m.vote_id)
+ORDER BY giver_name, giver
+""")
 _SHARING = sa.text(
     "SELECT unnest(electors) FROM roll_entry "
     "WHERE roll_id = :roll_id AND electors @> ARRAY[CAST(:elector AS uuid)]"
@@ -98,6 +104,11 @@ def filter_electors(connection: sa.Connection, roll_id: UUID, accounts: Sequence
 def list_public_mandates(connection: sa.Connection, vote_id: UUID) -> tuple[MandateView, ...]:
     """Return the public list of a vote's mandates."""
     return tuple(fetch_values(connection, MandateView, _LIST, {"vote_id": vote_id}))
+
+
+def list_unused_mandates(connection: sa.Connection, vote_id: UUID) -> list[Mandate]:
+    """Return a vote's mandates for whose givers no ballot is on record."""
+    return fetch_values(connection, Mandate, _UNUSED, {"vote_id": vote_id})
 
 
 def list_own_mandates(connection: sa.Connection, vote_id: UUID, account: UUID) -> tuple[OwnMandate, ...]:

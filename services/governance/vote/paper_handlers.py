@@ -15,6 +15,7 @@ from contracts.governance.commands.paper import (
 from contracts.governance.views.paper import HandInReceipt, HandOutReceipt, PaperChannel, SlipReceipt
 from services.governance import metrics
 from services.governance.authority import require_account
+from services.governance.reference.departures import filter_able, refuse_dead
 from services.governance.roll.repository import Electorate
 from services.governance.vote import paper, paper_repository
 from services.governance.vote.ballot import Ballot
@@ -46,19 +47,25 @@ def record_hand_out(command: RecordHandOut, uow: UnitOfWork) -> HandOutReceipt:
 
 
 def hand_in_paper(command: HandInPaper, uow: UnitOfWork) -> HandInReceipt:
-    """交票: register a handed-in envelope. Raises: UnknownVote, and the refusals of `paper.hand_in`."""
+    """交票: register a handed-in envelope, unless all who could use the entitlement have died.
+
+    Raises: UnknownVote, Conflict, and the refusals of `paper.hand_in`.
+    """
     vote = uow.store(RunningVotes).get(command.vote_id)
     if vote is None:
         raise UnknownVote
     key = (command.vote_id, command.entitlement_id)
+    entry = uow.store(Electorate).get(key)
     taken = paper.hand_in(
         vote,
-        uow.store(Electorate).get(key),
+        entry,
         command,
         uow.principal,
         used=uow.store(Participations).get(key),
         now=uow.now,
     )
+    if entry is not None and not filter_able(entry.electors, uow):
+        refuse_dead(entry.electors, uow)
     uow.store(Participations).put(key, taken)
     return HandInReceipt(vote_id=vote.id, entitlement_id=command.entitlement_id, channel=command.channel)
 

@@ -47,6 +47,7 @@ from services.governance.topic.topic import Topic
 from services.governance.vote import reads, repository
 from services.governance.vote.actions import VoteContext, find_next_step, list_actions
 from services.governance.vote.box_repository import find_polling
+from services.governance.vote.departed import list_departed
 from services.governance.vote.drafting import list_doubted_subjects, match_subjects
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.lifecycle import State
@@ -132,6 +133,7 @@ def list_vote_actions(database: Database, principal: Principal, query: ListVoteA
     with database.reading() as connection:
         vote, now = _require_vote(connection, query.vote_id), cell_now(connection)
         context = _load_context(connection, vote)
+        departed = list_departed(connection, vote) if _is_own_committee(vote, principal) else ()
     return VoteActions(
         vote_id=vote.id,
         version=vote.version,
@@ -139,6 +141,7 @@ def list_vote_actions(database: Database, principal: Principal, query: ListVoteA
         actions=list_actions(vote, context, principal, now=now),
         preliminary=_get_preliminary_result(vote, principal),
         study=vote.study if _is_own_committee(vote, principal) else None,
+        departed=departed or UNSET,
     )
 
 

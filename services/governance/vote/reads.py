@@ -67,7 +67,8 @@ SELECT e.entitlement_id, e.area_hundredths_m2, p.vote_id IS NOT NULL AS particip
         AND (b.vote_id, b.entitlement_id) = (v.id, e.entitlement_id) LIMIT 1) AS read_as
 FROM vote v
 JOIN roll_entry e ON e.roll_id = v.roll_id AND e.electors && (ARRAY[CAST(:account AS uuid)]
-    || ARRAY(SELECT giver FROM mandate WHERE vote_id = :vote_id AND holder = :account))
+    || ARRAY(SELECT giver FROM mandate WHERE vote_id = :vote_id AND holder = :account AND giver NOT IN (
+        SELECT person_id FROM person_departure WHERE person_id = giver AND departure IN ('died', 'deleted'))))
 LEFT JOIN participation p ON p.vote_id = v.id AND p.entitlement_id = e.entitlement_id
 CROSS JOIN LATERAL (
     SELECT count(*) AS ballots, bool_or(cast_by = :account) AS own, (array_agg(cast_by))[1] AS first

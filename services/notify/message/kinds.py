@@ -101,6 +101,9 @@ KINDS: dict[AnyTemplate, Kind] = {
     VoteTemplate.RESULT_PUBLISHED: Kind.OPTIONAL,
     **{each: Kind.OPTIONAL for each in MatterTemplate if each.startswith(("topic.", "courtyard."))},
     **{each: Kind.MANDATORY for each in MatterTemplate if each.startswith("committee.")},
+    **{
+        each: Kind.MANDATORY for each in MatterTemplate if each.endswith((".person_departed", ".person_back"))
+    },
     MatterTemplate.INCIDENT_PROPOSED: Kind.URGENT,
     MatterTemplate.INCIDENT_ESTIMATE_PASSED: Kind.URGENT,
     MatterTemplate.ROLL_CALL_STARTED: Kind.URGENT,

@@ -12,6 +12,8 @@ from contracts.governance.events import (
     ElectionContested,
     MeetingChanged,
     MeetingNews,
+    NamedPersonChanged,
+    NamingMatter,
     TaskChanged,
     TaskNews,
     TopicAdvanced,
@@ -113,6 +115,20 @@ def notify_of_meeting(event: MeetingChanged, uow: UnitOfWork) -> None:
     _notify(people, f"meeting.{event.news}", event.meeting_id, event.at, uow)
 
 
+def notify_of_named_person(event: NamedPersonChanged, uow: UnitOfWork) -> None:
+    """Notify those who run a matter that somebody whom it names has died or left, or is back.
+
+    The district oversees an election, and stands in for a residents' committee without accounts.
+    """
+    staff: Iterable[UUID] = ()
+    if event.matter not in {NamingMatter.MANDATE, NamingMatter.ELECTION}:
+        staff = list_committee_members(uow.connection, event.community)
+    if not staff and event.matter is not NamingMatter.MANDATE:
+        staff = uow.store(Addressees).get(Relation(Role.DISPATCHER)) or ()
+    key = f"{event.matter}.person_{'back' if event.is_back else 'departed'}"
+    _notify(dict.fromkeys((*event.persons, *staff)), key, event.matter_id, event.at, uow)
+
+
 def _notify(people: Iterable[UUID], key: str, matter_id: UUID, at: datetime, uow: UnitOfWork) -> None:
     save_messages([Note(each, MatterTemplate(key), matter_id, "", None, at) for each in people], uow)
 
@@ -126,4 +142,5 @@ EVENTS: tuple[EventRoute, ...] = (
     on(ElectionContested, notify_of_objection),
     on(TaskChanged, notify_of_task),
     on(MeetingChanged, notify_of_meeting),
+    on(NamedPersonChanged, notify_of_named_person),
 )

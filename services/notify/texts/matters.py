@@ -60,6 +60,18 @@ class MatterTemplate(StrEnum):
     COMMITTEE_HANDOVER_OVERDUE = "committee.handover_overdue"
     COMMITTEE_SUPERVISOR_CHOSEN = "committee.supervisor_chosen"
     COMMITTEE_SUPERVISOR_REPLACED = "committee.supervisor_replaced"
+    REGISTER_PERSON_DEPARTED = "register.person_departed"
+    REGISTER_PERSON_BACK = "register.person_back"
+    ASSEMBLY_PERSON_DEPARTED = "assembly.person_departed"
+    ASSEMBLY_PERSON_BACK = "assembly.person_back"
+    HEARING_PERSON_DEPARTED = "hearing.person_departed"
+    HEARING_PERSON_BACK = "hearing.person_back"
+    VOTE_PERSON_DEPARTED = "vote.person_departed"
+    VOTE_PERSON_BACK = "vote.person_back"
+    ELECTION_PERSON_DEPARTED = "election.person_departed"
+    ELECTION_PERSON_BACK = "election.person_back"
+    MANDATE_PERSON_DEPARTED = "mandate.person_departed"
+    MANDATE_PERSON_BACK = "mandate.person_back"
     MEETING_CONVENED = "meeting.convened"
     MEETING_CORRECTED = "meeting.corrected"
     MEETING_REPLIED = "meeting.replied"
@@ -253,6 +265,59 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
         "You are no longer on the supervisory committee. If that is wrong, tell the district.",
         "您已不再是居务监督委员会成员。如有异议，请向区指导中心反映。",
     ),
+    MatterTemplate.REGISTER_PERSON_DEPARTED: Text(
+        "A member of the representative assembly has died or left. Check the register, and remove or "
+        "replace them.",
+        "一名居民代表会议成员已去世或迁出，请核对居民代表名册，予以移出或补选。",
+    ),
+    MatterTemplate.REGISTER_PERSON_BACK: Text(
+        "A member of the representative assembly is on record here again. If you removed them, you can "
+        "add them back.",
+        "一名居民代表会议成员已恢复为本社区居民。如已移出名册，可以重新登记。",
+    ),
+    MatterTemplate.ASSEMBLY_PERSON_DEPARTED: Text(
+        "A member of this assembly has died or left. Check the register, and then the number entitled to "
+        "attend.",
+        "本次会议的一名成员已去世或迁出，请先核对居民代表名册，再更正应到人数。",
+    ),
+    MatterTemplate.ASSEMBLY_PERSON_BACK: Text(
+        "A member of this assembly is on record here again. Check the number entitled to attend.",
+        "本次会议的一名成员已恢复为本社区居民，请核对应到人数。",
+    ),
+    MatterTemplate.HEARING_PERSON_DEPARTED: Text(
+        "Somebody who registered for this hearing has died or left. Check the list of participants.",
+        "本次听证会的一名报名人已去世或迁出，请核对参加人名单。",
+    ),
+    MatterTemplate.HEARING_PERSON_BACK: Text(
+        "Somebody who registered for this hearing is on record here again, and can take part.",
+        "本次听证会的一名报名人已恢复为本社区居民，可以照常参加。",
+    ),
+    MatterTemplate.VOTE_PERSON_DEPARTED: Text(
+        "A candidate, or a party to a mandate, has died or left. See who, and decide what follows.",
+        "一名候选人或委托投票的当事人已去世或迁出，请查看并处理。",
+    ),
+    MatterTemplate.VOTE_PERSON_BACK: Text(
+        "A candidate, or a party to a mandate, is on record here again. Check what you have changed since.",
+        "一名候选人或委托投票的当事人已恢复为本社区居民，请核对此前所作的处理。",
+    ),
+    MatterTemplate.ELECTION_PERSON_DEPARTED: Text(
+        "A member of the election committee, a candidate or a party to a mandate has died or left. See "
+        "who, and decide what follows.",
+        "一名居民选举委员会成员、候选人或委托投票的当事人已去世或迁出，请查看并处理。",
+    ),
+    MatterTemplate.ELECTION_PERSON_BACK: Text(
+        "Somebody whom the election names is on record here again. Check what you have changed since.",
+        "本次选举涉及的一名人员已恢复为本社区居民，请核对此前所作的处理。",
+    ),
+    MatterTemplate.MANDATE_PERSON_DEPARTED: Text(
+        "Your proxy can no longer vote for you. Please vote yourself, or ask the committee to record "
+        "another proxy before the vote opens.",
+        "您的受委托人已无法代您投票。请亲自投票，或在投票开始前另行办理委托。",
+    ),
+    MatterTemplate.MANDATE_PERSON_BACK: Text(
+        "Your proxy can vote for you again.",
+        "您的受委托人可以继续代您投票。",
+    ),
     MatterTemplate.MEETING_CONVENED: Text(
         "Your committee is invited to a joint conference. Please see the agenda and reply.",
         "联席会议邀请您的社区参加，请查看议程并回复。",
@@ -280,6 +345,11 @@ _PATHS = {
     "topic": "/topics/{}",
     "courtyard": "/courtyard/{}",
     "election": "/elections/{}",
+    "register": "/desk/decisions#representatives",
+    "assembly": "/desk/decisions#assembly-{}",
+    "hearing": "/desk/decisions#hearing-{}",
+    "vote": "/desk/decisions#{}",
+    "mandate": "/votes/{}",
     "task": "/desk/organisation#tasks",
 }
 

@@ -167,6 +167,14 @@ EVENTS = (
         first_day=DAY,
         at=AT,
     ),
+    events.NamedPersonChanged(
+        matter=events.NamingMatter.ELECTION,
+        matter_id=ELECTION,
+        community="c01",
+        persons=MEMBERS,
+        is_back=False,
+        at=AT,
+    ),
     events.ElectionContested(
         election_id=ELECTION, vote_id=ROUND, about=About.RESULT, presiding=MEMBERS, at=AT
     ),
