@@ -493,8 +493,8 @@ SENTENCES = {
     "nobody can link this here": "本区没有开通这种绑定方式",
     "nobody is asking": "请先登录",
     "nobody is known by it": "没能识别您的账号，请重新绑定",
-    "nobody is registered with this number; register the relative first": (
-        "这个号码还没有登记，请先登记这位亲属"
+    "enter the relative's phone number as well, or leave the name empty": (
+        "请一并填写亲属的电话，或者不填姓名"
     ),
     "nobody stands under this code": "没有这位候选人，请刷新后重新选择",
     "none of these roles has one": "所选角色不用填写{field}",

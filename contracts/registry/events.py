@@ -293,6 +293,8 @@ class UpdateNews(StrEnum):
     CORRECTED = "corrected"
     DECLINED = "declined"
     UNDONE = "undone"
+    MERGED = "merged"
+    RETRACTED = "retracted"
 
 
 class RegisterUpdateChanged(msgspec.Struct, frozen=True, kw_only=True):

@@ -9,6 +9,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.features import Hook
 from contracts.changes import Change
 from contracts.intake.erasure import DeletedPerson
+from contracts.registry.views.updates import UpdateDetails
 
 _SERVICE = "services.registry.service"
 
@@ -61,6 +62,14 @@ TRANSFER_BUILDINGS = Hook[Callable[[Sequence[BuildingTransfer], UnitOfWork], Non
 # Functions that apply deaths and moves to a feature's open matters. They run together in one transaction,
 # about a second after the register has changed, and get at most one change for each person.
 APPLY_PERSON_CHANGES = Hook[Callable[[Sequence[PersonChange], UnitOfWork], None]](_SERVICE)
+
+# Functions that run when the emergency number of the person with this id has been changed.
+APPLY_EMERGENCY_CONTACT = Hook[Callable[[UUID, UnitOfWork], None]](_SERVICE)
+
+# Functions that hand in an update to the register for what a door-to-door check has found, and that take it
+# back when the result is corrected. The id is that of the update.
+HAND_IN_FINDING = Hook[Callable[[UUID, UpdateDetails, UnitOfWork], None]](_SERVICE)
+RETRACT_FINDING = Hook[Callable[[UUID, UnitOfWork], None]](_SERVICE)
 
 # A deletion runs these three in turn, in one transaction.
 # 1. Functions that have to decrypt data. They are left out if an arrival is undone or the key was destroyed.

@@ -4,15 +4,21 @@ from datetime import date, datetime
 from typing import Annotated, ClassVar
 from uuid import UUID
 
+from msgspec import UNSET, UnsetType
+
 from contracts.limits import described, limited, words
 from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.views.facts import MAX_CONTACT_NAME_LENGTH
 from contracts.registry.views.rounds import CommitmentReceipt
 
 _DoneAt = Annotated[datetime, described("When it was done, if it was done offline.")]
 
 
 class AgreeWatch(RegistryCommand[CommitmentReceipt]):
-    """结对: start a watch from tomorrow, with the consent of the person and both neighbours."""
+    """结对: start a watch from tomorrow, with the consent of the person and both neighbours.
+
+    The watch's relative is the person's emergency contact on the register.
+    """
 
     method: ClassVar[str] = "agree_watch"
     command_id: UUID
@@ -27,9 +33,13 @@ class AgreeWatch(RegistryCommand[CommitmentReceipt]):
     hour: Annotated[int, limited(minimum=6, maximum=21), described("By when, in local time.")]
     about: Annotated[str, words(2, 200), described("How a neighbour sees that all is well.")]
     signed: Annotated[bool, described("Whether all three have agreed.")]
-    kin_phone: Annotated[str, limited(maxLength=24), described("Of a relative on the register.")] | None = (
-        None
-    )
+    kin_phone: (
+        Annotated[str, limited(maxLength=24), described("Replaces the register's emergency number.")] | None
+    ) = None
+    kin_name: (
+        Annotated[str, limited(maxLength=MAX_CONTACT_NAME_LENGTH), described("Whose number `kin_phone` is.")]
+        | UnsetType
+    ) = UNSET
 
 
 class SeeWell(RegistryCommand[CommitmentReceipt]):

@@ -33,6 +33,7 @@ class PersonFacts(msgspec.Struct, frozen=True, kw_only=True):
     """A person's circumstances, care needs and emergency contact; null where nothing is known.
 
     `on_allowance` stands for 低保 or 特困, and `needs_power` for depending on powered medical equipment.
+    `lives_alone` is also true of whoever is left as a home's only occupant, until it is set to false.
     """
 
     sex: Sex | None = None

@@ -27,13 +27,14 @@ class UpdateKind(StrEnum):
 
 
 class UpdateState(StrEnum):
-    """The state of an update."""
+    """The state of an update. `merged` closes the report of a death that was entered in another way."""
 
     WAITING = "waiting"  # 待确认
     CONFIRMED = "confirmed"  # 已确认
     DECLINED = "declined"  # 已退回
     WITHDRAWN = "withdrawn"  # 已撤回
     UNDONE = "undone"  # 已撤销
+    MERGED = "merged"  # 已登记，一并办结
 
 
 class UpdateDetails(msgspec.Struct, frozen=True, kw_only=True):

@@ -70,7 +70,7 @@ class Watches(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WatchContact(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody who takes part in a watch; `phone` is None if the register has no number."""
+    """A participant of a watch, or the emergency contact; `phone` is None if the register has no number."""
 
     role: WatchRole
     name: str

@@ -17,6 +17,8 @@ class CommunityTemplate(StrEnum):
     UPDATE_CORRECTED = "update.corrected"
     UPDATE_DECLINED = "update.declined"
     UPDATE_UNDONE = "update.undone"
+    UPDATE_MERGED = "update.merged"
+    UPDATE_RETRACTED = "update.retracted"
     WATCH_MISSED = "watch.missed"
     WATCH_WORKER = "watch.worker_called"
     WATCH_ENDED = "watch.ended"
@@ -53,6 +55,14 @@ COMMUNITY_TEXTS: dict[CommunityTemplate, Text] = {
     CommunityTemplate.UPDATE_UNDONE: Text(
         "An update from your grid was undone. See why, and check the household's visits and watch.",
         "您网格的一条居民变动已撤销。请查看原因，并核对该户的走访和守望。",
+    ),
+    CommunityTemplate.UPDATE_MERGED: Text(
+        "An update from your grid is closed, because the register shows it already.",
+        "您网格报送的一条居民变动已有登记，现已一并办结。",
+    ),
+    CommunityTemplate.UPDATE_RETRACTED: Text(
+        "The check behind a confirmed update was corrected. Please undo the update if it is wrong.",
+        "一条已确认的居民变动所依据的排查结果已更正。请核对，如有误请撤销。",
     ),
     CommunityTemplate.WATCH_MISSED: Text(
         "Nobody has seen your neighbour today. Please go and look. In danger, call 120 or 110 first.",

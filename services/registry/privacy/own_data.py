@@ -30,6 +30,7 @@ from services.registry.residents.people.authority import require_managed_communi
 from services.registry.residents.people.correction import Earlier, mask_value
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 from services.registry.residents.people.facts import FACTS, expand_facts
+from services.registry.residents.people.left_alone import load_current_facts
 from services.registry.residents.people.person import validate_reason
 from services.registry.residents.people.sealed import decrypt_person
 from services.registry.residents.people.settings import get_person_settings
@@ -114,7 +115,7 @@ def _load_person_record(connection: Connection, person_id: UUID, *, with_facts: 
     person = decrypt_person(row, get_person_settings().vault)
     return PersonRecord(
         person=msgspec.convert(person, PersonDetails, from_attributes=True),
-        facts=person.facts if with_facts else msgspec.UNSET,
+        facts=load_current_facts(connection, person) if with_facts else msgspec.UNSET,
         homes=tuple(
             _build_view_with_address(each, HomeOfPerson)
             for each in connection.execute(_HOMES, params).mappings()

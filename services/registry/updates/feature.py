@@ -2,14 +2,17 @@
 
 from chassis.features import Every, Feature, erased
 from services.registry.hooks import (
+    APPLY_PERSON_CHANGES,
     DELETE_PLACE_ROWS,
     DELETE_ROWS,
     DELETE_UNREADABLE,
     ENCRYPTED_TABLES,
     ERASE_MENTIONS,
+    HAND_IN_FINDING,
+    RETRACT_FINDING,
     EncryptedTable,
 )
-from services.registry.updates import deletion, handlers, queries
+from services.registry.updates import deletion, findings, handlers, queries, repeated_deaths
 
 UPDATES = Feature(
     commands=handlers.COMMANDS,
@@ -17,6 +20,9 @@ UPDATES = Feature(
     timers=(Every("remind_of_updates", handlers.remind_of_overdue, seconds=600.0),),
     tables=(erased("register_update"),),
     hooks=(
+        APPLY_PERSON_CHANGES.attach(repeated_deaths.apply_deaths),
+        HAND_IN_FINDING.attach(findings.hand_in_finding),
+        RETRACT_FINDING.attach(findings.retract_finding),
         ERASE_MENTIONS.attach(deletion.delete_updates_about),
         DELETE_ROWS.attach("DELETE FROM register_update WHERE person_id = ANY(:ids)"),
         DELETE_PLACE_ROWS.attach("DELETE FROM register_update WHERE building = ANY(:codes)"),

@@ -11,8 +11,6 @@ from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, NotFound
 from chassis.tables.values import normalise_name
-from chassis.working_calendar import OFFICE_HOURS, Calendar, Hours
-from contracts.envelope import uuid7
 from contracts.registry.commands.updates import (
     MAX_REASON_LENGTH,
     MIN_REASON_LENGTH,
@@ -22,13 +20,12 @@ from contracts.registry.commands.updates import (
     UndoRegisterUpdate,
     WithdrawRegisterUpdate,
 )
-from contracts.registry.events import RegisterUpdateChanged, UpdateNews
-from contracts.registry.views.updates import RegisterUpdateReceipt, UpdateDetails
+from contracts.registry.events import UpdateNews
+from contracts.registry.views.updates import RegisterUpdateReceipt, UpdateDetails, UpdateKind
 from contracts.registry.views.updates import UpdateState as State
 from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds.authority import list_worked_grids
 from services.registry.care.rounds.handlers import load_place_for_carer
-from services.registry.places.calendar.repository import find_working_hours, list_years
 from services.registry.residents.moves.handlers import list_household_members
 from services.registry.residents.people.authority import require_served_community
 from services.registry.residents.people.errors import UnknownHousehold
@@ -36,12 +33,13 @@ from services.registry.residents.people.settings import get_person_settings
 from services.registry.residents.property.buildings import find_building
 from services.registry.updates.entering import enter
 from services.registry.updates.matching import find_matches
+from services.registry.updates.news import compute_due_time, publish
+from services.registry.updates.repeated_deaths import close_if_recorded, close_reports
 from services.registry.updates.repository import RegisterUpdates
 from services.registry.updates.undoing import undo
 from services.registry.updates.update import ARRIVALS, Content, RegisterUpdate, anonymise, validate
 from services.wording import fit_text
 
-_WORKING_DAYS = 2
 _OVERDUE = "WHERE settled_at IS NULL AND reminded_at IS NULL AND due_at < %(now)s FOR UPDATE SKIP LOCKED"
 
 
@@ -49,8 +47,6 @@ def submit_update(message: SubmitRegisterUpdate, uow: UnitOfWork) -> RegisterUpd
     """报送变动: hand in an update. Raises: Forbidden, UnknownHousehold, Invalid."""
     details = _validate_and_link(message.details, uow)
     assert uow.principal.account is not None, "only accounts look after households"
-    hours = find_working_hours(uow.connection)
-    calendar = Calendar.of(list_years(uow.connection), hours=Hours.parse(hours) if hours else OFFICE_HOURS)
     update = RegisterUpdate(
         update_id=message.update_id,
         state=State.WAITING,
@@ -58,11 +54,11 @@ def submit_update(message: SubmitRegisterUpdate, uow: UnitOfWork) -> RegisterUpd
         content=Content(details=details),
         submitted_by=uow.principal.account,
         submitted_at=uow.now,
-        due_at=calendar.find_moment(
-            calendar.measure_work_until(uow.now) + _WORKING_DAYS * calendar.hours.length
-        ),
+        due_at=compute_due_time(uow),
     )
-    _publish(update, UpdateNews.SUBMITTED, uow)
+    if closed := close_if_recorded(update, message.details.person_id, uow):
+        return _save(closed, uow)
+    publish(update, UpdateNews.SUBMITTED, uow)
     return _save(update, uow)
 
 
@@ -81,16 +77,19 @@ def confirm_update(message: ConfirmRegisterUpdate, uow: UnitOfWork) -> RegisterU
             return _save(replace(update, content=content), uow)
     known = matches.choose(same_as=message.same_as, is_another_person=message.is_another_person)
     if content.original is not None:
-        _publish(update, UpdateNews.CORRECTED, uow)
+        publish(update, UpdateNews.CORRECTED, uow)
     person_id, replaced = enter(details, uow, known=known)
     content = replace(content, details=replace(details, person_id=person_id), replaced=replaced)
-    return _settle(update, State.CONFIRMED, content, uow)
+    receipt = _settle(update, State.CONFIRMED, content, uow)
+    if details.kind is UpdateKind.DEATH and person_id is not None:
+        close_reports(person_id, uow)
+    return receipt
 
 
 def decline_update(message: DeclineRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
     """退回: decline an update. Raises: Forbidden, NotFound, Conflict, a text's length."""
     update = _load_update(message.update_id, State.WAITING, uow)
-    _publish(update, UpdateNews.DECLINED, uow)
+    publish(update, UpdateNews.DECLINED, uow)
     return _settle(
         update, State.DECLINED, replace(update.content, reason=_validate_reason(message.reason)), uow
     )
@@ -111,7 +110,7 @@ def undo_update(message: UndoRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateR
     original = update.content.original
     if replaced.is_new_person:
         details, original = anonymise(details), anonymise(original) if original else None
-    _publish(update, UpdateNews.UNDONE, uow)
+    publish(update, UpdateNews.UNDONE, uow)
     content = Content(details=details, original=original, reason=reason)
     return _settle(update, State.UNDONE, content, uow)
 
@@ -120,7 +119,7 @@ def remind_of_overdue(database: Database) -> None:
     """Notify the service centres, once, of each update that is overdue."""
     with database.writing(Context.for_system()) as uow:
         for each in uow.store(RegisterUpdates).lock_where(_OVERDUE, {"now": uow.now}):
-            _publish(each, UpdateNews.OVERDUE, uow)
+            publish(each, UpdateNews.OVERDUE, uow)
             _save(replace(each, reminded_at=uow.now), uow)
 
 
@@ -177,15 +176,6 @@ def _settle(update: RegisterUpdate, state: State, content: Content, uow: UnitOfW
 def _save(update: RegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
     uow.store(RegisterUpdates).put(update.update_id, update)
     return RegisterUpdateReceipt(update_id=update.update_id, state=update.state)
-
-
-def _publish(update: RegisterUpdate, news: UpdateNews, uow: UnitOfWork) -> None:
-    if home := rounds.find_home(uow.connection, update.content.details.household):
-        subject = f"register-update:{uuid7()}"
-        event = RegisterUpdateChanged(
-            update_id=update.update_id, news=news, community=home.community, grid=home.grid, at=uow.now
-        )
-        uow.outbox.event(event, subject=subject, sequence=1, ordering_key=subject)
 
 
 COMMANDS: tuple[CommandRoute, ...] = (

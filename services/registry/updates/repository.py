@@ -54,6 +54,7 @@ _LABELS: dict[str, str] = {
     UpdateState.CONFIRMED: "已确认 confirmed",
     UpdateState.DECLINED: "已退回 declined",
     UpdateState.WITHDRAWN: "已撤回 withdrawn",
+    UpdateState.MERGED: "已登记，一并办结 closed, already on record",
     UpdateState.UNDONE: "已撤销 undone",
 }
 

@@ -65,7 +65,11 @@ const zh = {
   sign: '怎么知道平安',
   signHow: '如：厨房的窗帘拉开了',
   kin: '亲属的手机（可不填）',
-  kinHow: '已登记为居民的亲属，可以在手机上报外出。请告知各方：有警报时，处置人员能看到本人、邻居和亲属的姓名和电话。',
+  kinName: '亲属的姓名或称呼（可不填）',
+  kinOnRecord: (contact: string): string => `亲属：${contact}（居民档案中的紧急联系人）。不换人就不用再填。`,
+  noKinOnRecord: '居民档案中还没有紧急联系电话，可以在下面填一位亲属。',
+  kinHow:
+    '这里填的亲属会存为居民档案中的紧急联系人，住在外地也可以；是本区居民的，还能在手机上报外出。请告知各方：有警报时，处置人员能看到本人、邻居和亲属的姓名和电话。',
   agreed: '本人和两位邻居都同意，从明天开始',
   needsAll: '请选好三个人和日子。',
   save: '保存',
@@ -218,8 +222,12 @@ const en: typeof zh = {
   sign: 'How they see that all is well',
   signHow: 'The kitchen curtain is open',
   kin: 'Phone of a relative (optional)',
+  kinName: 'Name of a relative (optional)',
+  kinOnRecord: contact =>
+    `Relative: ${contact}, the emergency contact on the register. Enter one only to replace them.`,
+  noKinOnRecord: 'The register has no emergency number yet. You can enter a relative below.',
   kinHow:
-    'A relative on the register can say on their phone that the person is away. Tell everybody that whoever answers an alarm sees their names and numbers.',
+    'This relative becomes the emergency contact on the register, wherever they live. One who is a resident can also report an absence. Tell everybody that, in an alarm, those who respond see the names and numbers of the person, the neighbours and the relative.',
   agreed: 'All three agree; it begins tomorrow',
   needsAll: 'Please choose three people and the days.',
   save: 'Save',

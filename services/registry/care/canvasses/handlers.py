@@ -14,7 +14,7 @@ from contracts.registry.views.canvasses import MAX_TITLE_LENGTH, CanvassReceipt,
 from contracts.registry.views.canvasses import CanvassResult as Result
 from contracts.registry.views.facts import BuildingPremises
 from contracts.registry.views.rounds import Met
-from services.registry.care.canvasses import repository
+from services.registry.care.canvasses import findings, repository
 from services.registry.care.canvasses.canvass import (
     Answer,
     Target,
@@ -60,6 +60,7 @@ def answer_canvass(message: AnswerCanvass, uow: UnitOfWork) -> CanvassReceipt:
     grid = require_own_grid(uow.connection, uow.principal, target.building)
     answer = build_answer(canvass, message, by=require_account_id(uow.principal), now=uow.now)
     if all(each.answer_id != answer.answer_id for each in target.answers):
+        listed_at = target.household
         (target,) = repository.follow_moves(uow.connection, [target])
         answer = replace(
             answer, replaces=tuple(each.answer_id for each in find_corrected_answers(target, message))
@@ -70,7 +71,12 @@ def answer_canvass(message: AnswerCanvass, uow: UnitOfWork) -> CanvassReceipt:
             target, answer, uow, grid=grid, heard=describe_answer(canvass, target, answer)
         )
         answers = (*target.answers, replace(answer, entry_id=entry_id))
-        uow.store(Targets).put(target.target_id, replace(target, answers=answers))
+        answered = replace(target, answers=answers)
+        uow.store(Targets).put(target.target_id, answered)
+        findings.update_watches(canvass, answered, uow)
+        # If the register has moved the person since the list was made, it knows of their leaving.
+        if target.household == listed_at:
+            findings.update_register(target, answered, uow)
     return CanvassReceipt(canvass_id=canvass.canvass_id)
 
 
@@ -107,7 +113,7 @@ def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, 
             heard=heard,
             done_at=answer.at,
         )
-        entry_id = diary.write_entry(visit, uow).entry_id
+        entry_id = diary.write_entry(visit, uow, updates_watch=False).entry_id
     entry = entries.get(entry_id)
     assert entry is not None, "it has just been written"
     tied = replace(

@@ -11,10 +11,10 @@ from chassis.refusal import Invalid, NotFound
 from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing, SaveOffice
 from contracts.registry.views.community import ContactCounted, ListingReceipt
 from services.registry.care.community.authority import require_own_community
-from services.registry.care.community.counts import Count, Counts
 from services.registry.care.community.listing import StoredListing
 from services.registry.care.community.offices import save_office
 from services.registry.care.community.repository import Listings
+from services.registry.care.counts import Count, Counts
 from services.registry.care.rounds.commitment import MAX_ABOUT_LENGTH, MIN_ABOUT_LENGTH
 from services.wording import fit_text
 

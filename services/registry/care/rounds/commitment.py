@@ -37,6 +37,21 @@ class Home(msgspec.Struct, frozen=True, kw_only=True):
     household: str | None = None
 
 
+class VisitSign(msgspec.Struct, frozen=True, kw_only=True):
+    """The diary entries behind a watch's latest sign of life, and how the watch stood without them."""
+
+    entries: tuple[UUID, ...]
+    state: State
+    due_on: date
+    alarm_at: datetime
+    seen_on: date | None
+    case_id: UUID | None
+    expected_at: datetime
+    cases: tuple[UUID, ...]
+    away_until: date | None
+    away_reported_by: WatchRole | None
+
+
 class Watch(msgspec.Struct, frozen=True, kw_only=True):
     """The terms of a neighbour watch, and when its next (or missed) sign of life is due."""
 
@@ -49,6 +64,11 @@ class Watch(msgspec.Struct, frozen=True, kw_only=True):
     cases: tuple[UUID, ...] = ()
     away_reported_by: WatchRole | None = None
     ending: WatchEnding | None = None
+    visit_sign: VisitSign | None = None
+    # The helpers who take part as the register's emergency contact, and a digest of the number by which they
+    # were found. The digest is None if the watch has never been compared with the register.
+    relatives: tuple[UUID, ...] = ()
+    contact_digest: str | None = None
 
 
 class ErrandVersion(msgspec.Struct, frozen=True, kw_only=True):

@@ -20,6 +20,7 @@ from services.registry.care.rounds.handlers import load_home_for_carer, load_pla
 from services.registry.residents.people import masking
 from services.registry.residents.people.errors import UnknownHousehold
 from services.registry.residents.people.facts import FACTS
+from services.registry.residents.people.left_alone import load_current_facts
 from services.registry.residents.people.repository import PersonStore, log_reveal
 from services.registry.residents.property.buildings import is_vacant
 
@@ -68,7 +69,7 @@ def _load_residents(households: list[str], uow: UnitOfWork, *, with_facts: bool)
             relation=each.relation or None,
             household=household,
             phone=person.phone and masking.mask_phone(person.phone),
-            facts=_mask_facts(person.facts) if with_facts else None,
+            facts=_mask_facts(load_current_facts(uow.connection, person)) if with_facts else None,
         )
         for household in sorted(homes)
         for each in homes[household]

@@ -31,7 +31,7 @@ from contracts.registry.views.watches import WatchEnding
 from services.offline import MAX_AGE, resolve_offline_time
 from services.registry.care.rounds import commitment as decisions
 from services.registry.care.rounds import entry as diary
-from services.registry.care.rounds import repository, residents
+from services.registry.care.rounds import repository, residents, visit_signs
 from services.registry.care.rounds.authority import (
     Carer,
     find_carer,
@@ -145,7 +145,7 @@ def end_commitment(command: EndCommitment, uow: UnitOfWork) -> CommitmentReceipt
     return save(ended, uow)
 
 
-def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
+def write_entry(command: WriteEntry, uow: UnitOfWork, *, updates_watch: bool = True) -> DiaryReceipt:
     """记日志: write a diary entry, and update the visits and promises that it refers to.
 
     Raises: Forbidden, UnknownHousehold, UnknownCommitment, IllegalTransition, NothingWritten, Invalid, a
@@ -193,6 +193,8 @@ def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
         )
         _save_promise(promised, entry, uow)
     uow.store(Entries).put(entry.entry_id, entry)
+    if updates_watch:
+        visit_signs.apply_entry(entry, uow)
     return DiaryReceipt(entry_id=entry.entry_id)
 
 
@@ -224,6 +226,7 @@ def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
         _check_speaker(corrected.person_id, corrected.household, uow)
     uow.store(Entries).put(corrected.entry_id, corrected)
     uow.store(Versions).put(earlier.version_id, earlier)
+    visit_signs.apply_correction(found, corrected, uow)
     if promised := uow.store(Commitments).get(corrected.promise_id):
         if corrected.promise is not None and corrected.promise != found.promise:
             promised = replace(promised, about=corrected.promise)
@@ -254,6 +257,7 @@ def withdraw_entry(command: WithdrawEntry, uow: UnitOfWork) -> DiaryReceipt:
     if found.keeps is not None:
         _reopen_promise(found.keeps, found, uow)
     uow.store(Entries).put(withdrawn.entry_id, withdrawn)
+    visit_signs.retract_entry(withdrawn, uow)
     return DiaryReceipt(entry_id=withdrawn.entry_id)
 
 

@@ -20,6 +20,7 @@ from services.registry.care.rounds.commitment import (
     MIN_ABOUT_LENGTH,
     Commitment,
     Home,
+    VisitSign,
     Watch,
     build_commitment,
     require_transition,
@@ -37,7 +38,7 @@ _NIGHT = 5 * _HOUR
 _NEXT = {State.MISSED: Step.CALL_WORKER, State.WORKER_CALLED: Step.ESCALATE}
 
 
-def agree(command: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, now: datetime) -> Commitment:
+def agree(command: AgreeWatch, home: Home, *, by: Carer, now: datetime) -> Commitment:
     """结对: start a watch with two neighbours.
 
     Raises: Forbidden, EvidenceMissing, Invalid, TextTooShort, TextTooLong.
@@ -59,7 +60,7 @@ def agree(command: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, 
         by=by,
         now=now,
         person_id=command.person_id,
-        helpers=tuple(sorted({*command.neighbours, *kin})),
+        helpers=tuple(sorted(command.neighbours)),
         watch=Watch(
             neighbours=command.neighbours, weekdays=command.weekdays, hour=command.hour, expected_at=now
         ),
@@ -79,6 +80,68 @@ def record_sign_of_life(commitment: Commitment, *, by: Role, at: datetime) -> Co
     if _is_outdated(commitment, day):
         return commitment
     return replace(_schedule_next_sign(commitment, row.target, after=day), seen_on=day)
+
+
+def record_visit(commitment: Commitment, entry_id: UUID, *, by: Role, at: datetime) -> Commitment:
+    """Count a visit at which the person was seen as the sign of life for the day of the visit.
+
+    Raises: Forbidden, IllegalTransition.
+    """
+    row, day = require_transition(commitment, Step.SEE_WELL, by), to_local_day(at - _NIGHT)
+    terms = get_terms(commitment)
+    if _is_outdated(commitment, day) or at < get_day_start(to_local_day(commitment.made_at)):
+        return commitment
+    if day == commitment.seen_on:
+        # The day has its sign already, or an absence was reported on it, which the visit must not end.
+        sign = terms.visit_sign
+        if sign is None or entry_id in sign.entries:
+            return commitment
+        sign = replace(sign, entries=(*sign.entries, entry_id))
+        return replace(commitment, watch=replace(terms, visit_sign=sign))
+    assert commitment.alarm_at is not None, "the watch goes on"
+    sign = VisitSign(
+        entries=(entry_id,),
+        state=commitment.state,
+        due_on=commitment.due_on,
+        alarm_at=commitment.alarm_at,
+        seen_on=commitment.seen_on,
+        case_id=commitment.case_id,
+        expected_at=terms.expected_at,
+        cases=terms.cases,
+        away_until=terms.away_until,
+        away_reported_by=terms.away_reported_by,
+    )
+    seen = _schedule_next_sign(commitment, row.target, after=max(day, to_local_day(commitment.made_at)))
+    return replace(seen, seen_on=day, watch=replace(get_terms(seen), visit_sign=sign))
+
+
+def retract_visit(commitment: Commitment, entry_id: UUID, *, now: datetime) -> Commitment:
+    """Take back the sign of life that rests on a mistaken diary entry.
+
+    An alarm that the entry has ended or prevented goes on from now, so that everybody has their hour.
+    """
+    terms = get_terms(commitment)
+    sign = terms.visit_sign
+    if sign is None or entry_id not in sign.entries or commitment.state is not State.OPEN:
+        return commitment
+    if others := tuple(each for each in sign.entries if each != entry_id):
+        return replace(commitment, watch=replace(terms, visit_sign=replace(sign, entries=others)))
+    return replace(
+        commitment,
+        state=sign.state,
+        due_on=sign.due_on,
+        alarm_at=max(sign.alarm_at, now),
+        seen_on=sign.seen_on,
+        case_id=sign.case_id,
+        watch=replace(
+            terms,
+            visit_sign=None,
+            expected_at=sign.expected_at,
+            cases=sign.cases,
+            away_until=sign.away_until,
+            away_reported_by=sign.away_reported_by,
+        ),
+    )
 
 
 def _find_day_of_sign(commitment: Commitment, at: datetime) -> date:
@@ -225,7 +288,14 @@ def get_terms(commitment: Commitment) -> Watch:
 
 def _schedule_next_sign(commitment: Commitment, state: State, *, after: date) -> Commitment:
     at = _compute_next_sign_time(get_terms(commitment), after)
-    watch = replace(get_terms(commitment), expected_at=at, away_until=None, away_reported_by=None, cases=())
+    watch = replace(
+        get_terms(commitment),
+        expected_at=at,
+        away_until=None,
+        away_reported_by=None,
+        cases=(),
+        visit_sign=None,
+    )
     return replace(commitment, state=state, watch=watch, due_on=to_local_day(at), alarm_at=at, case_id=None)
 
 

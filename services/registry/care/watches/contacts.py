@@ -18,6 +18,8 @@ from services.registry.care.rounds.errors import NoWatchAlarm, UnknownCommitment
 from services.registry.care.rounds.repository import Commitments
 from services.registry.care.rounds.watch import find_role, get_terms
 from services.registry.care.rounds.watch_participants import takes_part
+from services.registry.care.watches.relatives import find_emergency_contact
+from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore, log_reveal
 
@@ -25,7 +27,7 @@ _REASON = "邻里守望警报 alarm of a neighbour watch"
 
 
 def reveal_contacts(database: Database, context: Context, query: RevealWatchContacts) -> WatchContacts:
-    """Return the participants' names and numbers, and log the disclosure for each of them.
+    """Return the names and numbers of the participants and the emergency contact, and log the disclosure.
 
     Raises: UnknownCommitment, NoWatchAlarm.
     """
@@ -36,21 +38,22 @@ def reveal_contacts(database: Database, context: Context, query: RevealWatchCont
             raise UnknownCommitment
         _require_responder(principal, watch, query)
         persons = _load_participants(uow.connection, watch)
+        relative = find_emergency_contact(uow.connection, watch, listed=persons)
         for each in persons:
+            fields: list[str] = [Revealable.NAME, Revealable.PHONE] if each.phone else [Revealable.NAME]
             log_reveal(
                 uow.connection,
                 person_id=each.person_id,
                 revealed_to=principal.subject,
-                fields=[Revealable.NAME, Revealable.PHONE] if each.phone else [Revealable.NAME],
+                fields=[*fields, FACTS] if relative and each.person_id == watch.person_id else fields,
                 reason=_REASON,
             )
     metrics.REVEALS.inc(len(persons))
-    return WatchContacts(
-        items=tuple(
-            WatchContact(role=find_role(watch, each.person_id), name=each.name, phone=each.phone)
-            for each in persons
-        )
+    items = tuple(
+        WatchContact(role=find_role(watch, each.person_id), name=each.name, phone=each.phone)
+        for each in persons
     )
+    return WatchContacts(items=(*items, relative) if relative else items)
 
 
 def _require_responder(principal: Principal, watch: Commitment, query: RevealWatchContacts) -> None:

@@ -1,7 +1,5 @@
 """Command handlers and timers for neighbour watches."""
 
-from collections.abc import Collection
-from datetime import timedelta
 from uuid import UUID, uuid4
 
 import sqlalchemy as sa
@@ -10,16 +8,13 @@ from msgspec.structs import replace
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
-from chassis.refusal import Invalid
 from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
 from contracts.registry.events import WatchChange
 from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentReceipt
 from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
-from services.registry.care.community.counts import Count, Counts
 from services.registry.care.rounds import residents, watch
 from services.registry.care.rounds.authority import Carer, find_carer
 from services.registry.care.rounds.commitment import Commitment, require_transition
@@ -27,13 +22,12 @@ from services.registry.care.rounds.errors import UnknownCommitment
 from services.registry.care.rounds.handlers import load_home_for_carer, save
 from services.registry.care.rounds.lifecycle import Step
 from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
+from services.registry.care.rounds.visit_signs import count_response
 from services.registry.care.rounds.watch_events import report_alarm, report_change, report_end
 from services.registry.care.rounds.watch_participants import list_neighbours, takes_part
-from services.registry.residents.people.caller import parse_phone
+from services.registry.care.watches import relatives
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 from services.registry.residents.people.models import persons, residences
-from services.registry.residents.people.reads import find_phone_holders
-from services.registry.residents.people.settings import get_person_settings
 from services.registry.sql import to_local_date
 
 _BATCH_SIZE = 200
@@ -65,9 +59,8 @@ def agree(command: AgreeWatch, uow: UnitOfWork) -> CommitmentReceipt:
     home, by = load_home_for_carer(command.person_id, uow)
     if not all(residents.find_person_home(uow.connection, each) for each in command.neighbours):
         raise UnknownPerson
-    agreed = watch.agree(
-        command, home, kin=_find_relatives_by_phone(command.kin_phone, uow), by=by, now=uow.now
-    )
+    agreed = watch.agree(command, home, by=by, now=uow.now)
+    relatives.enter_relative(command, uow)
     for earlier in uow.store(Commitments).lock_where(_OF_PERSON, {"person_id": command.person_id}):
         agreed = watch.take_over(agreed, earlier)
         save(
@@ -79,17 +72,7 @@ def agree(command: AgreeWatch, uow: UnitOfWork) -> CommitmentReceipt:
             ),
             uow,
         )
-    return save(agreed, uow)
-
-
-def _find_relatives_by_phone(phone: str | None, uow: UnitOfWork) -> Collection[UUID]:
-    if not phone:
-        return ()
-    indexes = get_person_settings().vault.list_person_indexes(parse_phone(phone, demo=True), column="phone")
-    found = find_phone_holders(uow.connection, b"".join(indexes))
-    if not found:
-        raise Invalid("nobody is registered with this number; register the relative first", field="kin_phone")
-    return found
+    return save(relatives.follow_register(agreed, uow), uow)
 
 
 def record_sign_of_life(command: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
@@ -97,13 +80,7 @@ def record_sign_of_life(command: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
     commitment, by = _load_watch(command.commitment_id, uow)
     at = min(command.done_at or uow.now, uow.now)
     seen = watch.record_sign_of_life(commitment, by=by.role, at=max(at, commitment.made_at))
-    if (
-        seen.state is not commitment.state
-        and (late := at - watch.get_terms(commitment).expected_at) > timedelta()
-    ):
-        uow.store(Counts).append(
-            Count(commitment.community, to_local_day(at), "minutes_to_door", late // timedelta(minutes=1))
-        )
+    count_response(commitment, seen, at, uow)
     return save(seen, uow)
 
 

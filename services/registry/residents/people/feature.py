@@ -1,7 +1,13 @@
 """The register of persons and their homes, and noted callers."""
 
 from chassis.features import Every, Feature, erased, impersonal, kept
-from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, EncryptedTable
+from services.registry.hooks import (
+    DELETE_ROWS,
+    DELETE_UNREADABLE,
+    ENCRYPTED_TABLES,
+    ERASE_MENTIONS,
+    EncryptedTable,
+)
 from services.registry.residents.people import (
     caller_handlers,
     case_persons,
@@ -31,6 +37,7 @@ PEOPLE = Feature(
         impersonal("account_revision"),
     ),
     hooks=(
+        ERASE_MENTIONS.attach(fact_handlers.keep_survivors_alone),
         DELETE_ROWS.attach(
             "DELETE FROM noted_caller WHERE caller_id = ANY(:callers)",
             "DELETE FROM person_correction WHERE person_id = ANY(:ids)",

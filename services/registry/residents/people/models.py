@@ -57,6 +57,7 @@ residences = sa.Table(
     sa.Column("valid_to", sa.Date),
     sa.Column("household", sa.Text, nullable=False),
     sa.Column("relation", sa.Text, nullable=False),
+    sa.Column("not_alone_after", sa.Date),
 )
 
 reveals = sa.Table(

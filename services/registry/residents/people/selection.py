@@ -13,6 +13,7 @@ from chassis.yielding import iter_yielding
 from contracts.registry.views.facts import PersonFacts, Sex
 from contracts.registry.views.lists import PeopleFilter
 from services.registry.residents.people.facts import FACTS, decode_facts
+from services.registry.residents.people.left_alone import find_left_alone
 from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import get_person_settings
 
@@ -29,14 +30,16 @@ WITH RECURSIVE below AS (
     FROM below, LATERAL (SELECT code, tier FROM place WHERE parent = below.code OFFSET 0) p
     WHERE below.tier <> 'household'
 )
-SELECT CAST(r.person_id AS text), code, grid, p.birthday, p.facts, CASE WHEN :by_sex THEN p.id_number END
+SELECT CAST(p.person_id AS text), code, grid, p.birthday, p.facts, CASE WHEN :by_sex THEN p.id_number END,
+       p.occupants = 1 AS is_only_occupant
 FROM below, LATERAL (
-    SELECT person_id FROM residence WHERE household = code AND valid_to IS NULL OFFSET 0
-) r, LATERAL (
-    SELECT birthday, facts, id_number FROM person WHERE person_id = r.person_id AND died_on IS NULL OFFSET 0
+    SELECT r.person_id, birthday, facts, id_number, count(*) OVER () AS occupants FROM residence r, LATERAL (
+        SELECT birthday, facts, id_number FROM person
+        WHERE person_id = r.person_id AND died_on IS NULL OFFSET 0
+    ) living WHERE household = code AND valid_to IS NULL
 ) p
 WHERE tier = 'household' AND is_wanted AND date_part('year', p.birthday) BETWEEN :first_year AND :last_year
-ORDER BY code COLLATE "C", p.birthday, r.person_id
+ORDER BY code COLLATE "C", p.birthday, p.person_id
 """)
 
 
@@ -67,14 +70,17 @@ def select_people(
         "last_year": day.year - (wanted.min_age or 0),
     }
     rows = connection.execute(_RESIDENTS, params).all()
+    left_alone = find_left_alone(connection, [UUID(row[0]) for row in rows if row.is_only_occupant])
     selected = []
-    for key, household, grid, birthday, sealed, id_number in iter_yielding(rows):
+    for key, household, grid, birthday, sealed, id_number, is_only_occupant in iter_yielding(rows):
         age = compute_age(birthday, day)
         if age < (wanted.min_age or 0) or (wanted.max_age is not None and age > wanted.max_age):
             continue
         # Decryption needs the id as text; the standard library's conversions would cost as much again.
         person_id = msgspec.convert(key, UUID)
         facts = decode_facts(decrypt_column(sealed, key, FACTS, vault))
+        if is_only_occupant and person_id in left_alone:
+            facts = replace(facts, lives_alone=True)
         if wanted.sex and facts.sex is None:
             facts = replace(facts, sex=read_sex_from_number(id_number, person_id))
         if has_facts(facts, wanted):

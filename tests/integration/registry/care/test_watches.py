@@ -323,7 +323,8 @@ def test_nobody_else_sees_a_watch_and_the_dispatcher_only_while_it_is_a_case(tow
         ({"signed": False}, "evidence_missing"),
         ({"neighbours": (LEFT, LEFT)}, "invalid"),
         ({"weekdays": (8,)}, "invalid"),
-        ({"kin_phone": "19900000001"}, "invalid"),
+        ({"kin_phone": "199"}, "invalid"),
+        ({"kin_phone": None, "kin_name": "儿子"}, "invalid"),
         ({"by": NEIGHBOUR}, "not_found"),
     ],
 )

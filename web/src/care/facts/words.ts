@@ -32,6 +32,7 @@ const zh = {
     tenure: { owner: '自住', tenant: '租住' },
   },
   careNeeds: '关怀需求',
+  leftAlone: '同住的人都已去世或迁出的，自动算作独居。实际有人同住的，请取消勾选。',
   separator: '、',
 }
 
@@ -67,6 +68,7 @@ const en: typeof zh = {
     tenure: { owner: 'Owner', tenant: 'Tenant' },
   },
   careNeeds: 'Care needs',
+  leftAlone: 'Whoever is left as the only occupant counts as living alone. Untick it if somebody does live with them.',
   separator: ', ',
 }
 

@@ -81,6 +81,7 @@ const zh = {
     declined: '已退回',
     withdrawn: '已撤回',
     undone: '已撤销',
+    merged: '已有登记，一并办结',
   },
   effects: {
     move_in: '确认后登记为这一户的居民，可用所填号码登录。已确定的投票名册不变。',
@@ -176,6 +177,7 @@ const en: typeof zh = {
     declined: 'Declined',
     withdrawn: 'Withdrawn',
     undone: 'Undone',
+    merged: 'Closed: already on record',
   },
   effects: {
     move_in: 'They become a resident here, and can sign in with the number. Frozen rolls do not change.',

@@ -56,7 +56,14 @@ async function save() {
     >
       <option value="">{{ t.none }}</option>
     </SelectField>
-    <ChoiceField v-model="values.needs" name="needs" :label="factWords.careNeeds" :options="factWords.needs" list />
+    <ChoiceField
+      v-model="values.needs"
+      name="needs"
+      :label="factWords.careNeeds"
+      :options="factWords.needs"
+      :hint="factWords.leftAlone"
+      list
+    />
     <TextField
       v-for="field in CONTACT_FIELDS"
       :key="field"

@@ -13,6 +13,7 @@ import TextField from '../../forms/TextField.vue'
 import { readHomes } from '../../place/offlineLedger'
 import { navigate } from '../../router/router'
 import Frame from '../Frame.vue'
+import RegisteredRelative from './RegisteredRelative.vue'
 
 // Sets up a neighbour watch (守望结对): who is watched, by which two neighbours, and when.
 
@@ -22,22 +23,24 @@ const HOURS = Array.from({ length: 16 }, (_, index) => index + 6)
 const people = [0, 1, 2].map(() => ({ household: null as string | null, id: null as string | null }))
 const form = useForm({
   draft: 'watch',
-  initial: { people, weekdays: [1, 2, 3, 4, 5, 6, 7], hour: 9, about: '', kin: '', signed: false },
+  initial: { people, weekdays: [1, 2, 3, 4, 5, 6, 7], hour: 9, about: '', kin: '', kinName: '', signed: false },
 })
 const { values } = form
 const weekdayOptions = computed(() => t.weekdays.map((label, index) => ({ value: index + 1, label })))
+const elder = computed(() => values.people[0]!)
 const homes = readHomes().data
 
 async function createWatch() {
-  const { people: chosen, kin, ...terms } = values
-  const [elder, ...neighbours] = new Set(chosen.flatMap(({ id }) => id || []))
+  const { people: chosen, kin, kinName, ...terms } = values
+  const [watched, ...neighbours] = new Set(chosen.flatMap(({ id }) => id || []))
   if (neighbours.length !== 2 || !terms.weekdays.length) throw new Error(t.needsAll)
   const body = {
     ...terms,
     weekdays: [...terms.weekdays],
-    person_id: elder!,
+    person_id: watched!,
     neighbours,
     ...(kin.trim() && { kin_phone: kin }),
+    ...(kinName.trim() && { kin_name: kinName }),
   }
   await form.enqueue({ kind: 'watch', path: '/watches', title: t.agree, body })
   navigate('/today')
@@ -72,6 +75,14 @@ async function createWatch() {
         required
         :placeholder="t.signHow"
       />
+      <RegisteredRelative v-if="elder.id && elder.household" :household="elder.household" :person-id="elder.id" />
+      <TextField
+        id="kin-name"
+        v-model="values.kinName"
+        name="kin_name"
+        :label="t.kinName"
+        v-bind="AgreeWatchLimits.kin_name"
+      />
       <TextField
         id="kin"
         v-model="values.kin"
@@ -79,6 +90,7 @@ async function createWatch() {
         :label="t.kin"
         :hint="t.kinHow"
         type="tel"
+        :required="!!values.kinName.trim()"
         v-bind="AgreeWatchLimits.kin_phone"
       />
       <CheckboxField v-model="values.signed" :label="t.agreed" :hint="t.rescue" required />
