@@ -98,6 +98,9 @@ async function save() {
       <p v-if="!target.premises" class="soft">{{ t.confidential }}</p>
     </template>
     <p v-else-if="target.failed.length" class="soft">{{ values.failed.length ? t.reported : t.caseStays }}</p>
+    <p v-if="!target.premises && !values.failed.length" class="soft">
+      {{ t.goneHandsIn(resultName('gone', canvass)) }}
+    </p>
     <div class="results">
       <button class="button main" :disabled="form.busy" @click="otherResult = null">
         {{ values.failed.length ? failureLabel : labels.allWell }}
