@@ -297,7 +297,9 @@ CODES: dict[str, Problem] = {
         422, "First ask the resident to confirm that this is solved", "请先请居民确认问题已经解决"
     ),
     "reporter_unknown": Problem(
-        409, "This report is anonymous, so nobody can be asked", "这是匿名上报，无法联系上报人"
+        409,
+        "The reporter is anonymous or can no longer be reached; go on with what is known",
+        "上报人匿名或已无法联系，请按现有情况办理",
     ),
     "no_watch_alarm": Problem(
         409,

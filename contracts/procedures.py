@@ -50,6 +50,7 @@ class Finding(StrEnum):
     UPHELD = "upheld"  # 予以支持
     PARTLY_UPHELD = "partly_upheld"  # 部分支持
     NOT_UPHELD = "not_upheld"  # 不予支持
+    DISCONTINUED = "discontinued"  # 终止办理, only after the person concerned has died or left
 
 
 AGREEMENTS = (Finding.AGREED_ORALLY, Finding.AGREED_IN_WRITING)

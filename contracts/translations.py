@@ -396,6 +396,19 @@ SENTENCES = {
     "nobody in your register matches; report the task as done with its counts": (
         "名册里没有符合条件的居民，请直接报告办完并附上汇总数"
     ),
+    "this person is on record as dead; apply in a relative's name, or correct the register first": (
+        "此人已登记去世。请以家属的名义申请；如果登记有误，请先更正居民信息"
+    ),
+    "somebody named here is on record as dead; name an heir or another person, or correct the register": (
+        "所选人员中有人已登记去世。请改选继承人或其他人；如果登记有误，请先更正居民信息"
+    ),
+    "a party has died; name the heirs as parties, or discontinue the mediation": (
+        "有当事人已去世。请把继承人登记为当事人，或者终止调解"
+    ),
+    "no agreement can be recorded now; ask the guidance centre": "现在不能登记协议，请联系区指导中心",
+    "this person has died or left; confirm that you decide knowing this, or discontinue the case": (
+        "此人已去世或已不在本区名册中。请确认已知情后再作决定，或者终止办理"
+    ),
     "no department reviews its own answer; have the order redirected": (
         "原答复单位不能复查自己的答复，请退回或改派工单"
     ),

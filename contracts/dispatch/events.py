@@ -247,11 +247,15 @@ class WorkOrderSupervisionEnded(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderAssigned(WorkOrderEvent, frozen=True, kw_only=True):
-    """指派: `party` has reassigned its part. `to` is the colleague who is to be notified."""
+    """指派: `party` has reassigned its part. `to` is the colleague who is to be notified.
+
+    If the part is `released`, its assignee has left the unit, and the whole unit is notified.
+    """
 
     type: ClassVar[str] = "dispatch.work_order.assigned.v1"
     party: str
     to: UUID | None = None
+    released: bool | UnsetType = UNSET
 
 
 class SupervisionChange(StrEnum):

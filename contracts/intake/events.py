@@ -55,6 +55,22 @@ class ReadersChange(StrEnum):
     WORDS_RELEASED = "words_released"
 
 
+class MovedWith(StrEnum):
+    """What has taken a case to another grid, other than a reorganisation."""
+
+    BUILDING = "building"  # 随楼栋划转
+    APPLICANT = "applicant"  # 随申请人搬家
+
+
+class AbsenceNews(StrEnum):
+    """What has become of a person of a case."""
+
+    DIED = "died"
+    LEFT = "left"  # moved out of the district, or had their data deleted
+    RETURNED = "returned"  # moved back, or their death was undone
+    MEDIATOR_LEFT = "mediator_left"  # the member of staff no longer works for the lead
+
+
 class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     """The fields of every event of a case.
 
@@ -319,11 +335,28 @@ class CasePlaceCorrected(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseMoved(OpenCaseEvent, frozen=True, kw_only=True):
-    """A reorganisation has given an open case to another community or grid; its state does not change."""
+    """An open case has gone to another community or grid; its state does not change.
+
+    `moved_with` is absent after a reorganisation.
+    """
 
     type: ClassVar[str] = "intake.case.moved.v1"
     from_community: str
     from_grid: str
+    moved_with: MovedWith | UnsetType = UNSET
+
+
+class CaseAbsenceNoted(OpenCaseEvent, frozen=True, kw_only=True):
+    """A person of an open case has died, left or returned; the case's state does not change.
+
+    `lead` is the department that is to be told, and `for_window` says whether the clerks are. The dispatchers
+    are told if no department is.
+    """
+
+    type: ClassVar[str] = "intake.case.absence_noted.v1"
+    news: AbsenceNews
+    lead: str | None = None
+    for_window: bool = False
 
 
 class CaseSupported(OpenCaseEvent, frozen=True, kw_only=True):
@@ -552,6 +585,7 @@ ALL = (
     CaseReminded,
     CasePlaceCorrected,
     CaseMoved,
+    CaseAbsenceNoted,
     CaseSupported,
     CaseFollowingChanged,
     CaseUrged,

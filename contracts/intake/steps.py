@@ -90,5 +90,6 @@ class Step(StrEnum):
     CONFIRM_OUTCOME = "confirm_outcome", "确认已解决", "Confirm that it is fixed"
     TAKE_OVER_LIMIT = "take_over_limit", "转入并案时限", "Take over a merged report's limit"
     KEEP_MISS = "keep_miss", "计入超期", "Count its missed limit"
-    MOVE = "move", "随区划调整", "Moved by a reorganisation"
+    MOVE = "move", "划转", "Transferred to another grid"
+    NOTE_ABSENCE = "note_absence", "当事人情况变化", "A person of the case has died, left or returned"
     REMIND = "remind", "催办", "Reminder"

@@ -256,10 +256,14 @@ class WatchWorkerCalled(WatchEvent, frozen=True, kw_only=True):
 
 
 class WatchEscalated(WatchEvent, frozen=True, kw_only=True):
-    """There is still no sign of life two hours after the agreed time; an urgent case is created."""
+    """There is still no sign of life two hours after the agreed time; an urgent case is created.
+
+    The case shows no `building`, but follows it to another grid.
+    """
 
     type: ClassVar[str] = "registry.watch.escalated.v1"
     case_id: UUID
+    building: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class WatchChange(StrEnum):

@@ -118,7 +118,7 @@ TRANSITIONS = {
 # Reminders and notes are lines of the timeline that change no state.
 _REMINDERS = ("remind", "escalate_danger", "take_over_limit", "keep_miss", "ask_outcome", "confirm_outcome")
 # Nor does a step that only adds to the record of a procedure.
-_RECORDS = ("conclude", "open_mediation", "record_mediation_meeting")
+_RECORDS = ("note_absence", "conclude", "open_mediation", "record_mediation_meeting")
 # These steps begin a new cycle; a case goes to the conference in its current one.
 _NEW_CYCLE = frozenset({"fail_check", "record_dissatisfied", "reopen", "resolution.adopted"})
 # These steps happen once for each order; others may be repeated.

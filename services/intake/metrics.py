@@ -5,6 +5,7 @@ from collections.abc import Iterable, Sequence
 from prometheus_client import Counter, Gauge, Histogram
 
 from contracts.intake.events import (
+    CaseAbsenceNoted,
     CaseCategoryCorrected,
     CaseDangerConfirmed,
     CaseDangerDismissed,
@@ -43,6 +44,7 @@ _LEAVE_NO_STATE = (
     CasePictureChanged,
     CaseReminded,
     CaseMoved,
+    CaseAbsenceNoted,
     CaseDangerConfirmed,
     CaseDangerDismissed,
     CaseDangerEscalated,

@@ -4,6 +4,7 @@ from chassis.entrypoints.service import build_service
 from services.feature import CHASSIS
 from services.intake.archive.feature import ARCHIVE
 from services.intake.case.feature import CASES
+from services.intake.changes.feature import CHANGES
 from services.intake.danger.feature import DANGER_RULES
 from services.intake.erasure.feature import ERASURE
 from services.intake.export.feature import EXPORTS
@@ -37,6 +38,7 @@ FEATURES = (
     FIGURES,
     ARCHIVE,
     NOTES,
+    CHANGES,
     PROCEEDINGS,
     CASES,
     DANGER_RULES,

@@ -28,7 +28,6 @@ SILENT: dict[type[Payload], str] = {
     registry.RepresentativesElected: "the residents have elected them",
     registry.SupervisorsChanged: "registry tells those who join or leave by an event of its own",
     IncidentTold: "registry makes an announcement of it",
-    intake.CaseMoved: "the same people go on with it, and its page says where it is now",
     intake.CaseSupported: "whoever joins a report has just done so",
     intake.CaseFollowingChanged: "whoever follows a case or stops has just done so",
     intake.CaseResultTimeRuled: "it asks nothing of anybody, and the case's page shows it",

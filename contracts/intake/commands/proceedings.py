@@ -35,6 +35,9 @@ class ConcludeCase(CaseCommand):
     consented: Annotated[
         bool, described("Whether all parties accepted a mediation in which they cannot be named.")
     ] = False
+    absence_noted: Annotated[
+        bool, described("Required to approve or uphold for somebody among the case's `absences`.")
+    ] = False
     violence: Violence = False
     expected_version: Version | None = None
 

@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from contracts.intake.views.absences import CaseAbsence
 from contracts.intake.views.erasure import ErasedDocument
 from contracts.procedures import UNRESTRICTED, Procedure, Restriction
 from contracts.vocabulary import Building, Evidence, Name, Point
@@ -363,6 +364,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
 
     `incident_id` is the incident whose main case this is, or which this report is part of.
 
+    `absences` are the persons of the case who have died or left. Only staff who may know them get it.
+
     For decided work, `text` is that of the resolution, and the gateway adds the `decision`.
     """
 
@@ -410,6 +413,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     restriction: Restriction = UNRESTRICTED
     verifier: str = "grid_worker"
     kept_for: KeptFor | UnsetType = UNSET
+    absences: tuple[CaseAbsence, ...] | UnsetType = UNSET
     incident_id: UUID | UnsetType = UNSET
 
 

@@ -53,7 +53,7 @@ routes.command(
     f"{CASE}/visits/attempts",
     commands.RecordAttempt,
     _CALLERS,
-    problems=(*STEP, "occurred_in_future", "own_matter"),
+    problems=(*STEP, "occurred_in_future", "own_matter", "reporter_unknown"),
     example={"channel": "phone", "at": "2026-03-05T10:20:00+08:00"},
 )
 routes.command(

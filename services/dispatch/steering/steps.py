@@ -209,7 +209,7 @@ def assign(
 def unassign(order: WorkOrder, department: str, *, now: datetime) -> StepOutcome:
     """Remove the assignee from a department's part. Its crew and its due time stay."""
     released = _change_parts(order, (department,), assignee=None)
-    told = build_events(events.WorkOrderAssigned, released, at=now, party=department)
+    told = build_events(events.WorkOrderAssigned, released, at=now, party=department, released=True)
     return StepOutcome(released, told, detail={"party": department, "assignee": ""})
 
 

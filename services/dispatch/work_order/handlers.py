@@ -32,6 +32,7 @@ from services.dispatch.work_order import offering, proceedings
 from services.dispatch.work_order.callers import INTAKE
 from services.dispatch.work_order.corrections import handlers as corrections
 from services.dispatch.work_order.corrections.taking_back import pass_on_if_sensitive
+from services.dispatch.work_order.decision import OPEN_ORDER_STATES
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.offering import Handlers, Terms
 from services.dispatch.work_order.persistence import StepInfo, record_late_fact, save_order, save_outcome
@@ -89,7 +90,7 @@ def recall_merged_case(event: CaseMerged, uow: UnitOfWork) -> None:
 
 
 def move_order(event: CasePlaceCorrected | CaseMoved, uow: UnitOfWork) -> None:
-    """Move the order to its case's new grid, after a correction 更正地点 or a reorganisation."""
+    """Move the order to its case's new grid. An assignee of the former community does not go with it."""
     record = uow.store(Cases).get(event.case_id)
     if record is None or event.from_grid is None:
         return
@@ -97,7 +98,8 @@ def move_order(event: CasePlaceCorrected | CaseMoved, uow: UnitOfWork) -> None:
     uow.store(Cases).put(record.case_id, msgspec.structs.replace(record, **place))
     order = uow.store(Orders).get(record.order_id)
     if order is not None:
-        save_order(msgspec.structs.replace(order, **place, version=order.version + 1), uow)
+        moved = msgspec.structs.replace(order, **place, version=order.version + 1)
+        save_order(_unassign_former_staff(moved, uow) if order.state in OPEN_ORDER_STATES else moved, uow)
 
 
 def _start_cycle(

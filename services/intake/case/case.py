@@ -47,6 +47,7 @@ from contracts.vocabulary import (
     Urgency,
 )
 from services.intake.case import four_eyes
+from services.intake.case.absence.values import Absence
 from services.intake.case.authority import AccessScope
 from services.intake.case.danger_state import DANGER_FIELDS, Alarm, Danger
 from services.intake.case.four_eyes import Interests
@@ -111,6 +112,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     `incident_id` is the case's own id if it is an incident's main case. For a report, it is the last incident
     that the report joined. The value is kept when the report leaves the incident, so that no rule attaches
     the report again.
+
+    `absent` are its persons who have died or left. `watch_building` is the building of a missed check-in.
     """
 
     case_id: CaseId
@@ -176,6 +179,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     proceeding: CaseProceeding | None = None
     incident_id: UUID | None = None
     privacy: Privacy = Privacy()
+    absent: tuple[Absence, ...] = ()
+    watch_building: str | None = None
 
     @property
     def is_incident(self) -> bool:

@@ -13,6 +13,7 @@ from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import CENTRE
 from contracts.vocabulary import Evidence, Kind, MediaKind, Role, Urgency
 from services.distance import measure_distance_m
+from services.intake.case.absence.rules import get_reporter_to_contact, is_reporter_absent, is_secret
 from services.intake.case.case import filter_new_evidence
 from services.intake.case.errors import (
     DangerWouldBeLost,
@@ -97,15 +98,17 @@ def lapses(facts: GuardInput) -> bool:
     """The limit has passed, the reporter could read the question, and the case has no followers or danger."""
     case = facts.case
     # An applicant was given the list of missing papers in writing.
-    may_be_unaware = case.is_relayed and not case.awaits_papers
+    may_be_unaware = (case.is_relayed or is_reporter_absent(case)) and not case.awaits_papers
     return has_limit_passed(facts) and not (
         facts.related.has_followers or case.danger.is_active or may_be_unaware
     )
 
 
 def goes_on_unanswered(facts: GuardInput) -> bool:
-    """The limit has passed, but staff entered the report, others follow the case, or the case is a danger."""
-    return has_limit_passed(facts) and not lapses(facts)
+    """The reporter has died or left, or the limit has passed for a case that does not lapse."""
+    case = facts.case
+    is_futile = is_reporter_absent(case) and not (case.awaits_papers or is_secret(case))
+    return is_futile or (has_limit_passed(facts) and not lapses(facts))
 
 
 def is_unsigned(facts: GuardInput) -> bool:
@@ -323,9 +326,18 @@ def require_small_matter(facts: GuardInput) -> None:
 
 
 def require_known_reporter(facts: GuardInput) -> None:
-    """The report is not anonymous, so the reporter can be asked. Raises: ReporterUnknown."""
-    if facts.case.anonymous:
+    """The reporter is not anonymous, and has not died or left. Raises: ReporterUnknown."""
+    case = facts.case
+    # A refusal would tell a department who a secret reporter is, and its question holds nothing up.
+    may_know = facts.by is not By.DEPARTMENT or not is_secret(case)
+    if case.anonymous or (may_know and is_reporter_absent(case)):
         raise ReporterUnknown
+
+
+def require_reporter_to_ring(facts: GuardInput) -> None:
+    """The reporter has not died or been deleted. Raises: ReporterUnknown."""
+    if is_reporter_absent(facts.case):
+        get_reporter_to_contact(facts.case)
 
 
 def require_another_case(facts: GuardInput) -> None:
@@ -387,8 +399,10 @@ def check_attempt_time(facts: GuardInput) -> None:
 def require_enough_attempts(facts: GuardInput) -> None:
     """Three attempts to reach the reporter were made, at different times and on two days.
 
-    Days are those of Asia/Shanghai. Raises: TooFewAttempts.
+    Days are those of Asia/Shanghai. A reporter who has died or left needs none. Raises: TooFewAttempts.
     """
+    if is_reporter_absent(facts.case):
+        return
     times = {each.at for each in facts.case.attempts}
     if len(times) < ATTEMPTS or len(set(map(to_local_day, times))) < ATTEMPT_DAYS:
         raise TooFewAttempts(attempts=ATTEMPTS, days=ATTEMPT_DAYS)

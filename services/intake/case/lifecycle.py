@@ -149,7 +149,7 @@ LOOP: tuple[Row, ...] = (
             evidence=(guards.require_photo_if_on_site, guards.require_text), limit=_CHECK_LIMIT,
             emits=events.CaseReworked, effects=_JUDGING),
     command(State.CHECKED, Step.RECORD_ATTEMPT, State.CHECKED, _CALLERS,
-            guard=(guards.check_attempt_time,)),
+            guard=(guards.require_reporter_to_ring, guards.check_attempt_time)),
     command(State.CHECKED, Step.RECORD_DISSATISFIED, State.CLASSIFIED, _VISITORS, limit="3wd",
             when=guards.is_below_conference, evidence=(guards.require_text,), emits=events.CaseReopened,
             effects=_JUDGING),
@@ -259,8 +259,9 @@ SIDE: tuple[Row, ...] = (
     *in_each([State.MERGED], Step.CONFIRM_OUTCOME, _SPEAKERS, offered=never),
     *in_each(STILL_OPEN - {State.SUSPENDED}, Step.TAKE_OVER_LIMIT, _SYSTEM),
     *in_each(STILL_OPEN - {State.SUSPENDED}, Step.KEEP_MISS, _SYSTEM),
-    # 随区划调整 follow a reorganisation
+    # 划转 follow a reorganisation, a building or an applicant; note a death or a departure
     *in_each(STILL_OPEN, Step.MOVE, _SYSTEM, emits=events.CaseMoved),
+    *in_each(STILL_OPEN, Step.NOTE_ABSENCE, _SYSTEM, emits=events.CaseAbsenceNoted),
 )
 PROCEDURES: tuple[Row, ...] = (
     # 申请办事 application

@@ -94,6 +94,8 @@ cases = sa.Table(
     sa.Column("proceeding", JSONB),
     sa.Column("incident_id", UUID),
     sa.Column("privacy", JSONB, nullable=False, server_default="{}"),
+    sa.Column("absent", JSONB, nullable=False, server_default="[]"),
+    sa.Column("watch_building", sa.Text),
     # Written from `Case.audience`, so that no query has to work it out again.
     sa.Column("audience", sa.Text),
 )

@@ -10,6 +10,7 @@ from chassis.local_time import to_local_day
 from chassis.refusal import NotFound
 from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
+from services.intake.case.absence.repository import admit_persons
 from services.intake.case.advancing import Actor, Outcome
 from services.intake.case.case import Case
 from services.intake.case.erasures import queue_removed_files
@@ -120,12 +121,14 @@ def _pass_on_privacy(case: Case, before: Case, uow: UnitOfWork) -> None:
 def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
     """Store an outcome's case, time limit, timeline entries and seal, and emit its events.
 
-    This also screens added text, flags reused photos, and queues the erasure of removed files.
+    This also screens added text, flags reused photos, checks newly named persons, and queues the erasure of
+    removed files.
     """
     if before is not None:
         outcome = readers.update_readers(outcome, before, now=uow.now)
     outcome = note_photos(outcome, before, uow)
     case = start_listening_clock(outcome.case, before, now=uow.now)
+    case = admit_persons(case, before, uow)
     _update_time_limit(case, before, uow)
     if before is not None and before.documents is not case.documents:
         queue_removed_files(before, case, uow)

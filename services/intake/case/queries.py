@@ -43,6 +43,8 @@ from contracts.intake.views.cases import (
 from contracts.intake.views.cases import Timeline as TimelineView
 from contracts.vocabulary import Evidence, Role
 from services.intake.case import reads
+from services.intake.case.absence.disclosure import list_visible_absences
+from services.intake.case.absence.rules import get_reporter_to_contact
 from services.intake.case.actions import list_actions
 from services.intake.case.authority import get_location_visibility, get_visibility
 from services.intake.case.case import Case
@@ -58,7 +60,6 @@ from services.intake.case.disclosure import (
     is_kept_from_session,
 )
 from services.intake.case.erasures import list_blacked_out_files, list_erased_documents
-from services.intake.case.errors import ReporterUnknown
 from services.intake.case.guard_input import Related
 from services.intake.case.joining.members import count_members, list_latest_members
 from services.intake.case.lifecycle import CASE, RELEASERS
@@ -114,6 +115,8 @@ def get_case(database: Database, principal: Principal, query: GetCase) -> CaseVi
             _build_case_view(connection, found, principal),
             reads.find_city_ticket(connection, found.case),
         )
+        if absences := list_visible_absences(connection, found.case, principal):
+            view = msgspec.structs.replace(view, absences=absences)
     view = window_code.filter_actions(view, principal)
     # With the city's number, another resident could ask the city who has called.
     is_shown = find_disclosure(principal, found.case) or find_department_disclosure(principal, found.case)
@@ -132,9 +135,9 @@ def get_reporter_to_call(
     find_role(case, principal, Step.RECORD_ATTEMPT)
     if Step.RECORD_ATTEMPT not in CASE.commands_in(case.state):
         raise IllegalTransition(case.state, Step.RECORD_ATTEMPT)
-    if case.reporter_id is None:
-        raise ReporterUnknown
-    return ReporterToCall(account_id=case.reporter_id, number=case.number, confidential=case.confidential)
+    return ReporterToCall(
+        account_id=get_reporter_to_contact(case), number=case.number, confidential=case.confidential
+    )
 
 
 def get_reporter_of_danger(

@@ -9,6 +9,7 @@ from datetime import datetime
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.local_time import to_local_day
+from contracts.intake.events import MovedWith
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
 from services.intake.case.permissions import check_timer_step
@@ -22,18 +23,19 @@ from services.intake.reference.values import Grid
 _BATCH_SIZE = 100
 
 
-def move(case: Case, to: Grid, *, now: datetime) -> Outcome:
-    """随区划调整: move a case to another grid, and remember its former place. Pure."""
+def move(case: Case, to: Grid, *, moved_with: MovedWith | None = None, now: datetime) -> Outcome:
+    """划转: move a case to another grid, and remember its former place. Pure."""
     left = (code for code in (case.community, case.grid) if code not in (to.community, to.code))
     former = tuple(dict.fromkeys((*case.former_places, *left)))
     came_from = {"from_community": case.community, "from_grid": case.grid}
+    cause = {"moved_with": moved_with} if moved_with else {}
     return advance(
         case,
         check_timer_step(case, Step.MOVE, now),
         Actor(By.SYSTEM, now),
         changes={"community": to.community, "grid": to.code, "former_places": former},
-        detail={**came_from, "community": to.community, "grid": to.code},
-        event_fields=came_from,
+        detail={**came_from, **cause, "community": to.community, "grid": to.code},
+        event_fields={**came_from, **cause},
     )
 
 

@@ -24,6 +24,7 @@ _FREE_TEXT = frozenset({"reason", "afar_reason", "question", "answer", "text"})
 # That a reporter is not on the register would point to the one tenant of a building, and a split case
 # may be a complaint.
 _OF_REPORTER = _FREE_TEXT | {"guest", "from_dispute", "reference", "other", "other_id", window_code.MARK}
+_OF_REPORTER |= {"absence", "absent_part", "absence_noted", "moved_with"}
 # Details that anybody may read in the published cases too.
 _PUBLIC = frozenset({"department"})
 

@@ -33,11 +33,12 @@ from contracts.intake.views.hotline import (
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
 from services.intake.case import handlers, reads
+from services.intake.case.absence.rules import get_reporter_to_contact
 from services.intake.case.authority import get_visibility
 from services.intake.case.case import Case
 from services.intake.case.confidentiality_handlers import mark_for_caller
 from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Access, find_disclosure, hide_unreadable
-from services.intake.case.errors import PhoneWithheld, ReporterUnknown
+from services.intake.case.errors import PhoneWithheld
 from services.intake.case.steps.later_danger import is_live
 from services.intake.case.validation import clean_text
 
@@ -207,9 +208,7 @@ def get_ticket_caller(database: Database, principal: Principal, query: GetTicket
             raise NotFound
     if case.confidential or not case.unsigned:
         raise PhoneWithheld
-    if case.reporter_id is None:
-        raise ReporterUnknown
-    return ReporterToCall(account_id=case.reporter_id, number=case.number)
+    return ReporterToCall(account_id=get_reporter_to_contact(case), number=case.number)
 
 
 def check_reader(principal: Principal) -> None:

@@ -14,8 +14,9 @@ from contracts.intake.commands.proceedings import ConcludeCase, FollowUpCase
 from contracts.intake.proceeding_queries import GetProceeding
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.proceedings import CaseProceeding, ProceedingView
-from contracts.procedures import Procedure
+from contracts.procedures import Finding, Procedure
 from services.intake.case import reads
+from services.intake.case.absence.disclosure import list_visible_absences
 from services.intake.case.actions import list_procedure_actions
 from services.intake.case.case import Case
 from services.intake.case.disclosure import Access, Disclosure
@@ -27,7 +28,7 @@ from services.intake.case.records import get_mediation, get_record
 from services.intake.case.repository import CaseStore
 from services.intake.case.states import SIX_STEPS, State
 from services.intake.proceedings.application import rules as application
-from services.intake.proceedings.common import conclusion
+from services.intake.proceedings.common import absences, conclusion
 from services.intake.proceedings.common.loading import load_for_caller
 from services.intake.proceedings.mediation import rules as mediation
 from services.intake.proceedings.mediation.handlers import report_violence
@@ -40,7 +41,9 @@ def conclude(command: ConcludeCase, uow: UnitOfWork) -> CaseReceipt:
     """作出结论: record a conclusion that the case's procedure allows."""
     case = load_for_caller(uow, command.case_id)
     outcome = conclusion.conclude(case, command, uow.principal, now=uow.now)
-    _RULES[case.procedure].check_conclusion(case, command)
+    absences.check_conclusion(case, command, list_visible_absences(uow.connection, case, uow.principal))
+    if command.finding is not Finding.DISCONTINUED:
+        _RULES[case.procedure].check_conclusion(case, command)
     if command.violence and not get_mediation(case).violence:
         outcome = report_violence(outcome, command.text, uow)
     return save(outcome, uow)
@@ -63,6 +66,7 @@ def get_proceeding(database: Database, principal: Principal, query: GetProceedin
         if disclosure.access is Access.PROGRESS or case.procedure not in _RULES:
             return ProceedingView(case_id=case.case_id, procedure=case.procedure, proceeding=CaseProceeding())
         record = _filter_record(case, principal, disclosure)
+        findings = absences.list_findings(case, list_visible_absences(connection, case, principal))
         text, broken_terms = (
             reads.load_timeline(connection, case.case_id)[each.position - 1].detail.get("text", "")
             if each
@@ -77,7 +81,7 @@ def get_proceeding(database: Database, principal: Principal, query: GetProceedin
         proceeding=record,
         conclusion_text=text,
         broken_terms=broken_terms,
-        findings=case.restriction.rules.findings,
+        findings=findings,
         actions=(
             *list_procedure_actions(case, principal),
             *conclusion.list_follow_up(case, principal),

@@ -1,15 +1,15 @@
 """People's preferences, and the deliveries that registry is asked to send."""
 
 from chassis.features import ONLY_IDS, Every, Feature, erased, kept
-from services.notify.delivery import handlers, preferences
+from services.notify.delivery import deceased, handlers, preferences
 from services.notify.hooks import DELETE_ROWS
 
 DELIVERY = Feature(
     commands=preferences.COMMANDS,
     queries=preferences.QUERIES,
-    events=handlers.EVENTS,
+    events=(*handlers.EVENTS, *deceased.EVENTS),
     timers=(Every("hand_over_deliveries", handlers.hand_over, seconds=2.0),),
-    tables=(erased("planned_delivery", "preference"), kept("reach", why=ONLY_IDS)),
+    tables=(erased("planned_delivery", "preference"), kept("reach", "deceased", why=ONLY_IDS)),
     hooks=(
         DELETE_ROWS.attach(
             "DELETE FROM planned_delivery WHERE person = ANY(:ids)",

@@ -15,6 +15,7 @@ from contracts.notify.events import Notice, NoticesDue
 from contracts.registry.events import ReachChanged
 from contracts.vocabulary import DeliveryChannel
 from services.notify.delivery import repository
+from services.notify.delivery.deceased import find_deceased
 from services.notify.delivery.repository import DueDelivery, Reaches
 from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.repository import load_subjects
@@ -71,7 +72,8 @@ def _process_due(due: list[DueDelivery], uow: UnitOfWork) -> list[Notice]:
     repository.postpone(uow.connection, later)
     repository.finish(uow.connection, done)
     categories = load_categories(uow.connection, sorted({each.category for each in done if each.category}))
-    sent = [each for each in done if _list_channels_to_try(each)]
+    dead = find_deceased(uow.connection, {each.person for each in done})
+    sent = [each for each in done if _list_channels_to_try(each) and each.person not in dead]
     subjects = load_subjects(uow.connection, {each.case_id for each in sent if each.number})
     secrets = load_confidential_since(
         uow.connection, {(each.person, each.case_id, each.number) for each in sent if each.number}

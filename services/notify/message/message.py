@@ -13,8 +13,6 @@ from contracts.dispatch.events import (
     SupervisionChanged,
     WorkOrderAssigned,
     WorkOrderEvent,
-    WorkOrderProgressReported,
-    WorkOrderSupervisionDue,
 )
 from contracts.intake.events import CaseClosed, CaseDangerEscalated, CaseEvent, CaseHandedOver
 from contracts.vocabulary import Role
@@ -116,12 +114,7 @@ def _list_recipients(rule: Rule, event: NotifiedEvent, people: People, followers
     if to is To.COLLEAGUE:
         return {event.to} if isinstance(event, CaseHandedOver | WorkOrderAssigned) and event.to else set()
     if to is To.SUPERVISOR:
-        supervisor = (
-            event.supervisor
-            if isinstance(event, WorkOrderProgressReported | WorkOrderSupervisionDue | SupervisionChanged)
-            else None
-        )
-        return set() if supervisor is None else {supervisor}
+        return _list_supervisors(event, people)
     if to is To.SUPPORTERS:
         return set(followers.supporters).difference(followers.asked if isinstance(event, CaseClosed) else ())
     found = {person for relation in list_relations(to, event) for person in people(relation)}
@@ -129,3 +122,13 @@ def _list_recipients(rule: Rule, event: NotifiedEvent, people: People, followers
         # Those on the list may have left their posts since.
         return found.intersection(event.to) or set(people(Relation(Role.INSPECTOR)))
     return found
+
+
+def _list_supervisors(event: NotifiedEvent, people: People) -> set[UUID]:
+    """Return a case's supervisor, or the inspectors in place of one who has left the centre."""
+    inspectors = set(people(Relation(Role.INSPECTOR)))
+    centre = {*inspectors, *people(Relation(Role.DISPATCHER))}
+    supervisor: UUID | None = getattr(event, "supervisor", None)
+    if supervisor is None:
+        return set()
+    return inspectors if inspectors and supervisor not in centre else {supervisor}

@@ -24,6 +24,7 @@ WITH_LEAD = (
     intake.CaseConfidentialityChanged,
     intake.CaseUrged,
     intake.CaseReminded,
+    intake.CaseAbsenceNoted,
 )
 WITH_CO_HANDLERS = (
     dispatch.WorkOrderOffered,
@@ -32,7 +33,7 @@ WITH_CO_HANDLERS = (
     intake.CaseReporterAnswered,
     intake.CaseUrged,
 )
-PARTIES = (dispatch.WorkOrderCardShown, dispatch.WorkOrderPartExcused)
+PARTIES = (dispatch.WorkOrderCardShown, dispatch.WorkOrderPartExcused, dispatch.WorkOrderAssigned)
 
 
 class To(StrEnum):
@@ -254,6 +255,29 @@ def _is_red_card_for_other_role(event: NotifiedEvent) -> bool:
     return _is_red_card(event) and getattr(event, "waits_for", "") != Role.DISPATCHER
 
 
+def _has_moved_with(cause: intake.MovedWith) -> Callable[[NotifiedEvent], bool]:
+    return lambda event: isinstance(event, intake.CaseMoved) and event.moved_with is cause
+
+
+def _is_released(event: NotifiedEvent) -> bool:
+    return isinstance(event, dispatch.WorkOrderAssigned) and event.released is True
+
+
+def _build_absence_rules(news: intake.AbsenceNews, template: Template) -> tuple[Rule, ...]:
+    """Return the rules for one kind of news about a person: intake says who may be told."""
+
+    def when(is_told: Callable[[intake.CaseAbsenceNoted], bool]) -> Callable[[NotifiedEvent], bool]:
+        return lambda event: (
+            isinstance(event, intake.CaseAbsenceNoted) and event.news is news and is_told(event)
+        )
+
+    return (
+        Rule(To.LEAD, template, when(lambda event: event.lead is not None)),
+        Rule(To.CLERK, template, when(lambda event: event.for_window)),
+        Rule(To.DISPATCHER, template, when(lambda event: event.lead is None)),
+    )
+
+
 RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseReported: (
         Rule(To.REPORTER, Template.REPORTED_DANGER, _is_danger),
@@ -340,6 +364,19 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.DISPATCHER, Template.OVERDUE_ELSEWHERE, _is_red_card_for_other_role),
     ),
     intake.CasePlaceCorrected: (Rule(To.GRID_WORKER, Template.MOVED_TO_GRID, _moves_to_another_grid),),
+    intake.CaseMoved: (
+        Rule(To.GRID_WORKER, Template.DANGER, _is_danger),
+        Rule(To.CLERK, Template.DANGER, _is_danger),
+        Rule(To.GRID_WORKER, Template.MOVED_WITH_BUILDING, _has_moved_with(intake.MovedWith.BUILDING)),
+        Rule(To.CLERK, Template.MOVED_WITH_BUILDING, _has_moved_with(intake.MovedWith.BUILDING)),
+        Rule(To.CLERK, Template.MOVED_WITH_APPLICANT, _has_moved_with(intake.MovedWith.APPLICANT)),
+    ),
+    intake.CaseAbsenceNoted: (
+        *_build_absence_rules(intake.AbsenceNews.DIED, Template.PERSON_DIED),
+        *_build_absence_rules(intake.AbsenceNews.LEFT, Template.PERSON_LEFT),
+        *_build_absence_rules(intake.AbsenceNews.RETURNED, Template.PERSON_RETURNED),
+        *_build_absence_rules(intake.AbsenceNews.MEDIATOR_LEFT, Template.MEDIATOR_LEFT),
+    ),
     intake.CaseSupported: (),
     intake.CaseFollowingChanged: (),
     intake.CaseResultTimeRuled: (),
@@ -454,7 +491,10 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.SUPERVISOR, Template.SUPERVISED_CASE_DROPPED, _is_change(SupervisionChange.CASE_DROPPED)),
         Rule(To.SUPERVISOR, Template.SUPERVISED_CASE_CLOSED, _is_change(SupervisionChange.CASE_CLOSED)),
     ),
-    dispatch.WorkOrderAssigned: (Rule(To.COLLEAGUE, Template.ORDER_ASSIGNED),),
+    dispatch.WorkOrderAssigned: (
+        Rule(To.COLLEAGUE, Template.ORDER_ASSIGNED),
+        Rule(To.PARTY, Template.ORDER_RELEASED, _is_released),
+    ),
     dispatch.WorkOrderCardShown: (
         Rule(To.PARTY, Template.ORDER_DUE_SOON, _is_yellow_card),
         Rule(To.PARTY, Template.ORDER_OVERDUE, _is_red_card),
@@ -482,7 +522,7 @@ def list_relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
             return _list_staff_relations(event, Role(role))
         case To.NEXT:
             return _list_staff_relations(event, *_get_next_roles(event))
-        case To.ON_DUTY:
+        case To.ON_DUTY | To.SUPERVISOR:
             return (Relation(Role.DISPATCHER), Relation(Role.INSPECTOR))
         case To.LEAD | To.CO_HANDLERS | To.PARTY | To.RETURNED_BY:
             codes = [

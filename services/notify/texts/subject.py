@@ -53,5 +53,5 @@ def read_subject_change(event: CaseEvent) -> SubjectChange | None:
         return SubjectChange(*place, event.confidential, reported_at, kind)
     if isinstance(event, intake.CaseSettled):
         return SubjectChange(*place, confidential=False, reported_at=reported_at)
-    is_news = kind is not None or isinstance(event, intake.CasePlaceCorrected)
+    is_news = kind is not None or isinstance(event, intake.CasePlaceCorrected | intake.CaseMoved)
     return SubjectChange(*place, None, danger_kind=kind) if is_news else None

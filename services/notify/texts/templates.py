@@ -38,6 +38,13 @@ class Template(StrEnum):
     REOPENED = "case.reopened"
     REOPENED_IN_GRID = "case.reopened_in_grid"
     MOVED_TO_GRID = "case.moved_to_grid"
+    MOVED_WITH_BUILDING = "case.moved_with_building"
+    MOVED_WITH_APPLICANT = "case.moved_with_applicant"
+    PERSON_DIED = "case.person_died"
+    PERSON_LEFT = "case.person_left"
+    PERSON_RETURNED = "case.person_returned"
+    MEDIATOR_LEFT = "case.mediator_left"
+    ORDER_RELEASED = "order.released"
     ESCALATED = "case.escalated"
     TO_CONFERENCE = "case.to_conference"
     CLOSED = "case.closed"
@@ -224,6 +231,34 @@ CATALOGUE: dict[Template, Text] = {
     Template.MOVED_TO_GRID: Text(
         "The place of case {subject} was corrected: it is in your grid now.",
         "案件{subject}更正地点后，归您的网格。",
+    ),
+    Template.MOVED_WITH_BUILDING: Text(
+        "Case {subject} has come to your area with its building. Please take it over.",
+        "案件{subject}已随楼栋划入您的辖区，请接着办理。",
+    ),
+    Template.MOVED_WITH_APPLICANT: Text(
+        "The applicant of case {subject} has moved to a new home in your community. Your window handles it.",
+        "案件{subject}的申请人已搬到本社区的新住址，由本窗口接着办理。",
+    ),
+    Template.PERSON_DIED: Text(
+        "A person of case {subject} has died. Please open the case and decide what follows.",
+        "案件{subject}有当事人去世，请查看并决定如何办理。",
+    ),
+    Template.PERSON_LEFT: Text(
+        "A person of case {subject} has left the district or its register. Please decide what follows.",
+        "案件{subject}有当事人已迁出本区或已删除个人信息，请查看并决定如何办理。",
+    ),
+    Template.PERSON_RETURNED: Text(
+        "The record that a person of case {subject} had died or left no longer holds. Please go on as usual.",
+        "案件{subject}当事人的去世或迁出记录已不再有效，请照常办理。",
+    ),
+    Template.MEDIATOR_LEFT: Text(
+        "The mediator of case {subject} is no longer responsible for it. Please name another.",
+        "案件{subject}的调解员已不再负责此案，请另行指定调解员。",
+    ),
+    Template.ORDER_RELEASED: Text(
+        "The colleague who had the order of case {subject} has left. Please assign it again.",
+        "案件{subject}的经办人已离任，工单已退回本单位，请重新指派。",
     ),
     Template.CLOSED_IN_GRID: Text("Case {subject} in your grid is closed.", "本网格案件{subject}已结案。"),
     Template.TO_ARCHIVE: Text(

@@ -91,7 +91,7 @@ def test_a_problem_is_told_in_the_callers_language(cell: Cell) -> None:
     )
     assert (
         response.get_json()["items"][0]["problem"]["title"]
-        == "This report is anonymous, so nobody can be asked"
+        == "The reporter is anonymous or can no longer be reached; go on with what is known"
     )
 
 

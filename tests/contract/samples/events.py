@@ -166,6 +166,7 @@ INTAKE: tuple[Payload, ...] = (
     intake.CasePictureChanged(**_CASE, released=True),
     intake.CaseConfidentialityChanged(**_CASE, confidential=True, lead="CGJ"),
     intake.CaseRedacted(**_CASE, lead="CGJ"),
+    intake.CaseAbsenceNoted(**_CASE, news=intake.AbsenceNews.DIED, lead="MZJ", for_window=True),
     intake.CaseHandedOver(**_CASE, to=WORKER),
     intake.CaseSettled(
         **_CASE,

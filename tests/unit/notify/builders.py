@@ -57,6 +57,12 @@ _MORE: dict[type[Any], dict[str, Any]] = {
     intake.CaseRefused: {"reason": RefusalReason.IN_COURT, "channel": LawfulChannel.COURT},
     intake.CaseReminded: {"state": "answered", "waits_for": "grid_worker", "card": Card.YELLOW, "due_at": AT},
     intake.CasePlaceCorrected: {"from_grid": "c01-g02"},
+    intake.CaseMoved: {
+        "from_community": "c02",
+        "from_grid": "c02-g01",
+        "moved_with": intake.MovedWith.BUILDING,
+    },
+    intake.CaseAbsenceNoted: {"news": intake.AbsenceNews.DIED, "lead": "CGJ"},
     intake.CaseSupported: {"supporter_id": SUPPORTER},
     intake.CaseFollowingChanged: {"account_id": SUPPORTER, "follows": True},
     intake.CaseUrged: {"role": "reporter", "first_today": True, "lead": "CGJ"},

@@ -18,6 +18,7 @@ import { certaintyOf } from '../ui/danger/certainty'
 import DangerNotice from '../ui/danger/DangerNotice.vue'
 import Emergency from '../ui/Emergency.vue'
 import { words } from '../words/words'
+import { ABSENCES, mayRing } from './absence/absences'
 import Additions from './Additions.vue'
 import { MAX_HEADING_LENGTH, caseDeadline, orderDeadline, firstSentence } from './course'
 import Deadline from './Deadline.vue'
@@ -68,6 +69,7 @@ const ResultWarnings = defineAsyncComponent(() => import('./doubts/ResultWarning
 const RedirectNotice = defineAsyncComponent(() => import('./handling/RedirectNotice.vue'))
 const TakeoverNotice = defineAsyncComponent(() => import('./handling/TakeoverNotice.vue'))
 const AddToAddressButton = defineAsyncComponent(() => import('./handling/AddToAddressButton.vue'))
+const AbsenceNotice = defineAsyncComponent(() => import('./absence/AbsenceNotice.vue'))
 const KeptNotice = defineAsyncComponent(() => import('./confidential/KeptNotice.vue'))
 const ConfidentialNotice = defineAsyncComponent(() => import('./confidential/ConfidentialNotice.vue'))
 const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
@@ -246,6 +248,10 @@ function showOffices() {
   offices.value?.$el.querySelector('a')?.focus()
 }
 provide(
+  ABSENCES,
+  computed(() => props.view?.absences ?? []),
+)
+provide(
   IS_DISPUTED,
   computed(() => addedSinceResult(timelineLines.value).length > 0),
 )
@@ -280,7 +286,7 @@ provide(
         />
         <div class="now unprinted">
           <OrderParts v-if="activeOrder" :order="activeOrder" :names="names" />
-          <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
+          <CallReporter v-if="order && mayRing(view)" :order="order" :anonymous="!!view?.anonymous" />
           <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(timelineLines)" />
           <SupervisorActions
             v-if="canSupervise && view"
@@ -353,6 +359,7 @@ provide(
         beside-watch
       />
       <Emergency v-if="isResponder" calm :reason="t.dangerOnTheSpot" />
+      <AbsenceNotice v-if="view?.absences?.length" :view="view" />
       <IncidentCard v-if="view?.incident_id" :id="view.incident_id" :view="view" />
       <IncidentUpdates
         v-if="view?.incident_id === caseId && (order ? isLead : hasRole('dispatcher'))"
@@ -460,7 +467,7 @@ provide(
           :case="view"
           :lines="timelineLines"
         />
-        <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
+        <CallReporter v-if="order && mayRing(view)" :order="order" :anonymous="!!view?.anonymous" />
         <SupervisorActions
           v-if="canSupervise && view"
           :view="view"

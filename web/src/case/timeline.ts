@@ -4,6 +4,7 @@ import { t as valueWords } from '../steps/values/words'
 import { formatFullDate, formatDateTime } from '../time/format'
 import { SENTENCES } from '../words/stored'
 import { words } from '../words/words'
+import { t as absenceWords } from './absence/words'
 import type { Names } from './names'
 import { t } from './words'
 
@@ -42,6 +43,9 @@ const FACT_FORMATTERS: Record<string, (value: string, event: RawEvent, names: Na
   to: (code, { at }, names) => t.facts.to(names.department(code, at)),
   suggested: (code, { at }, names) => t.facts.suggested(names.department(code, at)),
   grid: (code, { at }, names) => names.place(code, at),
+  moved_with: cause => absenceWords.movedWith[cause] ?? '',
+  absence: (cause, { detail }) => absenceWords.describe(detail.absent_part!, cause),
+  absence_noted: () => absenceWords.decidedKnowing,
   refusal: code => choiceLabel('reason', code),
   lawful_channel: code => t.askInstead(choiceLabel('channel', code)),
   suspension: code => choiceLabel('reason', code),

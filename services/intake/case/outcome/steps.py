@@ -8,6 +8,7 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.outcomes import AnswerOutcome
 from contracts.procedures import CENTRE, STAFF
 from contracts.vocabulary import Role
+from services.intake.case.absence.rules import is_reporter_absent
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
 from services.intake.case.disclosure import Access, find_disclosure
@@ -37,8 +38,10 @@ class Finish(NamedTuple):
 
 
 def has_caller(case: Case) -> bool:
-    """Return whether staff entered the report for a caller whose identity is known."""
-    return case.is_relayed and not (case.anonymous or case.interests.reporter_roles)
+    """Return whether staff entered the report for a caller who is known, and has not died or left."""
+    return case.is_relayed and not (
+        case.anonymous or case.interests.reporter_roles or is_reporter_absent(case)
+    )
 
 
 def authorize_answer(case: Case, main: Case, principal: Principal, *, fixed: bool | None) -> By:

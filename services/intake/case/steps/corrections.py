@@ -56,6 +56,8 @@ def _compute_place(case: Case, command: CorrectPlace, point: Point | None) -> di
         return {**compute_place(command.found_place, rest, point or case.point), "grid": grid}
     address = case.address if typed is None else typed
     fields: dict[str, object] = {"point": point or case.point, "address": address, "grid": grid}
+    if grid != case.grid:
+        fields["watch_building"] = None
     if grid != case.grid or (address != case.address and former not in address):
         return fields | {"building": None, "household": None}
     return fields if address == case.address else fields | {"household": None}

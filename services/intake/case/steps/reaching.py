@@ -10,6 +10,7 @@ from chassis.principal import Principal
 from contracts.intake.commands.cases import AskByDepartment
 from contracts.procedures import Procedure
 from services.intake.case import validation
+from services.intake.case.absence.rules import get_reporter_to_contact, is_reporter_absent
 from services.intake.case.advancing import Entry, Outcome, advance
 from services.intake.case.authority import authorize
 from services.intake.case.case import Case
@@ -39,7 +40,7 @@ def ask(case: Case, command: AskByDepartment, principal: Principal, *, now: date
         actor,
         changes={"question": question, "answer": None},
         detail={"question": question, "department": principal.department or ""},
-        event_fields={"relayed": case.is_relayed},
+        event_fields={"relayed": case.is_relayed and not is_reporter_absent(case)},
     )
 
 
@@ -54,7 +55,7 @@ def get_reporter_to_ring(case: Case, *, department_name: str, is_responsible: bo
         raise ReporterUnknown
     if is_kept_from_department(case, department_name=department_name, is_responsible=is_responsible):
         raise PhoneWithheld
-    return case.reporter_id
+    return get_reporter_to_contact(case)
 
 
 def is_kept_from_department(case: Case, *, department_name: str, is_responsible: bool) -> bool:
@@ -86,9 +87,7 @@ def get_reporter_in_danger(case: Case, principal: Principal) -> UUID:
         raise NoLiveDanger
     if (case.confidential or case.audience) and by is not By.DISPATCHER:
         raise PhoneWithheld
-    if case.reporter_id is None:
-        raise ReporterUnknown
-    return case.reporter_id
+    return get_reporter_to_contact(case)
 
 
 def get_caller_with_question(case: Case, principal: Principal) -> UUID:
@@ -105,9 +104,7 @@ def get_caller_with_question(case: Case, principal: Principal) -> UUID:
     )
     if not (case.is_relayed and case.question_open):
         raise PhoneWithheld
-    if case.reporter_id is None:
-        raise ReporterUnknown
-    return case.reporter_id
+    return get_reporter_to_contact(case)
 
 
 def complains_about(words: str, department_name: str) -> bool:

@@ -233,7 +233,10 @@ def create_from_watch(fact: WatchEscalated, context: ReportContext, *, now: date
     case = _create_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
     detail = {"channel": case.channel, **({} if case.category is None else {"category": case.category})}
     alerted = msgspec.structs.replace(
-        case, danger=Danger(is_active=True, status=DangerStatus.ALERTED), privacy=Privacy(shared=True)
+        case,
+        danger=Danger(is_active=True, status=DangerStatus.ALERTED),
+        privacy=Privacy(shared=True),
+        watch_building=fact.building or None,
     )
     outcome = record_report(alerted, row, account=None, evidence=(), detail=detail, now=now)
     if context.category is None:

@@ -112,17 +112,24 @@ def resume_triage(case: Case, command: ResumeTriage, principal: Principal, *, no
     return advance(case, row, actor, detail={"reason": reason})
 
 
+def resume_unanswered(case: Case, wait: Wait, *, followed: bool = False, now: datetime) -> Outcome | None:
+    """不再等待答复: return a case to the dispatcher without an answer; None if it waits on or lapses."""
+    related = Related(has_followers=followed)
+    row = find_timer_row(case, Step.RESUME_TRIAGE, now, request=Deadline(wait.due_at), related=related)
+    if row is None:
+        return None
+    return advance(case, row, Actor(By.SYSTEM, now), detail={"due_at": wait.due_at.isoformat()})
+
+
 def give_up(case: Case, wait: Wait, *, followed: bool = False, now: datetime) -> Outcome | None:
     """逾期未补充: stop waiting for a reporter who has not answered in time; None if time remains.
 
     The case is normally cancelled. It goes back to the dispatcher instead if others follow it (`followed`),
     if it is a danger, or if staff entered it for a caller, who may never have heard the question.
     """
+    if (resumed := resume_unanswered(case, wait, followed=followed, now=now)) is not None:
+        return resumed
     deadline, related = Deadline(wait.due_at), Related(has_followers=followed)
-    row = find_timer_row(case, Step.RESUME_TRIAGE, now, request=deadline, related=related)
-    if row is not None:
-        detail = {"due_at": wait.due_at.isoformat()}
-        return advance(case, row, Actor(By.SYSTEM, now), detail=detail)
     row = find_timer_row(case, Step.GIVE_UP, now, request=deadline, related=related)
     if row is None:
         return None

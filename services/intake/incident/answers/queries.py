@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.data.sql import Condition, bigint, equals, text_at
+from chassis.data.sql import Condition, bigint, equals, json_at, text_at
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Refusal
 from contracts.intake.outcome_queries import GetOutcome, GetOutcomeCaller, ListCallBacks
@@ -35,7 +35,7 @@ _ANSWERS = {"fixed": True, "not_fixed": False, "call": None}
 c = models.cases.c
 _TO_ASK = (
     OPEN_QUESTIONS.add_columns(merged_answer.c.attempts, sa.func.count().over())
-    .where(IS_RELAYED)
+    .where(IS_RELAYED, json_at(c.absent, 0).is_(None))
     .order_by(sa.func.jsonb_array_length(merged_answer.c.attempts), c.reporter_id.is_(None))
     .order_by(c.grid, text_at(c.building, "code"), c.address, c.reported_at, merged_answer.c.case_id)
     .limit(_PAGE)

@@ -11,8 +11,9 @@ from contracts.intake.commands.cases import FailCheck, PassCheck, RecordSatisfie
 from contracts.intake.commands.proceedings import MAX_REFERENCE_LENGTH, ConcludeCase, FollowUpCase
 from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.proceedings import Conclusion
-from contracts.procedures import AGREEMENTS
+from contracts.procedures import AGREEMENTS, Finding
 from services.intake.case import guards, validation
+from services.intake.case.absence.rules import is_reporter_absent
 from services.intake.case.advancing import Actor, Outcome, advance, chain_step
 from services.intake.case.case import Case, Stage, add_documents
 from services.intake.case.permissions import authorize_actor, check_step, find_role, find_verifier_role
@@ -44,7 +45,7 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
     reference = validation.clean_text(command.reference, "reference")
     evidence = validation.clean_evidence(command.evidence)
     row = check_step(case, Step.CONCLUDE, actor, text=text, evidence=evidence)
-    if command.finding not in case.restriction.rules.findings:
+    if command.finding not in (*case.restriction.rules.findings, Finding.DISCONTINUED):
         raise Invalid("not one of the choices", field="finding")
     if len(reference) > MAX_REFERENCE_LENGTH:
         raise Invalid(f"at most {MAX_REFERENCE_LENGTH} characters", field="reference")
@@ -65,6 +66,7 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
     if record.mediation is not None and command.finding in AGREEMENTS:
         record = replace(record, mediation=replace(record.mediation, kept=None), broken_agreement=None)
     detail = {"finding": command.finding.value, "text": text, "department": conclusion.department}
+    detail |= {"absence_noted": "true"} if command.absence_noted and case.absent else {}
     detail |= {"reference": reference} if reference else {}
     detail |= {"follow_up_on": record.waits_until.isoformat()} if record.waits_until else {}
     # Before the answer, the files arrive with the order's result.
@@ -127,4 +129,4 @@ def _may_rate(case: Case, principal: Principal) -> bool:
         find_role(replace(case, state=State.CHECKED), principal, Step.RECORD_SATISFIED)
     except Refusal:
         return False
-    return not case.anonymous
+    return not (case.anonymous or is_reporter_absent(case))

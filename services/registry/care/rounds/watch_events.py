@@ -22,6 +22,7 @@ from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.repository import Commitments
 from services.registry.care.rounds.watch import get_terms
 from services.registry.care.rounds.watch_participants import list_neighbours, takes_part
+from services.registry.residents.property.buildings import find_building
 
 _OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL"
 
@@ -34,7 +35,10 @@ def report_alarm(commitment: Commitment, uow: UnitOfWork) -> None:
         _publish(WatchWorkerCalled, commitment, uow)
     else:
         assert commitment.case_id is not None, "it has become a case"
-        _publish(WatchEscalated, commitment, uow, case_id=commitment.case_id)
+        building = (
+            find_building(uow.connection, commitment.household) if commitment.household else msgspec.UNSET
+        )
+        _publish(WatchEscalated, commitment, uow, case_id=commitment.case_id, building=building)
 
 
 def report_change(

@@ -75,7 +75,11 @@ class Life(RuleBasedStateMachine):
             if step is not None:
                 self.move(MOVES[step])
 
-    @rule(step=st.sampled_from(sorted(step for step in Step if step not in {Step.REMIND, Step.MOVE})))
+    @rule(
+        step=st.sampled_from(
+            sorted(step for step in Step if step not in {Step.REMIND, Step.MOVE, Step.NOTE_ABSENCE})
+        )
+    )
     def any_step(self, step: Step) -> None:
         if step in MOVES:
             self.move(MOVES[step])

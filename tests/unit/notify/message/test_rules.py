@@ -47,6 +47,8 @@ EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
     (intake.CaseRefused, {(REPORTER, "case.refused"), (SUPPORTER, "case.supported_ended")}),
     (intake.CaseReminded, {(WORKER, "case.due_soon")}),
     (intake.CasePlaceCorrected, {(WORKER, "case.moved_to_grid")}),
+    (intake.CaseMoved, {(each, "case.moved_with_building") for each in (WORKER, CLERK, OTHER_CLERK)}),
+    (intake.CaseAbsenceNoted, {(OFFICER, "case.person_died")}),
     (intake.CaseTriageResumed, {(DISPATCHER, "case.back_in_triage")}),
     (intake.CaseTextAdded, {(OFFICER, "order.text_added")}),
     (
@@ -167,8 +169,7 @@ def test_every_line_of_the_table_is_expected_here() -> None:
 
 
 def test_every_step_of_a_case_is_in_the_table() -> None:
-    # notify does not receive this one at all.
-    assert set(CASE_EVENTS) == set(intake.ALL) - {intake.CaseMoved}
+    assert set(CASE_EVENTS) == set(intake.ALL)
 
 
 def test_every_step_of_an_order_is_told_or_said_by_the_case_or_left_unsaid_on_purpose() -> None:

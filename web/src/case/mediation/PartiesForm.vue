@@ -10,6 +10,7 @@ import ChoiceField from '../../forms/ChoiceField.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import { account } from '../../session/session'
+import AbsenceMark from '../absence/AbsenceMark.vue'
 import type { CasePersons } from '../proceedings/persons'
 import ViolenceField from '../proceedings/ViolenceField.vue'
 import { t, yesOrNo } from './words'
@@ -88,6 +89,7 @@ async function save() {
       <p v-if="party.knownId">
         <strong>{{ t.party(index) }}</strong>
         {{ persons.nameOf(party.knownId) }}
+        <AbsenceMark :person-id="party.knownId" />
         <span class="soft">{{ known.find(each => each.person_id === party.knownId)?.address }}</span>
       </p>
       <CasePersonField v-else v-model="party.entry" :label="t.party(index)" />

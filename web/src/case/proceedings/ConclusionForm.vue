@@ -11,6 +11,7 @@ import TextField from '../../forms/TextField.vue'
 import { upload } from '../../outbox/delivery'
 import FilePicker from '../../steps/FilePicker.vue'
 import { localDay } from '../../time/calendar'
+import AbsenceField from '../absence/AbsenceField.vue'
 import ViolenceField from './ViolenceField.vue'
 import { t, type Part } from './words'
 
@@ -28,6 +29,7 @@ const form = useForm({
     reference: conclusion?.reference ?? '',
     followUpOn: waits_until ?? localDay(FOLLOW_UP_DAYS),
     consented: null as boolean | null,
+    absenceNoted: null as boolean | null,
     // Whoever recorded the parties has answered this once.
     violence: (mediation ? false : null) as boolean | null,
   },
@@ -45,6 +47,7 @@ async function conclude() {
     evidence: await Promise.all(files.evidence.map(file => upload(file, file.bytes))),
     follow_up_on: isAgreement.value ? values.followUpOn : null,
     consented: !!values.consented,
+    ...(values.absenceNoted && { absence_noted: true }),
     violence: !!values.violence,
   })
   emit('done')
@@ -54,6 +57,7 @@ async function conclude() {
 <template>
   <AppForm :form="form" :action="conclude" :submit-label="t.saveConclusion" @cancel="emit('cancel')">
     <ChoiceField v-model="values.finding" name="finding" :label="t.finding" :options="options" required />
+    <AbsenceField v-model="values.absenceNoted" :finding="values.finding" />
     <TextField
       v-model="values.text"
       name="text"

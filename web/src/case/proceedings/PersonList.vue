@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import AbsenceMark from '../absence/AbsenceMark.vue'
 import type { CasePersons } from './persons'
 import { t } from './words'
 
@@ -21,6 +22,7 @@ const revealing = useAction()
   <div v-else>
     <p v-for="person in persons.items" :key="person.person_id">
       <strong>{{ person.name }}</strong>
+      <AbsenceMark :person-id="person.person_id" />
       {{ [person.id_number, person.address, person.phone].filter(Boolean).join(' · ') }}
     </p>
   </div>

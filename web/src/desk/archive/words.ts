@@ -15,7 +15,7 @@ const zh = {
     satisfied: '上报人满意',
     anonymous: '匿名上报，核查通过',
     conference: '联席会议决定不再办理',
-    unreachable: '多次没有联系上上报人',
+    unreachable: '没有联系上上报人',
     self: '当场解决',
   } as Record<string, string>,
   closure: '结案方式',

@@ -114,7 +114,13 @@ defineExpose({ reveal, press })
               {{ t.notSolved }}
               <KeyCap of="n" />
             </button>
-            <button type="button" class="button" :disabled="form.busy" @click="recordNoAnswer">
+            <button
+              v-if="allowedSteps.has('record_attempt')"
+              type="button"
+              class="button"
+              :disabled="form.busy"
+              @click="recordNoAnswer"
+            >
               {{ t.nobody }}
               <KeyCap of="0" />
             </button>

@@ -1,0 +1,1 @@
+"""The persons of a case who have died or left, and who may know it."""

@@ -1,0 +1,16 @@
+"""What deaths, moves and changes of staff do to cases."""
+
+from chassis.features import AfterChanges, Every, Feature, NoOpenMatters, kept
+from services.intake.changes import persons, places, staff
+
+CHANGES = Feature(
+    events=(*persons.EVENTS, *staff.EVENTS),
+    timers=(
+        AfterChanges("follow_buildings", places.follow_buildings, seconds=5.0, eager=True),
+        Every("note_missed_absences", persons.note_missed_absences, seconds=60.0, first_only=True),
+    ),
+    tables=(
+        kept("absent_person", why="only an id, and why no case may wait for it or be opened in its name"),
+    ),
+    matters=NoOpenMatters("It mirrors who has died or left; cases and procedures declare what follows."),
+)

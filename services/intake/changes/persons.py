@@ -1,0 +1,108 @@
+"""Applies a resident's death, move or deletion to the cases that name them."""
+
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from msgspec.structs import replace
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.processing.events import on
+from contracts.changes import LOCAL_MOVES, PersonStatus
+from contracts.intake.events import MovedWith
+from contracts.intake.views.absences import AbsenceCause
+from contracts.intake.views.proceedings import CasePerson, PersonPart
+from contracts.registry.events import PersonChanged, PersonDeleted
+from services.intake.case.absence.disclosure import may_tell_department
+from services.intake.case.absence.repository import AbsenceStore
+from services.intake.case.absence.rules import is_secret
+from services.intake.case.absence.values import Absence
+from services.intake.case.case import Case
+from services.intake.case.persistence import save
+from services.intake.case.records import get_application, get_record
+from services.intake.case.repository import CaseStore, WaitStore
+from services.intake.case.states import STILL_OPEN, State
+from services.intake.case.steps import triage
+from services.intake.changes import steps
+from services.intake.changes.places import transfer
+from services.intake.reference.repository import find_grid
+
+_CAUSES = {PersonStatus.DECEASED: AbsenceCause.DECEASED, PersonStatus.MOVED_AWAY: AbsenceCause.MOVED_AWAY}
+# Cases that have ended are included, because they can be reopened or restored.
+_NAMING = sa.text("""
+SELECT case_id FROM cases WHERE archived_at IS NULL AND (
+    reporter_id = :person_id OR (proceeding IS NOT NULL AND proceeding -> 'persons' @> CAST(:named AS jsonb))
+)
+""")
+_UNNOTED = sa.text("""
+SELECT DISTINCT person_id FROM cases, jsonb_to_recordset(proceeding -> 'persons') AS named (person_id uuid)
+JOIN absent_person AS known USING (person_id)
+WHERE closed_at IS NULL AND aside_at IS NULL AND proceeding IS NOT NULL AND known.cause IS NOT NULL
+AND NOT absent @> jsonb_build_array(jsonb_build_object('person_id', person_id))
+""")
+
+
+def apply_person_change(event: PersonChanged, uow: UnitOfWork) -> None:
+    """Record that somebody has died, left or returned; their applications go with them in the district."""
+    cases = _record(Absence(person_id=event.person_id, cause=_CAUSES.get(event.status)), uow)
+    if event.change in LOCAL_MOVES and event.grid is not None:
+        for case in cases:
+            _follow_applicant(case, event.person_id, event.grid, uow)
+
+
+def apply_deletion(event: PersonDeleted, uow: UnitOfWork) -> None:
+    """Record that somebody's data was deleted. Somebody who had died stays on record as dead."""
+    known = uow.store(AbsenceStore).get(event.person_id)
+    if known is None or known.cause is not AbsenceCause.DECEASED:
+        _record(Absence(person_id=event.person_id, cause=AbsenceCause.DELETED), uow)
+
+
+def note_missed_absences(database: Database) -> None:
+    """Mark the procedures that were being stored just as the news about one of their persons arrived."""
+    with database.writing(Context.for_system()) as uow:
+        for person_id in uow.connection.scalars(_UNNOTED).all():
+            if absence := uow.store(AbsenceStore).get(person_id):
+                _record(absence, uow)
+
+
+def note_absence(case: Case, absence: Absence, uow: UnitOfWork) -> Case:
+    """Save an absence in a locked case, which then no longer waits for an absent reporter's answer."""
+    tells_lead = not case.returned and may_tell_department(uow.connection, case, case.lead)
+    outcome = steps.note_absence(case, absence, tells_lead=tells_lead, now=uow.now)
+    if outcome.case is case:
+        return case
+    save(outcome, uow)
+    case = outcome.case
+    wait = uow.store(WaitStore).get(case.case_id) if case.state is State.AWAITING_REPORTER else None
+    if wait and (resumed := triage.resume_unanswered(case, wait, now=uow.now)):
+        save(resumed, uow)
+    return uow.store(CaseStore).get(case.case_id) or case
+
+
+def _record(absence: Absence, uow: UnitOfWork) -> list[Case]:
+    """Save a person's absence or presence, and return their cases."""
+    known = uow.store(AbsenceStore).get(absence.person_id)
+    if absence.cause is not None or known is not None:
+        uow.store(AbsenceStore).put(absence.person_id, absence)
+    named = msgspec.json.encode([{"person_id": absence.person_id}]).decode()
+    ids = uow.connection.scalars(_NAMING, {"person_id": absence.person_id, "named": named}).all()
+    store = uow.store(CaseStore)
+    store.prefetch(ids)
+    return [note_absence(case, absence, uow) for case in map(store.get, ids) if case is not None]
+
+
+def _follow_applicant(case: Case, person_id: UUID, grid_code: str, uow: UnitOfWork) -> None:
+    """Give an open application to the window of its applicant's new home; the register has the address."""
+    is_applicant = CasePerson(person_id=person_id, part=PersonPart.APPLICANT) in get_record(case).persons
+    if not (is_applicant and get_application(case) and case.state in STILL_OPEN):
+        return
+    # A rescuer needs the place of the danger, and a move would reveal a secret applicant.
+    if is_secret(case) or case.danger.is_active or (grid := find_grid(uow, grid_code)) is None:
+        return
+    unplaced = replace(case, address="", point=None, building=None, household=None)
+    transfer(unplaced, grid, MovedWith.APPLICANT, uow)
+
+
+EVENTS = (on(PersonChanged, apply_person_change), on(PersonDeleted, apply_deletion))

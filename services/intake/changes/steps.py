@@ -1,0 +1,67 @@
+"""Records in a case that one of its persons has died, left or returned. Pure."""
+
+from datetime import datetime
+
+from msgspec.structs import replace
+
+from contracts.intake.events import AbsenceNews, CaseAbsenceNoted
+from contracts.intake.views.absences import AbsenceCause
+from services.intake.case.absence.rules import REPORTER, is_secret, list_absences, set_absence
+from services.intake.case.absence.values import Absence
+from services.intake.case.advancing import Actor, Outcome, Values, advance, build_event
+from services.intake.case.case import Case
+from services.intake.case.permissions import check_timer_step
+from services.intake.case.records import get_mediation, get_record
+from services.intake.case.states import STILL_OPEN, UNRESOLVED, By, State, Step
+
+_NEWS = {AbsenceCause.DECEASED: AbsenceNews.DIED, None: AbsenceNews.RETURNED}
+
+
+def note_absence(case: Case, absence: Absence, *, tells_lead: bool, now: datetime) -> Outcome:
+    """Record or clear an absence, and tell those who have to decide what follows.
+
+    Only an open procedure that the window may read gets a timeline entry. Elsewhere the day of the entry
+    would tell local staff who the reporter is.
+    """
+    noted = set_absence(case, absence)
+    changed = sorted({*list_absences(noted)} ^ {*list_absences(case)}, key=lambda each: each.part)
+    if not changed or case.state not in STILL_OPEN:
+        return Outcome(noted, (), ())
+    part, news = changed[0].part, _NEWS.get(absence.cause, AbsenceNews.LEFT)
+    if part == REPORTER:
+        # Only the dispatcher ends the wait for a secret reporter.
+        is_awaited = case.state is State.AWAITING_REPORTER and is_secret(case)
+        return _tell(noted, {"news": news}, now) if is_awaited else Outcome(noted, (), ())
+    fields = {"news": news, "lead": case.lead if tells_lead else None, "for_window": not is_secret(case)}
+    if is_secret(case) or (case.lead is not None and not tells_lead):
+        return _tell(noted, fields, now)
+    return advance(
+        noted,
+        check_timer_step(noted, Step.NOTE_ABSENCE, now),
+        Actor(By.SYSTEM, now),
+        detail={"absent_part": part, "absence": absence.cause or AbsenceNews.RETURNED},
+        event_fields=fields,
+    )
+
+
+def release_mediator(case: Case, *, now: datetime) -> Outcome:
+    """Give a mediation back to its lead, because the member of staff who mediated it has left that unit."""
+    mediation = get_mediation(case)
+    if mediation.mediator_id is None or case.state not in UNRESOLVED:
+        return Outcome(case, (), ())
+    released = replace(
+        case, proceeding=replace(get_record(case), mediation=replace(mediation, mediator_id=None))
+    )
+    return advance(
+        released,
+        check_timer_step(case, Step.NOTE_ABSENCE, now),
+        Actor(By.SYSTEM, now),
+        detail={"absent_part": "mediator", "absence": AbsenceCause.LEFT_POST},
+        event_fields={"news": AbsenceNews.MEDIATOR_LEFT, "lead": case.lead},
+    )
+
+
+def _tell(case: Case, fields: Values, now: datetime) -> Outcome:
+    """Emit the event without a timeline entry."""
+    counted = replace(case, emitted=case.emitted + 1)
+    return Outcome(counted, (build_event(CaseAbsenceNoted, case, now, fields),), ())

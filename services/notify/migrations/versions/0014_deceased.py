@@ -1,0 +1,16 @@
+"""The people who have died, to whom nothing is sent."""
+
+from alembic import op
+
+revision = "0014"
+down_revision = "0013"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    op.execute("CREATE TABLE IF NOT EXISTS deceased (person uuid PRIMARY KEY)")
+
+
+def downgrade() -> None:
+    op.execute("DROP TABLE deceased")

@@ -1,0 +1,29 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import ChoiceField from '../../forms/ChoiceField.vue'
+import { useAbsences } from './absences'
+import { t } from './words'
+
+/** Has whoever approves or upholds confirm that they know of the applicant's death or departure. */
+const props = defineProps<{ finding: string | null }>()
+const isNoted = defineModel<boolean | null>({ required: true })
+
+const GRANTS = ['approved', 'upheld', 'partly_upheld']
+const absences = useAbsences()
+const absence = computed(() =>
+  GRANTS.includes(props.finding ?? '')
+    ? absences.value.find(({ part }) => ['applicant', 'petitioner'].includes(part))
+    : undefined,
+)
+</script>
+
+<template>
+  <ChoiceField
+    v-if="absence"
+    v-model="isNoted"
+    name="absence_noted"
+    :label="t.describe(absence.part, absence.cause)"
+    :options="[{ value: true, label: t.knowing }]"
+    required
+  />
+</template>
