@@ -14,6 +14,7 @@ class Desk(StrEnum):
     CONFERENCE = "conference"  # 联席会议
     CHECKS = "checks"  # 核查
     VISITS = "visits"  # 回访
+    WINDOW = "window"  # 核对材料
     ORDERS = "orders"  # 工单
     ARCHIVE = "archive"  # 归档
     HANDED_OVER = "handed_over"  # 交接
@@ -33,6 +34,7 @@ class DeskCounts(msgspec.Struct, frozen=True, kw_only=True):
     """The caller's desks. A desk is omitted while its service is unavailable.
 
     `handed_over` is present only if a colleague has handed a case over, and `tasks` only if a task is open.
+    `window` is present only if residents have sent applications or papers that the window has to check.
     """
 
     items: tuple[DeskCount, ...]

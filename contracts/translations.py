@@ -20,6 +20,14 @@ SENTENCES = {
     "a member of the residents' committee cannot supervise it; choose somebody else": (
         "居委会成员不能担任居务监督委员会成员，请另选他人"
     ),
+    "add a photo of at least one paper": "请至少添加一份材料的照片",
+    "apply for yourself or your household; others apply at the service centre": (
+        "只能为本人或同户的家人申请，其他人请到社区服务中心办理"
+    ),
+    "this application is already under way; open it in your records": ("这项申请已在办理，请在“记录”中打开"),
+    "to apply, sign in as a registered resident, or go to the service centre": (
+        "请先以登记居民的身份登录再申请，或到社区服务中心办理"
+    ),
     "appraise every member of the committee who is in office": ("请对每一位在任的居委会成员进行评议"),
     "choose an assembly that has ended and has passed the choice": ("请选择已闭会并表决通过了人选的会议"),
     "each member needs at least one vote, and no more than there are people present": (

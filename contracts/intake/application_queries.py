@@ -14,7 +14,11 @@ class GetCatalogue(IntakeQuery[Catalogue]):
 
 
 class ListApplications(IntakeQuery[ApplicationList]):
-    """The open applications of your community or grids; with `errand`, all submitted through that errand."""
+    """The open applications of your community or grids; with `errand`, all submitted through that errand.
+
+    With `applicant`, a clerk gets all applications of that resident, wherever in the district they were made.
+    """
 
     method: ClassVar[str] = "list_applications"
     errand: UUID | None = None
+    applicant: UUID | None = None

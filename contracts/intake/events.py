@@ -78,7 +78,8 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     `at` is the time of the step by the cell's clock. With `danger`, somebody's life may be in danger.
     `building` is absent if none was chosen, and for a confidential case. `rescue` marks the steps that give a
     danger to its rescuer. `restriction` is absent for a repair that the whole community may read.
-    `possible` marks a danger that is not certain.
+    `possible` marks a danger that is not certain. `submitter_id` is the resident who sent an application from
+    home; its reporter is the applicant.
     """
 
     type: ClassVar[str]
@@ -94,6 +95,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     rescue: bool | UnsetType = UNSET
     restriction: Restriction | UnsetType = UNSET
     possible: bool | UnsetType = UNSET
+    submitter_id: UUID | UnsetType = UNSET
 
 
 class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):
@@ -161,6 +163,10 @@ class CaseDepartmentAsked(OpenCaseEvent, frozen=True, kw_only=True):
 
     type: ClassVar[str] = "intake.case.department_asked.v1"
     relayed: bool = False
+
+
+# The `news` of an application's papers: the window lacks some, or a resident has sent some to the window.
+PAPERS_MISSING, PAPERS_SENT = "papers_missing", "papers_sent"
 
 
 class CaseProceeded(OpenCaseEvent, frozen=True, kw_only=True):

@@ -22,6 +22,8 @@ class Step(StrEnum):
     WITHDRAW = "withdraw", "撤回", "Withdraw"
     NOTIFY_MISSING = "notify_missing", "一次性告知", "List the missing papers"
     SUPPLY_PAPERS = "supply_papers", "补交材料", "Supply papers"
+    SEND_PAPERS = "send_papers", "上传材料", "Send papers"
+    CHECK_PAPERS = "check_papers", "核对材料", "Check the papers"
     COMPLETE_PAPERS = "complete_papers", "材料补齐", "Complete the papers"
     ISSUE_CERTIFICATE = "issue_certificate", "出具证明", "Issue the certificate"
     VOID_CERTIFICATE = "void_certificate", "作废证明", "Void the certificate"

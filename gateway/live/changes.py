@@ -27,6 +27,7 @@ class Change(msgspec.Struct, frozen=True, kw_only=True):
     at: str
     order_id: UUID | None = None
     reporter_id: UUID | None = None
+    submitter_id: UUID | None = None
     department: str | None = None
     lead: str | None = None
     co_handlers: tuple[str, ...] = ()
@@ -119,7 +120,10 @@ def concerns(principal: Principal, change: News) -> bool:
         or (principal.has(Role.GRID_WORKER) and change.grid in principal.grids)
         or (principal.has(Role.DEPARTMENT) and scope.get("department") in _list_involved_departments(change))
         # A change does not say whether its case is an earlier confidential one.
-        or (principal.subject == str(change.reporter_id) and principal.unconfirmed_since is None)
+        or (
+            principal.subject in map(str, (change.reporter_id, change.submitter_id))
+            and principal.unconfirmed_since is None
+        )
     )
 
 

@@ -66,11 +66,15 @@ def make_command_view(
     return view
 
 
-def make_query_view(message: type[Query[Any]], finish: Finish | None = None) -> View:
+def make_query_view(
+    message: type[Query[Any]], finish: Finish | None = None, check: Check | None = None
+) -> View:
     """Return the view for a query; `finish` can add to the answer of the service."""
 
     def view(query: dict[str, Any] | None = None, **path: Any) -> Response:
         query = query or {}
+        if check is not None:
+            check(query)
         found = cast("msgspec.Struct", send_query(message(**query, **_validate_path(path))))
         if getattr(found, "items", None) == () and query.get("cursor") is None:
             check_codes(query)

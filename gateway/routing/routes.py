@@ -76,16 +76,17 @@ class Routes:
         *,
         name: str = "",
         without: Collection[str] = (),
+        check: Check | None = None,
         finish: Finish | None = None,
         problems: Sequence[str] = (),
     ) -> None:
         """Declare a route for a query. The query's fields that are not in the path become query parameters.
 
-        `finish` can add to the service's answer; see `make_query_view`.
+        `check` validates the parameters first, and `finish` can add to the service's answer.
         """
         schema = query_of(message, without={*_PARAMETER.findall(path), *without})
         view = self.view("GET", path, access, answer=message.answer_type(), query=schema, problems=problems)
-        view(_name_view(make_query_view(message, finish), name or message.method, message))
+        view(_name_view(make_query_view(message, finish, check), name or message.method, message))
 
     def command(
         self,

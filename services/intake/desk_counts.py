@@ -40,12 +40,14 @@ class _DeskSpec(NamedTuple):
 
 
 _DESKS = {
-    Desk.TRIAGE: _DeskSpec(Role.DISPATCHER, Filters(state=State.REPORTED)),
+    Desk.TRIAGE: _DeskSpec(Role.DISPATCHER, Filters(state=State.REPORTED, at_window=False)),
     Desk.CONFERENCE: _DeskSpec(Role.DISPATCHER, Filters(state=State.AWAITING_CONFERENCE)),
     Desk.CHECKS: _DeskSpec(Role.GRID_WORKER, Filters(state=State.ANSWERED)),
     Desk.VISITS: _DeskSpec(Role.CLERK, Filters()),
+    Desk.WINDOW: _DeskSpec(Role.CLERK, Filters(state=State.REPORTED, at_window=True)),
     Desk.ARCHIVE: _DeskSpec(Role.ARCHIVIST, Filters(archivable=True)),
 }
+_ONLY_WITH_WORK = (Desk.HANDED_OVER, Desk.WINDOW)
 # Whoever can get a case from a colleague.
 _COLLEAGUES = tuple(role for role in Role if role not in (Role.RESIDENT, Role.DEPARTMENT, Role.HOTLINE))
 
@@ -60,7 +62,7 @@ def count_desks(database: Database, principal: Principal, _query: CountDesks) ->
             Desk(desk): DeskCount(desk=Desk(desk), waiting=waiting, oldest=oldest, late=late)
             for waiting, oldest, late, desk in connection.execute(_select_counts(tuple(own.items())))
         }
-        counts = {desk: found[desk] for desk in own if found[desk].waiting or desk is not Desk.HANDED_OVER}
+        counts = {desk: found[desk] for desk in own if found[desk].waiting or desk not in _ONLY_WITH_WORK}
         if Desk.CONFERENCE in counts:
             counts[Desk.CONFERENCE] = _add_problems(counts[Desk.CONFERENCE], connection, principal)
     return DeskCounts(items=tuple(counts.values()))
@@ -86,7 +88,7 @@ def _list_desks(principal: Principal) -> dict[Desk, Listing]:
     desks = {}
     for desk, (role, filters) in _DESKS.items():
         if principal.has(role):
-            follow_up = principal.account if role in {Role.GRID_WORKER, Role.CLERK} else None
+            follow_up = principal.account if desk in {Desk.CHECKS, Desk.VISITS} else None
             own = msgspec.structs.replace(filters, follow_up=follow_up)
             desks[desk] = _build_listing(_narrow_to_role(role, visibility), own)
     if principal.has(Role.INSPECTOR):

@@ -103,6 +103,34 @@ def certified_once_the_papers_are_complete(trail: Trail) -> None:
     clerk.post(f"/applications/{case_id}/papers", {"received": ["身份证", "房产证或租赁合同"]})
 
 
+@walks(
+    cases="""
+        awaiting_reporter command send_papers reported
+        in_progress command withdraw cancelled
+        suspended command withdraw cancelled
+    """
+)
+def applied_from_home_and_withdrawn(trail: Trail) -> None:
+    resident, clerk, officer = (trail.person(each) for each in (RESIDENT, "clerk-c02", "officer-mzj"))
+    applicant = resident.get("/me/home?members=true").json()["members"][0]["person_id"]
+    for state in ("in_progress", "suspended"):
+        taken = resident.post("/applications", {"item": "old-age", "applicant": applicant})
+        assert taken.status_code == 201, taken.text
+        case_id, photo = trail.follow(taken.json()["case_id"]), resident.photo()
+        papers = f"/applications/{case_id}/papers"
+        clerk.post(papers, {"received": ["户口簿", "本人银行卡或社保卡"]})
+        resident.post(papers, {"evidence": [photo], "photos": [{"paper": "身份证", "media_id": photo}]})
+        clerk.post(papers, {"received": ["身份证", "户口簿", "本人银行卡或社保卡"]})
+        order = f"/orders/{trail.offered(case_id, 'case.classified')}"
+        officer.post(f"/department{order}/signature", {})
+        if state == "suspended":
+            until = {"review_on": str(trail.day(10))}
+            officer.post(f"/department{order}/suspension", {"reason": "budget", **until})
+            trail.person(DISPATCHER).post(f"{order}/suspension/grant", until)
+        trail.case_when(case_id, state)
+        trail.take(RESIDENT, case_id, "withdrawal")
+
+
 @walks(cases="- command settle_on_spot closed")
 def settled_on_the_spot(trail: Trail) -> None:
     worker = trail.person(WORKER)

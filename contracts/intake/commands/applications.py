@@ -3,7 +3,7 @@
 from typing import Annotated, ClassVar
 from uuid import UUID
 
-from msgspec import UNSET, UnsetType
+from msgspec import UNSET, Struct, UnsetType
 
 from contracts.intake.commands.cases import CaseCommand, IntakeCommand
 from contracts.intake.views.applications import CatalogueReceipt
@@ -13,6 +13,16 @@ from contracts.vocabulary import ChosenPlace, Evidence
 _Name = Annotated[str, limited(minLength=1, maxLength=60)]
 _Papers = Annotated[tuple[_Name, ...], limited(maxItems=20)]
 _Received = Annotated[_Papers, described("All papers that the window has seen, as the service names them.")]
+
+
+class SentPhoto(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """Says which paper one file of `evidence` shows."""
+
+    paper: _Name
+    media_id: UUID
+
+
+_Photos = Annotated[tuple[SentPhoto, ...], limited(maxItems=100), described("For residents only.")]
 
 
 class SaveCatalogueItem(IntakeCommand[CatalogueReceipt]):
@@ -39,6 +49,9 @@ class TakeApplication(CaseCommand):
 
     If the papers are complete, the application is passed on for a decision, or the certificate is issued.
     Otherwise the application waits 30 days for the missing papers, unless its category is urgent.
+
+    A resident applies for a member of their own household, with `photos` and without a place or `received`.
+    The application then waits for the window to check it.
     """
 
     method: ClassVar[str] = "take_application"
@@ -51,16 +64,25 @@ class TakeApplication(CaseCommand):
     evidence: tuple[Evidence, ...] = ()
     text: Annotated[str, limited(maxLength=2000), described("A remark for those who decide.")] = ""
     errand: Annotated[UUID, described("The errand that has brought the application.")] | None = None
+    photos: _Photos | UnsetType = UNSET
     found_grid: Code | UnsetType = UNSET
     found_place: ChosenPlace | UnsetType = UNSET
 
 
 class SupplyPapers(CaseCommand):
-    """补交材料: record papers that were missing. A complete application is passed on for a decision."""
+    """补交材料: record papers that were missing. A complete application is passed on for a decision.
+
+    The window also uses this to check what a resident has sent: it names the papers that it accepts. The
+    applicant, and whoever applied for them, send `photos` in place of `received`.
+    """
 
     method: ClassVar[str] = "supply_papers"
-    received: _Received
+    received: _Received = ()
     evidence: tuple[Evidence, ...] = ()
+    photos: _Photos | UnsetType = UNSET
+    text: (
+        Annotated[str, limited(maxLength=500), described("The window's note for the applicant.")] | UnsetType
+    ) = UNSET
     expected_version: Version | None = None
 
 

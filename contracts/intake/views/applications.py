@@ -1,9 +1,12 @@
 """The catalogue of services 办事指南, and the record of an application 申请办事."""
 
-from datetime import date
+from datetime import date, datetime
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
+
+from contracts.procedures import Finding
 
 
 class CatalogueItem(msgspec.Struct, frozen=True, kw_only=True):
@@ -40,11 +43,19 @@ class CatalogueReceipt(msgspec.Struct, frozen=True, kw_only=True):
     code: str
 
 
+class PaperPhoto(msgspec.Struct, frozen=True, kw_only=True):
+    """Says which paper one of an application's files shows."""
+
+    paper: str
+    media_id: UUID
+
+
 class Application(msgspec.Struct, frozen=True, kw_only=True):
     """An application, with the service as it was described on the day when the window took it.
 
     `accepted_on` and `due_on` are set when the application is passed on for a decision. `voided` applies only
-    to a certificate.
+    to a certificate. `to_check` is true from when a resident sends it, or a paper for it, until the window
+    has looked. Until then, a paper with one of the `photos` does not count as missing.
     """
 
     item: CatalogueItem
@@ -54,10 +65,16 @@ class Application(msgspec.Struct, frozen=True, kw_only=True):
     due_on: date | None = None
     errand_id: UUID | None = None
     voided: bool = False
+    to_check: bool = False
+    photos: tuple[PaperPhoto, ...] = ()
 
 
 class ApplicationSummary(msgspec.Struct, frozen=True, kw_only=True):
-    """An application in a list. Only the window gets the service's `name` and the `address`."""
+    """An application in a list. Only the window gets the service's `name`, the `address` and the decision.
+
+    `check_by` is the window's deadline for papers that it has `to_check`. An application of another community
+    is `elsewhere`, and cannot be opened.
+    """
 
     case_id: UUID
     number: str
@@ -66,6 +83,11 @@ class ApplicationSummary(msgspec.Struct, frozen=True, kw_only=True):
     name: str = ""
     address: str = ""
     household: str | None = None
+    to_check: bool | UnsetType = UNSET
+    check_by: datetime | UnsetType = UNSET
+    finding: Finding | UnsetType = UNSET
+    decided_on: date | UnsetType = UNSET
+    elsewhere: bool | UnsetType = UNSET
 
 
 class ApplicationList(msgspec.Struct, frozen=True, kw_only=True):

@@ -413,11 +413,20 @@ class HomeView(msgspec.Struct, frozen=True, kw_only=True):
     residents: Annotated[int | None, described("How many people live in a household; null for the rest.")]
 
 
+class Housemate(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody who lives in the caller's `household`, or the caller."""
+
+    person_id: UUID
+    name: str
+    household: str
+
+
 class Homes(msgspec.Struct, frozen=True, kw_only=True):
     """Buildings first, then doorways, then households. `more` says whether there are others."""
 
     items: tuple[HomeView, ...]
     more: bool
+    members: tuple[Housemate, ...] | msgspec.UnsetType = msgspec.UNSET
 
 
 class RollPreview(msgspec.Struct, frozen=True, kw_only=True):

@@ -1,5 +1,9 @@
 """The catalogue of services, and the steps of an application 申请办事."""
 
+from collections.abc import Mapping
+from typing import Any
+
+from chassis.refusal import Forbidden, Invalid
 from contracts.intake.application_queries import GetCatalogue, ListApplications
 from contracts.intake.commands.applications import (
     SaveCatalogueItem,
@@ -7,7 +11,10 @@ from contracts.intake.commands.applications import (
     TakeApplication,
     VoidCertificate,
 )
+from contracts.registry.queries.people import GetOwnHome
+from contracts.registry.queries.reference import FindGrid
 from contracts.vocabulary import Role
+from gateway.app_services import principal, send_query
 from gateway.auth.access import CLERK, OPERATOR, PUBLIC, only
 from gateway.routes.common import STEP, WORDS
 from gateway.routes.locating import locate_report
@@ -17,6 +24,26 @@ from gateway.routing.routes import Routes
 routes = Routes("applications", "The catalogue of services, and the steps of an application 申请办事.")
 
 _APPLICATION = "/applications/<uuid:case_id>"
+_WINDOW_OR_HOME = only(Role.CLERK, Role.RESIDENT)
+
+
+def _locate_applicant(application: Mapping[str, Any]) -> dict[str, Any]:
+    """Check that the caller may apply for the applicant, and look up the place. Raises: Refusal."""
+    caller, has_place = principal(), application.get("household") or application.get("grid")
+    if not caller.has(Role.RESIDENT) or (caller.has(Role.CLERK) and has_place):
+        check_persons([application["applicant"]])
+        return locate_report(application)
+    if not caller.is_proven:
+        raise Forbidden("to apply, sign in as a registered resident, or go to the service centre")
+    members = send_query(GetOwnHome(members=True)).members or ()
+    member = next((each for each in members if each.person_id == application["applicant"]), None)
+    if member is None:
+        raise Invalid(
+            "apply for yourself or your household; others apply at the service centre", field="applicant"
+        )
+    found = send_query(FindGrid(building=member.household))
+    return {"found_grid": found.grid, "found_place": found.place}
+
 
 routes.query("/catalogue", GetCatalogue, PUBLIC)
 routes.command(
@@ -33,16 +60,21 @@ routes.command(
         "working_days": 5,
     },
 )
-routes.query("/applications", ListApplications, only(Role.CLERK, Role.GRID_WORKER))
+routes.query(
+    "/applications",
+    ListApplications,
+    only(Role.CLERK, Role.GRID_WORKER),
+    check=lambda query: check_persons([query["applicant"]]) if query.get("applicant") else None,
+    problems=("not_found",),
+)
 routes.command(
     "/applications",
     TakeApplication,
-    CLERK,
+    _WINDOW_OR_HOME,
     makes="case",
     status=201,
     location="/cases/{case_id}",
-    check=lambda body: check_persons([body["applicant"]]),
-    work_out=locate_report,
+    work_out=_locate_applicant,
     problems=(
         "not_found",
         "foreign_grid",
@@ -62,7 +94,7 @@ routes.command(
 routes.command(
     f"{_APPLICATION}/papers",
     SupplyPapers,
-    CLERK,
+    _WINDOW_OR_HOME,
     problems=(*STEP, "unknown_media"),
     example={"received": ["身份证", "户口簿", "本人银行卡或社保卡"]},
 )

@@ -221,6 +221,7 @@ def build_event(emits: type[Payload], case: Case, at: datetime, event_fields: Va
         urgency=case.urgency,
         cycle=case.cycle,
         reporter_id=case.reporter_id,
+        submitter_id=case.submitter_id or UNSET,
         at=at,
         danger=case.danger.is_active and not is_routine,
         possible=(case.danger.is_active and not (is_routine or case.certain)) or UNSET,

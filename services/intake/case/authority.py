@@ -30,6 +30,7 @@ class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
     grid: str | None
     community: str | None
     reporter_id: UUID | None = None
+    submitter_id: UUID | None = None
     departments: tuple[str, ...] = ()
     is_call: bool = False
     restriction: Restriction = UNRESTRICTED
@@ -55,7 +56,7 @@ def authorize(principal: Principal, roles: frozenset[By], at: AccessScope) -> By
 
 def _has_role(principal: Principal, role: By, at: AccessScope) -> bool:
     if role is By.REPORTER:
-        return at.reporter_id is not None and principal.account == at.reporter_id
+        return principal.account is not None and principal.account in (at.reporter_id, at.submitter_id)
     if role is By.DEPARTMENT:
         return principal.department_at(at.community) in at.departments
     return principal.has(role)
@@ -96,7 +97,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
 
     def sees(self, at: AccessScope) -> bool:
         """Return whether a case is visible."""
-        if self.reporter_id is not None and self.reporter_id == at.reporter_id:
+        if self.reporter_id is not None and self.reporter_id in (at.reporter_id, at.submitter_id):
             return True
         if at.restriction.is_hidden:
             roles = at.restriction.roles_of(self.roles, self.department)

@@ -114,6 +114,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     the report again.
 
     `absent` are its persons who have died or left. `watch_building` is the building of a missed check-in.
+    `submitter_id` is the resident who sent an application from home. The reporter is then the applicant, and
+    both have a reporter's rights.
     """
 
     case_id: CaseId
@@ -181,6 +183,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     privacy: Privacy = Privacy()
     absent: tuple[Absence, ...] = ()
     watch_building: str | None = None
+    submitter_id: UUID | None = None
 
     @property
     def is_incident(self) -> bool:
@@ -254,6 +257,18 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def awaits_papers(self) -> bool:
         """Whether the case is an application that waits for its missing papers."""
         return self.state is State.AWAITING_REPORTER and self.waits_until is not None
+
+    @property
+    def has_papers(self) -> bool:
+        """Whether the report's files are an applicant's papers. That outlasts a change of category."""
+        return self.proceeding is not None and self.proceeding.application is not None
+
+    @property
+    def awaits_window(self) -> bool:
+        """Whether the case is an application that waits for the window's check, and not for a dispatcher."""
+        application = self.proceeding and self.proceeding.application
+        is_sent = self.state is State.REPORTED and application is not None and application.to_check
+        return is_sent and not (self.danger.is_active or self.confidential)
 
     @property
     def is_relayed(self) -> bool:
@@ -440,6 +455,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             grid=self.grid,
             community=self.community,
             reporter_id=self.reporter_id,
+            submitter_id=self.submitter_id,
             departments=self.departments,
             is_call=self.reported_by is By.HOTLINE,
             restriction=self.restriction,
@@ -456,8 +472,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return By(self.restriction.acting(Role(role))) if is_accused and role.value in CENTRE else role
 
     def is_reported_by(self, account: UUID | None) -> bool:
-        """Return whether the account reported this case."""
-        return self.reporter_id is not None and self.reporter_id == account
+        """Return whether the account reported this case, or submitted it for its applicant."""
+        return account is not None and account in (self.reporter_id, self.submitter_id)
 
     def handled_by(self, department: str) -> bool:
         """Return whether a department is the lead 主办 or a co-handler 协办 now."""

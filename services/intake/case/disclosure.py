@@ -43,13 +43,14 @@ class Disclosure(NamedTuple):
 
     `exactly` is true if the caller may see the address and coordinates. `results` is true if they may see the
     departments' files. `held_words` is true if they may read additions to the report that are held at the
-    centre.
+    centre. `papers` is false if they may not see the papers of an application.
     """
 
     exactly: bool = False
     access: Access = Access.ORIGINAL
     results: bool = True
     held_words: bool = True
+    papers: bool = True
 
 
 OF_OTHER_RESIDENTS = Disclosure(access=Access.PROGRESS)
@@ -78,7 +79,9 @@ def find_disclosure(principal: Principal, case: Case) -> Disclosure | None:
         )
     exactly = may_see_location(principal, case.access_scope)
     if may_read(principal, case):
-        return Disclosure(exactly, held_words=_may_read_held_text(principal, case))
+        return Disclosure(
+            exactly, held_words=_may_read_held_text(principal, case), papers=_may_see_papers(principal, case)
+        )
     is_shared = _is_called_out(principal, case) or (case.redaction is not None and case.redaction.place)
     at_centre = case.restriction.keeps_result_at_centre(case.urgency) and not principal.has(Role.HOTLINE)
     return find_department_disclosure(principal, case) or Disclosure(
@@ -140,6 +143,9 @@ def hide_unreadable(case: Case, disclosure: Disclosure) -> Case:
         case = msgspec.structs.replace(case, address="", point=None, building=None, household=None)
     if not disclosure.held_words:
         case = _hide_held_text(case)
+    if case.has_papers and not disclosure.papers:
+        kept = tuple(each for each in case.documents if each.stage is not Stage.REPORT)
+        case = msgspec.structs.replace(case, documents=kept)
     match disclosure.access:
         case Access.ORIGINAL:
             return case
@@ -219,6 +225,17 @@ def _is_reader(principal: Principal, case: Case) -> bool:
     """Return whether the caller is in a case's audience, and so may read the report or its redaction."""
     reader = keep_reading_roles(principal, case.restriction_for(principal.account))
     return get_visibility(reader).sees(case.access_scope)
+
+
+def _may_see_papers(principal: Principal, case: Case) -> bool:
+    """Return whether a reader of a case may see its papers: the applicant, the window and those who decide.
+
+    Only the centre can pass on the files of a confidential case, so it sees those too.
+    """
+    if not case.has_papers or case.confidential or case.is_reported_by(principal.account):
+        return True
+    is_window = principal.has(Role.CLERK) and case.community in principal.communities
+    return is_window or find_department_disclosure(principal, case) is not None
 
 
 def _is_own_session(principal: Principal, case: Case) -> bool:

@@ -83,8 +83,12 @@ LOOP: tuple[Row, ...] = (
     fact(None, Step.RESOLUTION_CERTIFIED, State.REPORTED, _GOVERNANCE, emits=events.CaseReported),
     *(command(state, Step.WITHDRAW, State.CANCELLED, _REPORTING_SIDE, guard=(guards.require_no_followers,),
               emits=events.CaseCancelled) for state in ON_THE_WAY[:2]),
-    command(State.CLASSIFIED, Step.WITHDRAW, State.CANCELLED, _REPORTING_SIDE, when=guards.is_unsigned,
-            guard=(guards.require_no_followers,), emits=events.CaseCancelled),
+    command(State.CLASSIFIED, Step.WITHDRAW, State.CANCELLED, _REPORTING_SIDE,
+            when=procedure_guards.is_unsigned_or_undecided, guard=(guards.require_no_followers,),
+            emits=events.CaseCancelled),
+    *(command(state, Step.WITHDRAW, State.CANCELLED, _REPORTER,
+              when=procedure_guards.is_undecided_application, emits=events.CaseCancelled)
+      for state in _WITH_LEAD[1:]),
     *(timer(state, Step.WITHDRAW, State.CANCELLED, _SYSTEM, when=guards.is_incident,
             emits=events.CaseCancelled) for state in UNRESOLVED[2:]),
     command(State.REPORTED, Step.ASK_REPORTER, State.AWAITING_REPORTER, _DISPATCHER,
@@ -104,6 +108,8 @@ LOOP: tuple[Row, ...] = (
             emits=events.CaseProceeded),
     command(State.AWAITING_REPORTER, Step.COMPLETE_PAPERS, State.REPORTED, _WINDOW,
             when=guards.is_implied),
+    command(State.AWAITING_REPORTER, Step.SEND_PAPERS, State.REPORTED, _REPORTER,
+            when=procedure_guards.takes_papers, guard=(guards.check_file_limit,), emits=events.CaseProceeded),
     command(State.REPORTED, Step.ISSUE_CERTIFICATE, State.CLOSED, _WINDOW, when=guards.is_implied,
             emits=events.CaseClosed),
     # 2 分类 classify, 并案 merge, 分件 split, 不予受理 refuse
@@ -266,6 +272,10 @@ SIDE: tuple[Row, ...] = (
 PROCEDURES: tuple[Row, ...] = (
     # 申请办事 application
     *in_each(UNRESOLVED, Step.SUPPLY_PAPERS, _WINDOW, when=procedure_guards.lacks_papers,
+             guard=(guards.check_file_limit,)),
+    *in_each((State.REPORTED, *_WITH_LEAD), Step.SEND_PAPERS, _REPORTER, when=procedure_guards.takes_papers,
+             guard=(guards.check_file_limit,), emits=events.CaseProceeded),
+    *in_each(UNRESOLVED, Step.CHECK_PAPERS, _WINDOW, when=procedure_guards.has_papers_to_check,
              guard=(guards.check_file_limit,)),
     *in_each([State.CLOSED], Step.VOID_CERTIFICATE, _WINDOW, when=procedure_guards.has_valid_certificate,
              evidence=(guards.require_text,), emits=events.CaseProceeded),

@@ -37,6 +37,7 @@ cases = sa.Table(
     sa.Column("channel", sa.Text, nullable=False),
     sa.Column("reported_by", sa.Text, nullable=False),
     sa.Column("reporter_id", UUID),
+    sa.Column("submitter_id", UUID),
     sa.Column("reported_at", _TIME, nullable=False),
     sa.Column("updated_at", _TIME, nullable=False),
     sa.Column("state_since", _TIME, nullable=False),

@@ -155,6 +155,12 @@ def _list_window_roles(case: Case, principal: Principal, _related: Related) -> I
         yield By.CLERK
 
 
+def _list_checking_roles(case: Case, principal: Principal, related: Related) -> Iterator[By]:
+    """Yield the window's role, unless the clerk is the applicant or has applied for them."""
+    if not case.is_reported_by(principal.account):
+        yield from _list_window_roles(case, principal, related)
+
+
 def _list_lead_roles(case: Case, principal: Principal, _related: Related) -> Iterator[By]:
     if is_lead(case, principal):
         yield By.DEPARTMENT
@@ -221,6 +227,7 @@ _HELD_ROLES: dict[Step, Callable[[Case, Principal, Related], Iterator[By]]] = {
         (Step.ACCEPT_PETITION, Step.NAME_PETITION_LEADER, Step.LINK_PETITION, Step.REQUEST_PETITION_REVIEW),
         _list_petition_roles,
     ),
+    Step.CHECK_PAPERS: _list_checking_roles,
     Step.CONCLUDE: _list_concluding_roles,
     Step.STATE_DANGER: _list_speaker_roles,
     Step.URGE: _list_urging_roles,

@@ -33,7 +33,7 @@ from services.intake.case.time_limits import has_time_limit, reassign_wait, star
 from services.intake.reference.repository import find_district_code, find_grid
 from services.intake.reference.values import Grid
 
-_WAITING = attrgetter("state", "returned", "waits_until")
+_WAITING = attrgetter("state", "returned", "waits_until", "awaits_window")
 
 
 def load_for_command(uow: UnitOfWork, case_id: UUID) -> Case:

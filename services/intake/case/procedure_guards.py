@@ -6,13 +6,38 @@ from contracts.intake.views.petitions import PetitionStage
 from contracts.procedures import Procedure
 from services.intake.case.case import Case
 from services.intake.case.guard_input import GuardInput, Meeting
+from services.intake.case.guards import is_unsigned
 from services.intake.case.records import get_application, get_mediation, get_petition
 
 
 def lacks_papers(facts: GuardInput) -> bool:
-    """The case is an application for which a required document is missing."""
+    """The case is an application for which a required document is missing, and none waits for its check."""
     application = get_application(facts.case)
-    return application is not None and bool(application.missing) and not application.voided
+    if application is None:
+        return False
+    return bool(application.missing) and not (application.voided or application.to_check)
+
+
+def has_papers_to_check(facts: GuardInput) -> bool:
+    """The window has not looked at what a resident has sent."""
+    application = get_application(facts.case)
+    return application is not None and application.to_check
+
+
+def takes_papers(facts: GuardInput) -> bool:
+    """A paper is missing, or the window has not checked the papers yet."""
+    return lacks_papers(facts) or has_papers_to_check(facts)
+
+
+def is_undecided_application(facts: GuardInput) -> bool:
+    """The case is an application that has never been decided."""
+    case = facts.case
+    return get_application(case) is not None and case.cycle == 1 and case.conclusion is None
+
+
+def is_unsigned_or_undecided(facts: GuardInput) -> bool:
+    """No department has signed for the report, or it is an application that has never been decided."""
+    return is_unsigned(facts) or is_undecided_application(facts)
 
 
 def has_valid_certificate(facts: GuardInput) -> bool:

@@ -5,10 +5,10 @@ from msgspec.structs import replace
 from contracts.intake.views.applications import Application
 from contracts.intake.views.mediation import Mediation
 from contracts.intake.views.petitions import Petition
-from contracts.intake.views.proceedings import CaseProceeding
+from contracts.intake.views.proceedings import CaseProceeding, Conclusion
 from contracts.procedures import AGREEMENTS, Procedure
 from services.intake.case.case import Case
-from services.intake.case.states import State
+from services.intake.case.states import SIX_STEPS, State
 
 
 def get_record(case: Case) -> CaseProceeding:
@@ -19,6 +19,12 @@ def get_record(case: Case) -> CaseProceeding:
 def get_application(case: Case) -> Application | None:
     """Return a case's application; None if its category has turned the case into another kind of matter."""
     return get_record(case).application if case.procedure is Procedure.APPLICATION else None
+
+
+def get_decision(case: Case) -> Conclusion | None:
+    """Return the decision of an application, once it is valid: when the case has been answered."""
+    is_answered = SIX_STEPS[case.state] >= SIX_STEPS[State.ANSWERED]
+    return case.conclusion if is_answered and get_application(case) is not None else None
 
 
 def get_mediation(case: Case) -> Mediation:

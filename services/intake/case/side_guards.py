@@ -69,8 +69,8 @@ def require_public_listing(facts: GuardInput) -> None:
 
 
 def has_photo(facts: GuardInput) -> bool:
-    """The case has a photo."""
-    return any(each.kind is MediaKind.PHOTO for each in facts.case.documents)
+    """The case has a photo, and is not an application."""
+    return not facts.case.has_papers and any(each.kind is MediaKind.PHOTO for each in facts.case.documents)
 
 
 def has_released_photo(facts: GuardInput) -> bool:

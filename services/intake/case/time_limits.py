@@ -98,6 +98,8 @@ def compute_conference_due(referred_at: datetime, calendar: Calendar) -> Due:
 
 def find_responsible_role(case: Case) -> By:
     """Return the role that must act before the current state's time limit expires."""
+    if case.awaits_window:
+        return By.CLERK
     return case.next_roles[-1] if case.next_roles else case.acting(_WAITS_FOR[case.state])
 
 

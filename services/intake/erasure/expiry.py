@@ -49,8 +49,10 @@ def needs_files(case: Case, *, before: datetime) -> bool:
     """Return whether a case must keep its files, although files of cases that ended `before` are expiring.
 
     A refused or withdrawn report keeps its files, because one member of staff alone can end a report in these
-    ways, and the report can be restored.
+    ways, and the report can be restored. An applicant's papers expire however the application has ended.
     """
+    if case.has_papers and not may_accuse(case):
+        return (ended_at := case.aside_at or case.archived_at) is None or ended_at >= before
     ended_at = case.aside_at if case.state is State.MERGED else case.archived_at
     if ended_at is None or ended_at >= before:
         return True

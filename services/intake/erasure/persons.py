@@ -1,6 +1,7 @@
 """Finds a deleted person's name and numbers in cases, and has the other features erase them too."""
 
 from collections.abc import Iterator
+from datetime import datetime
 from uuid import uuid5
 
 import sqlalchemy as sa
@@ -32,7 +33,7 @@ from services.intake.deleted_persons import (
 )
 from services.intake.hooks import ERASE_MENTIONS
 
-_OWN = "WHERE reporter_id = ANY(%(accounts)s::uuid[])"
+_OWN = "WHERE reporter_id = ANY(%(accounts)s::uuid[]) OR submitter_id = ANY(%(accounts)s::uuid[])"
 _NAMED = CaseStore.select().where(NAMES_ANOTHER)
 c, _INDEX = models.cases.c, models.words.c
 
@@ -72,10 +73,29 @@ def erase_person(database: Database, context: Context, query: ErasePerson) -> bo
             )
             for case, wording in due
         ]
+        rows += [
+            ErasureStore.to_row(each) for case in own for each in _list_paper_erasures(case, person, uow.now)
+        ]
         bulk.insert(uow.connection, erasures, rows, on_conflict="ON CONFLICT DO NOTHING")
         for erase_mentions in ERASE_MENTIONS.collect():
             erase_mentions(person, uow)
     return len(due) < len(own) + len(named) + len(others)
+
+
+def _list_paper_erasures(case: Case, person: DeletedPerson, now: datetime) -> list[Erasure]:
+    """Return an erasure for each photo of a deleted applicant's papers, once the application has ended."""
+    if not (case.has_papers and _is_settled(case) and case.reporter_id in list_accounts(person)):
+        return []
+    return [
+        Erasure(
+            erasure_id=uuid5(person.person_id, f"{case.case_id} {file.media_id}"),
+            case_id=case.case_id,
+            cause=ErasureCause.PERSON_DELETED,
+            at=now,
+            media_id=file.media_id,
+        )
+        for file in case.report_files
+    ]
 
 
 def _is_settled(case: Case) -> bool:

@@ -141,7 +141,7 @@ def _read_page_ids(
     listing = conditions.Listing(
         visibility=get_visibility(principal),
         places=get_location_visibility(principal),
-        filters=parse_filters(principal, message),
+        filters=msgspec.structs.replace(parse_filters(principal, message), at_window=False),
         order=order,
     )
     after = behind and Cursor(
@@ -160,7 +160,7 @@ def _read_page_ids(
 def _collect_item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]:
     """Return the summary fields of a case, plus its full text."""
     due = get_current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
-    excerpt = build_excerpt(case, Disclosure(exactly=True))
+    excerpt = build_excerpt(case, Disclosure(exactly=True, papers=False))
     return {
         **copy_fields(case, CaseSummary),
         **due._asdict(),

@@ -246,6 +246,14 @@ def _is_change(change: SupervisionChange) -> Callable[[NotifiedEvent], bool]:
     return lambda event: isinstance(event, SupervisionChanged) and event.change is change
 
 
+def _is_submitted(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseReported) and bool(event.submitter_id)
+
+
+def _is_about_papers(news: str) -> Callable[[NotifiedEvent], bool]:
+    return lambda event: isinstance(event, intake.CaseProceeded) and event.news == news
+
+
 def _is_red_card(event: NotifiedEvent) -> bool:
     return isinstance(event, CARDS) and event.card is Card.RED
 
@@ -287,6 +295,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.DISPATCHER, Template.TO_HEAR_NOW, _is_only_spoken),
         Rule(To.DISPATCHER, Template.TO_HEAR, _is_spoken),
         Rule(To.DISPATCHER, Template.TO_CLASSIFY, _awaits_category),
+        Rule(To.CLERK, Template.PAPERS_TO_CHECK, _is_submitted),
         Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),
         Rule(To.INSPECTOR, Template.COMPLAINT, lambda event: get_restriction(event).is_complaint),
     ),
@@ -302,7 +311,11 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.DISPATCHER, Template.QUESTION_TO_RELAY, _is_relayed),
         Rule(To.REPORTER, Template.ASKED_BY_DEPARTMENT),
     ),
-    intake.CaseProceeded: (Rule(To.REPORTER, Template.PROCEEDED),),
+    intake.CaseProceeded: (
+        Rule(To.REPORTER, Template.PAPERS_MISSING, _is_about_papers(intake.PAPERS_MISSING)),
+        Rule(To.CLERK, Template.PAPERS_TO_CHECK, _is_about_papers(intake.PAPERS_SENT)),
+        Rule(To.REPORTER, Template.PROCEEDED),
+    ),
     intake.CaseTriageResumed: (Rule(To.DISPATCHER, Template.BACK_IN_TRIAGE),),
     intake.CaseTextAdded: (
         Rule(To.DISPATCHER, Template.DANGER, _adds_a_danger),

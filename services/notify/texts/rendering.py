@@ -37,6 +37,7 @@ _FOR_RESIDENTS = frozenset(
         Template.ASKED,
         Template.ASKED_BY_DEPARTMENT,
         Template.PROCEEDED,
+        Template.PAPERS_MISSING,
         Template.WITHDRAWN,
         Template.NOT_ANSWERED,
         Template.MERGED,

@@ -61,6 +61,8 @@ class Template(StrEnum):
     ASKED_BY_DEPARTMENT = "case.asked_by_department"
     NOTICE_DUE = "case.notice_due"
     PROCEEDED = "case.proceeded"
+    PAPERS_MISSING = "case.papers_missing"
+    PAPERS_TO_CHECK = "case.papers_to_check"
     QUESTION_TO_RELAY = "case.question_to_relay"
     ANSWER_TO_RELAY = "case.answer_to_relay"
     QUESTION_ANSWERED = "order.question_answered"
@@ -402,6 +404,14 @@ CATALOGUE: dict[Template, Text] = {
     Template.PROCEEDED: Text(
         "There is news of your case {subject}. Please open it, or ask at the service centre.",
         "您的事项{subject}有新的进展，请打开查看，或到服务中心询问。",
+    ),
+    Template.PAPERS_MISSING: Text(
+        "Your application {subject} lacks papers. Please send photos, or bring them to the service centre.",
+        "您的申请{subject}还缺材料，请打开查看并拍照补交，或送到服务中心。",
+    ),
+    Template.PAPERS_TO_CHECK: Text(
+        "A resident has sent the application {subject}, or papers for it. Please check them.",
+        "居民在手机上提交了申请{subject}或其材料，请核对。",
     ),
     Template.QUESTION_TO_RELAY: Text(
         "There is a question for the caller in case {subject}; please pass it on and enter the answer.",

@@ -32,6 +32,7 @@ from services.intake.case import guards
 from services.intake.case.authority import Visibility, restrict_to_own_cases
 from services.intake.case.lists.expressions import (
     ACCUSED_ROLE,
+    AWAITS_WINDOW,
     DANGER_RANK,
     IS_CALL,
     IS_COMPLAINT,
@@ -169,6 +170,8 @@ def list_visibility_conditions(listing: Listing) -> list[Condition]:
     found = [equals(c[column], value) for column, value in list_visibility_rules(visibility)] or [sa.false()]
     if visibility.reporter_id is not None:
         found.append(is_supported_by(c.case_id, visibility.reporter_id))
+    if visibility.reporter_id is not None and Role.RESIDENT in visibility.roles:
+        found.append(equals(c.submitter_id, visibility.reporter_id))
     if visibility.calls:
         found.append(IS_CALL)
     return found
@@ -253,6 +256,8 @@ def _list_desk_conditions(listing: Listing) -> Iterator[Condition]:
         yield _is_handed_to(filters.handed_to)
     if filters.follow_up is not None:
         yield _awaits_follow_up(filters.follow_up, listing.seen.roles)
+    if filters.at_window is not None:
+        yield AWAITS_WINDOW if filters.at_window else ~AWAITS_WINDOW
     if filters.to_redact:
         yield _NEEDS_REDACTION
     if filters.time_claimed:

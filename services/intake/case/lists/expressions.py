@@ -7,7 +7,7 @@ from contracts.procedures import APPLICATIONS, PETITIONS, PROCEDURES, CaseAudien
 from contracts.vocabulary import WATCH, WRONGDOING, Kind, Urgency
 from services.danger_order import build_rank
 from services.intake.case.models import cases, waits
-from services.intake.case.states import By
+from services.intake.case.states import By, State
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 
 c = cases.c
@@ -45,6 +45,13 @@ PROCEDURE = sa.case(
 )
 # The same as `Case.confidential`.
 IS_CONFIDENTIAL = sa.or_(c.confidential_by.is_not(None), IS_COMPLAINT)
+# The same as `Case.awaits_window`.
+AWAITS_WINDOW = sa.and_(
+    c.state == inline(State.REPORTED),
+    text_at(c.proceeding, "application", "to_check").is_not_distinct_from(inline("true")),
+    ~c.danger,
+    ~IS_CONFIDENTIAL,
+)
 # The same as `Restriction.is_hidden` and `Restriction.accused_role` of `Case.restriction`.
 IS_HIDDEN = sa.or_(IS_COMPLAINT, c.audience.is_not_distinct_from(inline(CaseAudience.HIDDEN)))
 ACCUSED_ROLE = sa.func.coalesce(

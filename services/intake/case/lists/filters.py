@@ -37,7 +37,8 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     `street` selects the cases of the communities that belong to the street office of this name.
     `window_reports`, unless None, leaves out all confidential cases except those with these ids. `related`
     adds related cases after the exact matches of a search. `unconfirmed_since` leaves out confidential
-    reports that were made up to that time.
+    reports that were made up to that time. `at_window` selects, or leaves out, the applications that wait for
+    the window's check.
     """
 
     state: State | None = None
@@ -64,6 +65,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     window_reports: tuple[UUID, ...] | None = None
     unconfirmed_since: datetime | None = None
     related: bool = False
+    at_window: bool | None = None
 
 
 def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, mine: bool = False) -> Filters:

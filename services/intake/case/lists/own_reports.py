@@ -25,7 +25,7 @@ from services.intake.case.repository import CaseStore
 
 _PAGE = 100
 _REPORTED = """
-WHERE reporter_id = %(account)s
+WHERE (reporter_id = %(account)s OR submitter_id = %(account)s)
 AND (%(reported_at)s::timestamptz IS NULL OR (reported_at, case_id) < (%(reported_at)s, %(case_id)s))
 ORDER BY reported_at DESC, case_id DESC LIMIT %(limit)s
 """

@@ -85,7 +85,7 @@ def release_picture(
     )
     photo = next((each for each in case.documents if each.media_id == command.media_id), None)
     is_held = case.privacy.held is not None and command.media_id in case.privacy.held.files
-    if photo is None or photo.kind is not MediaKind.PHOTO or is_held:
+    if photo is None or photo.kind is not MediaKind.PHOTO or is_held or case.has_papers:
         raise NotFound
     return advance(
         case,

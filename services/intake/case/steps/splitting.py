@@ -87,10 +87,9 @@ def split(
 
 
 def list_report_evidence(case: Case) -> tuple[Evidence, ...]:
-    """Return the files of a report, for a second case."""
-    return tuple(
-        Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in case.report_files
-    )
+    """Return the files of a report, for a second case. An applicant's papers stay with the application."""
+    files = () if case.has_papers else case.report_files
+    return tuple(Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in files)
 
 
 def build_second_case(case: Case, second: SecondCase) -> Case:

@@ -3,6 +3,7 @@
 from operator import attrgetter
 
 import sqlalchemy as sa
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from chassis.data.engine import Database
@@ -13,7 +14,7 @@ from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer, answer_anyone
-from chassis.refusal import Invalid
+from chassis.refusal import Forbidden, Invalid
 from contracts.intake.application_queries import GetCatalogue, ListApplications
 from contracts.intake.commands.applications import (
     SaveCatalogueItem,
@@ -23,17 +24,19 @@ from contracts.intake.commands.applications import (
 )
 from contracts.intake.views.applications import Application, ApplicationList, ApplicationSummary
 from contracts.intake.views.cases import CaseReceipt
+from contracts.vocabulary import Role
 from services.intake.case import models
 from services.intake.case.case import Case
 from services.intake.case.handlers import check_id_unused, load_report_context
 from services.intake.case.lists.expressions import IS_OPEN
 from services.intake.case.permissions import is_window
 from services.intake.case.persistence import load_for_command, save
-from services.intake.case.records import get_application
-from services.intake.case.repository import CaseStore
+from services.intake.case.records import get_application, get_decision
+from services.intake.case.repository import CaseStore, WaitStore
 from services.intake.case.states import UNRESOLVED
+from services.intake.case.time_limits import Wait
 from services.intake.danger.repository import get_recogniser
-from services.intake.proceedings.application import catalogue, steps
+from services.intake.proceedings.application import catalogue, sending, steps
 from services.intake.reference.repository import find_category, find_unknown_departments
 
 c = models.cases.c
@@ -49,9 +52,22 @@ def take(command: TakeApplication, uow: UnitOfWork) -> CaseReceipt:
         raise Invalid("not one of the choices", field="item")
     context = load_report_context(uow, command.grid or command.found_grid or None, item.category)
     context = context._replace(recognised=get_recogniser(uow).recognise(command.text))
-    outcome = steps.take(command, uow.principal, item, context, uow.store(WorkingYears).calendar, now=uow.now)
+    create = steps.take
+    if sending.is_from_home(command, uow.principal):
+        _check_not_repeated(command, uow)
+        create = sending.submit
+    outcome = create(command, uow.principal, item, context, uow.store(WorkingYears).calendar, now=uow.now)
     save(outcome, uow)
     return outcome.case.receipt_with_danger()
+
+
+def _check_not_repeated(command: TakeApplication, uow: UnitOfWork) -> None:
+    """Refuse a second application while the first is undecided, if the caller may know of the first."""
+    for case in CaseStore.fetch(uow.connection, _LISTED.where(IS_OPEN, c.reporter_id == command.applicant)):
+        application = get_application(case)
+        is_same = application is not None and application.item.code == command.item
+        if is_same and case.state in UNRESOLVED and case.is_reported_by(uow.principal.account):
+            raise Invalid("this application is already under way; open it in your records", field="item")
 
 
 def supply(command: SupplyPapers, uow: UnitOfWork) -> CaseReceipt:
@@ -60,6 +76,8 @@ def supply(command: SupplyPapers, uow: UnitOfWork) -> CaseReceipt:
     If the service's department no longer exists, a dispatcher chooses another department.
     """
     case = load_for_command(uow, command.case_id)
+    if case.is_reported_by(uow.principal.account) and (command.photos or not is_window(case, uow.principal)):
+        return save(sending.send_papers(case, command, uow.principal, now=uow.now), uow)
     application = get_application(case)
     is_routable = application is not None and not find_unknown_departments(uow, [application.item.department])
     category = find_category(uow, case.category) if is_routable else None
@@ -73,34 +91,61 @@ def void(command: VoidCertificate, uow: UnitOfWork) -> CaseReceipt:
 
 
 def list_applications(database: Database, principal: Principal, query: ListApplications) -> ApplicationList:
-    """Return the applications of the caller's community or grids, except confidential ones."""
+    """Return the applications of the caller's community or grids, except confidential ones.
+
+    The gateway has checked that an `applicant` lives in the clerk's community. Raises: Forbidden.
+    """
     listed = _LISTED.where(
         sa.or_(equals(c.community, principal.working_community), equals_any(c.grid, principal.grids))
     )
-    if query.errand:
+    if query.applicant:
+        if not principal.has(Role.CLERK):
+            raise Forbidden
+        listed = _LISTED.where(c.reporter_id == query.applicant, c.audience.is_(None))
+    elif query.errand:
         listed = listed.where(text_at(c.proceeding, "application", "errand_id") == str(query.errand))
     else:
         listed = listed.where(IS_OPEN, text_at(c.proceeding, "application").is_not(None))
     with database.reading() as connection:
         cases = CaseStore.fetch(connection, listed)
+        waits = WaitStore.find(connection, [case.case_id for case in cases if case.awaits_window])
     return ApplicationList(
         items=tuple(
-            _build_summary(case, application, principal)
+            _build_summary(
+                case, application, waits.get(case.case_id), in_full=bool(query.applicant), principal=principal
+            )
             for case in cases
             if (application := get_application(case)) and not case.confidential
         )
     )
 
 
-def _build_summary(case: Case, application: Application, principal: Principal) -> ApplicationSummary:
-    """Return an application's progress. Details are included only for a clerk of the window that took it."""
+def _build_summary(
+    case: Case, application: Application, wait: Wait | None, *, in_full: bool, principal: Principal
+) -> ApplicationSummary:
+    """Return an application's progress, with details for its window or if it is wanted `in_full`."""
+    to_check = case.state in UNRESOLVED and application.to_check
     needs_papers = case.state in UNRESOLVED and (bool(application.missing) or case.question_open)
     progress = ApplicationSummary(
-        case_id=case.case_id, number=case.number, state=case.state, needs_papers=needs_papers
+        case_id=case.case_id,
+        number=case.number,
+        state=case.state,
+        needs_papers=needs_papers and not to_check,
+        to_check=to_check or UNSET,
     )
-    if not is_window(case, principal):
+    is_own = is_window(case, principal)
+    if not (is_own or in_full):
         return progress
-    return replace(progress, name=application.item.name, address=case.address, household=case.household)
+    decision = get_decision(case)
+    summary = replace(
+        progress,
+        name=application.item.name,
+        check_by=wait.due_at if wait else UNSET,
+        finding=decision.finding if decision else UNSET,
+        decided_on=decision.on if decision else UNSET,
+        elsewhere=not is_own or UNSET,
+    )
+    return replace(summary, address=case.address, household=case.household) if is_own else summary
 
 
 _OF_CASE = ((CaseStore, attrgetter("case_id")),)

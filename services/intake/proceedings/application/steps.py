@@ -12,7 +12,7 @@ from chassis.working_calendar import Calendar
 from chassis.working_time import Limit, Unit, compute_due
 from contracts.intake.commands.applications import SupplyPapers, TakeApplication, VoidCertificate
 from contracts.intake.commands.cases import ReportCase
-from contracts.intake.events import Closure
+from contracts.intake.events import PAPERS_MISSING, Closure
 from contracts.intake.views.applications import Application, CatalogueItem
 from contracts.intake.views.cases import Channel
 from contracts.intake.views.proceedings import CasePerson, CaseProceeding, Conclusion, PersonPart
@@ -66,16 +66,16 @@ def take(
         errand_id=command.errand,
     )
     context = context._replace(form_of_staff=True)
-    reported = reporting.report(_build_report(command, item, context, now), principal, context, now=now)
+    reported = reporting.report(build_report(command, item, context, now), principal, context, now=now)
     applicant = CasePerson(person_id=command.applicant, part=PersonPart.APPLICANT)
     case = replace(reported.case, proceeding=CaseProceeding(persons=(applicant,), application=application))
     destination = Destination(context.category, calendar)
     return chain_step(
-        reported._replace(case=case), lambda case: _pass_on(case, application, principal, now, destination)
+        reported._replace(case=case), lambda case: pass_on(case, application, principal, now, destination)
     )
 
 
-def _build_report(
+def build_report(
     command: TakeApplication, item: CatalogueItem, context: ReportContext, now: datetime
 ) -> ReportCase:
     """Return the report, whose text tells a department's software what is applied for."""
@@ -98,21 +98,33 @@ def _build_report(
 def supply(
     case: Case, command: SupplyPapers, principal: Principal, destination: Destination, *, now: datetime
 ) -> Outcome:
-    """补交材料: record the papers, and pass the application on once it is complete."""
-    actor = authorize_actor(case, Step.SUPPLY_PAPERS, principal, command.expected_version, now=now)
-    evidence = validation.clean_evidence(command.evidence)
-    row, before = check_step(case, Step.SUPPLY_PAPERS, actor, evidence=evidence), get_application(case)
+    """补交材料: record the papers, and pass the application on once it is complete.
+
+    If a resident has sent papers, this is the window's check of them (核对材料).
+    """
+    before = get_application(case)
+    step = Step.CHECK_PAPERS if before is not None and before.to_check else Step.SUPPLY_PAPERS
+    actor = authorize_actor(case, step, principal, command.expected_version, now=now)
+    evidence, note = (
+        validation.clean_evidence(command.evidence),
+        validation.clean_text(command.text or "", "text"),
+    )
+    row = check_step(case, step, actor, evidence=evidence)
     assert before is not None, "only an application has this row"
-    application = replace(before, missing=_list_missing(before.item, command.received))
+    application = replace(before, missing=_list_missing(before.item, command.received), to_check=False)
     documents = add_documents(case, evidence, Stage.REPORT)
     if (application, documents) == (before, case.documents):
         raise Invalid("tick the papers that have been brought", field="received")
-    case = _set_application(replace(case, documents=documents), application)
+    case = set_application(replace(case, documents=documents), application)
+    # If the list of missing papers follows as a step of its own, it is not given twice.
+    is_listed_next = before.to_check and case.state is State.REPORTED
+    text = "。".join(
+        filter(None, [*([] if is_listed_next else _describe_missing(application).values()), note])
+    )
     if case.awaits_papers and not application.missing:
-        recorded = advance(case, *_check_implied_step(case, Step.COMPLETE_PAPERS, principal, now))
-    else:
-        recorded = advance(case, row, actor, detail=_describe_missing(application))
-    return chain_step(recorded, lambda case: _pass_on(case, application, principal, now, destination))
+        row, actor = _check_implied_step(case, Step.COMPLETE_PAPERS, principal, now)
+    recorded = advance(case, row, actor, detail={"text": text} if text else {})
+    return chain_step(recorded, lambda case: pass_on(case, application, principal, now, destination))
 
 
 def void(case: Case, command: VoidCertificate, principal: Principal, *, now: datetime) -> Outcome:
@@ -132,7 +144,7 @@ def void(case: Case, command: VoidCertificate, principal: Principal, *, now: dat
     )
 
 
-def _pass_on(
+def pass_on(
     case: Case, application: Application, principal: Principal, now: datetime, destination: Destination
 ) -> Outcome:
     """Ask for the missing papers, issue the certificate or classify, unless a dispatcher has to act."""
@@ -149,10 +161,10 @@ def _pass_on(
         and case.household
         and not application.missing
     ):
-        return _issue(_set_application(case, application), item, principal, now)
+        return _issue(set_application(case, application), item, principal, now)
     limit = Limit(item.working_days, Unit.WORKING_DAYS)
     due_on = None if is_urgent else to_local_day(compute_due(now, limit, destination.calendar).at)
-    accepted = _set_application(case, replace(application, due_on=due_on))
+    accepted = set_application(case, replace(application, due_on=due_on))
     return classify_by_rule(accepted, destination.category, now=now, lead=item.department, due_on=due_on)
 
 
@@ -162,7 +174,7 @@ def _notify_missing(case: Case, application: Application, principal: Principal, 
         *_check_implied_step(case, Step.NOTIFY_MISSING, principal, now),
         changes={"proceeding": replace(get_record(case), waits_until=to_local_day(now) + TIME_FOR_PAPERS)},
         detail=_describe_missing(application),
-        event_fields={"news": "papers_missing"},
+        event_fields={"news": PAPERS_MISSING},
     )
 
 
@@ -199,7 +211,8 @@ def _describe_missing(application: Application) -> dict[str, str]:
     return {"text": f"还缺：{'、'.join(application.missing)}"} if application.missing else {}
 
 
-def _set_application(case: Case, application: Application) -> Case:
+def set_application(case: Case, application: Application) -> Case:
+    """Return the case with this application in its record."""
     return replace(case, proceeding=replace(get_record(case), application=application))
 
 

@@ -28,6 +28,7 @@ _LOCK = sa.text("LOCK TABLE automatic_setting IN SHARE ROW EXCLUSIVE MODE")
 _UNDECIDED = sa.text("""
 SELECT case_id FROM cases AS c
 WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at >= :since AND state = 'reported'
+AND proceeding -> 'application' ->> 'to_check' IS DISTINCT FROM 'true'
 AND NOT EXISTS (SELECT FROM automatic_decision AS d WHERE d.case_id = c.case_id)
 ORDER BY reported_at LIMIT :limit
 """)

@@ -4,15 +4,18 @@ import re
 import unicodedata
 
 import sqlalchemy as sa
+from msgspec import UNSET
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
 from contracts.registry.queries.people import FindHomes, GetOwnHome, ListHomes
-from contracts.registry.views.people import Homes, HomeView
+from contracts.registry.views.people import Homes, HomeView, Housemate
 from services.registry.residents.people.authority import may_view, require_managed_community
 from services.registry.residents.people.reads import find_place_community
+from services.registry.residents.people.sealed import decrypt_column
+from services.registry.residents.people.settings import get_person_settings
 
 MAX_RESULTS, MAX_HOMES_WITHIN = 50, 1_000
 _PARTS = re.compile(r"[0-9]+|[^\W\d_]+")
@@ -34,6 +37,12 @@ WHERE p.tier IN ('building', 'doorway', 'household')
   AND (p.valid_to IS NULL OR (cell_now() AT TIME ZONE 'Asia/Shanghai')::date < p.valid_to)
   AND (p.name_zh ~* :like OR p.name_en ~* :like)
 ORDER BY array_position(ARRAY['building', 'doorway', 'household'], p.tier), p.code LIMIT :limit
+""")
+_HOUSEMATES = sa.text("""
+SELECT person_id, name, household FROM residence JOIN person USING (person_id)
+WHERE valid_to IS NULL AND died_on IS NULL
+AND household IN (SELECT household FROM residence WHERE person_id = :person AND valid_to IS NULL)
+ORDER BY person_id <> :person, birthday, person_id
 """)
 _OWN_HOME = sa.text("""
 SELECT p.code, p.tier, p.name_zh, p.name_en, NULL AS residents
@@ -61,13 +70,27 @@ def list_homes(database: Database, principal: Principal, query: ListHomes) -> Ho
     return _load_homes(database, query.place, "", limit=MAX_HOMES_WITHIN)
 
 
-def get_own_home(database: Database, principal: Principal, _query: GetOwnHome) -> Homes:
+def get_own_home(database: Database, principal: Principal, query: GetOwnHome) -> Homes:
     """Return the caller's building and household. The result is empty unless their identity is proven."""
     if not principal.is_proven:
         return Homes(items=(), more=False)
     with database.reading() as connection:
         rows = connection.execute(_OWN_HOME, {"person": principal.account}).mappings().all()
-    return Homes(items=tuple(HomeView(**row) for row in rows), more=False)
+        members = _list_housemates(connection, principal) if query.members else UNSET
+    return Homes(items=tuple(HomeView(**row) for row in rows), more=False, members=members)
+
+
+def _list_housemates(connection: sa.Connection, principal: Principal) -> tuple[Housemate, ...]:
+    """Return the living members of the caller's household, the caller first."""
+    vault = get_person_settings().vault
+    return tuple(
+        Housemate(
+            person_id=person_id,
+            name=decrypt_column(name, person_id, "name", vault) or "",
+            household=household,
+        )
+        for person_id, name, household in connection.execute(_HOUSEMATES, {"person": principal.account})
+    )
 
 
 def find_households(database: Database, community: str, address: str) -> set[str]:

@@ -21,7 +21,8 @@ from contracts.intake.views.danger import DangerStatus
 from contracts.intake.views.mediation import Mediation, PartyConsent
 from contracts.intake.views.proceedings import CaseProceeding, Conclusion
 from contracts.procedures import APPLICATIONS, Finding
-from contracts.vocabulary import EMERGENCY, Kind, Urgency
+from contracts.vocabulary import EMERGENCY, Evidence, Kind, MediaKind, Urgency
+from services.intake.case import procedure_guards
 from services.intake.case.advancing import Actor
 from services.intake.case.case import Accusation, Case
 from services.intake.case.danger_state import Danger
@@ -32,6 +33,7 @@ from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import By, State, Step
 from services.intake.case.steps import complaints, confidentiality, danger, publicity, result_time, urging
 from services.intake.case.steps.merging import SupportedCase, Supporter
+from services.intake.proceedings.application import sending
 from services.intake.proceedings.application import steps as application_steps
 from services.intake.proceedings.common import conclusion
 from services.intake.proceedings.mediation import steps as mediation_steps
@@ -89,6 +91,9 @@ _FIELDS: dict[Step, dict[str, Any]] = {
     Step.RELEASE_PICTURE: {"documents": FILES},
     Step.WITHDRAW_PICTURE: {"documents": FILES, "released_picture": FILES[0].media_id},
     Step.SUPPLY_PAPERS: _APPLICATION,
+    Step.SEND_PAPERS: _APPLICATION,
+    Step.CHECK_PAPERS: _APPLICATION
+    | {"proceeding": CaseProceeding(application=Application(item=ITEM, taken_on=NOW.date(), to_check=True))},
     Step.VOID_CERTIFICATE: _APPLICATION,
     Step.OPEN_MEDIATION: _DISPUTE,
     Step.RECORD_MEDIATION_MEETING: _DISPUTE,
@@ -110,6 +115,8 @@ def a_case_for_step(step: Step, state: State) -> Case:
 
 def a_case_for(row: Row) -> Case:
     case = a_case_for_step(row.step, row.source or State.REPORTED)
+    if row.when is procedure_guards.is_undecided_application:
+        case = replace(case, signed=True, **_APPLICATION)
     if row.target is State.AWAITING_CONFERENCE:
         case = replace(case, escalation=2)
     if (row.step, row.target) == (Step.PASS_CHECK, State.CLOSED):
@@ -184,6 +191,24 @@ SIDE_COMMANDS: dict[Step, tuple[Principal, Move]] = {
         asking(AnswerOutcome, _confirm_outcome, fixed=True, channel=Channel.APP),
     ),
     Step.SUPPLY_PAPERS: (
+        CLERK,
+        asking(
+            applications.SupplyPapers,
+            application_steps.supply,
+            application_steps.Destination(None, CHINA),
+            received=("甲",),
+        ),
+    ),
+    Step.SEND_PAPERS: (
+        RESIDENT,
+        asking(
+            applications.SupplyPapers,
+            sending.send_papers,
+            evidence=(Evidence(media_id=an_id("paper"), sha256="c" * 64, kind=MediaKind.PHOTO),),
+            photos=(applications.SentPhoto(paper="甲", media_id=an_id("paper")),),
+        ),
+    ),
+    Step.CHECK_PAPERS: (
         CLERK,
         asking(
             applications.SupplyPapers,

@@ -178,7 +178,7 @@ MOVES: dict[Step, Move] = {
     Step.WITHDRAW: lambda life: triage.withdraw(life.case, a_withdrawal(), RESIDENT, now=life.clock),
     # These cases are no applications, so the window's steps are always refused.
     **dict.fromkeys(
-        (Step.NOTIFY_MISSING, Step.COMPLETE_PAPERS, Step.ISSUE_CERTIFICATE),
+        (Step.NOTIFY_MISSING, Step.COMPLETE_PAPERS, Step.SEND_PAPERS, Step.ISSUE_CERTIFICATE),
         lambda life: supply(
             life.case,
             SupplyPapers(command_id=an_id("papers"), case_id=life.case.case_id, received=()),

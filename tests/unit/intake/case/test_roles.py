@@ -102,6 +102,7 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
     Step.MEDIATE_AT_DOOR: (WORKER, lambda case, who: mediate_at_door(case, who, now=NOW)),
     Step.NOTIFY_MISSING: (CLERK, bringing("甲")),
     Step.COMPLETE_PAPERS: (CLERK, bringing("甲", "乙")),
+    Step.SEND_PAPERS: SIDE_COMMANDS[Step.SEND_PAPERS],
     Step.ISSUE_CERTIFICATE: (CLERK, bringing("甲", "乙")),
     Step.ASK_BY_DEPARTMENT: (
         OFFICER,

@@ -1,0 +1,173 @@
+"""A resident applies from her phone, through the gateway and all services."""
+
+from uuid import UUID
+
+import pytest
+
+from bench.participants import make_photo
+from chassis.context import Context
+from chassis.data.clock import cell_now
+from chassis.principal import Principal
+from chassis.refusal import NotFound
+from contracts.intake.erasure import DeletedPerson
+from contracts.intake.erasure_queries import EraseInCase, ErasePerson, ListQueuedErasures
+from contracts.intake.queries import GetEvidence
+from demo.http_client import RefusedError
+from demo.life.setting import get_head_id
+from gateway.app import create_app
+from gateway.app_services import close
+from gateway.settings import GatewaySettings
+from services.intake.case.queries import get_evidence
+from services.intake.erasure import erasing
+from services.intake.erasure.persons import erase_person
+from services.registry.demo import CLERK, COMMITTEE, RESIDENT, WORKER, derive_account_id
+from tests.integration.loop.test_stopped_writes import API, DISPATCHER, OFFICER, Desk
+from tests.support.messages import rows
+
+PAPERS = ["身份证", "户口簿", "本人银行卡或社保卡"]
+
+
+class Household(Desk):
+    """The demo's resident, who applies for the oldest member of her household."""
+
+    def members(self):
+        return [each["person_id"] for each in self.get(RESIDENT, "/me/home?members=true")["members"]]
+
+    def photos(self, *papers):
+        token = self._token(RESIDENT)
+        ids = [
+            self._client.upload(f"{API}/media", "a.jpg", make_photo(), token=token)["media_id"]
+            for _ in papers
+        ]
+        shown = [{"paper": paper, "media_id": each} for paper, each in zip(papers, ids, strict=True)]
+        return {"evidence": ids, "photos": shown}
+
+    def apply(self, *papers, item="old-age"):
+        body = {"item": item, "applicant": self.members()[1], **self.photos(*papers)}
+        return self.post(RESIDENT, "/applications", body)["case_id"]
+
+    def accept(self, case_id, papers=PAPERS):
+        return self.post(CLERK, f"/applications/{case_id}/papers", {"received": papers})["state"]
+
+    def told(self, person, case_id):
+        query = "SELECT template FROM message WHERE person = :person AND case_id = :case_id"
+        return [
+            each for (each,) in rows(self.cell.databases["notify"], query, person=person, case_id=case_id)
+        ]
+
+    def id_of(self, login):
+        return derive_account_id(login)
+
+
+@pytest.fixture(scope="module")
+def household(urls, cell, tmp_path_factory):
+    settings = GatewaySettings(database_url=urls["gateway"], media_dir=str(tmp_path_factory.mktemp("media")))
+    app = create_app(settings, cell)
+    yield Household(app, cell)
+    close(app)
+
+
+@pytest.fixture
+def home(household):
+    """The household, whose undecided applications are withdrawn after each test."""
+    yield household
+    for each in household.get(RESIDENT, "/cases")["items"]:
+        if each["state"] in {"reported", "awaiting_reporter", "classified", "in_progress"}:
+            household.post(RESIDENT, f"/cases/{each['case_id']}/withdrawal", {})
+
+
+def refusal(act, *arguments):
+    with pytest.raises(RefusedError) as raised:
+        act(*arguments)
+    return raised.value.status
+
+
+def test_it_waits_at_the_window_until_the_window_has_accepted_every_paper(home):
+    case_id = home.apply(*PAPERS[:2])
+    view = home.get(RESIDENT, f"/cases/{case_id}")
+    assert (view["state"], view["waits_for"], view["mine"]) == ("reported", "clerk", True)
+    assert case_id not in {each["case_id"] for each in home.get(DISPATCHER, "/desks/triage")["items"]}
+    (listed,) = (each for each in home.get(CLERK, "/applications")["items"] if each["case_id"] == case_id)
+    assert (listed["to_check"], listed["check_by"]) == (True, view["due_at"])
+    assert home.told(home.id_of(CLERK), case_id) == ["case.papers_to_check"]
+    assert {each["desk"]: each["waiting"] for each in home.get(CLERK, "/desks")["items"]}["window"] == 1
+
+    assert home.accept(case_id, PAPERS[:1]) == "awaiting_reporter"
+    for person in home.members()[:2]:
+        assert "case.papers_missing" in home.told(person, case_id)
+    papers = f"/applications/{case_id}/papers"
+    assert refusal(home.post, RESIDENT, papers, {"received": PAPERS}) == 403
+    assert home.post(RESIDENT, papers, home.photos(*PAPERS[1:]))["state"] == "reported"
+    assert home.get(RESIDENT, f"/cases/{case_id}")["waits_for"] == "clerk"
+    assert home.told(home.id_of(CLERK), case_id) == ["case.papers_to_check"] * 2
+    assert home.accept(case_id) == "classified"
+
+
+def test_she_applies_only_for_her_own_household_and_only_once(home):
+    stranger = {"item": "old-age", "applicant": get_head_id("4-302")}
+    assert refusal(home.post, RESIDENT, "/applications", stranger) == 422
+    own = {"item": "old-age", "applicant": home.members()[0]}
+    assert refusal(home.post, RESIDENT, "/applications", own | {"received": PAPERS}) == 403
+    home.post(RESIDENT, "/applications", own)
+    assert refusal(home.post, RESIDENT, "/applications", own) == 422
+
+
+def test_urgent_relief_does_not_wait_for_the_window(home):
+    assert home.get(RESIDENT, f"/cases/{home.apply(item='relief')}")["state"] == "classified"
+
+
+def test_only_the_two_the_window_and_the_bureau_see_the_papers(home):
+    case_id = home.apply(*PAPERS)
+    home.accept(case_id)
+    logins = (RESIDENT, CLERK, OFFICER, DISPATCHER, "inspector", WORKER, COMMITTEE, "archivist")
+    files = {each: home.get(each, f"/cases/{case_id}/evidence")["items"] for each in logins}
+    assert {each for each in logins if files[each]} == {RESIDENT, CLERK, OFFICER}
+
+    def read_as(person):
+        query = GetEvidence(case_id=UUID(case_id), media_id=UUID(files[CLERK][0]["media_id"]))
+        principal = Principal(subject=person, roles=frozenset({"resident"}), scope={"community": "c02"})
+        return get_evidence(home.cell.databases["intake"], principal, query)
+
+    _, applicant, other, *_ = home.members()
+    assert read_as(applicant)
+    with pytest.raises(NotFound):
+        read_as(other)
+
+
+def test_she_can_withdraw_until_the_bureau_decides_and_the_window_sees_the_decision(home):
+    def sign():
+        case_id = home.apply(*PAPERS, item="old-age")
+        home.accept(case_id)
+        order_id = home.get(OFFICER, f"/cases/{case_id}/orders")["items"][0]["order_id"]
+        home.post(OFFICER, f"/department/orders/{order_id}/signature", {})
+        return case_id
+
+    case_id = sign()
+    assert home.post(RESIDENT, f"/cases/{case_id}/withdrawal", {})["state"] == "cancelled"
+    assert "order.recalled" in home.told(home.id_of(OFFICER), case_id)
+
+    case_id = sign()
+    home.post(OFFICER, f"/cases/{case_id}/conclusion", {"finding": "refused", "text": "未满八十周岁。"})
+    assert refusal(home.post, RESIDENT, f"/cases/{case_id}/withdrawal", {}) == 409
+    earlier = f"/applications?applicant={home.members()[1]}"
+    assert {each["case_id"]: each.get("finding") for each in home.get(CLERK, earlier)["items"]}[
+        case_id
+    ] == "refused"
+    assert (refusal(home.get, "clerk-c01", earlier), refusal(home.get, WORKER, earlier)) == (404, 403)
+
+
+def test_the_papers_go_when_the_applicant_is_deleted(home):
+    case_id, database, system = home.apply(*PAPERS), home.cell.databases["intake"], Context.for_system()
+    home.post(RESIDENT, f"/cases/{case_id}/withdrawal", {})
+    photos = {UUID(each["media_id"]) for each in home.get(CLERK, f"/cases/{case_id}")["evidence"]}
+    with database.reading() as connection:
+        person = DeletedPerson(person_id=UUID(home.members()[1]), deleted_at=cell_now(connection))
+    erase_person(database, system, ErasePerson(person=person))
+    unused = {
+        file
+        for each in erasing.list_queued(database, system, ListQueuedErasures())
+        for file in erasing.erase_in_case(database, system, EraseInCase(erasure_id=each)).unused_files
+    }
+    assert len(photos) == len(PAPERS)
+    assert photos <= unused
+    assert home.get(CLERK, f"/cases/{case_id}")["evidence"] == []
