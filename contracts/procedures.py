@@ -1,4 +1,4 @@
-"""The procedures 办理程序: who sees, reads and verifies a case. Every service follows this table. Pure."""
+"""The procedures 办理程序: who sees and verifies a case, and how it ends. All services follow this. Pure."""
 
 from collections.abc import Set as AbstractSet
 from enum import StrEnum
@@ -56,14 +56,22 @@ class Finding(StrEnum):
 AGREEMENTS = (Finding.AGREED_ORALLY, Finding.AGREED_IN_WRITING)
 
 
+class Remedy(StrEnum):
+    """救济途径: what somebody can do who disagrees with a result."""
+
+    ANOTHER_CYCLE = "another_cycle"  # 重新办理
+    APPEAL = "appeal"  # 行政复议, 行政诉讼
+    REVIEW = "review"  # 复查, 复核
+
+
 class Rules(msgspec.Struct, frozen=True, kw_only=True):
-    """The access rules of one procedure.
+    """The rules of one procedure.
 
     Roles in `sees` get a case's category and progress; roles in `reads` also get its text, files and result.
     A role applies only within its own place, and reporters and departments always have their own cases. The
     `verifier` checks the result, with a photo and a position if `on_site`. The `caller` makes the return
     visit. The place of a case is published only if `public` is true. `findings` are the procedure's possible
-    conclusions.
+    conclusions. If `reworks` is true, a failed check is rework 返工, which gets half the time limit.
     """
 
     audience: CaseAudience
@@ -74,6 +82,8 @@ class Rules(msgspec.Struct, frozen=True, kw_only=True):
     on_site: bool = False
     public: bool = False
     findings: tuple[Finding, ...] = ()
+    remedy: Remedy = Remedy.ANOTHER_CYCLE
+    reworks: bool = True
 
 
 CENTRE = frozenset({Role.DISPATCHER, Role.INSPECTOR})
@@ -104,10 +114,17 @@ _HIDDEN = replace(_AT_THE_CENTRE, audience=CaseAudience.HIDDEN, sees=_TAKERS | {
 AUDIENCES = {each.audience: each for each in (_IN_THE_OPEN, _AT_THE_WINDOW, _AT_THE_CENTRE, _HIDDEN)}
 PROCEDURES = {
     Procedure.REPAIR: _IN_THE_OPEN,
-    Procedure.DISPUTE: replace(_AT_THE_WINDOW, findings=(*AGREEMENTS, Finding.NOT_AGREED, Finding.DECLINED)),
-    Procedure.APPLICATION: replace(_AT_THE_WINDOW, findings=(Finding.APPROVED, Finding.REFUSED)),
+    Procedure.DISPUTE: replace(
+        _AT_THE_WINDOW, findings=(*AGREEMENTS, Finding.NOT_AGREED, Finding.DECLINED), reworks=False
+    ),
+    Procedure.APPLICATION: replace(
+        _AT_THE_WINDOW, findings=(Finding.APPROVED, Finding.REFUSED), remedy=Remedy.APPEAL, reworks=False
+    ),
     Procedure.PETITION: replace(
-        _AT_THE_CENTRE, findings=(Finding.UPHELD, Finding.PARTLY_UPHELD, Finding.NOT_UPHELD)
+        _AT_THE_CENTRE,
+        findings=(Finding.UPHELD, Finding.PARTLY_UPHELD, Finding.NOT_UPHELD),
+        remedy=Remedy.REVIEW,
+        reworks=False,
     ),
     Procedure.COMPLAINT: replace(_HIDDEN, verifier=Role.INSPECTOR, caller=Role.INSPECTOR),
 }
@@ -140,7 +157,8 @@ def procedure_of(category: str | None, kind: str | None, urgency: str | None) ->
 
 @cache
 def _narrow_rules(procedure: Procedure, audience: CaseAudience) -> Rules:
-    return replace(AUDIENCES[audience], findings=PROCEDURES[procedure].findings)
+    own = PROCEDURES[procedure]
+    return replace(AUDIENCES[audience], findings=own.findings, remedy=own.remedy, reworks=own.reworks)
 
 
 class Restriction(msgspec.Struct, frozen=True, kw_only=True):

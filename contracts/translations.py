@@ -140,6 +140,12 @@ SENTENCES = {
     ),
     "a word or a number": "请输入楼栋名称或门牌号",
     "accept the petition first, so that the petitioner gets the notice": "请先点“受理”告知信访人，再作答复",
+    "a decided application is not reopened; appeal as the decision explains, or apply again": (
+        "已作出决定的申请不再重新办理。不服的，请按告知的途径提出；也可以重新申请"
+    ),
+    "an answered petition is not reopened; ask for a review, as the answer explains": (
+        "已答复的信访事项不再重新办理。不服的，请按答复中的告知请求复查或复核"
+    ),
     "add a photo of the signed tally sheet": "请附上已签字的计票单照片",
     "addresses end with the format, xml or json": "地址须以格式结尾：xml 或 json",
     "all lines add up to {} votes, fewer than the {} valid papers; papers without a mark are blank": (

@@ -11,7 +11,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from contracts.procedures import Restriction
+from contracts.procedures import Finding, Restriction
 from contracts.vocabulary import Building, Card, Evidence, Kind, LawfulChannel, RefusalReason, Role, Urgency
 
 
@@ -179,6 +179,25 @@ class CaseProceeded(OpenCaseEvent, frozen=True, kw_only=True):
     news: str = ""
     department: str | UnsetType = UNSET
     signed_by: UUID | UnsetType = UNSET
+
+
+class PartyNews(StrEnum):
+    """What the other parties of a mediation are told."""
+
+    MEETING = "meeting"
+    AGREEMENT = "agreement"
+
+
+class CasePartiesInformed(OpenCaseEvent, frozen=True, kw_only=True):
+    """告知当事人: a mediation has `news` for the `parties` other than its reporter.
+
+    The `excluded` may no longer know anything of the mediation.
+    """
+
+    type: ClassVar[str] = "intake.case.parties_informed.v1"
+    parties: tuple[UUID, ...]
+    news: PartyNews | None = None
+    excluded: tuple[UUID, ...] = ()
 
 
 class CaseTriageResumed(OpenCaseEvent, frozen=True, kw_only=True):
@@ -504,10 +523,14 @@ class CaseResumed(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseAnswered(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """反馈: the department has handed in its result, which the `next_roles` may check."""
+    """反馈: the department has handed in its result, which the `next_roles` may check.
+
+    `finding` is the conclusion, if the department has recorded one and the case is not confidential.
+    """
 
     type: ClassVar[str] = "intake.case.answered.v1"
     department: str
+    finding: Finding | UnsetType = UNSET
     next_roles: tuple[Role, ...] | UnsetType = UNSET
 
 
@@ -525,7 +548,10 @@ class CaseChecked(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseReworked(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """核查不通过: the check failed; a new cycle starts for the same lead, with half the limit."""
+    """核查不通过: the check failed; a new cycle starts for the same lead.
+
+    It has half the limit, except in an application, a mediation or a petition.
+    """
 
     type: ClassVar[str] = "intake.case.reworked.v1"
     lead: str
@@ -578,6 +604,7 @@ ALL = (
     CaseDepartmentAsked,
     CaseOutcomeAsked,
     CaseProceeded,
+    CasePartiesInformed,
     CaseDangerConfirmed,
     CaseDangerDismissed,
     CaseDangerStated,

@@ -17,7 +17,9 @@ class ListOpenPetitions(IntakeQuery[OpenPetitions]):
 class GetProceeding(IntakeQuery[ProceedingView]):
     """The record of a case's application, mediation or petition.
 
-    The record is empty if the caller may see only the case's progress.
+    The record is empty if the caller may see only the case's progress. A party of a mediation other than its
+    reporter gets only the days of the meetings and the agreement, and nothing if the dispute is confidential
+    or violent.
     """
 
     method: ClassVar[str] = "case_proceeding"

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from chassis import working_time
 from chassis.working_calendar import Calendar
-from contracts.procedures import APPLICATIONS
+from contracts.procedures import APPLICATIONS, Remedy
 from demo.plans.locations import draw_location, list_grids
 from demo.plans.matters import Matter, Matters, draw
 from demo.plans.moments import Moments
@@ -143,7 +143,7 @@ class _Courses:
         completed_at = self._draw_completion(matter, reported_at)
         if completed_at is None:
             return steps
-        return [*steps, (completed_at, "complete"), *self._draw_follow_up(completed_at)]
+        return [*steps, (completed_at, "complete"), *self._draw_follow_up(matter, completed_at)]
 
     def _draw_completion(self, matter: Matter, reported_at: datetime) -> datetime | None:
         """Return when the department completes its order; None if it has not yet."""
@@ -158,10 +158,11 @@ class _Courses:
             return None
         return max((each for each in possible if each <= aim), default=possible[0])
 
-    def _draw_follow_up(self, completed_at: datetime) -> Steps:
+    def _draw_follow_up(self, matter: Matter, completed_at: datetime) -> Steps:
         """Return the check, the return visit and any rework, as far as they have happened."""
         rounds = ["check", "satisfied"] if completed_at in self._moments.recent else ["check satisfied"]
-        if completed_at >= self._charted_since and self._rng.random() < _DISSATISFIED:
+        is_dissatisfied = completed_at >= self._charted_since and self._rng.random() < _DISSATISFIED
+        if is_dissatisfied and matter.rules.remedy is Remedy.ANOTHER_CYCLE:
             rounds = ["check dissatisfied", "sign complete", *rounds]
         taken = zip(self._list_moments_after(completed_at), rounds, strict=False)
         return [(at, step) for at, steps in taken for step in steps.split()]

@@ -79,7 +79,7 @@ def _plan_broken_agreement(case: CaseBuilder) -> None:
     _conclude(case)
     case.wait_for_working_slots(4, 8)
     case.add(ActionKind.BROKEN, case.details.verifier, body={"holds": False, "text": _BROKEN})
-    case.start_next_cycle(case.matter.limit.halve())
+    case.start_next_cycle(case.matter.limit)
     _settle(case)
 
 

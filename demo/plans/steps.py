@@ -203,12 +203,12 @@ def pass_check(case: CaseBuilder) -> None:
 
 
 def fail_check(case: CaseBuilder) -> None:
-    """核查不通过: the check fails, and the department gets half of the time limit for the rework."""
+    """核查不通过: the check fails, and the department gets the order again; rework has half of the limit."""
     case.wait(1, 2)
     body = _build_nearby_point(case) | {"reason": case.choose(texts.CHECK_FAILED)}
     evidence = (f"{case.matter.picture}-still{case.cycle}",)
     case.add(ActionKind.FAIL_CHECK, case.details.verifier, body=body, evidence=evidence)
-    case.start_next_cycle(case.matter.limit.halve())
+    case.start_next_cycle(case.matter.limit.halve() if case.matter.rules.reworks else case.matter.limit)
 
 
 def record_failed_call(case: CaseBuilder) -> None:

@@ -415,7 +415,8 @@ class RecordDissatisfied(CaseCommand):
     """回访不满意: record that the reporter is not satisfied.
 
     A new cycle of work begins. If the reporter is dissatisfied for the third time, the case goes to the joint
-    conference instead.
+    conference instead. A decision on an application and a petition's answer stand: the case closes with the
+    reason and a score of 2.
     """
 
     method: ClassVar[str] = "record_dissatisfied"
@@ -447,7 +448,7 @@ class RecordUnreachable(CaseCommand):
 class ReopenCase(CaseCommand):
     """重新办理: reopen a case within fifteen days of its closing, because of a new fact.
 
-    An inspector may also send this command.
+    An inspector may also send this command. A decided application and a petition are not reopened.
     """
 
     method: ClassVar[str] = "reopen_case"

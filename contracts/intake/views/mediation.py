@@ -25,7 +25,7 @@ class Mediation(msgspec.Struct, frozen=True, kw_only=True):
 
     `mediator_id` is a member of staff; a resident who mediates is among the case's persons instead. `kept`
     says whether the follow-up found that the latest agreement was kept. Only staff see `violence`; the police
-    get a separate case for it.
+    get a separate case for it. Only staff see `danger`, which says that a danger to life has come up.
     """
 
     consents: tuple[PartyConsent, ...] = ()
@@ -33,3 +33,4 @@ class Mediation(msgspec.Struct, frozen=True, kw_only=True):
     meetings: tuple[MediationMeeting, ...] = ()
     violence: bool = False
     kept: bool | None = None
+    danger: bool = False

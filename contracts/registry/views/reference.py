@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from contracts.procedures import Procedure
 from contracts.registry.views.imports import ImportState
 from contracts.vocabulary import ChosenPlace
 
@@ -54,7 +55,8 @@ class CategoryView(msgspec.Struct, frozen=True, kw_only=True):
     """A category. First-level categories have no parent, kind, department, urgency or limit.
 
     If `small` is true, its cases may be settled on the spot. If `photos` is true, photos from before and
-    after are required. No new cases can use the category from `valid_to` on.
+    after are required. No new cases can use the category from `valid_to` on. `procedure` is how its cases are
+    handled.
     """
 
     code: str
@@ -69,6 +71,7 @@ class CategoryView(msgspec.Struct, frozen=True, kw_only=True):
     photos: bool = False
     valid_to: date | None = None
     earlier_names: tuple[EarlierName, ...] = ()
+    procedure: Procedure = Procedure.REPAIR
 
 
 class DepartmentView(msgspec.Struct, frozen=True, kw_only=True):

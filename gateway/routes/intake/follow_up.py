@@ -46,7 +46,7 @@ routes.command(
     f"{CASE}/visits/dissatisfied",
     commands.RecordDissatisfied,
     REPORTERS,
-    problems=(*STEP, *WORDS),
+    problems=(*STEP, *WORDS, "own_matter"),
     example={"reason": "路灯修好一天后又不亮了, 请再派人查看。", "channel": "phone"},
 )
 routes.command(

@@ -31,6 +31,6 @@ routes.command(
     f"{CASE}/reopening",
     commands.ReopenCase,
     REPORTERS,
-    problems=(*STEP, *WORDS, "too_late_to_reopen"),
+    problems=(*STEP, *WORDS, "too_late_to_reopen", "conflict"),
     example={"reason": "结案三天后同一盏路灯又不亮了, 请再派人查看。"},
 )

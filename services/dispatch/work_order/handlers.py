@@ -24,6 +24,7 @@ from contracts.intake.events import (
     CaseReworked,
     CaseTextAdded,
 )
+from contracts.procedures import UNRESTRICTED
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.clock import get_clock
 from services.dispatch.responsibility.matrix import find_limit, find_responsible
@@ -52,12 +53,19 @@ def offer_first_order(event: CaseClassified, uow: UnitOfWork) -> None:
 
 
 def offer_rework(event: CaseReworked, uow: UnitOfWork) -> None:
-    """返工: offer a new order to the same departments, with half the time limit."""
+    """返工: offer a new order to the same departments, with half the time limit.
+
+    In a procedure without rework, such as after a broken agreement, the order is a reopening instead.
+    """
     last = uow.store(Cases).get(event.case_id)
     stays = last is not None and last.lead == event.lead
     handlers = _get_previous_handlers(last) if last is not None and stays else Handlers(event.lead)
-    terms = Terms(_find_original_limit(event, uow), DeadlineReason.REWORK)
-    _start_cycle(event, uow, step=Step.CASE_REWORKED, handlers=handlers, terms=terms)
+    if (event.restriction or UNRESTRICTED).rules.reworks:
+        step, reason = Step.CASE_REWORKED, DeadlineReason.REWORK
+    else:
+        step, reason = Step.CASE_REOPENED, DeadlineReason.REOPENING
+    terms = Terms(_find_original_limit(event, uow), reason)
+    _start_cycle(event, uow, step=step, handlers=handlers, terms=terms)
 
 
 def offer_reopened_case(event: CaseReopened, uow: UnitOfWork) -> None:

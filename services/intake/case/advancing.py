@@ -206,6 +206,8 @@ def build_event(emits: type[Payload], case: Case, at: datetime, event_fields: Va
         event_fields = {**event_fields, "danger_kind": case.current_alarm.kind or UNSET}
     if hasattr(emits, "next_roles"):
         event_fields = {**event_fields, "next_roles": tuple(map(Role, case.next_roles))}
+    if hasattr(emits, "finding") and case.conclusion is not None and not case.confidential:
+        event_fields = {**event_fields, "finding": case.conclusion.finding}
     restriction = case.restriction
     # A repair that goes out while its danger is only suspected is ordinary work for its department.
     is_routine = case.danger.status is DangerStatus.SUSPECTED and issubclass(

@@ -12,7 +12,7 @@ from contracts.intake.commands.corrections import AddText
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Evidence
-from services.intake.case import remits, rescues
+from services.intake.case import remedies, remits, rescues
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
 from services.intake.case.confidentiality_handlers import wrap_with_secrecy_check
@@ -49,8 +49,12 @@ def record_dissatisfied(command: RecordDissatisfied, uow: UnitOfWork) -> CaseRec
 
 
 def reopen(command: ReopenCase, uow: UnitOfWork) -> CaseReceipt:
-    """重新办理: reopen a closed case."""
+    """重新办理: reopen a closed case. If its result stands, a danger in the reason is still reported."""
     case = load_for_command(uow, command.case_id)
+    is_own = case.is_reported_by(uow.principal.account)
+    if is_own and remedies.result_stands(case) and _recognise_danger(command.reason, uow):
+        addition = AddText(command_id=command.command_id, case_id=case.case_id, text=command.reason)
+        return wrap_with_secrecy_check(add_text)(addition, uow)
     return save_objection(return_visit.reopen(case, command, uow.principal, now=uow.now), uow)
 
 

@@ -10,7 +10,7 @@ from typing import Any
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger, never
 from contracts.intake import events
-from services.intake.case import guards, procedure_guards, records, side_guards
+from services.intake.case import guards, procedure_guards, records, remedies, side_guards
 from services.intake.case.guard_input import GuardInput
 from services.intake.case.states import ON_THE_WAY, STILL_OPEN, UNRESOLVED, VERIFIERS, By, State, Step
 
@@ -59,6 +59,8 @@ _GOVERNANCE = frozenset({By.GOVERNANCE})
 _SYSTEM = frozenset({By.SYSTEM})
 _MERGE_GUARD = (guards.require_another_case, guards.require_open_main_case, guards.preserve_danger)
 _CHECK_GUARD = (guards.exclude_handlers, guards.check_distance)
+_OBJECTION_GUARD = (remedies.require_revisable_result,)
+_REOPENING_GUARD = (*_OBJECTION_GUARD, guards.require_recent_closing)
 _CHECK_LIMIT = "1wd (urgent 4h)"
 # It runs only while a returned or recalled case waits for the dispatcher.
 _REDIRECT_LIMIT = "4wh (urgent 30min)"
@@ -157,10 +159,11 @@ LOOP: tuple[Row, ...] = (
     command(State.CHECKED, Step.RECORD_ATTEMPT, State.CHECKED, _CALLERS,
             guard=(guards.require_reporter_to_ring, guards.check_attempt_time)),
     command(State.CHECKED, Step.RECORD_DISSATISFIED, State.CLASSIFIED, _VISITORS, limit="3wd",
-            when=guards.is_below_conference, evidence=(guards.require_text,), emits=events.CaseReopened,
-            effects=_JUDGING),
+            when=guards.is_below_conference, guard=_OBJECTION_GUARD, evidence=(guards.require_text,),
+            emits=events.CaseReopened, effects=_JUDGING),
     command(State.CHECKED, Step.RECORD_DISSATISFIED, State.AWAITING_CONFERENCE, _VISITORS, limit="3wd",
-            when=guards.is_due_for_conference, evidence=(guards.require_text,), emits=events.CaseEscalated),
+            when=guards.is_due_for_conference, guard=_OBJECTION_GUARD, evidence=(guards.require_text,),
+            emits=events.CaseEscalated),
     fact(State.AWAITING_CONFERENCE, Step.RESOLUTION_ADOPTED, State.CLASSIFIED, _GOVERNANCE, limit="10wd",
          emits=events.CaseReopened, effects=_JUDGING),
     # 5 结案 close, 重新办理 reopen
@@ -171,10 +174,10 @@ LOOP: tuple[Row, ...] = (
     fact(State.AWAITING_CONFERENCE, Step.RESOLUTION_DECLINED, State.CLOSED, _GOVERNANCE, limit="10wd",
          emits=events.CaseClosed),
     command(State.CLOSED, Step.REOPEN, State.CLASSIFIED, _REOPENERS, when=guards.is_below_conference,
-            guard=(guards.require_recent_closing,), evidence=(guards.require_text,),
+            guard=_REOPENING_GUARD, evidence=(guards.require_text,),
             emits=events.CaseReopened, effects=_JUDGING),
     command(State.CLOSED, Step.REOPEN, State.AWAITING_CONFERENCE, _REOPENERS,
-            when=guards.is_due_for_conference, guard=(guards.require_recent_closing,),
+            when=guards.is_due_for_conference, guard=_REOPENING_GUARD,
             evidence=(guards.require_text,), emits=events.CaseEscalated),
     command(State.CLOSED, Step.CORRECT_RATING, State.CLOSED, _REPORTER, when=guards.is_rated,
             guard=(guards.require_resident,), evidence=(guards.require_valid_score,)),

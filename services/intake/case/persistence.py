@@ -10,6 +10,7 @@ from chassis.local_time import to_local_day
 from chassis.refusal import NotFound
 from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
+from services.intake.case import other_parties
 from services.intake.case.absence.repository import admit_persons
 from services.intake.case.advancing import Actor, Outcome
 from services.intake.case.case import Case
@@ -126,7 +127,7 @@ def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
     """
     if before is not None:
         outcome = readers.update_readers(outcome, before, now=uow.now)
-    outcome = note_photos(outcome, before, uow)
+    outcome = note_photos(other_parties.inform(outcome, before, now=uow.now), before, uow)
     case = start_listening_clock(outcome.case, before, now=uow.now)
     case = admit_persons(case, before, uow)
     _update_time_limit(case, before, uow)

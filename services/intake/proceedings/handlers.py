@@ -1,8 +1,10 @@
 """The handlers that the procedures share; each procedure adds its own rules."""
 
 from operator import attrgetter
+from uuid import UUID
 
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
@@ -14,8 +16,9 @@ from contracts.intake.commands.proceedings import ConcludeCase, FollowUpCase
 from contracts.intake.proceeding_queries import GetProceeding
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.proceedings import CaseProceeding, ProceedingView
-from contracts.procedures import Finding, Procedure
-from services.intake.case import reads
+from contracts.procedures import STAFF, Finding, Procedure
+from contracts.vocabulary import Role
+from services.intake.case import other_parties, reads
 from services.intake.case.absence.disclosure import list_visible_absences
 from services.intake.case.actions import list_procedure_actions
 from services.intake.case.case import Case
@@ -62,17 +65,14 @@ def follow_up(command: FollowUpCase, uow: UnitOfWork) -> CaseReceipt:
 def get_proceeding(database: Database, principal: Principal, query: GetProceeding) -> ProceedingView:
     """Return a case's record as far as the caller may read it. Raises: NotFound."""
     with database.reading() as connection:
+        if (of_party := _find_view_of_party(connection, principal, query.case_id)) is not None:
+            return of_party
         case, disclosure = load_visible(connection, principal, query.case_id, to_departments=True)
         if disclosure.access is Access.PROGRESS or case.procedure not in _RULES:
             return ProceedingView(case_id=case.case_id, procedure=case.procedure, proceeding=CaseProceeding())
         record = _filter_record(case, principal, disclosure)
         findings = absences.list_findings(case, list_visible_absences(connection, case, principal))
-        text, broken_terms = (
-            reads.load_timeline(connection, case.case_id)[each.position - 1].detail.get("text", "")
-            if each
-            else ""
-            for each in (record.conclusion, record.broken_agreement)
-        )
+        text, broken_terms = _load_texts(connection, case.case_id, record)
     if not (disclosure.access is Access.ORIGINAL or is_lead(case, principal)):
         text, broken_terms = mask_numbers(text), mask_numbers(broken_terms)
     return ProceedingView(
@@ -87,6 +87,30 @@ def get_proceeding(database: Database, principal: Principal, query: GetProceedin
             *conclusion.list_follow_up(case, principal),
         ),
     )
+
+
+def _find_view_of_party(connection: Connection, principal: Principal, case_id: UUID) -> ProceedingView | None:
+    """Return a mediation as a party other than its reporter may read it; None for any other caller."""
+    case = None if principal.has(*STAFF, Role.DEPARTMENT) else reads.find_case(connection, case_id)
+    record = None if case is None else other_parties.build_record(case, principal.account)
+    if record is None:
+        return None
+    text, broken_terms = map(mask_numbers, _load_texts(connection, case_id, record))
+    return ProceedingView(
+        case_id=case_id,
+        procedure=Procedure.DISPUTE,
+        proceeding=record,
+        conclusion_text=text,
+        broken_terms=broken_terms,
+    )
+
+
+def _load_texts(connection: Connection, case_id: UUID, record: CaseProceeding) -> list[str]:
+    """Return the texts of a record's conclusion and of its broken agreement."""
+    return [
+        reads.load_timeline(connection, case_id)[each.position - 1].detail.get("text", "") if each else ""
+        for each in (record.conclusion, record.broken_agreement)
+    ]
 
 
 def _filter_record(case: Case, principal: Principal, disclosure: Disclosure) -> CaseProceeding:

@@ -132,6 +132,8 @@ KINDS: dict[AnyTemplate, Kind] = {
     MatterTemplate.MEETING_CORRECTED: Kind.MANDATORY,
     MatterTemplate.MEETING_CALLED_OFF: Kind.MANDATORY,
     MatterTemplate.MEETING_CLOSED: Kind.OPTIONAL,
+    MatterTemplate.MEDIATION_MEETING: Kind.OPTIONAL,
+    MatterTemplate.MEDIATION_AGREEMENT: Kind.OPTIONAL,
 }
 
 # They say that a life may be in danger.

@@ -77,6 +77,8 @@ class MatterTemplate(StrEnum):
     MEETING_REPLIED = "meeting.replied"
     MEETING_CLOSED = "meeting.closed"
     MEETING_CALLED_OFF = "meeting.called_off"
+    MEDIATION_MEETING = "mediation.meeting"
+    MEDIATION_AGREEMENT = "mediation.agreement"
 
 
 MATTER_TEXTS: dict[MatterTemplate, Text] = {
@@ -336,8 +338,17 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
     MatterTemplate.MEETING_CALLED_OFF: Text(
         "The joint conference was called off.", "原定的联席会议不再召开。"
     ),
+    MatterTemplate.MEDIATION_MEETING: Text(
+        "A meeting of a mediation in which you take part has been recorded.",
+        "您参加的调解新记录了一次会谈，请打开查看。",
+    ),
+    MatterTemplate.MEDIATION_AGREEMENT: Text(
+        "The agreement of your mediation is on record. Please read it, and tell the mediator of any mistake.",
+        "您参加的调解已登记协议，请打开核对；内容有出入的，请告诉调解员。",
+    ),
 }
 _PATHS = {
+    "mediation": "/mediations/{}",
     "committee": "/office/{}",
     "incident": "/desk/incidents#{}",
     "roll_call": "/canvasses/{}",

@@ -110,4 +110,4 @@ def render_text(
     if isinstance(template, VoteTemplate):
         return VOTE_TEXTS[template]
     subject = Text(number, number) if name is None else Text(f"“{name.en}”", f"“{name.zh}”")
-    return render(template, subject, figures or {})
+    return render(template, subject, figures or {}, is_confidential=name is None)

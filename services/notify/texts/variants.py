@@ -7,9 +7,13 @@ from collections.abc import Mapping
 from datetime import UTC, datetime
 
 from chassis.local_time import SHANGHAI
+from chassis.principal import COMMUNITY_WORK
 from contracts.dispatch import events as dispatch
+from contracts.intake.events import CaseAnswered
+from contracts.procedures import UNRESTRICTED, Finding
 from contracts.text import Text
 from contracts.vocabulary import DeadlineReason
+from services.notify.texts import procedures
 from services.notify.texts.templates import CATALOGUE, Template
 
 _DUE = "due_at_s"
@@ -54,6 +58,15 @@ VARIANTS: dict[tuple[Template, str], Text] = {
 
 def extract_figures(event: object) -> dict[str, int] | None:
     """Return the figures that choose and fill the variants of an event's messages."""
+    figures = _extract_details(event)
+    procedure = (getattr(event, "restriction", None) or UNRESTRICTED).procedure
+    return {**(figures or {}), procedure.value: 1} if procedure in procedures.NAMES else figures
+
+
+def _extract_details(event: object) -> dict[str, int] | None:
+    if isinstance(event, CaseAnswered) and event.finding:
+        is_local = event.finding is Finding.REFUSED and event.department == COMMUNITY_WORK
+        return {procedures.REFUSED_LOCALLY if is_local else event.finding.value: 1}
     if isinstance(event, dispatch.WorkOrderOffered) and (Template.ORDER_OFFERED, event.reason) in VARIANTS:
         return {event.reason.value: event.cycle}
     if isinstance(
@@ -71,10 +84,13 @@ def format_moment(at: datetime) -> Text:
     )
 
 
-def render(template: Template, subject: Text, figures: Mapping[str, int]) -> Text:
+def render(
+    template: Template, subject: Text, figures: Mapping[str, int], *, is_confidential: bool = False
+) -> Text:
     """Return a message's text in both languages."""
     variants = (VARIANTS[template, name] for name in figures if (template, name) in VARIANTS)
-    text = next(variants, CATALOGUE[template])
+    usual = next(variants, CATALOGUE[template])
+    text = procedures.reword(usual, template, figures, is_confidential=is_confidential)
     due = format_moment(datetime.fromtimestamp(figures.get(_DUE, 0), UTC))
     return Text(
         text.en.format(subject=subject.en, due=due.en), text.zh.format(subject=subject.zh, due=due.zh)

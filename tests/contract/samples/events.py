@@ -139,6 +139,7 @@ INTAKE: tuple[Payload, ...] = (
     intake.CaseReporterAsked(**_CASE, due_at=LATER),
     intake.CaseProceeded(**_CASE, news="conclusion_corrected"),
     intake.CaseDepartmentAsked(**_CASE, relayed=True),
+    intake.CasePartiesInformed(**_CASE, parties=(RESIDENT,), news=intake.PartyNews.MEETING),
     intake.CaseOutcomeAsked(**_CASE),
     intake.CaseReporterAnswered(**_CASE, evidence=EVIDENCE),
     intake.CaseCancelled(**_CASE, cause=intake.CancelCause.WITHDRAWN),

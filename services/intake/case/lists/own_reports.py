@@ -43,6 +43,9 @@ SELECT case_id, fixed, score FROM merged_answer
 WHERE case_id = ANY(:ids) AND fixed IS NOT NULL ORDER BY answered_at
 """)
 _MAIN = cases.alias("main")
+_IS_UNSAFE = sa.or_(
+    *(text_at(cases.c.proceeding, "mediation", each) == "true" for each in ("violence", "danger"))
+)
 _JOINED = sa.union_all(
     sa.select(
         supporters.c.case_id,
@@ -54,7 +57,7 @@ _JOINED = sa.union_all(
     .join(cases, cases.c.case_id == supporters.c.from_case)
     .where(supporters.c.account_id == sa.bindparam("account")),
     sa.select(cases.c.case_id, cases.c.number, cases.c.reported_at, sa.false()).where(
-        NAMES_ANOTHER, ~IS_CONFIDENTIAL
+        NAMES_ANOTHER, ~IS_CONFIDENTIAL, _IS_UNSAFE.is_not(sa.true())
     ),
 ).order_by(sa.desc("since"), "case_id")
 

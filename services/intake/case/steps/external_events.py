@@ -215,7 +215,7 @@ def _compute_completion_effect(
     }
     if any(each.kind is MediaKind.PHOTO and each.sha256 in earlier for each in fact.evidence):
         result["photo_reused"] = "true"
-    if case.cycle > 1:
+    if case.cycle > 1 and case.procedure is not Procedure.DISPUTE:
         # The figures count an answer without this mark by the rule under which it was published.
         result["rework"] = "true"
     return Effect(changes, detail | result, event_fields)

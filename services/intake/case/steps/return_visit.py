@@ -15,16 +15,19 @@ from contracts.intake.commands.cases import (
 from contracts.intake.commands.corrections import CorrectRating
 from contracts.intake.events import Closure, ReopenCause
 from contracts.intake.views.cases import Attempt
-from services.intake.case import validation
+from services.intake.case import guards, validation
 from services.intake.case.advancing import Actor, Outcome, Values, advance, start_next_cycle
 from services.intake.case.case import Case
 from services.intake.case.guard_input import CallAttempt, Rating
 from services.intake.case.lifecycle import Row
 from services.intake.case.permissions import authorize_actor, check_step
+from services.intake.case.remedies import result_stands
 from services.intake.case.states import State, Step
 
 # Fields that closing sets and reopening clears.
 _NOT_CLOSED: Values = {"closure": None, "score": None, "resolved": None, "closed_at": None}
+# 不满意 on the scale of 1 to 5.
+_DISSATISFIED_SCORE = 2
 
 
 def record_attempt(case: Case, command: RecordAttempt, principal: Principal, *, now: datetime) -> Outcome:
@@ -43,6 +46,12 @@ def record_attempt(case: Case, command: RecordAttempt, principal: Principal, *, 
 
 def record_satisfied(case: Case, command: RecordSatisfied, principal: Principal, *, now: datetime) -> Outcome:
     """回访满意: close the case because the reporter is satisfied."""
+    return _close_with_rating(case, command, principal, {}, now=now)
+
+
+def _close_with_rating(
+    case: Case, command: RecordSatisfied, principal: Principal, remarks: dict[str, str], *, now: datetime
+) -> Outcome:
     actor = authorize_actor(
         case, Step.RECORD_SATISFIED, principal, command.expected_version, now=now, done_at=command.done_at
     )
@@ -57,6 +66,7 @@ def record_satisfied(case: Case, command: RecordSatisfied, principal: Principal,
             "resolved": str(command.resolved).lower(),
             "score": str(command.score),
             "channel": command.channel,
+            **remarks,
         },
         event_fields=answer,
     )
@@ -81,11 +91,25 @@ def record_unreachable(
 def record_dissatisfied(
     case: Case, command: RecordDissatisfied, principal: Principal, *, now: datetime
 ) -> Outcome:
-    """回访不满意: start another cycle or, the third time, refer the case to the joint conference."""
+    """回访不满意: start another cycle or, the third time, refer the case to the joint conference.
+
+    If the result stands, the answer is a low rating of the service, which closes the case.
+    """
     actor = authorize_actor(
         case, Step.RECORD_DISSATISFIED, principal, command.expected_version, now=now, done_at=command.done_at
     )
     reason = validation.clean_text(command.reason, "reason")
+    if case.state is State.CHECKED and result_stands(case):
+        guards.check_length(reason)
+        rating = RecordSatisfied(
+            command_id=command.command_id,
+            case_id=command.case_id,
+            resolved=False,
+            score=_DISSATISFIED_SCORE,
+            channel=command.channel,
+            done_at=command.done_at,
+        )
+        return _close_with_rating(case, rating, principal, {"reason": reason}, now=now)
     row = check_step(case, Step.RECORD_DISSATISFIED, actor, text=reason)
     detail = {"reason": reason, "channel": str(command.channel)}
     return _reopen_or_escalate(case, row, actor, cause=ReopenCause.DISSATISFIED, detail=detail)

@@ -17,6 +17,7 @@ from contracts.vocabulary import VIOLENCE
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
 from services.intake.case.handlers import check_id_unused, load_report_context
+from services.intake.case.other_parties import mark_danger
 from services.intake.case.persistence import get_current_grid, save, take_case_number
 from services.intake.case.records import get_mediation
 from services.intake.case.repository import CaseStore
@@ -55,8 +56,9 @@ def open_mediation(command: OpenMediation, uow: UnitOfWork) -> CaseReceipt:
 def record_meeting(command: RecordMediationMeeting, uow: UnitOfWork) -> CaseReceipt:
     """调解记录: record a meeting, and report any violence or danger that came up in it."""
     case = load_for_caller(uow, command.case_id)
-    receipt = save(steps.record_meeting(case, command, uow.principal, now=uow.now), uow)
+    step = steps.record_meeting(case, command, uow.principal, now=uow.now)
     found = get_recogniser(uow).recognise(command.text)
+    receipt = save(step if found is None else mark_danger(step), uow)
     if command.violence or found is not None:
         _report_separately(case, uow, text=command.text, found=found, to_police=command.violence)
     return receipt

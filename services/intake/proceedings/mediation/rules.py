@@ -22,7 +22,7 @@ def get_visible_part(case: Case, principal: Principal) -> Mediation | None:
     mediation = get_record(case).mediation
     if mediation is None or principal.has(*STAFF, Role.DEPARTMENT):
         return mediation
-    return replace(mediation, violence=False, mediator_id=None)
+    return replace(mediation, violence=False, danger=False, mediator_id=None)
 
 
 def _can_be_mediated(case: Case) -> bool:

@@ -27,7 +27,7 @@ _ASKS_FOR_NUMBER = re.compile("编号|单号")
 _STATES = {
     "case.answered": "已处理",
     "case.asked": "请补充情况",
-    "case.checked": "已核查",
+    "case.checked": "待评价",
     "case.outcome_asked": "待确认",
     "case.closed": "已结案",
     "case.refused": "不予受理",

@@ -6,10 +6,12 @@ from functools import cache
 from typing import TypeVar
 
 import msgspec
+from msgspec.structs import replace
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid, NotFound
+from contracts.procedures import procedure_of
 from contracts.registry.queries.organisation import GetPlaceHistory
 from contracts.registry.queries.people import GetCommunity
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
@@ -94,7 +96,8 @@ def list_categories(database: Database, _query: ListCategories) -> tuple[Categor
     with database.reading() as connection:
         found = repository.list_all_categories(connection)
         names = list_earlier_names(list_versions(connection))
-    return _build_views_with_earlier_names(found, CategoryView, names, ReferenceKind.CATEGORY)
+    views = _build_views_with_earlier_names(found, CategoryView, names, ReferenceKind.CATEGORY)
+    return tuple(replace(each, procedure=procedure_of(each.code, each.kind, each.urgency)) for each in views)
 
 
 def list_departments(database: Database, _query: ListDepartments) -> tuple[DepartmentView, ...]:

@@ -9,6 +9,7 @@ from contracts.vocabulary import DeliveryChannel
 from services.notify.message.community_handlers import EVENTS as COMMUNITY_EVENTS
 from services.notify.message.kinds import KINDS, STAYS, Kind
 from services.notify.message.matter_handlers import EVENTS as MATTER_EVENTS
+from services.notify.message.party_handlers import EVENTS as PARTY_EVENTS
 from services.notify.message.rules import RULES, To
 from services.notify.message.timing import Preference, choose_channels, compute_send_time
 from services.notify.message.vote_handlers import EVENTS as VOTE_EVENTS
@@ -33,7 +34,7 @@ def test_every_text_leaves_the_system_or_stays_for_a_reason() -> None:
 def test_every_event_tells_somebody_or_is_silent_for_a_reason() -> None:
     followed = {event for event in ALL if is_subscribed("notify", event.type)}
     told = {event for event, rules in RULES.items() if rules} | {
-        route.payload for route in (*VOTE_EVENTS, *COMMUNITY_EVENTS, *MATTER_EVENTS)
+        route.payload for route in (*VOTE_EVENTS, *COMMUNITY_EVENTS, *MATTER_EVENTS, *PARTY_EVENTS)
     }
     assert told <= followed
     assert told | SILENT.keys() == set(ALL)

@@ -169,7 +169,8 @@ def test_every_line_of_the_table_is_expected_here() -> None:
 
 
 def test_every_step_of_a_case_is_in_the_table() -> None:
-    assert set(CASE_EVENTS) == set(intake.ALL)
+    # That one has a handler of its own.
+    assert set(CASE_EVENTS) == set(intake.ALL) - {intake.CasePartiesInformed}
 
 
 def test_every_step_of_an_order_is_told_or_said_by_the_case_or_left_unsaid_on_purpose() -> None:
