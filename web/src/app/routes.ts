@@ -50,6 +50,7 @@ const PAGES: Record<string, Page> = {
   '/volunteers': occasional('volunteers'),
   '/certificate/:id': occasional('certificate'),
   '/courtyard/:id': () => import('../phone/courtyard/Courtyard.vue'),
+  '/mediations/:id': () => import('../phone/mediation/PartyMediation.vue'),
   '/party': occasional('partyOffers'),
   '/office/:id': occasional('office'),
   '/books/:id': occasional('books'),

@@ -17,6 +17,7 @@ import { formatDateTime } from '../time/format'
 import { certaintyOf } from '../ui/danger/certainty'
 import DangerNotice from '../ui/danger/DangerNotice.vue'
 import Emergency from '../ui/Emergency.vue'
+import { hasOwnWords, stateName } from '../words/procedures'
 import { words } from '../words/words'
 import { ABSENCES, mayRing } from './absence/absences'
 import Additions from './Additions.vue'
@@ -125,14 +126,14 @@ const isTooLongForHeading = computed(
 const stateLabel = computed(() => {
   const { order, view } = props
   if (!order && awaitsRedirect(view!)) return orders.value[0]?.state === 'recalled' ? t.recalled : t.returned
-  if (!order) return wording.value?.state || (words.states[view!.state] ?? view!.state)
+  if (!order) return wording.value?.state || stateName(view!)
   const marks = [order.sandbox && t.sandbox, order.cycle > 1 && t.cycle(order.cycle)]
   return [words.orderStates[optimisticState(order)], ...marks].filter(Boolean).join(' · ')
 })
 const timelineLines = computed(() =>
-  buildTimeline(entries.value, orders.value, names)
-    .filter(line => !(isPhone && line.isUnused))
-    .map(line => ({ ...line, title: (line.title !== t.redirect && wording.value?.deeds[line.step]) || line.title })),
+  buildTimeline(entries.value, orders.value, names, props.view ?? subject.value).filter(
+    line => !(isPhone && line.isUnused),
+  ),
 )
 const nextStep = computed(() => (props.view ? nextStepMessage(props.view, props.order, timelineLines.value) : ''))
 const readAloudText = computed(() => {
@@ -202,7 +203,7 @@ const isResponder = computed(() => isDanger.value && hasRole('grid_worker') && !
 /** While the danger banner asks the dispatcher to decide, the same actions are hidden elsewhere. */
 const hasDangerBanner = ref(false)
 const isHotlineTicket = computed(() => hasRole('hotline') && !!props.view?.city_ticket)
-const hasProceeding = computed(() => !['repair', 'complaint'].includes(procedure.value) && !props.order?.sandbox)
+const hasProceeding = computed(() => !!props.view && hasOwnWords(props.view) && !props.order?.sandbox)
 const stepsOfProceeding = ref<string[]>([])
 /** Whether a step has its own control: in the danger banner, the supervisor's actions, a ticket or a procedure. */
 const isOfferedElsewhere = (name: string) =>

@@ -26,7 +26,11 @@ const elapsedFraction = computed(() =>
 )
 const explanation = computed(() => {
   if (props.isDecided && props.span.reason === 'initial') return t.asDecided
-  if (props.hasOwnDates && ['initial', 'awaiting_reporter', 'answered', 'rework'].includes(props.span.reason)) return ''
+  if (
+    props.hasOwnDates &&
+    ['initial', 'awaiting_reporter', 'answered', 'checked', 'rework'].includes(props.span.reason)
+  )
+    return ''
   const [, number, unit] = /^(\d+)(\w+)$/.exec(props.category?.limit ?? '') ?? []
   const usesCategoryLimit = props.span.reason === 'initial' && number && unit
   return usesCategoryLimit ? t.limit(nameOf(props.category), t.within(number, unit)) : t.because[props.span.reason]

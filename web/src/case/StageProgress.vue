@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { CaseView, TimelineEntry } from '../api/types'
 import { formatTime, formatDate } from '../time/format'
+import { stepWordsOf } from '../words/procedureSteps'
 import { words } from '../words/words'
 import { stageEntries, awaitsDangerDecision } from './course'
 import { t } from './words'
@@ -14,6 +15,7 @@ const props = defineProps<{
   actorName: (entry: TimelineEntry) => string
 }>()
 
+const own = computed(() => stepWordsOf(props.view))
 const stages = computed(() => stageEntries(props.entries, props.view.step))
 /** The latest event within the current stage, such as a passed check. */
 const latestEvent = computed(() => {
@@ -35,16 +37,16 @@ const stageClasses = (step: number) => ({
       :class="stageClasses(index + 1)"
       :aria-current="index + 1 === view.step ? 'step' : undefined"
     >
-      <strong>{{ words.steps[index] }}</strong>
+      <strong>{{ (own?.stages ?? words.steps)[index] }}</strong>
       <template v-if="entry">
         <time :datetime="entry.at">{{ formatDate(entry.at) }} {{ formatTime(entry.at) }}</time>
         <span>{{ actorName(entry) }}</span>
         <span v-if="latestEvent && index + 1 === view.step" class="latest">
-          {{ t.deeds[latestEvent.step] }} {{ formatDate(latestEvent.at) }}
+          {{ own?.deeds[latestEvent.step] ?? t.deeds[latestEvent.step] }} {{ formatDate(latestEvent.at) }}
         </span>
       </template>
       <span v-else-if="view.step && index + 1 >= view.step">
-        {{ index === 1 && awaitsDangerDecision(view) ? t.alarmLimit : t.ahead[index] }}
+        {{ index === 1 && awaitsDangerDecision(view) ? t.alarmLimit : (own?.ahead ?? t.ahead)[index] }}
       </span>
     </li>
   </ol>

@@ -4,6 +4,7 @@ import { allows } from '../api/steps'
 import type { CaseView } from '../api/types'
 import { hasRole } from '../session/session'
 import { t as valueWords } from '../steps/values/words'
+import { stepWordsOf } from '../words/procedureSteps'
 import { words } from '../words/words'
 import { addedSinceResult, correctionsOfResult, findExplainingEvent, formatScore, type TimelineLine } from './timeline'
 import TimelineDetails from './TimelineDetails.vue'
@@ -14,6 +15,7 @@ const props = defineProps<{ view: CaseView; lines: TimelineLine[]; omitsResult?:
 
 const Objection = defineAsyncComponent(() => import('./steps/Objection.vue'))
 
+const own = computed(() => stepWordsOf(props.view))
 const explainingEvent = computed(() => findExplainingEvent(props.lines, props.view.state))
 const isSentBack = computed(() => !!explainingEvent.value && explainingEvent.value.step !== 'work_order.completed')
 const showsEvent = computed(() => isSentBack.value || !props.omitsResult)
@@ -29,6 +31,8 @@ const outcomeLines = computed(() => {
   if (state === 'cancelled')
     return [props.view.city_ticket && cause === 'withdrawn' ? t.ticketWithdrawn : t.cancelled[cause!]]
   if (state === 'merged') return props.view.incident_id ? [] : [t.merged]
+  if (own.value && score) return [t.serviceRated(formatScore(score))]
+  if (own.value && ['self', 'anonymous'].includes(closure ?? '')) return []
   if (score) return [`${resolved ? words.solved : words.notSolved} · ${formatScore(score)}`]
   return closure ? [t.closures[closure]] : []
 })
@@ -60,6 +64,8 @@ const isRepair = computed(() => (props.view.restriction?.procedure ?? 'repair') 
 const hasObjected = computed(() => addedSinceResult(props.lines).length > 0)
 const objectionHint = computed(() => {
   if (props.view.danger) return t.objectInDanger
+  if (own.value && !props.view.confidential) return own.value.objectHow
+  if (own.value) return t.objectHowInConfidence
   if (props.view.confidential) return hasObjected.value ? t.objectedInConfidence : t.objectHowInConfidence
   return hasObjected.value ? t.objected : t.objectHow
 })

@@ -2,6 +2,8 @@ import type { OrderView, TimelineEntry } from '../api/types'
 import { inOneLanguage } from '../district/title'
 import { t as valueWords } from '../steps/values/words'
 import { formatFullDate, formatDateTime } from '../time/format'
+import type { OfProcedure } from '../words/procedures'
+import { stepWordsOf } from '../words/procedureSteps'
 import { SENTENCES } from '../words/stored'
 import { words } from '../words/words'
 import { t as absenceWords } from './absence/words'
@@ -194,7 +196,13 @@ const hasRedirectReason = ({ history = [] }: OrderView): boolean =>
   history.some(({ step, detail }) => step === 'redirect' && !detail.to)
 
 /** Merge a case's timeline with its orders' histories, oldest first. */
-export function buildTimeline(entries: TimelineEntry[], orders: OrderView[], names: Names): TimelineLine[] {
+export function buildTimeline(
+  entries: TimelineEntry[],
+  orders: OrderView[],
+  names: Names,
+  subject: OfProcedure = {},
+): TimelineLine[] {
+  const own = stepWordsOf(subject)
   const events = entries.map(entry => timelineEvent(entry, names))
   for (const orderEvent of orders.flatMap(order => orderEvents(order, names))) {
     const duplicate = events.find(
@@ -220,7 +228,9 @@ export function buildTimeline(entries: TimelineEntry[], orders: OrderView[], nam
     ...orders.filter(hasRedirectReason).map(order => order.order_id),
   ])
   return events.map(event => {
-    const line = formatEvent(event, names)
+    // In such a procedure nobody is asked whether the matter is solved.
+    const usual = formatEvent(own ? { ...event, detail: { ...event.detail, resolved: '' } } : event, names)
+    const line = { ...usual, title: own?.deeds[event.step] ?? usual.title }
     const isRedirect = event.step === 'work_order.offered' && redirected.has(event.detail.order_id!)
     return isRedirect ? { ...line, title: t.redirect, who: t.roles.dispatcher! } : line
   })

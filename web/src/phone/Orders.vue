@@ -14,6 +14,7 @@ import { certaintyIfDanger, dangersFirst } from '../ui/danger/certainty'
 import Listing from '../ui/Listing.vue'
 import ListRow from '../ui/ListRow.vue'
 import SearchField from '../ui/SearchField.vue'
+import { laterCycleName } from '../words/procedures'
 import { named, words } from '../words/words'
 import Frame from './Frame.vue'
 import LastCompletion from './orders/LastCompletion.vue'
@@ -86,7 +87,7 @@ function rowTone(order: Order) {
 const formatState = (order: Order) =>
   [
     ...orderBadges(order),
-    order.cycle > 1 && words.rework(order.cycle),
+    order.cycle > 1 && laterCycleName(order),
     words.orderStates[order.state],
     order.due_at && (isPast(order.due_at) ? words.late : words.dueBy(formatDateTime(order.due_at))),
   ]

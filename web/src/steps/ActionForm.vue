@@ -12,6 +12,7 @@ import { t as formWords } from '../forms/words'
 import { upload } from '../outbox/delivery'
 import { hasDesk } from '../router/router'
 import { hasRole } from '../session/session'
+import { stepWordsOf } from '../words/procedureSteps'
 import { IS_DISPUTED } from './disputed'
 import LeadChange from './LeadChange.vue'
 import { usePrivacyWarning } from './privacyWarning'
@@ -48,7 +49,14 @@ const departmentsStay = keepsDepartments(props.step, props.view)
 const isDeskCheck = props.step.endsWith('_check') && !hasRole('grid_worker')
 const isPassCheck = props.step === 'pass_check'
 const isDisputed = inject(IS_DISPUTED, ref(false))
-const outcome = computed(() => (departmentsStay ? t.departmentsStay : t.outcomes[props.step]))
+const own = computed(() => stepWordsOf(props.view))
+const title = computed(() => own.value?.actions[props.step] ?? t.steps[props.step])
+const outcome = computed(() =>
+  departmentsStay ? t.departmentsStay : (own.value?.outcomes[props.step] ?? t.outcomes[props.step]),
+)
+/** In a procedure with its own words, a rating is about the service, so nobody is asked whether it is solved. */
+const ratesService = !!own.value && ['record_satisfied', 'correct_rating'].includes(props.step)
+const fixed = { ...(ratesService && { resolved: true }), ...props.view.fixed }
 
 /** An incident has no reporter to contact; its households get a message when it ends. */
 const skipsContact =
@@ -57,7 +65,7 @@ const skipsContact =
   props.view.case.incident_id === props.view.case_id
 const omittedFields = [
   ...(skipsContact ? ['contact.channel', 'contact.at', 'contact.note'] : []),
-  ...Object.keys(props.view.fixed ?? {}),
+  ...Object.keys(fixed),
   // The user has already picked the file on the page.
   'media',
   ...(isDeskCheck ? ['point', 'afar_reason'] : []),
@@ -66,7 +74,7 @@ const omittedFields = [
 const fullSchema = findFormSchema(props.step)!
 const schema = {
   ...fullSchema,
-  fixed: { ...fullSchema.fixed, ...props.view.fixed },
+  fixed: { ...fullSchema.fixed, ...fixed },
   fields: fullSchema.fields.filter(({ name }) => !omittedFields.includes(name)),
 }
 const fileFields = schema.fields.filter(({ kind }) => kind === 'files').map(({ name }) => name)
@@ -153,12 +161,12 @@ async function submit() {
     ref="formComponent"
     :form="form"
     :action="submit"
-    :submit-label="form.busy ? t.sending : t.steps[step]"
+    :submit-label="form.busy ? t.sending : title"
     class="asked"
     @keydown.esc="onEscape"
   >
     <template v-if="!isFixed">
-      <h3>{{ t.steps[step] }}</h3>
+      <h3>{{ title }}</h3>
       <p v-if="outcome" class="soft">{{ outcome }}</p>
     </template>
     <p v-if="isOffline && !form.error" role="status">

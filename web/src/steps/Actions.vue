@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import ActionMenu from '../ui/ActionMenu.vue'
 import KeyCap from '../ui/KeyCap.vue'
+import { stepWordsOf } from '../words/procedureSteps'
 import { ActionForm } from './lazyForm'
 import { findFormSchema, primaryStep, type StepSubject } from './schema'
 import { t } from './words'
@@ -42,6 +43,7 @@ const steps = computed(() =>
     .map(({ step }) => step)
     .filter(step => findFormSchema(step) && !PICTURE_STEPS.includes(step) && !props.without?.includes(step)),
 )
+const label = (step: string) => stepWordsOf(props.view)?.actions[step] ?? t.steps[step]
 const primary = computed(() => primaryStep(props.view))
 const menuSteps = computed(() => {
   const rareSteps = steps.value.filter(step => RARE_STEPS.includes(step))
@@ -78,12 +80,12 @@ function onDone(receipt: unknown) {
       :class="{ main: step === primary && !secondary }"
       @click="selectedStep = step"
     >
-      {{ t.steps[step] }}
+      {{ label(step) }}
       <KeyCap v-if="keys?.[step]" :of="keys[step]!" />
     </button>
     <ActionMenu v-if="menuSteps.length" align-start>
       <button v-for="step in menuSteps" :key="step" type="button" class="button" @click="selectedStep = step">
-        {{ t.steps[step] }}
+        {{ label(step) }}
       </button>
     </ActionMenu>
   </div>

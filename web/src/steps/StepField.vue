@@ -13,6 +13,7 @@ import { account, isOffered, hasRole, places } from '../session/session'
 import type { MediaFile } from '../storage/store'
 import { localDay, toLocalMinute } from '../time/calendar'
 import { likelyCategories } from '../words/likely'
+import { stepWordsOf } from '../words/procedureSteps'
 import { nameOf } from '../words/words'
 import CaseField from './CaseField.vue'
 import FilePicker from './FilePicker.vue'
@@ -40,9 +41,11 @@ const SCORE_LIMIT = 10
 const LEGAL_CITATION = / \((第|items ).*\)$/
 /** The test department for integrations. No real case goes there. */
 const SANDBOX = 'SBX'
-const label = computed(
-  () => t.fields[`${props.step}.${props.field.name}`] ?? t.fields[props.field.name] ?? props.field.name,
-)
+const label = computed(() => {
+  const { name } = props.field
+  const key = `${props.step}.${name}`
+  return stepWordsOf(props.view)?.fields[key] ?? t.fields[key] ?? t.fields[name] ?? name
+})
 const action = computed(() => props.view.actions?.find(({ step }) => step === props.step))
 const maxDays = computed(() => (props.field.name === 'days' ? action.value?.most_days : undefined))
 const hint = computed(() => {

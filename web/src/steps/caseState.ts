@@ -1,8 +1,9 @@
 import type { CaseSummary } from '../api/types'
 import { hasRole } from '../session/session'
+import { stateName, type OfProcedure } from '../words/procedures'
 import { words } from '../words/words'
 
-type CaseStatus = Pick<CaseSummary, 'state' | 'waits_for'>
+type CaseStatus = Pick<CaseSummary, 'state' | 'waits_for'> & OfProcedure
 
 /** Return whether a case needs a new department after a return or recall. Residents are not shown this. */
 export const awaitsRedirect = ({ state, waits_for: role }: CaseStatus): boolean =>
@@ -10,4 +11,4 @@ export const awaitsRedirect = ({ state, waits_for: role }: CaseStatus): boolean 
 
 /** Return the state label for a case in a list, where its orders are not loaded. */
 export const caseStateLabel = (status: CaseStatus): string =>
-  awaitsRedirect(status) ? words.awaitsRedirect : (words.states[status.state] ?? status.state)
+  awaitsRedirect(status) ? words.awaitsRedirect : stateName(status)

@@ -54,7 +54,16 @@ export interface FormSchema {
 export type StepSubject = { [Name in keyof ViewFields]?: ViewFields[Name] | undefined }
 type ViewFields = Pick<
   CaseView,
-  'version' | 'case_id' | 'lead' | 'text' | 'address' | 'answer' | 'additions' | 'household'
+  | 'version'
+  | 'case_id'
+  | 'lead'
+  | 'text'
+  | 'address'
+  | 'answer'
+  | 'additions'
+  | 'household'
+  | 'category'
+  | 'restriction'
 > &
   Pick<OrderView, 'order_id' | 'department' | 'parts' | 'cycle'> &
   Pick<AgendaItem, 'meeting_id' | 'item_id'> &

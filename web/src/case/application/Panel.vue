@@ -103,6 +103,7 @@ function onDone() {
       </button>
     </div>
   </template>
+  <p v-else-if="advice">{{ advice }}</p>
 </template>
 
 <style scoped>

@@ -1,6 +1,7 @@
 import type { ApplicationSummary, CaseView, Conclusion, ProceedingView } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import { formatFullDate } from '../../time/format'
+import { stateName } from '../../words/procedures'
 import { words } from '../../words/words'
 import { t } from './words'
 
@@ -33,5 +34,5 @@ export function describeRemedy(conclusion: Conclusion | null | undefined): strin
 
 export function describeState({ state, needs_papers }: ApplicationSummary): string {
   if (needs_papers) return t.needsPapers
-  return state === 'answered' ? t.toHandOver : (words.states[state] ?? state)
+  return state === 'answered' ? t.toHandOver : stateName({ state, restriction: { procedure: 'application' } })
 }

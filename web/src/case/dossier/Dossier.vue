@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { stateName } from '../../words/procedures'
 import { nameOf, words } from '../../words/words'
 import AfterSealing from '../erasure/AfterSealing.vue'
 import { formatScore } from '../timeline'
@@ -13,7 +14,7 @@ const { view, names, lines, orders, deadlines, notes, files, seal, district } = 
 const reportedAt = view.reported_at
 const facts = [
   [words.number, view.number],
-  [t.state, words.states[view.state] ?? view.state],
+  [t.state, stateName(view)],
   [caseWords.reported, [formatTimestamp(reportedAt), caseWords.channels[view.channel]].filter(Boolean).join(' · ')],
   [words.where, [names.place(view.grid, reportedAt), view.address ?? t.noAddress].filter(Boolean).join(' ')],
   [words.category, view.category && names.category(view.category, reportedAt)],

@@ -87,7 +87,7 @@ export async function loadDossier(caseId: string, withNotes: boolean): Promise<D
     ])
   const names = { ...createNames(() => departments.items), moment: formatTimestamp }
   const actorNames = new Map(actors.items.map(({ position, name }) => [String(position), name]))
-  const story = buildTimeline(entriesWithResolutions(timeline), orders.items, names)
+  const story = buildTimeline(entriesWithResolutions(timeline), orders.items, names, view)
   return {
     view,
     names,

@@ -34,22 +34,6 @@ const zh = {
   approved: '已批准',
   mediatedAgain: '协议未履行，再次调解',
   awaitsFollowUp: (finding: string): string => `${finding}，等待回访`,
-  deeds: {
-    application: {
-      report: '提出申请',
-      'work_order.completed': '审批完毕',
-      pass_check: '决定已送达',
-      fail_check: '退回重办',
-    },
-    dispute: {
-      report: '登记纠纷',
-      'work_order.offered': '安排调解',
-      'work_order.signed': '受理调解',
-      'work_order.completed': '调解结束',
-      pass_check: '已回访当事人',
-      fail_check: '经回访，需再次调解',
-    },
-  } as Record<string, Record<string, string>>,
   retry: '重试',
   withoutAgreement: { holds: '已告知其他解决途径', fails: '需要再调解' },
   findings: {
@@ -132,22 +116,6 @@ const en: typeof zh = {
   approved: 'Approved',
   mediatedAgain: 'Agreement broken; back in mediation',
   awaitsFollowUp: finding => `${finding}; awaiting follow-up`,
-  deeds: {
-    application: {
-      report: 'Applied',
-      'work_order.completed': 'Decided',
-      pass_check: 'Decision handed over',
-      fail_check: 'Sent back',
-    },
-    dispute: {
-      report: 'Dispute recorded',
-      'work_order.offered': 'Sent for mediation',
-      'work_order.signed': 'Accepted for mediation',
-      'work_order.completed': 'Mediation ended',
-      pass_check: 'Followed up',
-      fail_check: 'Followed up; needs more mediation',
-    },
-  },
   retry: 'Try again',
   withoutAgreement: { holds: 'The parties know their options', fails: 'Mediate again' },
   findings: {

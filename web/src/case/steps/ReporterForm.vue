@@ -13,6 +13,7 @@ import Photos from '../../media/Photos.vue'
 import { entries, type Submission } from '../../outbox/outbox'
 import { formatDateTime } from '../../time/format'
 import ReadAloud from '../../ui/ReadAloud.vue'
+import { stepWordsOf } from '../../words/procedureSteps'
 import { words } from '../../words/words'
 import { t as handlingWords } from '../handling/words'
 import { addedSinceResult, type TimelineLine } from '../timeline'
@@ -34,6 +35,9 @@ const form = useForm({
 const { values, files } = form
 const attachments = computed(() => [...files.evidence, ...files.sounds])
 watch([() => values.text, () => attachments.value.length], () => (form.error = ''))
+/** A procedure with its own words asks only for a rating of the service. */
+const own = computed(() => stepWordsOf(props.case))
+const isObjecting = computed(() => values.solved === false && allows(props.case, 'record_dissatisfied'))
 const isReopening = ref(false)
 const hasUnsentStep = computed(() =>
   entries.value.some(
@@ -46,8 +50,8 @@ const mode = computed(() => {
   if (allows(props.case, 'record_satisfied')) return 'rate'
   return allows(props.case, 'reopen') ? 'reopen' : null
 })
-const needsText = computed(() => mode.value !== 'rate' || values.solved === false)
-const textLabels = computed(() => ({ answer: t.answerIt, reopen: t.reopenAsk, rate: t.whyNot }))
+const needsText = computed(() => mode.value !== 'rate' || isObjecting.value)
+const textLabels = computed(() => ({ answer: t.answerIt, reopen: t.reopenAsk, rate: own.value?.objectWhy ?? t.whyNot }))
 
 const reusableAdditions = computed(() =>
   mode.value === 'answer' ? [] : addedSinceResult(props.lines).filter(({ text }) => !values.text.includes(text)),
@@ -78,18 +82,18 @@ const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoI
     .then(() => scrollTo(0, 0))
 
 function submit() {
-  const { text, solved, score } = values
+  const { text, score } = values
   const reason = text.trim()
   if (mode.value === 'answer') {
     if (!reason && !attachments.value.length) throw new Error(t.needsWordsOrPhoto)
     return send(url('/cases/{case_id}/answer', props.case), { kind: 'answer', body: { text: reason } })
   }
-  if (mode.value === 'rate' && solved)
+  if (mode.value === 'rate' && !isObjecting.value)
     return send(url('/cases/{case_id}/visits/satisfied', props.case), {
       kind: 'satisfied',
       body: { resolved: true, score, channel: 'app' },
     })
-  if (!reason) throw new Error(handlingWords.needsPhrase)
+  if (!reason) throw new Error(own.value ? t.needsWords : handlingWords.needsPhrase)
   if (mode.value === 'reopen')
     return send(url('/cases/{case_id}/reopening', props.case), { kind: 'reopen', body: { reason } })
   return send(url('/cases/{case_id}/visits/dissatisfied', props.case), {
@@ -101,7 +105,7 @@ function submit() {
 
 <template>
   <p v-if="mode === 'reopen' && !isReopening && !values.text">
-    <button type="button" class="button again" @click="isReopening = true">{{ t.isBack }}</button>
+    <button type="button" class="button again" @click="isReopening = true">{{ own?.object ?? t.isBack }}</button>
   </p>
   <AppForm v-else-if="mode" class="card" :form="form" :action="submit">
     <template v-if="mode === 'answer'">
@@ -115,8 +119,9 @@ function submit() {
       <Photos v-model="files.evidence" compact />
     </template>
     <template v-else-if="mode === 'rate'">
-      <h2>{{ t.solvedAsk }}</h2>
-      <div class="choice" role="radiogroup" :aria-label="t.solvedAsk" @change="scrollToSubmit">
+      <h2>{{ own?.rate ?? t.solvedAsk }}</h2>
+      <p v-if="own && !isObjecting" class="soft">{{ own.rateHow }}</p>
+      <div v-if="!own" class="choice" role="radiogroup" :aria-label="t.solvedAsk" @change="scrollToSubmit">
         <label>
           <input v-model="values.solved" class="unseen" type="radio" name="solved" :value="true" />
           <span class="button">{{ words.solved }}</span>
@@ -126,9 +131,14 @@ function submit() {
           <span class="button">{{ words.notSolved }}</span>
         </label>
       </div>
-      <UnsentObjection v-if="!values.solved" :case-id="props.case.case_id" class="offer" @taken="reuseObjection" />
-      <p v-if="values.solved === null" class="soft">{{ handlingWords.ifUnrated }}</p>
-      <FormField v-if="values.solved" :label="words.score" group>
+      <UnsentObjection
+        v-if="!own && !values.solved"
+        :case-id="props.case.case_id"
+        class="offer"
+        @taken="reuseObjection"
+      />
+      <p v-if="!own && values.solved === null" class="soft">{{ handlingWords.ifUnrated }}</p>
+      <FormField v-if="own ? !isObjecting : values.solved" :label="words.score" group>
         <div class="scores" @change="scrollToSubmit">
           <label v-for="(score, index) in words.scores" :key="score">
             <input v-model="values.score" class="unseen" type="radio" name="score" :value="index + 1" />
@@ -136,6 +146,14 @@ function submit() {
           </label>
         </div>
       </FormField>
+      <button
+        v-if="own && allows(props.case, 'record_dissatisfied')"
+        type="button"
+        class="button plain"
+        @click="values.solved = isObjecting"
+      >
+        {{ isObjecting ? handlingWords.neverMind : own.object }}
+      </button>
     </template>
     <TextField
       v-if="needsText"
@@ -147,7 +165,7 @@ function submit() {
     >
       <DangerWarning :text="values.text" />
       <Phrases
-        v-if="mode !== 'answer'"
+        v-if="mode !== 'answer' && !own"
         v-model="values.text"
         :phrases="mode === 'reopen' ? handlingWords.phrasesIfBack : handlingWords.phrases"
       />

@@ -8,6 +8,7 @@ import { now } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
 import { usePageClass } from '../../ui/pageClass'
 import QrCode from '../../ui/QrCode.vue'
+import { laterCycleName } from '../../words/procedures'
 import { words } from '../../words/words'
 import { t as queueWords } from '../queue/words'
 import { additionNotes, truncate, reworkNotes } from './slipNotes'
@@ -91,7 +92,7 @@ usePageClass('has-slip')
             <td colspan="3">{{ additions }}</td>
           </tr>
           <tr v-if="order.cycle > 1">
-            <th>{{ words.rework(order.cycle) }}</th>
+            <th>{{ laterCycleName(order) }}</th>
             <td colspan="3">
               <strong>{{ reworkReason }}</strong>
             </td>

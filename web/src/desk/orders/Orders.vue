@@ -11,11 +11,12 @@ import { orderBadges } from '../../case/steering/marks'
 import { inOneLanguage } from '../../district/title'
 import { runConcurrently } from '../../lib/async'
 import { printPage } from '../../print/print'
-import { categories, hasRole } from '../../session/session'
+import { hasRole } from '../../session/session'
 import { formatRelative } from '../../time/format'
 import { certaintyIfDanger } from '../../ui/danger/certainty'
 import KeyCap from '../../ui/KeyCap.vue'
 import SearchField from '../../ui/SearchField.vue'
+import { laterCycleName } from '../../words/procedures'
 import { named, words } from '../../words/words'
 import Filters from '../queue/Filters.vue'
 import { useQueue, type QueueRow } from '../queue/queue'
@@ -55,14 +56,12 @@ const items = computed(() => page.value?.items ?? [])
 const needsSignature = (key: string) =>
   items.value.some(({ order_id, state }) => order_id === key && state === 'offered')
 
-const isDispute = (category: string) => categories.value.some(({ code, kind }) => code === category && kind === 'D')
-
 const rows = computed<QueueRow[]>(() =>
   items.value.map(order => ({
     key: order.order_id,
     title: inOneLanguage(order.excerpt ?? '') || named(page.value?.names, order.category),
     note: [
-      order.cycle > 1 && (isDispute(order.category) ? t.mediatedAgain : words.rework(order.cycle)),
+      order.cycle > 1 && laterCycleName(order),
       colleagues.value?.items.find(({ account_id: id }) => id === order.assignee)?.name,
       order.crew,
       named(page.value?.names, order.grid),

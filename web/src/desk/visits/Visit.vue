@@ -9,6 +9,7 @@ import ChoiceField from '../../forms/ChoiceField.vue'
 import { useForm } from '../../forms/form'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
+import { stepWordsOf } from '../../words/procedureSteps'
 import CasePane from '../queue/CasePane.vue'
 import { t } from './words'
 
@@ -27,6 +28,7 @@ const { values } = form
 const openStep = ref('')
 const revealing = useAction()
 
+const own = computed(() => view.value && stepWordsOf(view.value))
 const allowedSteps = computed(() => new Set(view.value?.actions?.map(each => each.step)))
 
 const reveal = () =>
@@ -44,7 +46,7 @@ const MAX_DOUBTFUL_SCORE = 2
 
 function recordSatisfied(score: number) {
   const label = t.scores[score - 1]!
-  if (score <= MAX_DOUBTFUL_SCORE && !confirm(t.lowScoreSure(label))) return
+  if (score <= MAX_DOUBTFUL_SCORE && !confirm((own.value ? t.lowServiceScoreSure : t.lowScoreSure)(label))) return
   const path = url('/cases/{case_id}/visits/satisfied', { case_id: props.id })
   void form.submit(() => recordOutcome(path, { resolved: true, score, channel: values.channel }, t.closed(label)))
 }
@@ -66,7 +68,7 @@ function onScoreClick(event: MouseEvent, score: number) {
 /** Shortcuts record the outcome of a call, so they work only once the number has been revealed. */
 function press(key: string) {
   if (!reporter.value || !view.value) return
-  if (key === 'n') openStep.value = 'record_dissatisfied'
+  if (key === 'n') openStep.value = allowedSteps.value.has('record_dissatisfied') ? 'record_dissatisfied' : ''
   else if (key === '0') recordNoAnswer()
   else recordSatisfied(Number(key))
 }
@@ -95,8 +97,8 @@ defineExpose({ reveal, press })
         <ErrorMessage :error="form.error || revealing.error" />
         <template v-if="allowedSteps.has('record_satisfied') && !openStep">
           <ChoiceField v-model="values.channel" :label="t.channel" :options="t.channels" hide-label />
-          <div class="heard wrap" role="group" :aria-label="t.solved">
-            <strong>{{ t.solved }}</strong>
+          <div class="heard wrap" role="group" :aria-label="own?.rate ?? t.solved">
+            <strong>{{ own?.rate ?? t.solved }}</strong>
             <button
               v-for="score in [5, 4, 3, 2, 1]"
               :key="score"
@@ -110,8 +112,14 @@ defineExpose({ reveal, press })
             </button>
           </div>
           <div class="heard wrap">
-            <button type="button" class="button" :disabled="form.busy" @click="openStep = 'record_dissatisfied'">
-              {{ t.notSolved }}
+            <button
+              v-if="allowedSteps.has('record_dissatisfied')"
+              type="button"
+              class="button"
+              :disabled="form.busy"
+              @click="openStep = 'record_dissatisfied'"
+            >
+              {{ own?.object ?? t.notSolved }}
               <KeyCap of="n" />
             </button>
             <button

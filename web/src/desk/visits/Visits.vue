@@ -3,6 +3,7 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { useListQuery } from '../../api/query'
 import { filteredUrl, type Filter } from '../../api/routes'
 import { account, hasRole } from '../../session/session'
+import { stateName } from '../../words/procedures'
 import { words } from '../../words/words'
 import { toQueueRows } from '../queue/cases'
 import { useQueue } from '../queue/queue'
@@ -27,9 +28,9 @@ const VIEWS = { all: { name: t.views.all, parameters: DEFAULT_FILTER } }
 const filter = ref<Record<string, string>>(DEFAULT_FILTER)
 const casesQuery = useListQuery(() => filteredUrl('/cases', filter.value), 50)
 const rows = computed(() =>
-  toQueueRows(casesQuery.data.value, ({ state, attempts = 0 }) => {
+  toQueueRows(casesQuery.data.value, ({ state, category, attempts = 0 }) => {
     if (attempts) return t.tried(attempts)
-    return state === 'checked' ? '' : words.states[state]!
+    return state === 'checked' ? '' : stateName({ state, category })
   }),
 )
 

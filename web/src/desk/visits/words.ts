@@ -13,6 +13,7 @@ const zh = {
   scores: ['很不满意', '不满意', '一般', '满意', '很满意'],
   scoreKey: '解决了，记下分数',
   lowScoreSure: (score: string): string => `问题已解决，但上报人“${score}”？确定后即结案，只有上报人能改评价。`,
+  lowServiceScoreSure: (score: string): string => `对服务“${score}”？确定后即办结，只有本人能改评价。`,
   notSolved: '没有解决',
   nobody: '没有接通',
   unreachable: '联系不上，结案',
@@ -45,6 +46,7 @@ const en: typeof zh = {
   scoreKey: 'Solved, with this score',
   lowScoreSure: score =>
     `Solved, but rated “${score}”? This closes the case, and only the reporter can change the rating.`,
+  lowServiceScoreSure: score => `Service rated “${score}”? This closes the case, and only the resident can change it.`,
   notSolved: 'Not solved',
   nobody: 'Nobody answered',
   unreachable: 'Cannot be reached: close',

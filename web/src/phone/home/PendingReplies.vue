@@ -4,6 +4,7 @@ import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from '../../district/offices/words'
 import { caseTitle } from '../../district/title'
+import { hasOwnWords } from '../../words/procedures'
 
 // The user's reports that need an answer or a rating.
 
@@ -22,7 +23,7 @@ const pendingCases = computed(
     <li v-for="each in pendingCases" :key="each.case_id">
       <a :href="`/cases/${each.case_id}`">
         <span>
-          <strong>{{ each.asks_you ? t.question : t.rating }}</strong>
+          <strong>{{ each.asks_you ? t.question : hasOwnWords(each) ? t.serviceRating : t.rating }}</strong>
           <small>{{ caseTitle(each.excerpt, each.category) }}</small>
         </span>
         <span class="go">{{ t.answer }}</span>

@@ -1,0 +1,103 @@
+import type { Procedure } from '../api/types'
+import { categories } from '../session/session'
+import { bilingual, words } from './words'
+
+type Labels = Record<string, string>
+
+/** What a procedure says in lists, in place of the words for a repair. */
+interface ListWords {
+  states: Labels
+  /** Names a cycle after the first, which is not rework. */
+  again: string
+}
+
+const zh: Partial<Record<Procedure, ListWords>> = {
+  application: {
+    states: {
+      reported: '已提交，等待受理',
+      awaiting_reporter: '等待补充',
+      classified: '已受理，等待审批',
+      in_progress: '审批中',
+      answered: '已有结果，等待送达',
+      checked: '结果已送达',
+      closed: '已办结',
+    },
+    again: '重新审批',
+  },
+  dispute: {
+    states: {
+      reported: '已登记，等待安排',
+      classified: '等待调解',
+      in_progress: '调解中',
+      answered: '调解结束，等待回访',
+      checked: '已回访，等待评价',
+    },
+    again: '再次调解',
+  },
+  petition: {
+    states: {
+      reported: '已登记，等待转送',
+      classified: '已转送',
+      in_progress: '办理中',
+      answered: '已答复，等待送达',
+      checked: '答复已送达',
+      closed: '已办结',
+    },
+    again: '重新答复',
+  },
+}
+const en: typeof zh = {
+  application: {
+    states: {
+      reported: 'Submitted',
+      awaiting_reporter: 'Waiting for the applicant',
+      classified: 'Accepted; awaiting a decision',
+      in_progress: 'Being decided',
+      answered: 'Result to be handed over',
+      checked: 'Result handed over',
+    },
+    again: 'To be decided again',
+  },
+  dispute: {
+    states: {
+      reported: 'Recorded',
+      classified: 'Awaiting mediation',
+      in_progress: 'In mediation',
+      answered: 'Mediation ended; awaiting follow-up',
+      checked: 'Followed up; awaiting a rating',
+    },
+    again: 'Back in mediation',
+  },
+  petition: {
+    states: {
+      reported: 'Recorded',
+      classified: 'Passed on',
+      in_progress: 'Being looked into',
+      answered: 'Answer to be delivered',
+      checked: 'Answer delivered',
+    },
+    again: 'To be answered again',
+  },
+}
+const t = bilingual(zh, en)
+
+/** A case or an order, in full or in a list. */
+export interface OfProcedure {
+  category?: string | null | undefined
+  restriction?: { procedure?: Procedure } | undefined
+}
+
+/** Return the procedure that a case names, or else that of its category. */
+export const procedureOf = ({ restriction, category }: OfProcedure): Procedure =>
+  restriction?.procedure ?? categories.value.find(({ code }) => code === category)?.procedure ?? 'repair'
+
+/** Return whether a case ends with a conclusion. Nobody is then asked whether it is solved. */
+export const hasOwnWords = (subject: OfProcedure): boolean => !!t[procedureOf(subject)]
+
+/** Return the name of a case's state in its procedure. */
+export const stateName = (subject: OfProcedure & { state: string }): string =>
+  t[procedureOf(subject)]?.states[subject.state] ?? words.states[subject.state] ?? subject.state
+
+/** Return the name of an order's cycle after the first. */
+export const laterCycleName = (order: OfProcedure & { cycle: number }): string =>
+  t[procedureOf(order)]?.again ?? words.rework(order.cycle)
