@@ -79,7 +79,11 @@ def consents(*, agree: bool = True) -> tuple[PartyConsent, ...]:
 def test_a_quarrel_settled_at_the_door_has_no_order_and_waits_for_a_colleague(intake: Intake) -> None:
     day = to_local_day(datetime.now(UTC)) + timedelta(days=20)
     case = recorded(intake, WORKER, terms=TERMS, follow_up_on=day)
-    assert [each.type.split(".")[2] for each in intake.emitted(case.case_id)] == ["reported", "answered"]
+    assert [each.type.split(".")[2] for each in intake.emitted(case.case_id)] == [
+        "reported",
+        "answered",
+        "parties_informed",
+    ]
     view = get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
     assert (view.lead, view.waits_for, to_local_day(view.due_at)) == ("COM", "clerk", day)
     assert receipt(take(intake, case, CLERK, FollowUpCase, holds=True, score=5)).state == "closed"
