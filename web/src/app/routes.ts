@@ -47,6 +47,8 @@ const occasional =
     (await import('./occasionalPages'))[name]()
 const PAGES: Record<string, Page> = {
   ...PHONE_PAGES,
+  '/apply': occasional('apply'),
+  '/apply/:id': occasional('apply'),
   '/volunteers': occasional('volunteers'),
   '/certificate/:id': occasional('certificate'),
   '/courtyard/:id': () => import('../phone/courtyard/Courtyard.vue'),

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { ApplicationSummary } from '../../api/types'
+import { isPast } from '../../time/clock'
 import LinkCard from '../../ui/LinkCard.vue'
 import { describeState } from './status'
 import { t } from './words'
@@ -16,7 +17,8 @@ defineProps<{ items: ApplicationSummary[] }>()
       :title="`${each.name || t.title} ${each.address ?? ''}`"
       :note="each.number"
       :state="describeState(each)"
-      :waits="each.needs_papers || each.state === 'answered'"
+      :waits="each.needs_papers || each.to_check || each.state === 'answered'"
+      :late="isPast(each.check_by)"
     />
   </ul>
 </template>

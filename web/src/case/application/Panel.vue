@@ -8,6 +8,8 @@ import { ActionForm } from '../../steps/lazyForm'
 import NextStep from '../proceedings/NextStep.vue'
 import PersonList from '../proceedings/PersonList.vue'
 import { useCasePersons } from '../proceedings/persons'
+import PaperList from './PaperList.vue'
+import { t as sending } from './sendingWords'
 import { describeProgress, describeRemedy, isBeingDecided, openRequest } from './status'
 import { t } from './words'
 
@@ -16,17 +18,21 @@ const props = defineProps<{ view: ProceedingView; caseView: CaseView; order: Ord
 const emit = defineEmits<{ done: [] }>()
 
 const Sheet = defineAsyncComponent(() => import('./Sheet.vue'))
+const EarlierDecisions = defineAsyncComponent(() => import('./EarlierDecisions.vue'))
+const SendPapers = defineAsyncComponent(() => import('./SendPapers.vue'))
 const StepForm = defineAsyncComponent(() => import('./StepForm.vue'))
 
 void readNames()
 const persons = useCasePersons(props.view.case_id)
 const isHandler = hasRole('clerk') || hasRole('dispatcher') || !!props.order
 const application = computed(() => props.view.proceeding.application)
+const applicant = computed(() => props.view.proceeding.persons?.find(({ part }) => part === 'applicant')?.person_id)
+const isAtWindow = hasRole('clerk') && !props.caseView.mine
 const request = computed(() => openRequest(props.caseView))
 const advice = computed(
   () => describeProgress(props.view.proceeding, props.caseView) || describeRemedy(props.view.proceeding.conclusion),
 )
-const step = ref<'' | 'supply' | 'ask' | 'answer' | 'void' | 'withdraw' | 'takeBack'>('')
+const step = ref<'' | 'supply' | 'check' | 'send' | 'ask' | 'answer' | 'void' | 'withdraw' | 'takeBack'>('')
 const takeBackStep = computed(() => {
   if (!hasRole('clerk')) return ''
   if (allows(props.caseView, 'withdraw')) return 'withdraw'
@@ -54,13 +60,8 @@ function onDone() {
     :label="t.showApplicant"
   />
   <template v-if="application">
-    <ul>
-      <li v-for="paper in application.item.papers" :key="paper">
-        {{ paper }} ·
-        <strong v-if="application.missing?.includes(paper)" class="missing">{{ t.isMissing }}</strong>
-        <span v-else class="soft">{{ t.isReceived }}</span>
-      </li>
-    </ul>
+    <PaperList :case-id="view.case_id" :application="application" />
+    <EarlierDecisions v-if="isAtWindow && applicant" :applicant="applicant" :except="view.case_id" />
     <p v-if="advice">{{ advice }}</p>
     <p v-if="request">
       <strong>{{ t.asked(request) }}</strong>
@@ -69,6 +70,13 @@ function onDone() {
     <p v-if="order?.state === 'offered'" class="soft">{{ t.signFirst }}</p>
     <ActionForm v-if="step === 'answer'" :view="caseView" step="answer_question" @done="onDone" @cancel="step = ''" />
     <ActionForm v-else-if="step === 'withdraw'" :view="caseView" step="withdraw" @done="onDone" @cancel="step = ''" />
+    <SendPapers
+      v-else-if="step === 'send'"
+      :case-id="view.case_id"
+      :application="application"
+      @done="onDone"
+      @cancel="step = ''"
+    />
     <StepForm
       v-else-if="step"
       :case-id="view.case_id"
@@ -77,8 +85,20 @@ function onDone() {
       @done="onDone"
       @cancel="step = ''"
     />
+    <button
+      v-else-if="allows(view, 'send_papers')"
+      type="button"
+      class="button unprinted"
+      :class="{ main: application.missing?.length }"
+      @click="step = 'send'"
+    >
+      {{ sending.addPapers }}
+    </button>
     <div v-else-if="isHandler" class="wrap unprinted">
       <Sheet :view="view" :case-view="caseView" :application="application" />
+      <NextStep v-if="allows(view, 'check_papers')">
+        <button type="button" class="button main" @click="step = 'check'">{{ sending.check }}</button>
+      </NextStep>
       <NextStep v-if="allows(view, 'supply_papers')">
         <button type="button" class="button main" @click="step = 'supply'">
           {{ t.supply }}

@@ -6,7 +6,7 @@ import type { MediaFile } from '../../storage/store'
 import { t } from './words'
 
 /** The checklist of a service's papers, and their photos. */
-defineProps<{ papers: string[] }>()
+defineProps<{ papers: string[]; label?: string }>()
 const received = defineModel<string[]>({ required: true })
 const files = defineModel<MediaFile[]>('files', { required: true })
 </script>
@@ -16,7 +16,7 @@ const files = defineModel<MediaFile[]>('files', { required: true })
     v-if="papers.length"
     v-model="received"
     name="received"
-    :label="t.received"
+    :label="label ?? t.received"
     :hint="t.receivedHint"
     :options="papers.map(value => ({ value, label: value }))"
     list

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { AskByDepartmentLimits, VoidCertificateLimits } from '../../api/lengths'
+import { AskByDepartmentLimits, SupplyPapersLimits, VoidCertificateLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { Application } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
@@ -7,10 +7,15 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { upload } from '../../outbox/delivery'
 import PaperFields from './PaperFields.vue'
+import { t as sending } from './sendingWords'
 import { t } from './words'
 
-/** The form for supplying papers, asking for more, taking an application back, or voiding a certificate. */
-const props = defineProps<{ caseId: string; application: Application; step: 'supply' | 'ask' | 'void' | 'takeBack' }>()
+/** The form for supplying or checking papers, asking for more, taking an application back, or voiding a certificate. */
+const props = defineProps<{
+  caseId: string
+  application: Application
+  step: 'supply' | 'check' | 'ask' | 'void' | 'takeBack'
+}>()
 const emit = defineEmits<{ done: []; cancel: [] }>()
 
 const ofCase = { case_id: props.caseId }
@@ -26,7 +31,11 @@ const { values, files } = form
 
 async function supply() {
   const evidence = await Promise.all(files.evidence.map(file => upload(file, file.bytes)))
-  await form.post(url('/applications/{case_id}/papers', ofCase), { received: values.received, evidence })
+  await form.post(url('/applications/{case_id}/papers', ofCase), {
+    received: values.received,
+    evidence,
+    text: values.text,
+  })
   emit('done')
 }
 
@@ -49,6 +58,29 @@ async function voidCertificate() {
 <template>
   <AppForm v-if="step === 'supply'" :form="form" :action="supply" :submit-label="t.savePapers" @cancel="emit('cancel')">
     <PaperFields v-model="values.received" v-model:files="files.evidence" :papers="application.item.papers" />
+  </AppForm>
+  <AppForm
+    v-else-if="step === 'check'"
+    :form="form"
+    :action="supply"
+    :submit-label="values.received.length < application.item.papers.length ? sending.listMissing : sending.accept"
+    @cancel="emit('cancel')"
+  >
+    <PaperFields
+      v-model="values.received"
+      v-model:files="files.evidence"
+      :papers="application.item.papers"
+      :label="sending.accepted"
+    />
+    <TextField
+      v-model="values.text"
+      name="text"
+      :label="sending.note"
+      :hint="sending.noteHint"
+      rows="2"
+      v-bind="SupplyPapersLimits.text"
+      optional
+    />
   </AppForm>
   <AppForm v-else-if="step === 'ask'" :form="form" :action="ask" :submit-label="t.sendRequest" @cancel="emit('cancel')">
     <TextField

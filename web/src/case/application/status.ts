@@ -1,8 +1,8 @@
 import type { ApplicationSummary, CaseView, Conclusion, ProceedingView } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { formatFullDate } from '../../time/format'
 import { stateName } from '../../words/procedures'
-import { words } from '../../words/words'
+import { formatDateTime, formatFullDate } from '../../time/format'
+import { t as sending } from './sendingWords'
 import { t } from './words'
 
 export const COMMUNITY = 'COM'
@@ -18,6 +18,7 @@ export const openRequest = (view: CaseView): string =>
 /** Return what the applicant should know until there is a decision, on screen and on paper alike. */
 export function describeProgress({ application, waits_until }: ProceedingView['proceeding'], view: CaseView): string {
   if (view.state === 'awaiting_reporter' && waits_until) return t.bringBy(formatFullDate(waits_until))
+  if (view.state === 'reported' && application?.to_check) return sending.atWindow
   if (!application || !isBeingDecided(view)) return ''
   return [
     t.acceptedOn(formatFullDate(application.accepted_on ?? application.taken_on), nameOfCode(view.lead)),
@@ -32,7 +33,8 @@ export function describeRemedy(conclusion: Conclusion | null | undefined): strin
   return conclusion.department === COMMUNITY ? t.localRemedy : t.remedy
 }
 
-export function describeState({ state, needs_papers }: ApplicationSummary): string {
+export function describeState({ state, needs_papers, to_check, check_by }: ApplicationSummary): string {
+  if (to_check) return check_by ? sending.checkBy(formatDateTime(check_by)) : sending.toCheck
   if (needs_papers) return t.needsPapers
   return state === 'answered' ? t.toHandOver : stateName({ state, restriction: { procedure: 'application' } })
 }

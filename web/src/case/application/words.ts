@@ -29,7 +29,8 @@ const zh = {
   toHandOver: '已有决定，待送达',
   isReceived: '已收',
   isMissing: '未交',
-  bringBy: (day: string): string => `请在${day}前把未交的材料送到社区服务中心。超期未补齐的，需要重新申请。`,
+  bringBy: (day: string): string =>
+    `请在${day}前把未交的材料送到社区服务中心，或在手机上拍照补交。超期未补齐的，需要重新申请。`,
   bringSoon: '已先行办理，请尽快补交未交的材料。',
   acceptedOn: (day: string, department: string): string => `已于${day}受理，由${department}办理。`,
   answerBy: (day: string): string => `承诺在${day}前答复。`,
@@ -99,7 +100,7 @@ const en: typeof zh = {
   isReceived: 'received',
   isMissing: 'missing',
   bringBy: day =>
-    `Please bring the missing papers to the service centre by ${day}. After that, you will have to apply again.`,
+    `Please bring the missing papers to the service centre, or send photos from your phone, by ${day}. After that, you will have to apply again.`,
   bringSoon: 'The application is going ahead. Please bring the missing papers soon.',
   acceptedOn: (day, department) => `Accepted on ${day}. Decided by: ${department}. `,
   answerBy: day => `An answer is promised by ${day}.`,

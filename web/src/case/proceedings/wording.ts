@@ -10,6 +10,7 @@ export interface Wording {
 
 function describeState({ proceeding }: ProceedingView, { state }: CaseView): string {
   const { application, conclusion, broken_agreement } = proceeding
+  if (state === 'reported' && application?.to_check) return t.toCheck
   if (state === 'awaiting_reporter' && application?.missing?.length) return t.needsPapers
   if (broken_agreement && ['classified', 'in_progress'].includes(state)) return t.mediatedAgain
   if (!conclusion || !['answered', 'checked', ...(application ? ['closed'] : [])].includes(state)) return ''

@@ -8,6 +8,7 @@ import { emptyPerson, resolvePerson } from '../../care/casePerson'
 import CasePersonField from '../../care/CasePersonField.vue'
 import { useHouseholdMembers } from '../../care/residents'
 import ApplicationCards from '../../case/application/ApplicationCards.vue'
+import EarlierDecisions from '../../case/application/EarlierDecisions.vue'
 import PaperFields from '../../case/application/PaperFields.vue'
 import { minimumAge, t } from '../../case/application/words'
 import { nameOfCode, readNames } from '../../district/names'
@@ -111,6 +112,7 @@ async function take() {
       </header>
       <AppForm :form="form" :action="take" :submit-label="isIncomplete ? t.takeIncomplete : t.take">
         <CasePersonField v-model="values.applicant" :label="t.applicant" />
+        <EarlierDecisions v-if="household && values.applicant.person" :applicant="values.applicant.person" />
         <SelectField
           v-if="values.applicant.isUnregistered"
           v-model="values.grid"

@@ -7,6 +7,7 @@ import type { PlaceView } from '../../api/types'
 import { t as callWords } from '../../case/calls/words'
 import ComplaintField from '../../case/complaint/ComplaintField.vue'
 import DangerQuestion from '../../case/danger/DangerQuestion.vue'
+import SentApplications from '../../case/application/SentApplications.vue'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
@@ -204,6 +205,7 @@ async function submit() {
           <a class="button" href="/disputes/new">{{ words.recordDispute }}</a>
           <button type="button" class="button" @click="openApplications">{{ t.applications }}</button>
         </div>
+        <SentApplications v-if="isClerk" />
       </header>
       <AppForm :form="form" :action="submit">
         <ActiveIncidents

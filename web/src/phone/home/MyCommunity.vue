@@ -58,6 +58,7 @@ const offersErrands = computed(() => categories.value.some(each => each.code ===
       </template>
       <section class="wrap services" :aria-label="t.services">
         <a class="button" href="/nearby">{{ t.nearby }}</a>
+        <a v-if="isRegistered" class="button" href="/apply">{{ t.apply }}</a>
         <a class="button" href="/public/services">{{ t.catalogue }}</a>
         <a class="button" href="/near">{{ t.near }}</a>
         <button

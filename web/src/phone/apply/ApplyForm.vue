@@ -1,0 +1,63 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { TakeApplicationLimits } from '../../api/lengths'
+import type { CatalogueItem, Housemate } from '../../api/types'
+import PaperCameras from '../../case/application/PaperCameras.vue'
+import { photoField, uploadPapers } from '../../case/application/paperPhotos'
+import { t } from '../../case/application/sendingWords'
+import { t as shared } from '../../case/application/words'
+import DangerWarning from '../../danger/DangerWarning.vue'
+import { nameOfCode, readNames } from '../../district/names'
+import AppForm from '../../forms/AppForm.vue'
+import ChoiceField from '../../forms/ChoiceField.vue'
+import { FieldErrors, useForm } from '../../forms/form'
+import TextField from '../../forms/TextField.vue'
+import { navigate } from '../../router/router'
+
+/** The application for one service. The first of `members` is the user. */
+const props = defineProps<{ service: CatalogueItem; members: Housemate[] }>()
+
+void readNames()
+const form = useForm({
+  draft: `apply ${props.service.code}`,
+  // With several people nobody is chosen in advance, or a daughter would apply in her own name by mistake.
+  initial: { applicant: props.members.length === 1 ? props.members[0]!.person_id : '', text: '' },
+  files: props.service.papers.map(photoField),
+})
+const { values, files } = form
+const applicants = computed(() =>
+  props.members.map(({ person_id, name }, index) => ({ value: person_id, label: index ? name : t.myself(name) })),
+)
+const lacking = computed(() => props.service.papers.filter(paper => !files[photoField(paper)]!.length))
+
+async function apply() {
+  if (!values.applicant) throw new FieldErrors({ applicant: t.chooseApplicant })
+  const papers = await uploadPapers(props.service.papers, files)
+  const { case_id } = await form.post('/applications', { item: props.service.code, ...values, ...papers })
+  navigate(`/cases/${case_id}`)
+}
+</script>
+
+<template>
+  <AppForm :form="form" :action="apply" :submit-label="t.submit">
+    <div>
+      <p>{{ service.eligibility }}</p>
+      <p class="soft">
+        {{ shared.decidedBy(nameOfCode(service.department), service.working_days) }}
+        {{ service.is_example ? shared.example : '' }}
+      </p>
+    </div>
+    <ChoiceField v-model="values.applicant" name="applicant" :label="t.forWhom" :options="applicants" />
+    <PaperCameras :papers="service.papers" :files="files" @change="(field, photos) => (files[field] = photos)" />
+    <TextField
+      v-model="values.text"
+      name="text"
+      :label="t.remark"
+      rows="2"
+      v-bind="TakeApplicationLimits.text"
+      optional
+    />
+    <DangerWarning :text="values.text" />
+    <p v-if="lacking.length" role="status">{{ t.lacking(lacking) }}</p>
+  </AppForm>
+</template>
