@@ -4,6 +4,7 @@ from contracts.dispatch import events as dispatch
 from contracts.envelope import Payload
 from contracts.governance import events as governance
 from contracts.intake import events as intake
+from contracts.intake.approval_events import ApprovalChanged
 from contracts.intake.incident_events import IncidentChanged, IncidentTold
 from contracts.notify import events as notify
 from contracts.registry import events as registry
@@ -14,6 +15,7 @@ ALL: tuple[type[Payload], ...] = (
     intake.WeekSummed,
     IncidentChanged,
     IncidentTold,
+    ApprovalChanged,
     *dispatch.ALL,
     *governance.ALL,
     *notify.ALL,

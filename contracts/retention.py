@@ -58,6 +58,12 @@ RETENTION = (
     ),
     Kept(
         database="registry",
+        table="service_approval",
+        holds="that a resident is approved for a service of the catalogue, and by which department",
+        why="bureaus ask for such lists; deleted with the person, or when the decision is corrected",
+    ),
+    Kept(
+        database="registry",
         table="building_record",
         holds="a building's empty flats, shops and other premises, encrypted, and who last changed them",
         why="the community must know which doors to knock on; the service centre removes what is outdated",

@@ -11,6 +11,7 @@ STREAMS: dict[str, tuple[str, ...]] = {
         "governance.election.#",
         "governance.courtyard.#",
         "intake.announcement.#",
+        "intake.approval.#",
         "notify.notices.#",
     ),
     "intake": ("registry.#", "dispatch.work_order.#", "governance.resolution.#"),

@@ -28,6 +28,13 @@ SENTENCES = {
     "to apply, sign in as a registered resident, or go to the service centre": (
         "请先以登记居民的身份登录再申请，或到社区服务中心办理"
     ),
+    "another department has decided these applications; only the counts can be given": (
+        "这些申请是其他部门审批的，只能提供人数"
+    ),
+    "choose the service whose approvals the list is about": "请先选择要看哪个事项的批准情况",
+    "only the service centre's clerks can list who is approved for a service": (
+        "只有服务中心工作人员能按批准情况查名单"
+    ),
     "appraise every member of the committee who is in office": ("请对每一位在任的居委会成员进行评议"),
     "choose an assembly that has ended and has passed the choice": ("请选择已闭会并表决通过了人选的会议"),
     "each member needs at least one vote, and no more than there are people present": (

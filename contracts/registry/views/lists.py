@@ -6,6 +6,7 @@ from typing import Annotated
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from contracts.limits import Code, described, limited
 from contracts.registry.views.facts import HomeTenure, Hukou, Sex
@@ -36,6 +37,12 @@ class PeopleFilter(msgspec.Struct, frozen=True, kw_only=True):
     tenure: HomeTenure | None = None
     needs: Annotated[tuple[CareNeed, ...], limited(maxItems=len(CareNeed))] = ()
     any_need: Annotated[bool, described("Whether one of `needs` is enough.")] = False
+    service: (
+        Annotated[Code, described("A service of the catalogue, for `approved`. For clerks only.")] | UnsetType
+    ) = UNSET
+    approved: (
+        Annotated[bool, described("Whether an application for `service` stands approved.")] | UnsetType
+    ) = UNSET
 
 
 class ResidentNumbers(msgspec.Struct, frozen=True, kw_only=True):
@@ -81,7 +88,10 @@ class ListPurpose(StrEnum):
 
 
 class ListColumn(StrEnum):
-    """What a list can say about a person. `address` is the registered one 户籍地址."""
+    """What a list can say about a person. `address` is the registered one 户籍地址.
+
+    `approved` is `true` or `false`, and concerns the filter's `service`.
+    """
 
     NAME = "name"
     SEX = "sex"
@@ -110,6 +120,7 @@ class ListColumn(StrEnum):
     CHILD_WITHOUT_CARER = "child_without_carer"
     EMERGENCY_NAME = "emergency_name"
     EMERGENCY_PHONE = "emergency_phone"
+    APPROVED = "approved"
 
 
 class ReportedDeparture(StrEnum):

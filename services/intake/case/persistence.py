@@ -13,6 +13,7 @@ from services.intake import metrics
 from services.intake.case import other_parties
 from services.intake.case.absence.repository import admit_persons
 from services.intake.case.advancing import Actor, Outcome
+from services.intake.case.approvals import note_approval
 from services.intake.case.case import Case
 from services.intake.case.erasures import queue_removed_files
 from services.intake.case.errors import UnknownCaseError
@@ -134,6 +135,7 @@ def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
     if before is not None and before.documents is not case.documents:
         queue_removed_files(before, case, uow)
     uow.store(CaseStore).put(case.case_id, case)
+    note_approval(case, before, uow)
     timeline = uow.store(Timeline)
     for entry in outcome.entries:
         timeline.append(window_code.flag_window_code(entry, uow.context.principal))

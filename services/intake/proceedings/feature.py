@@ -1,8 +1,9 @@
 """Applications, mediations and petitions."""
 
 from chassis.data.engine import Database
-from chassis.features import Feature, WhenDue, impersonal
+from chassis.features import AfterChanges, Feature, WhenDue, impersonal
 from services.intake.case import timers as case_timers
+from services.intake.case.approvals import publish_approvals
 from services.intake.proceedings import handlers
 from services.intake.proceedings.application import handlers as application_handlers
 from services.intake.proceedings.common import persons
@@ -25,6 +26,9 @@ PROCEEDINGS = Feature(
         *petition_handlers.COMMANDS,
     ),
     queries=(*handlers.QUERIES, *application_handlers.QUERIES, *petition_handlers.QUERIES, *persons.QUERIES),
-    timers=(WhenDue("watch_limits", _watch_limits),),
-    tables=(impersonal("catalogue_item"),),
+    timers=(
+        WhenDue("watch_limits", _watch_limits),
+        AfterChanges("publish_approvals", publish_approvals, seconds=5.0, eager=True),
+    ),
+    tables=(impersonal("catalogue_item"), impersonal("approval_feed")),
 )

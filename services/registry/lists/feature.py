@@ -2,7 +2,7 @@
 
 from chassis.features import Feature, NoOpenMatters, erased, kept
 from services.registry.hooks import DELETE_ROWS
-from services.registry.lists import queries, releases
+from services.registry.lists import approvals, queries, releases
 
 _REMOVE_FROM_RELEASES = """
 UPDATE list_release SET person_ids = ARRAY(SELECT p FROM unnest(person_ids) p WHERE p <> ALL(:ids))
@@ -12,10 +12,14 @@ WHERE person_ids && CAST(:ids AS uuid[])
 LISTS = Feature(
     commands=releases.COMMANDS,
     queries=(*queries.QUERIES, *releases.QUERIES),
-    tables=(erased("list_release"), kept("list_reveal")),
+    events=approvals.EVENTS,
+    tables=(erased("service_approval"), erased("list_release"), kept("list_reveal")),
     matters=NoOpenMatters(
         "A released list is read from today's register, without those who have died or left the district. "
-        "The rest is the log of disclosures."
+        "The rest is the log of disclosures, and a mirror of approvals, which stay with the person."
     ),
-    hooks=(DELETE_ROWS.attach(_REMOVE_FROM_RELEASES),),
+    hooks=(
+        DELETE_ROWS.attach(_REMOVE_FROM_RELEASES),
+        DELETE_ROWS.attach("DELETE FROM service_approval WHERE person_id = ANY(:ids)"),
+    ),
 )

@@ -29,6 +29,7 @@ from contracts.registry.views.lists import (
 )
 from contracts.vocabulary import Role
 from services.registry import metrics
+from services.registry.lists.approvals import drop_service, filter_by_approval, find_approved
 from services.registry.lists.counts import count_people
 from services.registry.lists.rows import read_rows
 from services.registry.residents.people.authority import may_view, require_served_community
@@ -83,11 +84,12 @@ def count_residents(database: Database, principal: Principal, query: CountReside
         # A count of zero reveals something too, so what matters is the size of the group without facts.
         without_facts = replace(wanted, hukou=None, tenure=None, needs=(), any_need=False)
         group = _select_own_residents(connection, principal, without_facts, today=today)
+        matching = filter_by_approval(connection, group, wanted)
     if wanted != PeopleFilter():
         without_needs = replace(wanted, needs=())
         subgroup = [each for each in group if has_facts(each.facts, without_needs)]
         _log_count(database, principal, _find_identifiable(group) + _find_identifiable(subgroup))
-    return count_people([each for each in group if has_facts(each.facts, wanted)])
+    return count_people([each for each in matching if has_facts(each.facts, wanted)])
 
 
 def _find_identifiable(people: list[SelectedPerson]) -> list[SelectedPerson]:
@@ -117,7 +119,7 @@ def reveal_list(database: Database, context: Context, query: RevealResidentList)
         )
         return disclose(
             uow,
-            people,
+            filter_by_approval(uow.connection, people, query.filter),
             query.filter,
             query.columns,
             reason=_REASONS[query.purpose],
@@ -133,9 +135,16 @@ def disclose(
     *,
     reason: str,
     in_chinese: bool,
+    department: str | None = None,
 ) -> ResidentListing:
-    """Return the list of the people whom a filter has selected, and log it. Raises: Invalid."""
-    rows = read_rows(uow.connection, people, columns, in_chinese=in_chinese)
+    """Return the list of the people whom a filter has selected, and log it.
+
+    `department` is set if the list is released to one. Raises: Forbidden, Invalid.
+    """
+    approved = set()
+    if ListColumn.APPROVED in columns:
+        approved = find_approved(uow.connection, people, wanted, department=department)
+    rows = read_rows(uow.connection, people, columns, approved=approved, in_chinese=in_chinese)
     listing = ResidentListing(columns=columns, rows=rows)
     if len(msgspec.json.encode(listing)) > MAX_LIST_BYTES:
         raise Invalid("the list is too long; choose one grid or fewer columns")
@@ -154,7 +163,13 @@ def disclose(
 def _select_own_residents(
     connection: Connection, principal: Principal, wanted: PeopleFilter, *, today: date
 ) -> list[SelectedPerson]:
-    """Return the residents who match a filter, within a clerk's community or a grid worker's grids."""
+    """Return the residents who match a filter, within a clerk's community or a grid worker's grids.
+
+    A clerk's condition on approvals is left to the caller. Anybody else may not read applications, and is
+    refused such a filter.
+    """
+    if principal.has(Role.CLERK):
+        wanted = drop_service(wanted)
     is_worker = principal.has(Role.GRID_WORKER) and not principal.has(Role.CLERK)
     within = set(principal.grids) if is_worker else {require_served_community(principal)}
     if wanted.place is not None:
@@ -190,6 +205,8 @@ def _list_disclosed_fields(wanted: PeopleFilter, columns: Sequence[ListColumn]) 
         fields.append("birthday")
     if wanted.needs or wanted.sex or wanted.hukou or wanted.tenure:
         fields.append(FACTS)
+    if wanted.approved is not msgspec.UNSET:
+        fields.append(ListColumn.APPROVED.value)
     return sorted(set(fields))
 
 

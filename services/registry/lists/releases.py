@@ -15,6 +15,7 @@ from contracts.registry.commands.lists import ReleaseList
 from contracts.registry.queries.lists import RevealReleasedList
 from contracts.registry.views.lists import ListColumn, PeopleFilter, ReleasedList, ResidentListing
 from contracts.vocabulary import Role
+from services.registry.lists.approvals import drop_service, filter_by_approval
 from services.registry.lists.queries import disclose
 from services.registry.residents.people.authority import require_served_community
 from services.registry.residents.people.selection import select_people
@@ -39,11 +40,21 @@ def release_list(message: ReleaseList, uow: UnitOfWork) -> ReleasedList:
     Raises: Forbidden, Invalid.
     """
     within = [require_served_community(uow.principal)]
-    people = select_people(uow.connection, message.filter, within=within, today=to_local_day(uow.now))
+    wanted = drop_service(message.filter) if uow.principal.has(Role.CLERK) else message.filter
+    people = select_people(uow.connection, wanted, within=within, today=to_local_day(uow.now))
+    people = filter_by_approval(uow.connection, people, message.filter, department=message.department)
     if not people:
         raise Invalid("nobody in your register matches; report the task as done with its counts")
     reason = _describe_release(message.department, uow)
-    disclose(uow, people, message.filter, message.columns, reason=reason, in_chinese=True)
+    disclose(
+        uow,
+        people,
+        message.filter,
+        message.columns,
+        reason=reason,
+        in_chinese=True,
+        department=message.department,
+    )
     release = {
         "release_id": message.release_id,
         "department": message.department,
@@ -82,6 +93,7 @@ def reveal_released(database: Database, context: Context, query: RevealReleasedL
             tuple(map(ListColumn, found.columns)),
             reason=_describe_release(department, uow),
             in_chinese=query.in_chinese,
+            department=department,
         )
 
 

@@ -41,6 +41,7 @@ def read_rows(
     people: Sequence[SelectedPerson],
     columns: Sequence[ListColumn],
     *,
+    approved: Collection[UUID] = (),
     in_chinese: bool,
 ) -> tuple[ResidentListRow, ...]:
     """Return a row for each person, by grid and address."""
@@ -53,7 +54,11 @@ def read_rows(
     present = (each for each in people if each.person_id in records)
     return tuple(
         _make_row(
-            each, records[each.person_id], homes[each.household], columns, reported.get(each.person_id, UNSET)
+            each,
+            records[each.person_id],
+            homes[each.household] | {"approved": _format_cell(each.person_id in approved)},
+            columns,
+            reported.get(each.person_id, UNSET),
         )
         for each in iter_yielding(sorted(present, key=lambda each: (each.grid, order[each.household])))
     )

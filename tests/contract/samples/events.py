@@ -9,6 +9,7 @@ from contracts.governance import events as governance
 from contracts.governance.views.votes import About
 from contracts.intake import events as figures
 from contracts.intake import events as intake
+from contracts.intake.approval_events import Approval, ApprovalChanged
 from contracts.notify import events as notify
 from contracts.registry import events as registry
 from contracts.vocabulary import (
@@ -140,6 +141,7 @@ INTAKE: tuple[Payload, ...] = (
     intake.CaseProceeded(**_CASE, news="conclusion_corrected"),
     intake.CaseDepartmentAsked(**_CASE, relayed=True),
     intake.CasePartiesInformed(**_CASE, parties=(RESIDENT,), news=intake.PartyNews.MEETING),
+    ApprovalChanged(case_id=CASE, approval=Approval(person_id=RESIDENT, code="old-age", department="MZJ")),
     intake.CaseOutcomeAsked(**_CASE),
     intake.CaseReporterAnswered(**_CASE, evidence=EVIDENCE),
     intake.CaseCancelled(**_CASE, cause=intake.CancelCause.WITHDRAWN),

@@ -1,26 +1,36 @@
 """A resident applies from her phone, through the gateway and all services."""
 
-from uuid import UUID
+from pathlib import Path
+from runpy import run_path
+from uuid import UUID, uuid4
 
 import pytest
+import sqlalchemy as sa
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
+from msgspec.structs import replace
 
 from bench.participants import make_photo
 from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.principal import Principal
-from chassis.refusal import NotFound
+from chassis.refusal import Forbidden, NotFound
 from contracts.intake.erasure import DeletedPerson
 from contracts.intake.erasure_queries import EraseInCase, ErasePerson, ListQueuedErasures
 from contracts.intake.queries import GetEvidence
+from contracts.registry.commands.lists import ReleaseList
+from contracts.registry.views.lists import ListColumn, PeopleFilter
 from demo.http_client import RefusedError
 from demo.life.setting import get_head_id
 from gateway.app import create_app
 from gateway.app_services import close
 from gateway.settings import GatewaySettings
+from services.intake.case.approvals import publish_approvals
 from services.intake.case.queries import get_evidence
 from services.intake.erasure import erasing
 from services.intake.erasure.persons import erase_person
 from services.registry.demo import CLERK, COMMITTEE, RESIDENT, WORKER, derive_account_id
+from services.registry.lists.releases import release_list
 from tests.integration.loop.test_stopped_writes import API, DISPATCHER, OFFICER, Desk
 from tests.support.messages import rows
 
@@ -154,6 +164,84 @@ def test_she_can_withdraw_until_the_bureau_decides_and_the_window_sees_the_decis
         case_id
     ] == "refused"
     assert (refusal(home.get, "clerk-c01", earlier), refusal(home.get, WORKER, earlier)) == (404, 403)
+
+
+def list_approved(home, login=CLERK, **conditions):
+    """Return the column of approvals by person, once registry has been told."""
+    publish_approvals(home.cell.databases["intake"])
+    home.cell.deliver()
+    wanted = {"service": "old-age", **conditions}
+    body = {"filter": wanted, "columns": ["approved"], "purpose": "official_form"}
+    return {each["person_id"]: each["cells"][0] for each in home.post(login, "/residents/list", body)["rows"]}
+
+
+def approve(home):
+    case_id = home.apply(*PAPERS)
+    home.accept(case_id)
+    home.post(OFFICER, f"/cases/{case_id}/conclusion", {"finding": "approved", "text": "经审核符合条件。"})
+    return case_id
+
+
+def overturn(home, case_id):
+    home.post(OFFICER, f"/cases/{case_id}/conclusion", {"finding": "refused", "text": "户籍不在本区。"})
+
+
+def test_a_clerks_list_follows_a_decision_and_its_correction(home):
+    submitter, applicant, *_ = home.members()
+    case_id = approve(home)
+    assert list_approved(home, approved=True) == {applicant: "true"}
+    assert applicant not in list_approved(home, approved=False)
+    assert (list_approved(home)[submitter], list_approved(home, service="birth")[applicant]) == (
+        "false",
+        "false",
+    )
+    wanted = {"filter": {"service": "old-age", "approved": True}}
+    assert home.post(CLERK, "/residents/counts", wanted)["total"]["people"] == 1
+    assert (
+        refusal(list_approved, home, WORKER) == refusal(home.post, WORKER, "/residents/counts", wanted) == 403
+    )
+    overturn(home, case_id)
+    assert list_approved(home, approved=True) == {}
+
+
+def test_approvals_are_released_only_to_the_department_that_gave_them(home):
+    case_id = approve(home)
+    list_approved(home)
+
+    def release(department):
+        clerk = Principal(
+            subject=str(home.id_of(CLERK)), roles=frozenset({"clerk"}), scope={"community": "c02"}
+        )
+        wanted = PeopleFilter(service="old-age", approved=True)
+        command = ReleaseList(
+            command_id=uuid4(),
+            release_id=uuid4(),
+            department=department,
+            filter=wanted,
+            columns=(ListColumn.NAME,),
+        )
+        with home.cell.databases["registry"].writing(replace(Context.for_system(), principal=clerk)) as uow:
+            return release_list(command, uow).people
+
+    assert release("MZJ") == 1
+    with pytest.raises(Forbidden):
+        release("CGJ")
+    overturn(home, case_id)
+
+
+def test_approvals_from_before_the_upgrade_reach_the_lists(home):
+    case_id = approve(home)
+    (path,) = Path("services/intake/migrations/versions").glob("*_approval_feed.py")
+    with home.cell.databases["intake"].engine.begin() as connection:
+        connection.execute(sa.text("DELETE FROM approval_feed WHERE case_id = :id"), {"id": case_id})
+    assert list_approved(home, approved=True) == {}
+    with (
+        home.cell.databases["intake"].engine.begin() as connection,
+        Operations.context(MigrationContext.configure(connection)),
+    ):
+        run_path(str(path))["upgrade"]()
+    assert list(list_approved(home, approved=True)) == [home.members()[1]]
+    overturn(home, case_id)
 
 
 def test_the_papers_go_when_the_applicant_is_deleted(home):

@@ -9,6 +9,7 @@ import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
+from chassis.refusal import Forbidden
 from chassis.yielding import iter_yielding
 from contracts.registry.views.facts import PersonFacts, Sex
 from contracts.registry.views.lists import PeopleFilter
@@ -59,8 +60,10 @@ def select_people(
     """Return the living residents who match a filter, by household and oldest first.
 
     `within` are the places that the caller may see, such as a community or some grids. A filter for a place
-    outside them selects nobody.
+    outside them selects nobody. Raises: Forbidden for a filter by approvals, which only lists apply.
     """
+    if wanted.service or wanted.approved is not msgspec.UNSET:
+        raise Forbidden("only the service centre's clerks can list who is approved for a service")
     vault, day = get_person_settings().vault, wanted.age_on or today
     params = {
         "within": list(within),

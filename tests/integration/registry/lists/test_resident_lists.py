@@ -102,7 +102,8 @@ def test_a_list_and_its_count_follow_the_filter(estate: Database, wanted: Any, e
 
 
 def test_every_column_is_text_and_empty_where_nothing_is_known(estate: Database) -> None:
-    first, second = (dict(zip(ListColumn, row, strict=True)) for row in listed(estate, CLERK, (*ListColumn,)))
+    columns = tuple(each for each in ListColumn if each is not ListColumn.APPROVED)
+    first, second = (dict(zip(columns, row, strict=True)) for row in listed(estate, CLERK, columns))
     person = {"id_number": NUMBER, "phone": PHONE, "sex": "male", "birthday": "1970-01-01", "lives_alone": ""}
     home = {"community": "段南沟社区", "building": "四矿小区1号楼", "doorway": "1单元", "door": "101"}
     assert first.items() >= (person | home).items()

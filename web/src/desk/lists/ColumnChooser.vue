@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
+import { hasRole } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
 import { defaultColumns, headingOf, sourceLabels, type Column, type Source } from './columns'
 import { parseHeadings, suggestSource } from './headings'
@@ -16,6 +17,13 @@ watch(pasted, text => {
 })
 watch(isOpen, () => (pasted.value = ''))
 
+/** Only clerks may read applications. */
+const offered = computed(
+  () =>
+    Object.fromEntries(
+      Object.entries(sourceLabels()).filter(([source]) => source !== 'approved' || hasRole('clerk')),
+    ) as Record<Source, string>,
+)
 const labelOf = (column: Column) => headingOf(column) || t.leaveEmpty
 const suggestionFor = ({ source, heading }: Column) => (source ? '' : suggestSource(heading ?? ''))
 const isChosen = (source: Source) => columns.value.some(each => each.source === source)
@@ -30,7 +38,7 @@ const moveUp = (index: number) => columns.value.splice(index - 1, 0, ...columns.
       <ol>
         <li v-for="(column, index) in columns" :key="index">
           <span v-if="column.heading === undefined">{{ labelOf(column) }}</span>
-          <SelectField v-else v-model="column.source" :label="labelOf(column)" :options="sourceLabels()">
+          <SelectField v-else v-model="column.source" :label="labelOf(column)" :options="offered">
             <option value="">{{ t.leaveEmpty }}</option>
           </SelectField>
           <button
@@ -63,7 +71,7 @@ const moveUp = (index: number) => columns.value.splice(index - 1, 0, ...columns.
       <details class="fold">
         <summary>{{ t.addColumn }}</summary>
         <div class="wrap">
-          <template v-for="(label, source) in sourceLabels()" :key="source">
+          <template v-for="(label, source) in offered" :key="source">
             <button v-if="!isChosen(source)" type="button" class="button" @click="columns.push({ source })">
               {{ label }}
             </button>

@@ -4,7 +4,9 @@ import AppForm from '../../forms/AppForm.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import { canDownload } from '../../lib/capabilities'
 import { wideScreen } from '../../router/router'
+import { hasRole } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import ApprovalFields from './ApprovalFields.vue'
 import ColumnChooser from './ColumnChooser.vue'
 import { countMissing, toTable } from './columns'
 import CountsTable from './CountsTable.vue'
@@ -25,6 +27,15 @@ const { values } = form
 const { data: matches, error: countError } = counts
 const shownCount = ref(PAGE_SIZE)
 watch(listing, () => (shownCount.value = PAGE_SIZE))
+// The column of approvals comes and goes with the service that it is about.
+watch(
+  () => !!values.filter.service,
+  hasService => {
+    const isShown = values.columns.some(({ source }) => source === 'approved')
+    if (hasService && !isShown) values.columns.push({ source: 'approved' })
+    if (!hasService) values.columns = values.columns.filter(({ source, heading }) => source !== 'approved' || heading)
+  },
+)
 const unmatched = computed(() => values.columns.flatMap(({ source, heading }) => (!source && heading) || []))
 const reported = computed(() => {
   const { rows = [], columns = [] } = listing.value ?? {}
@@ -61,6 +72,7 @@ onActivated(() => wasHidden && refresh())
     <details class="fold" :open="wideScreen.matches">
       <summary>{{ t.filters }}</summary>
       <PeopleFilterFields v-model="values.filter" :within="within" />
+      <ApprovalFields v-if="hasRole('clerk')" v-model="values.filter" />
     </details>
     <div class="wrap toolbar">
       <p class="label" role="status">{{ matches && t.matches(matches.total.people ?? 0) }}</p>

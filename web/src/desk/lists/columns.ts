@@ -34,6 +34,7 @@ export function toCells(listing: ResidentListing, columns: Column[], limit?: num
   const labels: Record<string, Record<string, string>> = {
     ...facts.options,
     ...Object.fromEntries(CARE_NEEDS.map(need => [need, t.answers])),
+    approved: t.answers,
     relation: people.relations,
     id_kind: people.idKinds,
   }

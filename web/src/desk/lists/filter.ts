@@ -12,6 +12,8 @@ export interface FilterValues {
   tenure: NonNullable<PersonFacts['tenure']> | ''
   needs: typeof CARE_NEEDS
   any_need: boolean
+  service: string
+  approved: boolean | ''
 }
 
 export const emptyFilter = (): FilterValues => ({
@@ -24,10 +26,14 @@ export const emptyFilter = (): FilterValues => ({
   tenure: '',
   needs: [],
   any_need: false,
+  service: '',
+  approved: '',
 })
 
 type Conditions = { [Field in keyof FilterValues]?: Exclude<FilterValues[Field], ''> }
 
 /** Return the `PeopleFilter` of a request. */
 export const toPeopleFilter = (values: FilterValues): Conditions =>
-  Object.fromEntries(Object.entries(values).filter(([, value]) => value !== ''))
+  Object.fromEntries(
+    Object.entries(values).filter(([name, value]) => value !== '' && (name !== 'approved' || values.service)),
+  )

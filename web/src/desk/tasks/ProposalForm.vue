@@ -13,6 +13,7 @@ import { isOffered } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
 import { t as canvass } from '../canvass/words'
+import ApprovalFields from '../lists/ApprovalFields.vue'
 import { emptyFilter, toPeopleFilter } from '../lists/filter'
 import PeopleFilterFields from '../lists/PeopleFilterFields.vue'
 import { t } from './words'
@@ -55,7 +56,11 @@ async function send() {
     ...terms,
     funding_fen: Math.round(100 * Number(terms.funding_fen)),
     ...(kind !== 'other' && {
-      request: { kind, ...details, ...(isAboutPeople.value && { people: toPeopleFilter(people) }) },
+      request: {
+        kind,
+        ...details,
+        ...(isAboutPeople.value && { people: toPeopleFilter(kind === 'list' ? people : { ...people, service: '' }) }),
+      },
     }),
   })
   emit('done')
@@ -88,6 +93,7 @@ async function send() {
       :options="canvass.subjects"
     />
     <PeopleFilterFields v-if="isAboutPeople" v-model="values.people" :within="[]" />
+    <ApprovalFields v-if="values.kind === 'list'" v-model="values.people" />
     <TextField
       v-if="values.kind === 'check'"
       v-model="values.questions"

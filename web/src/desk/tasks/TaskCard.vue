@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
 import { api, download } from '../../api/client'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { EntryView, OwnTask, TaskCounts } from '../../api/types'
 import DistrictPhones from '../../district/DistrictPhones.vue'
@@ -48,6 +49,7 @@ const saveFile = (media_id: string, name: string) =>
   saving.run(() =>
     download(url('/tasks/{task_id}/media/{media_id}', { task_id: props.task.task_id, media_id }), {}, name),
   )
+const catalogue = useQuery(() => (props.task.request?.people?.service ? '/catalogue' : null)).data
 </script>
 
 <template>
@@ -95,7 +97,7 @@ const saveFile = (media_id: string, name: string) =>
       {{ t.meanwhile }}
       <DistrictPhones />
     </p>
-    <p v-if="task.request">{{ describeRequest(task.request) }}</p>
+    <p v-if="task.request">{{ describeRequest(task.request, catalogue?.items) }}</p>
     <div v-for="({ at, labels, text, report }, index) in historyOf(task)" :key="index" class="line">
       <p class="soft">{{ [formatDateTime(at), ...labels].join(' · ') }}</p>
       <p v-if="text">{{ text }}</p>

@@ -1,4 +1,4 @@
-import type { OwnTask, TaskCounts, TaskDispute, TaskRequestView } from '../../api/types'
+import type { CatalogueItem, OwnTask, TaskCounts, TaskDispute, TaskRequestView } from '../../api/types'
 import { t as results } from '../../care/canvass/words'
 import { CHOICE_FIELDS } from '../../care/facts/facts'
 import { t as facts } from '../../care/facts/words'
@@ -55,29 +55,28 @@ export function stepsOf(task: OwnTask, forDistrict: boolean): TaskStep[] {
   return conditions.filter(([, holds]) => holds).map(([step]) => step)
 }
 
-function describePeople(people: TaskRequestView['people']): string {
+function describePeople(people: TaskRequestView['people'], services: CatalogueItem[]): string {
   if (!people) return t.everybody
   const options: Record<string, Record<string, string>> = facts.options
+  const service = services.find(({ code }) => code === people.service)?.name ?? lists.service
   const conditions = [
     people.min_age && `${lists.minAge} ${people.min_age}`,
     typeof people.max_age === 'number' && `${lists.maxAge} ${people.max_age}`,
     people.age_on && `${lists.ageOn} ${formatFullDate(people.age_on)}`,
     ...CHOICE_FIELDS.map(field => options[field]![people[field] ?? '']),
     people.needs?.map(need => facts.needs[need]).join(people.any_need ? ' / ' : t.separator),
+    people.approved !== undefined && `${service} ${people.approved ? lists.isApproved : lists.isNotApproved}`,
   ]
   return conditions.filter(Boolean).join(t.separator) || t.everybody
 }
 
-export const describeRequest = ({
-  kind,
-  subject = 'people',
-  people,
-  questions,
-  wants_names,
-}: TaskRequestView): string =>
+export const describeRequest = (
+  { kind, subject = 'people', people, questions, wants_names }: TaskRequestView,
+  services: CatalogueItem[] = [],
+): string =>
   [
     t.kinds[kind],
-    subject === 'people' ? describePeople(people) : canvass.subjects[subject],
+    subject === 'people' ? describePeople(people, services) : canvass.subjects[subject],
     questions?.join(t.separator),
     wants_names && t.wantsNames,
   ]
