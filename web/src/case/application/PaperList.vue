@@ -10,9 +10,7 @@ import { t } from './words'
 /** An application's papers, each with its state and with the photos that a resident has sent of it. */
 const props = defineProps<{ caseId: string; application: Application }>()
 
-const evidence = useQuery(() =>
-  props.application.photos?.length ? url('/cases/{case_id}/evidence', { case_id: props.caseId }) : null,
-)
+const evidence = useQuery(() => url('/cases/{case_id}/evidence', { case_id: props.caseId }))
 const papers = computed(() => {
   const { item, missing = [], photos = [] } = props.application
   return item.papers.map(name => ({

@@ -49,7 +49,7 @@ const saveFile = (media_id: string, name: string) =>
   saving.run(() =>
     download(url('/tasks/{task_id}/media/{media_id}', { task_id: props.task.task_id, media_id }), {}, name),
   )
-const catalogue = useQuery(() => (props.task.request?.people?.service ? '/catalogue' : null)).data
+const catalogue = props.task.request?.people?.service ? useQuery(() => '/catalogue').data : null
 </script>
 
 <template>
