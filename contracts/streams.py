@@ -39,6 +39,7 @@ PASSING_TYPES = (
     "registry.announcement.",
     "registry.committee.",
     "registry.courtyard.",
+    "registry.party.",
     "registry.person.changed.",
     "registry.roll_call.",
     "registry.update.",

@@ -319,6 +319,20 @@ class NamedPersonChanged(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime
 
 
+class MatterStranded(msgspec.Struct, frozen=True, kw_only=True):
+    """A community was dissolved while it had a register of representatives or a running election.
+
+    The `heir`'s committee is to be told of the register, and the district and `persons` of the election.
+    """
+
+    type: ClassVar[str] = "governance.departure.community_dissolved.v1"
+    matter: NamingMatter
+    matter_id: UUID
+    heir: str
+    persons: tuple[UUID, ...]
+    at: datetime
+
+
 ALL = (
     ResolutionAdopted,
     ResolutionDeclined,
@@ -340,4 +354,5 @@ ALL = (
     TaskChanged,
     MeetingChanged,
     NamedPersonChanged,
+    MatterStranded,
 )

@@ -384,6 +384,15 @@ class CommitteeNews(StrEnum):
     HANDOVER_OVERDUE = "handover_overdue"
     SUPERVISOR_CHOSEN = "supervisor_chosen"
     SUPERVISOR_REPLACED = "supervisor_replaced"
+    # A member has died or was deleted, so the post has ended.
+    MEMBER_LOST = "member_lost"
+    MEMBER_MOVED = "member_moved"
+    # A member's death was undone.
+    MEMBER_BACK = "member_back"
+    DISSOLVED = "dissolved"
+    SUPERVISOR_LEFT = "supervisor_left"
+    SUPERVISOR_BACK = "supervisor_back"
+    SUPERVISOR_DISSOLVED = "supervisor_dissolved"
 
 
 class CommitteeTold(msgspec.Struct, frozen=True, kw_only=True):
@@ -402,6 +411,28 @@ class SupervisorsChanged(msgspec.Struct, frozen=True, kw_only=True):
     type: ClassVar[str] = "registry.supervisors.changed.v1"
     community: str
     members: tuple[UUID, ...]
+
+
+class PartyNews(StrEnum):
+    """The kind of news about Party work."""
+
+    OFFER_ENDED = "offer_ended"
+    OFFER_RESUMED = "offer_resumed"
+    SECRETARY_LEFT = "secretary_left"
+    SECRETARY_DISSOLVED = "secretary_dissolved"
+
+
+class PartyTold(msgspec.Struct, frozen=True, kw_only=True):
+    """The `secretaries` are to be told about an offer or their post, or the district that one has left.
+
+    `about` is the id of the offer or of the secretary's account. The member is not named.
+    """
+
+    type: ClassVar[str] = "registry.party.told.v1"
+    news: PartyNews
+    about: UUID
+    secretaries: tuple[UUID, ...]
+    at: datetime
 
 
 ALL = (
@@ -428,4 +459,5 @@ ALL = (
     RepresentativesElected,
     CommitteeTold,
     SupervisorsChanged,
+    PartyTold,
 )

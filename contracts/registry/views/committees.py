@@ -6,6 +6,7 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.changes import Departure
 from contracts.vocabulary import Post
 
 
@@ -59,7 +60,7 @@ class PostView(msgspec.Struct, frozen=True, kw_only=True):
     """A winner's post and account. `invite_by` is how the caller may issue its invitation, if at all.
 
     `is_active` is true if the account has a password, and `account_kept` if the account is from an earlier
-    election.
+    election. A serving member who lives outside the community has a `departure`.
     """
 
     person_id: UUID
@@ -73,6 +74,7 @@ class PostView(msgspec.Struct, frozen=True, kw_only=True):
     is_yours: bool
     invitations: tuple[InvitationRecord, ...]
     invite_by: InvitationWay | None
+    departure: Departure | msgspec.UnsetType = msgspec.UNSET
 
 
 class HandoverNote(msgspec.Struct, frozen=True, kw_only=True):
@@ -118,10 +120,19 @@ class TermView(msgspec.Struct, frozen=True, kw_only=True):
     is_unattended: bool
 
 
+class DepartedSupervisor(msgspec.Struct, frozen=True, kw_only=True):
+    """A supervisor who has died or lives outside the community, and has not been replaced yet."""
+
+    community: str
+    name: str
+    departure: Departure
+
+
 class CommitteeTerms(msgspec.Struct, frozen=True, kw_only=True):
     """Terms of office, newest first."""
 
     items: tuple[TermView, ...]
+    departed_supervisors: tuple[DepartedSupervisor, ...] | msgspec.UnsetType = msgspec.UNSET
 
 
 class OwnOffices(msgspec.Struct, frozen=True, kw_only=True):

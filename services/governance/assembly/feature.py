@@ -2,6 +2,7 @@
 
 from chassis.features import Feature, kept
 from services.governance.assembly import handlers, queries, register_handlers
+from services.governance.assembly.matters import MATTERS
 
 ASSEMBLIES = Feature(
     commands=(*handlers.COMMANDS, *register_handlers.COMMANDS),
@@ -14,4 +15,5 @@ ASSEMBLIES = Feature(
             why="they prove that a published decision had its quorum",
         ),
     ),
+    matters=MATTERS,
 )

@@ -26,6 +26,7 @@ from services.governance.ledger.ledger import Transfer, apply_transfers
 from services.governance.ledger.repository import Ledger
 from services.governance.reference import reorganisations
 from services.governance.reorganisation import heirs
+from services.governance.reorganisation.stranded import report_stranded
 from services.governance.reorganisation.transfers import plan_transfers
 from services.governance.small_hearing.repository import SmallHearings
 
@@ -46,6 +47,7 @@ def apply_reorganisation(event: ReorganisationInForce, uow: UnitOfWork) -> None:
     heirs.move_to_heirs(uow.connection, event)
     reorganisations.record_changed_communities(uow.connection, event)
     _reorganise_places(event, uow)
+    report_stranded(event, uow)
 
 
 def _reorganise_places(event: ReorganisationInForce, uow: UnitOfWork) -> None:

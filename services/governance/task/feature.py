@@ -2,9 +2,11 @@
 
 from chassis.features import Feature, kept
 from services.governance.task import handlers, queries
+from services.governance.task.matters import MATTERS
 
 TASKS = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
     tables=(kept("committee_task"),),
+    matters=MATTERS,
 )

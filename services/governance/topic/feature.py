@@ -2,10 +2,12 @@
 
 from chassis.features import Feature, kept
 from services.governance.topic import handlers, news, queries
+from services.governance.topic.matters import MATTERS
 
 TOPICS = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
     events=news.EVENTS,
     tables=(kept("topic", "topic_support"),),
+    matters=MATTERS,
 )

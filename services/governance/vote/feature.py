@@ -17,6 +17,7 @@ from services.governance.vote import (
 from services.governance.vote.bundle import queries as bundle_queries
 from services.governance.vote.bundle import timers as bundle_timers
 from services.governance.vote.late_papers import handlers as late_papers_handlers
+from services.governance.vote.matters import MATTERS
 
 
 def _sign_bundles(database: Database) -> None:
@@ -55,5 +56,6 @@ VOTES = Feature(
         kept("hand_in_correction", "hand_out", "vote_correction", "vote_timeline", why=NAMES_STAFF),
         impersonal("ballot", "ballot_box", "bundle", "roll"),
     ),
+    matters=MATTERS,
     startup_checks=(load_signing_key,),
 )

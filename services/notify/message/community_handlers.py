@@ -45,6 +45,10 @@ _FOR_DISTRICT = frozenset(
         CommitteeNews.NO_WINNERS,
         CommitteeNews.UNATTENDED,
         CommitteeNews.HANDOVER_OVERDUE,
+        CommitteeNews.MEMBER_LOST,
+        CommitteeNews.MEMBER_MOVED,
+        CommitteeNews.MEMBER_BACK,
+        CommitteeNews.SUPERVISOR_BACK,
     }
 )
 
@@ -82,6 +86,13 @@ def notify_of_committee_news(event: CommitteeTold, uow: UnitOfWork) -> None:
     template = MatterTemplate(f"committee.{event.news}")
     people = dict.fromkeys((*event.persons, *(district or ())))
     save_messages([Note(each, template, event.about, "", None, event.at) for each in people], uow)
+    # The supervisors are residents, so the district needs a message that leads to its own desk.
+    if event.news is CommitteeNews.SUPERVISOR_LEFT:
+        template, centre = (
+            MatterTemplate.COMMITTEE_SUPERVISOR_VACANCY,
+            uow.store(Addressees).get(Relation(Role.DISPATCHER)),
+        )
+        save_messages([Note(each, template, event.about, "", None, event.at) for each in centre or ()], uow)
 
 
 def watch_missed(event: WatchMissed, uow: UnitOfWork) -> None:

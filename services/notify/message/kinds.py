@@ -112,6 +112,9 @@ KINDS: dict[AnyTemplate, Kind] = {
     **{
         each: Kind.MANDATORY for each in MatterTemplate if each.endswith((".person_departed", ".person_back"))
     },
+    MatterTemplate.REGISTER_DISSOLVED: Kind.MANDATORY,
+    MatterTemplate.PARTY_SECRETARY_LEFT: Kind.MANDATORY,
+    MatterTemplate.PARTY_SECRETARY_DISSOLVED: Kind.MANDATORY,
     MatterTemplate.INCIDENT_PROPOSED: Kind.URGENT,
     MatterTemplate.INCIDENT_ESTIMATE_PASSED: Kind.URGENT,
     MatterTemplate.ROLL_CALL_STARTED: Kind.URGENT,
@@ -206,4 +209,8 @@ STAYS: dict[AnyTemplate, str] = {
     **{each: _AT_WORK for each in CommunityTemplate if each.startswith("update.")},
     VoteTemplate.NOT_COUNTED: _AT_WORK,
     MatterTemplate.MEETING_REPLIED: _AT_WORK,
+    **dict.fromkeys(
+        (MatterTemplate.PARTY_OFFER_ENDED, MatterTemplate.PARTY_OFFER_RESUMED),
+        "it asks nothing of the secretary",
+    ),
 }

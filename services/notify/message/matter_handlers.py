@@ -10,6 +10,7 @@ from chassis.processing.events import EventRoute, on
 from contracts.governance.events import (
     ElectionCommitteeChanged,
     ElectionContested,
+    MatterStranded,
     MeetingChanged,
     MeetingNews,
     NamedPersonChanged,
@@ -21,7 +22,7 @@ from contracts.governance.events import (
 from contracts.governance.views.votes import About
 from contracts.intake.incident_events import IncidentChanged, IncidentNews
 from contracts.procedures import GUIDANCE_CENTRE
-from contracts.registry.events import CourtyardTold, RollCallStarted
+from contracts.registry.events import CourtyardTold, PartyNews, PartyTold, RollCallStarted
 from contracts.vocabulary import Role
 from services.notify.message.message import Note
 from services.notify.message.recording import save_messages
@@ -116,17 +117,32 @@ def notify_of_meeting(event: MeetingChanged, uow: UnitOfWork) -> None:
 
 
 def notify_of_named_person(event: NamedPersonChanged, uow: UnitOfWork) -> None:
-    """Notify those who run a matter that somebody whom it names has died or left, or is back.
-
-    The district oversees an election, and stands in for a residents' committee without accounts.
-    """
-    staff: Iterable[UUID] = ()
-    if event.matter not in {NamingMatter.MANDATE, NamingMatter.ELECTION}:
-        staff = list_committee_members(uow.connection, event.community)
-    if not staff and event.matter is not NamingMatter.MANDATE:
-        staff = uow.store(Addressees).get(Relation(Role.DISPATCHER)) or ()
+    """Notify those who run a matter that somebody whom it names has died or left, or is back."""
+    people = dict.fromkeys((*event.persons, *_list_organisers(event.matter, event.community, uow)))
     key = f"{event.matter}.person_{'back' if event.is_back else 'departed'}"
-    _notify(dict.fromkeys((*event.persons, *staff)), key, event.matter_id, event.at, uow)
+    _notify(people, key, event.matter_id, event.at, uow)
+
+
+def notify_of_stranded_matter(event: MatterStranded, uow: UnitOfWork) -> None:
+    """Notify those who must deal with the representatives or the election of a dissolved community."""
+    people = dict.fromkeys((*event.persons, *_list_organisers(event.matter, event.heir, uow)))
+    _notify(people, f"{event.matter}.dissolved", event.matter_id, event.at, uow)
+
+
+def _list_organisers(matter: NamingMatter, community: str, uow: UnitOfWork) -> Iterable[UUID]:
+    """Return a community's committee, or the district for an election or a committee without accounts."""
+    if matter is NamingMatter.MANDATE:
+        return ()
+    committee = [] if matter is NamingMatter.ELECTION else list_committee_members(uow.connection, community)
+    return committee or uow.store(Addressees).get(Relation(Role.DISPATCHER)) or ()
+
+
+def notify_of_party_news(event: PartyTold, uow: UnitOfWork) -> None:
+    """Notify a secretary about an offer, or the district centre that a secretary has left."""
+    people: Iterable[UUID] = event.secretaries
+    if event.news is PartyNews.SECRETARY_LEFT:
+        people = uow.store(Addressees).get(Relation(Role.DISPATCHER)) or ()
+    _notify(people, f"party.{event.news}", event.about, event.at, uow)
 
 
 def _notify(people: Iterable[UUID], key: str, matter_id: UUID, at: datetime, uow: UnitOfWork) -> None:
@@ -142,5 +158,7 @@ EVENTS: tuple[EventRoute, ...] = (
     on(ElectionContested, notify_of_objection),
     on(TaskChanged, notify_of_task),
     on(MeetingChanged, notify_of_meeting),
+    on(MatterStranded, notify_of_stranded_matter),
+    on(PartyTold, notify_of_party_news),
     on(NamedPersonChanged, notify_of_named_person),
 )

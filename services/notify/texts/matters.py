@@ -60,6 +60,20 @@ class MatterTemplate(StrEnum):
     COMMITTEE_HANDOVER_OVERDUE = "committee.handover_overdue"
     COMMITTEE_SUPERVISOR_CHOSEN = "committee.supervisor_chosen"
     COMMITTEE_SUPERVISOR_REPLACED = "committee.supervisor_replaced"
+    COMMITTEE_MEMBER_LOST = "committee.member_lost"
+    COMMITTEE_MEMBER_MOVED = "committee.member_moved"
+    COMMITTEE_MEMBER_BACK = "committee.member_back"
+    COMMITTEE_DISSOLVED = "committee.dissolved"
+    COMMITTEE_SUPERVISOR_LEFT = "committee.supervisor_left"
+    COMMITTEE_SUPERVISOR_VACANCY = "committee.supervisor_vacancy"
+    COMMITTEE_SUPERVISOR_BACK = "committee.supervisor_back"
+    COMMITTEE_SUPERVISOR_DISSOLVED = "committee.supervisor_dissolved"
+    PARTY_OFFER_ENDED = "party.offer_ended"
+    PARTY_OFFER_RESUMED = "party.offer_resumed"
+    PARTY_SECRETARY_LEFT = "party.secretary_left"
+    PARTY_SECRETARY_DISSOLVED = "party.secretary_dissolved"
+    REGISTER_DISSOLVED = "register.dissolved"
+    ELECTION_DISSOLVED = "election.dissolved"
     REGISTER_PERSON_DEPARTED = "register.person_departed"
     REGISTER_PERSON_BACK = "register.person_back"
     ASSEMBLY_PERSON_DEPARTED = "assembly.person_departed"
@@ -267,6 +281,69 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
         "You are no longer on the supervisory committee. If that is wrong, tell the district.",
         "您已不再是居务监督委员会成员。如有异议，请向区指导中心反映。",
     ),
+    MatterTemplate.COMMITTEE_MEMBER_LOST: Text(
+        "A member of a residents' committee has died or is no longer on record, so the post has ended. "
+        "See whether a by-election is needed.",
+        "一名居委会成员已去世或个人信息已删除，其任职已终止。请查看是否需要补选。",
+    ),
+    MatterTemplate.COMMITTEE_MEMBER_MOVED: Text(
+        "A member of a residents' committee no longer lives in its community. The post goes on unless "
+        "the district ends it.",
+        "一名居委会成员已不在本社区居住。区指导中心登记离任前，其任职继续有效。",
+    ),
+    MatterTemplate.COMMITTEE_MEMBER_BACK: Text(
+        "The death of a member of a residents' committee was recorded by mistake. The post goes on, "
+        "unless an election has been held since.",
+        "一名居委会成员的死亡登记已撤销。如此后未举行选举，其任职已恢复。",
+    ),
+    MatterTemplate.COMMITTEE_DISSOLVED: Text(
+        "Your community has been dissolved, and your post on its residents' committee has ended with it.",
+        "原社区已撤销，您在该社区居委会的任职随之结束。",
+    ),
+    MatterTemplate.COMMITTEE_SUPERVISOR_LEFT: Text(
+        "A member of a supervisory committee has died or left. The community's assembly can choose another.",
+        "一名居务监督委员会成员已去世或迁出，可由居民会议另行推选。",
+    ),
+    MatterTemplate.COMMITTEE_SUPERVISOR_VACANCY: Text(
+        "A member of a community's supervisory committee has died or left. "
+        "Please see that its assembly chooses another.",
+        "一个社区的居务监督委员会成员已去世或迁出，请督促居民会议另行推选。",
+    ),
+    MatterTemplate.COMMITTEE_SUPERVISOR_BACK: Text(
+        "The death of a member of a supervisory committee was recorded by mistake. They are still a member.",
+        "一名居务监督委员会成员的死亡登记已撤销，其成员身份不变。",
+    ),
+    MatterTemplate.COMMITTEE_SUPERVISOR_DISSOLVED: Text(
+        "Your community has been dissolved, and its supervisory committee has ended with it.",
+        "原社区已撤销，其居务监督委员会随之终止。",
+    ),
+    MatterTemplate.PARTY_OFFER_ENDED: Text(
+        "A member has died or left the community, so their offer of service has ended.",
+        "一名党员已去世或迁出本社区，其报到服务已结束。",
+    ),
+    MatterTemplate.PARTY_OFFER_RESUMED: Text(
+        "A member's death was recorded by mistake. Their offer of service stands again.",
+        "一名党员的死亡登记已撤销，其报到服务已恢复。",
+    ),
+    MatterTemplate.PARTY_SECRETARY_LEFT: Text(
+        "A Party secretary no longer works for their unit. Please record the new secretary, because "
+        "members' offers wait for one.",
+        "一名党组织书记已离开原单位。请登记新任书记，以便接收党员报到。",
+    ),
+    MatterTemplate.PARTY_SECRETARY_DISSOLVED: Text(
+        "Your community has been dissolved, and your post as its Party secretary has ended with it.",
+        "原社区已撤销，您在该社区的党组织书记职务随之结束。",
+    ),
+    MatterTemplate.REGISTER_DISSOLVED: Text(
+        "A community that yours has taken over had representatives, whose seats have ended with it. Add "
+        "those who are to serve in yours.",
+        "并入本社区的原社区有居民代表，其代表资格已随原社区撤销而终止。请将继续任职的代表登记到本社区名册。",
+    ),
+    MatterTemplate.ELECTION_DISSOLVED: Text(
+        "The community of this election has been dissolved. The district centre should call the election "
+        "off.",
+        "本次选举所在的社区已撤销，请区指导中心终止选举。",
+    ),
     MatterTemplate.REGISTER_PERSON_DEPARTED: Text(
         "A member of the representative assembly has died or left. Check the register, and remove or "
         "replace them.",
@@ -360,6 +437,7 @@ _PATHS = {
     "assembly": "/desk/decisions#assembly-{}",
     "hearing": "/desk/decisions#hearing-{}",
     "vote": "/desk/decisions#{}",
+    "party": "/desk/organisation#party",
     "mandate": "/votes/{}",
     "task": "/desk/organisation#tasks",
 }
@@ -369,6 +447,10 @@ def build_path(template: MatterTemplate, matter_id: UUID) -> str:
     """Return the page of the matter that a message is about."""
     if template is MatterTemplate.INCIDENT_PROPOSED:
         return "/desk/incidents"
+    if template.startswith("party.secretary_"):
+        return "/desk/organisation#chart"
+    if template is MatterTemplate.COMMITTEE_SUPERVISOR_VACANCY:
+        return "/desk/organisation#committees"
     if template.startswith("committee.supervisor_"):
         return "/"
     return _PATHS[template.partition(".")[0]].format(matter_id)

@@ -16,6 +16,7 @@ from services.registry.accounts import (
     staff_handlers,
     staff_queries,
 )
+from services.registry.accounts.matters import MATTERS
 from services.registry.accounts.staffing import handlers as staffing_handlers
 from services.registry.hooks import (
     DELETE_ROWS,
@@ -49,6 +50,7 @@ ACCOUNTS = Feature(
         kept("account_entry", why="it is a part of the audit chain, which must not change"),
         kept("failed_sign_in", why="it has hashes of logins, only for as long as they limit attempts"),
     ),
+    matters=MATTERS,
     hooks=(
         END_ROLES.attach(deletion.close_account),
         DELETE_ROWS.attach(deletion.DELETE_MEMBER_LOGINS),

@@ -109,6 +109,10 @@ class Committee(msgspec.Struct, frozen=True, kw_only=True):
             for term in self.sitting:
                 yield from ((term, each) for each in term.holders if each.post is post and not each.ended_on)
 
+    def list_accounts(self) -> list[UUID]:
+        """Return the accounts of the posts that have not been ended."""
+        return [each.account_id for _, each in self.iter_posts()]
+
     def find_term(self, election_id: UUID) -> Term | None:
         """Return the term that an election began."""
         return next((each for each in self.terms if each.election_id == election_id), None)

@@ -3,9 +3,10 @@
 from functools import partial
 
 from chassis.features import Every, Feature, kept
-from services.registry.committees import handover, queries, succession, supervisors
+from services.registry.committees import departures, handover, queries, succession, supervisors
+from services.registry.committees.matters import MATTERS
 from services.registry.deleted_persons import NOBODY
-from services.registry.hooks import END_ROLES
+from services.registry.hooks import APPLY_PERSON_CHANGES, END_ROLES, TRANSFER_BUILDINGS
 
 COMMITTEES = Feature(
     commands=(*succession.COMMANDS, *handover.COMMANDS, *supervisors.COMMANDS),
@@ -13,5 +14,10 @@ COMMITTEES = Feature(
     events=succession.EVENTS,
     timers=(Every("remind_committees", handover.remind, seconds=60.0),),
     tables=(kept("committee", "handover_entry"),),
-    hooks=(END_ROLES.attach(partial(succession.remove_person, name=NOBODY)),),
+    matters=MATTERS,
+    hooks=(
+        END_ROLES.attach(partial(succession.remove_person, name=NOBODY)),
+        APPLY_PERSON_CHANGES.attach(departures.apply_person_changes),
+        TRANSFER_BUILDINGS.attach(departures.report_transferred),
+    ),
 )

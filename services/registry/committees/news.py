@@ -18,6 +18,22 @@ def notify(news: CommitteeNews, about: UUID, persons: Iterable[UUID], uow: UnitO
     uow.outbox.event(event, subject=subject, sequence=1, ordering_key=subject)
 
 
+def notify_of_supervisor(news: CommitteeNews, committee: Committee, person_id: UUID, uow: UnitOfWork) -> None:
+    """Publish news about a person, if they are a supervisor, for the other supervisors and the district."""
+    if committee.supervisors is not None and person_id in committee.supervising:
+        others = [each for each in committee.supervising if each != person_id]
+        notify(news, committee.supervisors.assembly_id, others, uow)
+
+
+def notify_of_lost_member(committee: Committee, person_id: UUID, uow: UnitOfWork) -> None:
+    """Publish that a member of either committee has died or was deleted."""
+    notify_of_supervisor(CommitteeNews.SUPERVISOR_LEFT, committee, person_id, uow)
+    for term, holder in committee.iter_posts():
+        if holder.person_id == person_id:
+            others = [each for each in committee.list_accounts() if each != holder.account_id]
+            notify(CommitteeNews.MEMBER_LOST, term.election_id, others, uow)
+
+
 def replace_supervisors(committee: Committee, chosen: Supervisors, uow: UnitOfWork) -> Committee:
     """Replace a committee's supervisors, and notify governance and those who join or leave."""
     subject, sequence = f"supervisors:{committee.community}", committee.emitted + 1

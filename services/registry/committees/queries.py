@@ -1,5 +1,6 @@
 """Query handlers for terms of office and the invitations of their members."""
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from chassis.context import Context
@@ -24,7 +25,7 @@ from services.registry.committees import repository
 from services.registry.committees.authority import is_staff_of, may_see
 from services.registry.committees.committee import IssuedInvitation
 from services.registry.committees.news import notify
-from services.registry.committees.reads import Incumbents
+from services.registry.committees.reads import Incumbents, list_departed_supervisors
 from services.registry.committees.repository import Committees
 
 
@@ -44,12 +45,16 @@ def list_terms(database: Database, principal: Principal, _query: ListTerms) -> C
             each for each in repository.list_committees(connection) if is_staff_of(principal, each.community)
         ]
         incumbents = Incumbents(connection, found)
+        departed = list_departed_supervisors(connection, found, incumbents)
     views = [
         incumbents.build_term_view(committee, each, principal)
         for committee in filter(incumbents.community_exists, found)
         for each in reversed(committee.sitting)
     ]
-    return CommitteeTerms(items=tuple(sorted(views, key=lambda each: each.first_day, reverse=True)))
+    return CommitteeTerms(
+        items=tuple(sorted(views, key=lambda each: each.first_day, reverse=True)),
+        departed_supervisors=departed or UNSET,
+    )
 
 
 def list_own_offices(database: Database, principal: Principal, _query: GetOwnOffices) -> OwnOffices:

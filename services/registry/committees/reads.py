@@ -3,11 +3,14 @@
 from collections.abc import Collection, Sequence
 from uuid import UUID
 
+import sqlalchemy as sa
+from msgspec import UNSET
 from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.local_time import to_local_day
 from chassis.principal import Principal
+from contracts.changes import Departure
 from contracts.registry.views import committees as views
 from contracts.registry.views.accounts import AccountState
 from services.registry.accounts import staff_reads
@@ -19,6 +22,10 @@ from services.registry.places.organisation.repository import PlaceStore
 from services.registry.residents.people.repository import PersonStore
 
 _UNKNOWN = "—"
+_WHEREABOUTS = sa.text("""
+SELECT p.person_id, died_on IS NOT NULL, place_above(household, 'community') FROM person p
+LEFT JOIN residence r ON r.person_id = p.person_id AND valid_to IS NULL WHERE p.person_id = ANY(:ids)
+""")
 
 
 class Incumbents:
@@ -33,6 +40,21 @@ class Incumbents:
         self._entries = repository.list_handover_entries(connection, [each.election_id for each in terms])
         inviters = {each.by for term in terms for holder in term.holders for each in holder.invitations}
         self._residents = load_names(connection, inviters - self._staff.keys())
+        named = [holder.person_id for term in terms for holder in term.holders]
+        named += [person for each in committees for person in each.supervising]
+        rows = connection.execute(_WHEREABOUTS, {"ids": named})
+        self._whereabouts = {key: (has_died, community) for key, has_died, community in rows}
+
+    def find_departure(self, committee: Committee, person_id: UUID) -> Departure | None:
+        """Return why a member or a supervisor does not live in the committee's community, if they do not."""
+        if person_id not in self._whereabouts:
+            return Departure.DELETED
+        has_died, community = self._whereabouts[person_id]
+        if has_died:
+            return Departure.DIED
+        if community is None:
+            return Departure.MOVED_AWAY
+        return None if community == committee.community else Departure.MOVED
 
     def community_exists(self, committee: Committee) -> bool:
         """Return whether a committee's community has not been dissolved."""
@@ -105,6 +127,7 @@ class Incumbents:
                 for each in holder.invitations
             ),
             invite_by=way if is_serving else None,
+            departure=(self.find_departure(committee, holder.person_id) if is_serving else None) or UNSET,
         )
 
     def build_handover_view(
@@ -161,3 +184,21 @@ def list_supervisory_committees(
         for each in committees
         if each.supervisors is not None
     }
+
+
+def list_departed_supervisors(
+    connection: Connection, committees: Sequence[Committee], incumbents: Incumbents
+) -> tuple[views.DepartedSupervisor, ...]:
+    """Return the supervisors of existing communities who have died or live elsewhere."""
+    found = [
+        (committee.community, person_id, departure)
+        for committee in filter(incumbents.community_exists, committees)
+        for person_id in committee.supervising
+        if (departure := incumbents.find_departure(committee, person_id))
+    ]
+    persons = PersonStore.find(connection, [key for _, key, _ in found]) if found else {}
+    return tuple(
+        views.DepartedSupervisor(community=community, name=persons[key].name, departure=departure)
+        for community, key, departure in found
+        if key in persons
+    )

@@ -33,7 +33,7 @@ from services.registry.committees.committee import (
     end_posts,
     find_displaced_posts,
 )
-from services.registry.committees.news import notify, remove_supervisors
+from services.registry.committees.news import notify, notify_of_lost_member, remove_supervisors
 from services.registry.committees.reads import load_names
 from services.registry.committees.repository import Committees
 from services.registry.committees.rights import grant_seat, revoke_seat
@@ -76,7 +76,7 @@ def install_committee(event: CommitteeElected, uow: UnitOfWork) -> None:
     if not winners:
         event = replace(event, is_by_election=True)
     leaving = _find_replaced_accounts(committee, winners, uow, is_by_election=event.is_by_election)
-    outgoing = _end_rights(leaving, event.community, uow)
+    outgoing = end_rights(leaving, event.community, uow)
     changed = begin_term(committee, event, winners, outgoing=outgoing)
     uow.store(Committees).write(remove_supervisors(changed, names, uow))
     _announce(event.election_id, winners, outgoing, uow)
@@ -101,7 +101,7 @@ def _seat_winner(member: ElectedMember, name: _Names, committee: Committee, uow:
         login = make_login(name.plain, _TakenLogins(uow))
         open_invited(seated, uow, login=login, unknown_hash=get_password_hasher().get_unknown_hash())
     else:
-        _save_change(seated, uow)
+        save_change(seated, uow)
     return Holder(
         person_id=member.person_id, post=member.post, account_id=account.account_id, account_kept=bool(kept)
     )
@@ -129,17 +129,18 @@ def _find_replaced_accounts(
     return found - {each.account_id for each in winners}
 
 
-def _end_rights(account_ids: Iterable[UUID], community: str, uow: UnitOfWork) -> list[UUID]:
+def end_rights(account_ids: Iterable[UUID], community: str, uow: UnitOfWork) -> list[UUID]:
     """End these accounts' seats in a community; return the accounts that had one."""
     accounts, today, ended = uow.store(AccountStore), to_local_day(uow.now), []
     for account_id in sorted(account_ids):
         known = accounts.get(account_id)
-        if known is not None and _save_change(revoke_seat(known.value, community, today), uow):
+        if known is not None and save_change(revoke_seat(known.value, community, today), uow):
             ended.append(account_id)
     return ended
 
 
-def _save_change(account: Account, uow: UnitOfWork) -> bool:
+def save_change(account: Account, uow: UnitOfWork) -> bool:
+    """Save an account and record the change in its history; return whether it has changed."""
     is_changed = define_account(account, uow)
     if is_changed:
         record(uow, account.account_id, AccountAction.CHANGED, appointments=account.appointments)
@@ -168,7 +169,7 @@ def end_post(message: EndPost, uow: UnitOfWork) -> CommitteeReceipt:
     if holder is None or holder.ended_on is not None:
         raise NotFound
     reason = fit_text(message.reason, "reason", 2, MAX_NOTE_LENGTH)
-    _end_rights([holder.account_id], committee.community, uow)
+    end_rights([holder.account_id], committee.community, uow)
     uow.store(Committees).write(end_posts(committee, [holder], on=to_local_day(uow.now), reason=reason))
     notify(CommitteeNews.RIGHTS_ENDED, term.election_id, [holder.person_id], uow)
     return CommitteeReceipt(community=committee.community)
@@ -182,6 +183,7 @@ def remove_person(person_id: UUID, uow: UnitOfWork, *, name: str) -> None:
     store, today = uow.store(Committees), to_local_day(uow.now)
     for found in repository.find_committees_naming(uow.connection, person_id):
         committee = store.lock_by_community(found.community)
+        notify_of_lost_member(committee, person_id, uow)
         held = [each for term in committee.terms if (each := term.find_holder(person_id))]
         for account_id in sorted({each.account_id for each in held}):
             _close_account(account_id, committee.community, uow, name=name)
@@ -194,7 +196,7 @@ def _close_account(account_id: UUID, community: str, uow: UnitOfWork, *, name: s
 
     The display name is replaced by `name`, and the login is replaced too.
     """
-    _end_rights([account_id], community, uow)
+    end_rights([account_id], community, uow)
     known = uow.store(AccountStore).get(account_id)
     if known is not None and not known.value.roles:
         define_account(

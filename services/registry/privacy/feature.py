@@ -1,8 +1,23 @@
 """Requests about one's own data, the deletion of persons, and key rotation."""
 
 from chassis.features import Every, Feature, erased, impersonal, kept
-from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, EncryptedTable
-from services.registry.privacy import deletion, erasures, handlers, key_rotation, own_data, queries
+from services.registry.hooks import (
+    APPLY_PERSON_CHANGES,
+    DELETE_ROWS,
+    DELETE_UNREADABLE,
+    ENCRYPTED_TABLES,
+    EncryptedTable,
+)
+from services.registry.privacy import (
+    deletion,
+    erasures,
+    handlers,
+    key_rotation,
+    own_data,
+    queries,
+    repository,
+)
+from services.registry.privacy.matters import MATTERS
 
 # Nobody could answer a request that was left open.
 _CLOSE_REQUESTS = """
@@ -21,7 +36,9 @@ PRIVACY = Feature(
         kept("person_deletion", "person_to_erase"),
         impersonal("recorded_erasure"),
     ),
+    matters=MATTERS,
     hooks=(
+        APPLY_PERSON_CHANGES.attach(repository.transfer_pending),
         DELETE_ROWS.attach(
             _CLOSE_REQUESTS,
             "UPDATE data_request SET text = NULL, answer = NULL WHERE person_id = ANY(:ids)",

@@ -1,12 +1,15 @@
 """Data requests in PostgreSQL. Their texts and answers are encrypted."""
 
+from collections.abc import Sequence
 from uuid import UUID
 
 import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 
+from chassis.data.unit_of_work import UnitOfWork
 from contracts.registry.views.privacy import DataWish, StillNeeded
+from services.registry.hooks import PersonChange
 from services.registry.privacy.request import DataRequest
 from services.registry.residents.people.reads import VOTE_LASTS
 from services.registry.residents.people.sealed_store import SealedStore
@@ -38,6 +41,9 @@ _COUNT_PENDING = sa.text(
 _PENDING_IN_COMMUNITY = (
     "WHERE community = %(community)s AND state IN ('open', 'checked') "
     "ORDER BY asked_at, request_id LIMIT %(limit)s"
+)
+_TRANSFER = sa.text(
+    "UPDATE data_request SET community = :community WHERE person_id = :id AND state IN ('open', 'checked')"
 )
 _OF_PERSON = "WHERE person_id = %(person_id)s ORDER BY asked_at DESC, request_id"
 # A roll is needed for as long as its vote can be contested. The people on it can sign in for just as long.
@@ -75,3 +81,9 @@ def find_reasons_to_keep(connection: Connection, person_id: UUID) -> tuple[Still
     """Return the reasons why registry cannot delete a person's data yet."""
     params = {"person_id": person_id, "contested": VOTE_LASTS}
     return tuple(map(StillNeeded, connection.scalars(_REASONS_TO_KEEP, params)))
+
+
+def transfer_pending(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
+    """Hand pending requests to the community in which the person lives now, if they live in the district."""
+    if moved := [{"id": each.person_id, "community": each.after.community} for each in changes if each.after]:
+        uow.connection.execute(_TRANSFER, moved)

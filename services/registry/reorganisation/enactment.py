@@ -14,7 +14,9 @@ from contracts.registry.views.organisation import ElectedBody
 from services.registry.accounts.handlers import define_account
 from services.registry.accounts.history import record
 from services.registry.care.community.repository import Listings
+from services.registry.care.party import departures as party
 from services.registry.care.party.repository import Secretaries, Secretary
+from services.registry.committees import departures as committees
 from services.registry.places.organisation.repository import DepartmentStore, lock_definitions
 from services.registry.places.reference import handlers as reference
 from services.registry.places.reference.draft import Draft
@@ -93,6 +95,8 @@ def _enact(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
     uow.keep()
     uow.flush()
     follow_buildings(uow, heirs=outcome.tree.heirs, units=outcome.tree.list_changed_units())
+    for report_dissolved in (committees.report_dissolved, party.report_dissolved):
+        report_dissolved([each.community for each in event.ended], uow)
     transfers.transfer_institutions(uow.connection, outcome.tree)
     for department in redraw_remits(list(uow.store(DepartmentStore).load_all().values()), outcome.tree):
         Draft(uow, outcome.tree.on).save_department(department)

@@ -175,6 +175,9 @@ EVENTS = (
         is_back=False,
         at=AT,
     ),
+    events.MatterStranded(
+        matter=events.NamingMatter.ELECTION, matter_id=ELECTION, heir="c02", persons=MEMBERS, at=AT
+    ),
     events.ElectionContested(
         election_id=ELECTION, vote_id=ROUND, about=About.RESULT, presiding=MEMBERS, at=AT
     ),

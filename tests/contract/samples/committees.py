@@ -4,7 +4,7 @@ from datetime import date
 from uuid import UUID
 
 from contracts.registry.commands import committees as commands
-from contracts.registry.events import CommitteeNews, CommitteeTold, SupervisorsChanged
+from contracts.registry.events import CommitteeNews, CommitteeTold, PartyNews, PartyTold, SupervisorsChanged
 from contracts.registry.queries import committees as queries
 from contracts.registry.views import committees as views
 from contracts.registry.views.electors import PublishedPerson
@@ -76,5 +76,6 @@ ANSWERS = (
 )
 EVENTS = (
     CommitteeTold(news=CommitteeNews.ELECTED, about=_ID, persons=_MEMBERS, at=AT),
+    PartyTold(news=PartyNews.OFFER_ENDED, about=_ID, secretaries=_MEMBERS, at=AT),
     SupervisorsChanged(community="c02", members=_MEMBERS),
 )

@@ -109,7 +109,7 @@ class World:
 
     def list_messages(self, about):
         """Return the recipient and template of each message about an id, unless the recipient is gone."""
-        query = "SELECT account_id, template FROM message m WHERE m::text LIKE :id ORDER BY at, message_id"
+        query = "SELECT person, template FROM message m WHERE m::text LIKE :id ORDER BY at, message_id"
         found = self.rows("notify", query, id=f"%{about}%")
         return tuple((str(to), template) for to, template in found if str(to) not in self.gone)
 

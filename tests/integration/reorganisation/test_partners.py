@@ -4,13 +4,13 @@ from datetime import timedelta
 from uuid import UUID, uuid4
 
 import pytest
-import sqlalchemy as sa
 from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.principal import SHARED_PHONE
 from chassis.refusal import Refusal
 from contracts.registry.commands import agreements, party
+from contracts.registry.commands.people import CorrectPerson
 from contracts.registry.commands.rounds import EndCommitment
 from contracts.registry.queries.organisation import (
     GetChart,
@@ -22,9 +22,9 @@ from contracts.registry.queries.organisation import (
 from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
 from contracts.registry.queries.rounds import GetCertificate
 from services import retention
-from services.registry.care.party.handlers import end_offers_of_departed
 from services.registry.demo import derive_account_id
 from services.registry.privacy.deletion import delete_person
+from services.registry.residents.changes.handlers import apply_person_changes
 from tests.integration.registry.residents.test_people import everything
 from tests.integration.reorganisation.town import grid, plan
 
@@ -158,20 +158,23 @@ def test_an_offer_that_is_declined_leaves_no_trace_and_neither_does_a_deleted_pe
     assert led.rows("registry", "SELECT * FROM party_offer") == []
 
 
-def test_a_death_deletes_a_new_offer_and_ends_an_accepted_one(led):
+def test_a_death_ends_an_offer_and_undoing_it_brings_the_offer_back_as_it_was(led):
     members = [
         led.resident("east-1a"),
         led.resident("east-1b", "司马小草"),
         led.resident("east-2a", "欧阳小河"),
     ]
-    _, accepted, untouched = (an_offer(led, each) for each in members)
+    new, accepted, untouched = (an_offer(led, each) for each in members)
     led.does(SECRETARY, party.AcceptOffer, offer_id=accepted)
-    died = sa.text("UPDATE person SET died_on = current_date WHERE person_id = ANY(:ids)")
-    with led.databases["registry"].engine.begin() as connection:
-        connection.execute(died, {"ids": [each.account for each in members[:2]]})
-    end_offers_of_departed(led.databases["registry"])
-    found = led.rows("registry", "SELECT offer_id, state FROM party_offer ORDER BY state")
-    assert found == [(accepted, "ended"), (untouched, "offered")]
+
+    def list_open_after(**correction):
+        for each in members[:2]:
+            led.does(CLERK, CorrectPerson, person_id=each.account, reason="家属来登记", **correction)
+        apply_person_changes(led.databases["registry"])
+        return dict(led.rows("registry", "SELECT offer_id, state FROM party_offer WHERE ended_at IS NULL"))
+
+    assert list_open_after(died_on=led.today) == {untouched: "offered"}
+    assert list_open_after(remove=("died_on",)) == {new: "offered", accepted: "active", untouched: "offered"}
 
 
 @pytest.mark.parametrize("as_volunteer", [True, False])

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onScopeDispose } from 'vue'
 import { useCustomQuery } from '../api/query'
+import DepartedPersons from '../decisions/departures/DepartedPersons.vue'
 import { t as boxWords } from '../decisions/boxes/words'
 import '../decisions/decisions.css'
 import { awaitingAnswer } from '../decisions/objections/targets'
@@ -67,6 +68,7 @@ onScopeDispose(() => clearInterval(pollTimer))
             {{ t.warnings[warning] }}
             {{ warning === 'no_woman' ? t.noWomanAdvice[remedyForNoWoman(progress)] : '' }}
           </p>
+          <DepartedPersons :persons="election.departed" />
           <button v-if="toAnswer" type="button" class="button caution" @click="goToAnswer">
             {{ t.toAnswer(toAnswer) }}
           </button>

@@ -4,7 +4,6 @@ from uuid import UUID
 
 from msgspec.structs import replace
 
-from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
@@ -157,12 +156,6 @@ def record_service(command: asks.RecordPartyService, uow: UnitOfWork) -> PartyRe
             )
         )
     return _save(replace(offer, services=(*offer.services, done)), uow)
-
-
-def end_offers_of_departed(database: Database) -> None:
-    """End the offers of members who have died or moved away."""
-    with database.engine.begin() as connection:
-        repository.end_offers_of_departed(connection)
 
 
 def _require_secretary(uow: UnitOfWork) -> str:

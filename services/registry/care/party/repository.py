@@ -187,12 +187,3 @@ def list_received_offers(
     )
     found = Offers.fetch(connection, query.order_by(_offer.state.desc(), _offer.offer_id))
     return [each for each in found if each]
-
-
-def end_offers_of_departed(connection: Connection) -> None:
-    """End the offers of members who have died or moved away."""
-    has_left = _offer.ended_at.is_(None) & ~_MEMBER_IS_PRESENT
-    connection.execute(sa.delete(party_offers).where(has_left, _offer.state == "offered"))
-    connection.execute(
-        sa.update(party_offers).where(has_left).values(state="ended", ended_at=sa.func.cell_now())
-    )

@@ -3,11 +3,13 @@
 from chassis.features import Feature, erased, impersonal, kept
 from services.registry.hooks import DELETE_ROWS
 from services.registry.messaging.announcements import handlers, incidents, queries
+from services.registry.messaging.announcements.matters import MATTERS
 
 ANNOUNCEMENTS = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
     events=(*handlers.EVENTS, *incidents.EVENTS),
     tables=(erased("announced_to"), kept("announcement"), impersonal("text_allowance")),
+    matters=MATTERS,
     hooks=(DELETE_ROWS.attach("DELETE FROM announced_to WHERE person_id = ANY(:ids)"),),
 )

@@ -13,6 +13,7 @@ from contracts.appointments import Appointment
 from contracts.governance.events import CommitteeElected, ElectedMember
 from contracts.registry.commands.accounts import InviteAccount
 from contracts.registry.commands.committees import EndPost, RecordHandoverItem, RecordSupervisors
+from contracts.registry.commands.people import CorrectPerson, MovePerson
 from contracts.registry.events import CommitteeTold, SupervisorsChanged
 from contracts.registry.queries import committees as asks
 from contracts.registry.queries.accounts import AcceptInvitation
@@ -27,6 +28,7 @@ from services.registry.committees.committee import compute_last_day
 from services.registry.privacy.deletion import delete_person
 from services.registry.reorganisation.chart import get_chart
 from services.registry.reorganisation.queries import get_reorganised
+from services.registry.residents.changes.handlers import apply_person_changes
 from services.registry.service import EVENTS
 from tests.integration.registry.residents.test_people import (
     CLERK,
@@ -394,3 +396,40 @@ def test_a_deletion_reaches_every_table_that_is_declared_as_erased(c02):
     with noted_statements() as statements, c02.database.writing(Context.for_system()) as uow:
         delete_person(uow, c02.people[0], at=uow.now)
     assert find_missed_tables("registry", statements) == set()
+
+
+def change(c02, at, command=CorrectPerson, **given):
+    reason = {"reason": "家属来登记"} if command is CorrectPerson else {}
+    asked = command(command_id=uuid4(), person_id=c02.people[at], **given, **reason)
+    assert "code" not in do(c02.database, asked)[0]
+    apply_person_changes(c02.database)
+
+
+def test_a_dead_members_account_loses_its_rights_until_the_death_is_undone(c02):
+    c02.elect(director=[0], member=[1])
+    account_id = c02.invite(0).account_id
+    change(c02, 0, died_on=today(c02.database))
+    assert (c02.roles(account_id), len(c02.told("member_lost"))) == ((), 1)
+    change(c02, 0, remove=("died_on",))
+    assert (c02.roles(account_id), c02.term().posts[0].is_serving) == ((Role.COMMITTEE,), True)
+
+
+def test_an_undone_death_does_not_unseat_the_director_who_was_elected_since(c02):
+    c02.elect(director=[0], member=[1])
+    account_id = c02.invite(0).account_id
+    change(c02, 0, died_on=today(c02.database))
+    c02.elect(director=[2], is_by_election=True)
+    change(c02, 0, remove=("died_on",))
+    assert (c02.roles(account_id), len(c02.told("member_back"))) == ((), 1)
+
+
+def test_a_recorded_move_removes_no_member_and_no_supervisor_but_flags_them(c02):
+    c02.elect(director=[0])
+    c02.supervise(3, 4, 5)
+    for at in (0, 3):
+        change(c02, at, MovePerson, on=today(c02.database), household=None)
+    (post,) = c02.term().posts
+    listed = queries.list_terms(c02.database, DISPATCHER, asks.ListTerms())
+    assert (post.is_serving, post.departure) == (True, "moved_away")
+    assert [(each.name, each.departure) for each in listed.departed_supervisors] == [("王伟", "moved_away")]
+    assert c02.told("supervisor_left") == [c02.people[4:6]]

@@ -3,6 +3,7 @@ import { computed, defineAsyncComponent, onScopeDispose, ref, watch } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { DecisionAction } from '../../api/types'
+import DepartedPersons from '../../decisions/departures/DepartedPersons.vue'
 import VoteScope from '../../decisions/result/VoteScope.vue'
 import VoteThresholds from '../../decisions/result/VoteThresholds.vue'
 import { extractCount } from '../../decisions/result/wording'
@@ -141,6 +142,7 @@ async function refresh() {
       <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
     </header>
     <div class="now">
+      <DepartedPersons :persons="workflow?.departed" />
       <template v-if="clarifyAction">
         <p>{{ t.nameSubject }}</p>
         <NextStep

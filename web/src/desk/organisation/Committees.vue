@@ -2,6 +2,8 @@
 import { computed, ref } from 'vue'
 import { useQuery } from '../../api/query'
 import type { TermView } from '../../api/types'
+import DepartureTag from '../../decisions/departures/DepartureTag.vue'
+import { t as departureWords } from '../../decisions/departures/words'
 import { communities, nameOfCode } from '../../district/names'
 import OfficePanel from '../../elections/office/OfficePanel.vue'
 import { describeDeadline, openItemCount } from '../../elections/office/term'
@@ -19,6 +21,7 @@ const termsQuery = useQuery(() => '/committee-terms', { isPrivate: true })
 const allTerms = computed(() => termsQuery.data.value?.items ?? [])
 const isUnfinished = ({ is_unattended, handover }: TermView) => is_unattended || (handover && openItemCount(handover))
 const unfinished = computed(() => (isDistrict ? allTerms.value.filter(isUnfinished) : []))
+const departedSupervisors = computed(() => termsQuery.data.value?.departed_supervisors ?? [])
 const selectedCode = ref(account.value?.community)
 const communityCode = computed({
   get: () => selectedCode.value ?? unfinished.value[0]?.community ?? communities.value.find(isOffered)?.code,
@@ -42,6 +45,19 @@ const terms = computed(() => allTerms.value.filter(each => each.community === co
           </span>
         </li>
       </ul>
+    </section>
+    <section v-if="departedSupervisors.length" class="card">
+      <h2>{{ departureWords.supervisors }}</h2>
+      <ul class="rows">
+        <li v-for="({ community, name, departure }, index) in departedSupervisors" :key="index" class="wrap">
+          <button type="button" class="button plain" @click="communityCode = community">
+            {{ nameOfCode(community) }}
+          </button>
+          {{ name }}
+          <DepartureTag :departure="departure" />
+        </li>
+      </ul>
+      <p class="soft">{{ departureWords.replaceSupervisors }}</p>
     </section>
     <div v-if="isDistrict" class="wrap">
       <select v-model="communityCode" class="input" :aria-label="t.community">

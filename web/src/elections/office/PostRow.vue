@@ -4,6 +4,7 @@ import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OfficeInvitation, PostView } from '../../api/types'
+import DepartureTag from '../../decisions/departures/DepartureTag.vue'
 import PrintOut from '../../print/PrintOut.vue'
 import { navigate } from '../../router/router'
 import { hasRole } from '../../session/session'
@@ -55,6 +56,7 @@ async function onLeft() {
         <strong>{{ post.name }}</strong>
         · {{ t.posts[post.post] }} ·
         <span :class="post.is_serving ? ['office-state', { done: post.is_active }] : 'soft'">{{ state }}</span>
+        <DepartureTag :departure="post.departure" />
       </p>
       <p v-if="post.ended_for" class="soft">{{ post.ended_for }}</p>
       <p v-for="{ at, way, by } in post.invitations" :key="at" class="soft">

@@ -4,6 +4,7 @@ import { useAction, errorMessage } from '../../../api/action'
 import { api } from '../../../api/client'
 import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
+import { t as departureWords } from '../../../decisions/departures/words'
 import AppForm from '../../../forms/AppForm.vue'
 import CheckboxField from '../../../forms/CheckboxField.vue'
 import { useForm } from '../../../forms/form'
@@ -129,6 +130,9 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
       </p>
     </header>
     <div class="now whole">
+      <p v-if="record?.departures && assembly.state === 'convened'" class="caution" role="note">
+        {{ departureWords.assembly }}
+      </p>
       <AssemblyPrints v-if="record" :assembly="assembly" :record="record" :names="names" />
       <ErrorMessage v-else-if="recordQuery.error.value" :error="errorMessage(recordQuery.error.value)" />
       <section v-if="canChangeAttendance && (hasRegister || assembly.state === 'convened')" class="next">

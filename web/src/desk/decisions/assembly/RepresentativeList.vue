@@ -4,6 +4,8 @@ import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import { refreshAll } from '../../../api/query'
 import type { RegisterEntry, RepresentativeRegister } from '../../../api/types'
+import DepartureTag from '../../../decisions/departures/DepartureTag.vue'
+import { t as departureWords } from '../../../decisions/departures/words'
 import PersonField from '../../../care/naming/PersonField.vue'
 import { t } from '../../../decisions/assembly/words'
 import { formatDate } from '../../../time/format'
@@ -46,6 +48,7 @@ function removeMember(person_id: string) {
   <Listing v-if="!register" :query="registerQuery" :empty="false" empty-text="" />
   <section v-else class="stack" :aria-label="t.register">
     <p role="status">{{ counts ? t.inRegister(counts.reps!, counts.m! - counts.reps!) : t.emptyRegister }}</p>
+    <p v-if="register.departures" class="caution" role="note">{{ departureWords.representatives }}</p>
     <label class="tick">
       <input v-model="addsCommitteeMember" type="checkbox" />
       {{ t.addOfficer }}
@@ -56,6 +59,7 @@ function removeMember(person_id: string) {
       <li v-for="member in register.members" :key="member.person_id">
         <span>
           <strong>{{ names.name(member.person_id) }}</strong>
+          <DepartureTag :departure="register.departures?.[member.person_id]" />
           <small class="soft">{{ seatLabel(member) }} · {{ names.home(member.person_id) }}</small>
         </span>
         <button

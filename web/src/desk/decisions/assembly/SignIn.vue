@@ -4,6 +4,7 @@ import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { AssemblyRecord, AssemblyView } from '../../../api/types'
+import DepartureTag from '../../../decisions/departures/DepartureTag.vue'
 import PersonField from '../../../care/naming/PersonField.vue'
 import { t } from '../../../decisions/assembly/words'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
@@ -60,6 +61,7 @@ async function setPresent(personId: string, present: boolean) {
           />
           <span>
             {{ names.name(personId) }}
+            <DepartureTag :departure="record.departures?.[personId]" />
             <small class="soft">{{ names.home(personId) }}</small>
           </span>
         </label>

@@ -4,6 +4,7 @@ import { useAction } from '../../../api/action'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { HearingView } from '../../../api/types'
+import DepartureTag from '../../../decisions/departures/DepartureTag.vue'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import SearchField from '../../../ui/SearchField.vue'
 import type { Participant } from './participants'
@@ -35,6 +36,7 @@ const toggleCheckIn = ({ registration_id, present }: Participant) =>
       <li v-for="person in matches" :key="person.registration_id">
         <span>
           {{ person.name }}
+          <DepartureTag :departure="person.departure" />
           <span class="soft">{{ t.seat(person.seat!) }} {{ person.mark }}</span>
         </span>
         <strong v-if="person.present">{{ t.isHere }}</strong>

@@ -5,6 +5,7 @@ import { Problem } from '../../../api/call'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { HearingView, RegisterForHearing } from '../../../api/types'
+import DepartureTag from '../../../decisions/departures/DepartureTag.vue'
 import PersonField from '../../../care/naming/PersonField.vue'
 import type { Resident } from '../../../care/naming/residents'
 import { t as topicWords } from '../../../decisions/topics/words'
@@ -87,6 +88,7 @@ async function withdraw({ registration_id, name }: Participant) {
       <li v-for="person in people" :key="person.registration_id">
         <span>
           {{ person.name }}
+          <DepartureTag :departure="person.departure" />
           <span class="soft">{{ topicWords.capacities[person.capacity] }} · {{ t.sides[person.side] }}</span>
         </span>
         <span v-if="hearing.panel">{{ person.seat ? t.seat(person.seat) : t.notDrawn }}</span>

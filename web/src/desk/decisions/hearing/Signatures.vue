@@ -5,6 +5,7 @@ import { api } from '../../../api/client'
 import { SignMinutesLimits } from '../../../api/lengths'
 import { url } from '../../../api/routes'
 import type { HearingView, SignMinutes } from '../../../api/types'
+import DepartureTag from '../../../decisions/departures/DepartureTag.vue'
 import AppForm from '../../../forms/AppForm.vue'
 import { useForm } from '../../../forms/form'
 import TextField from '../../../forms/TextField.vue'
@@ -54,6 +55,7 @@ const recordRefusal = () =>
       <li v-for="person in attendees" :key="person.registration_id">
         <span>
           {{ person.name }}
+          <DepartureTag :departure="person.departure" />
           <span class="soft">{{ t.seat(person.seat!) }} {{ person.mark }}</span>
           {{ ' ' }}
           <strong>{{ signatureLabel(person) }}</strong>
