@@ -269,6 +269,7 @@ class SupervisionChange(StrEnum):
     CASE_MERGED = "case_merged"
     CASE_DROPPED = "case_dropped"  # withdrawn or refused
     CASE_CLOSED = "case_closed"
+    SUPERVISOR_LEFT = "supervisor_left"
 
 
 class SupervisionChanged(msgspec.Struct, frozen=True, kw_only=True):

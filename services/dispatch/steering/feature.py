@@ -4,6 +4,7 @@ from chassis.features import NAMES_STAFF, Every, Feature, erased, kept
 from services.blackout import TextTable
 from services.dispatch.hooks import CASE_TEXTS
 from services.dispatch.steering import handlers, queries, reminders, supervision_handlers
+from services.dispatch.steering.matters import MATTERS
 
 STEERING = Feature(
     commands=(*handlers.COMMANDS, *supervision_handlers.COMMANDS),
@@ -17,4 +18,5 @@ STEERING = Feature(
             TextTable("supervision", "case_id", ("text", "entries")),
         ),
     ),
+    matters=MATTERS,
 )

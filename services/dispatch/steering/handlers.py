@@ -12,12 +12,13 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch import steering as commands
 from contracts.dispatch.views import OrderReceipt
 from contracts.intake.events import CaseResultTimeRuled, CaseUrged
+from contracts.procedures import CENTRE
 from contracts.registry.events import AccountOpened
 from contracts.vocabulary import Role
 from services.dispatch.steering import steps
 from services.dispatch.steering.repository import DutyNumber, DutyNumbers, Note, Notes
 from services.dispatch.steering.steps import Step
-from services.dispatch.steering.supervision_handlers import find_supervision, is_current
+from services.dispatch.steering.supervision_handlers import find_supervision, is_current, report_departure
 from services.dispatch.work_order.callers import INTAKE, SYSTEM, Caller
 from services.dispatch.work_order.decision import is_open_to
 from services.dispatch.work_order.lifecycle import By
@@ -69,7 +70,7 @@ def assign(command: commands.AssignOrder, uow: UnitOfWork) -> OrderReceipt:
 
 
 def track_staff_unit(event: AccountOpened, uow: UnitOfWork) -> None:
-    """Save where an account works, and remove it as assignee in the unit that it has left."""
+    """Save where an account works, and give its orders and supervisions back to the unit that it has left."""
     if event.roles == (Role.RESIDENT,):
         return
     community = event.community if {Role.CLERK, Role.COMMITTEE}.intersection(event.roles) else None
@@ -82,6 +83,8 @@ def track_staff_unit(event: AccountOpened, uow: UnitOfWork) -> None:
                 outcome = steps.unassign(order, department, now=uow.now)
                 save_outcome(outcome, uow, StepInfo(Step.ASSIGN, SYSTEM, Trigger.FACT))
                 order = outcome.order
+    if CENTRE.isdisjoint(event.roles):
+        report_departure(event.account_id, uow)
 
 
 def add_note(command: commands.AddOrderNote, uow: UnitOfWork) -> OrderReceipt:

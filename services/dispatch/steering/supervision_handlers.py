@@ -2,6 +2,7 @@
 
 from uuid import UUID
 
+import sqlalchemy as sa
 from msgspec import UNSET
 from msgspec.structs import replace
 
@@ -34,6 +35,8 @@ from services.dispatch.work_order.repository import Cases, Orders
 from services.dispatch.work_order.work_order import WorkOrder
 from services.restrictions import adjust_roles
 from services.wording import fit_text
+
+_HELD_BY = sa.text("SELECT case_id FROM supervision WHERE supervisor = :supervisor AND ended_at IS NULL")
 
 
 def supervise_order(command: commands.SuperviseOrder, uow: UnitOfWork) -> OrderReceipt:
@@ -121,6 +124,15 @@ def save_change(supervision: Supervision, change: SupervisionChange, uow: UnitOf
     )
     # Before the first order no row locks the case's sequence, and the offer could take the same number.
     uow.outbox.event(event, subject=str(uuid7()), sequence=1, ordering_key=str(case_id))
+
+
+def report_departure(supervisor: UUID, uow: UnitOfWork) -> None:
+    """Have the inspectors told of each running supervision by somebody who has left the centre."""
+    for case_id in uow.connection.scalars(_HELD_BY, {"supervisor": supervisor}).all():
+        # Like every handler, this locks a case's order before its supervision.
+        _find_current_order(case_id, uow)
+        if (supervision := find_supervision(case_id, uow)) is not None:
+            save_change(supervision, SupervisionChange.SUPERVISOR_LEFT, uow)
 
 
 def is_current(order: WorkOrder, uow: UnitOfWork) -> bool:

@@ -17,6 +17,7 @@ from services.dispatch.work_order import (
     routes,
     timer_handlers,
 )
+from services.dispatch.work_order.matters import MATTERS
 from services.dispatch.work_order.replies import outcomes
 from services.dispatch.work_order.replies.handlers import ReplyProcessor
 
@@ -64,4 +65,5 @@ WORK_ORDERS = Feature(
             TextTable("work_order_timeline", "position", ("detail",), _OF_ORDERS),
         ),
     ),
+    matters=MATTERS,
 )

@@ -13,6 +13,7 @@ from services.intake.case import (
     timers,
 )
 from services.intake.case.lists import own_reports, workload
+from services.intake.case.matters import MATTERS
 from services.intake.hooks import CASE_TEXTS
 
 OPEN_CASES = metrics.OpenCases()
@@ -55,4 +56,5 @@ CASES = Feature(
             TextTable("case_timeline", "position", ("detail",)),
         ),
     ),
+    matters=MATTERS,
 )

@@ -1,6 +1,6 @@
 """Blacking out words and removing files in cases."""
 
-from chassis.features import Feature, impersonal, kept
+from chassis.features import Feature, NoOpenMatters, impersonal, kept
 from services.intake.erasure import erasing, expiry, persons, proposals
 from services.intake.hooks import DELETE_HASHES
 
@@ -13,4 +13,7 @@ ERASURE = Feature(
     queries=(*proposals.QUERIES, *persons.QUERIES, *erasing.QUERIES, *expiry.QUERIES),
     tables=(kept("case_erasure"), impersonal("sealed_document")),
     hooks=(DELETE_HASHES.attach(_CLEAR_FINGERPRINTS),),
+    matters=NoOpenMatters(
+        "A request to black out words belongs to its case, and waits for a role, not for a person."
+    ),
 )

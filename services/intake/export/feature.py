@@ -1,6 +1,6 @@
 """Exports of cases to files."""
 
-from chassis.features import AfterChanges, Every, Feature, kept
+from chassis.features import AfterChanges, Every, Feature, NoOpenMatters, kept
 from services.intake.export import handlers, queries, repository, runner
 
 EXPORTS = Feature(
@@ -11,4 +11,5 @@ EXPORTS = Feature(
         Every("drop_expired_exports", repository.delete_expired, seconds=60.0),
     ),
     tables=(kept("case_export", "case_export_chunk", why="an export is deleted after a day"),),
+    matters=NoOpenMatters("An export is a file that is deleted after a day."),
 )

@@ -1,6 +1,6 @@
 """Questions answered on the spot, the city's tickets and historical cases."""
 
-from chassis.features import NAMES_STAFF, Feature, erased, impersonal, kept
+from chassis.features import NAMES_STAFF, Feature, NoOpenMatters, erased, impersonal, kept
 from services.intake.hooks import DELETE_HASHES, ERASE_MENTIONS
 from services.intake.hotline import (
     columns,
@@ -39,4 +39,5 @@ HOTLINE = Feature(
         ERASE_MENTIONS.attach(deletion.erase_in_questions, deletion.erase_in_history),
         DELETE_HASHES.attach("DELETE FROM ticket_danger WHERE case_id = CAST(:case_id AS uuid)"),
     ),
+    matters=NoOpenMatters("An open ticket, and a danger found in one, is a report. The rest is history."),
 )

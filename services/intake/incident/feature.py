@@ -2,7 +2,7 @@
 
 import sqlalchemy as sa
 
-from chassis.features import AfterChanges, Feature, WhenDue, erased, kept
+from chassis.features import AfterChanges, Feature, NoOpenMatters, WhenDue, erased, kept
 from services.blackout import CASE_ID, TextTable
 from services.intake.hooks import CASE_TEXTS
 from services.intake.incident.answers import handlers as answer_handlers
@@ -38,5 +38,9 @@ INCIDENTS = Feature(
             TextTable("incident_log", "position", ("text",), sa.column("incident_id") == CASE_ID),
             TextTable("incident", "incident_id", ("title", "latest"), sa.column("incident_id") == CASE_ID),
         ),
+    ),
+    matters=NoOpenMatters(
+        "An incident is a case of an area, and nothing waits for the reporters who joined it. Those who have "
+        "died or left are taken off the list of call-backs."
     ),
 )

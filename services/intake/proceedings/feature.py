@@ -7,6 +7,7 @@ from services.intake.case.approvals import publish_approvals
 from services.intake.proceedings import handlers
 from services.intake.proceedings.application import handlers as application_handlers
 from services.intake.proceedings.common import persons
+from services.intake.proceedings.matters import MATTERS
 from services.intake.proceedings.mediation import handlers as mediation_handlers
 from services.intake.proceedings.petition import handlers as petition_handlers
 from services.intake.proceedings.petition.reminders import remind_of_notices
@@ -31,4 +32,5 @@ PROCEEDINGS = Feature(
         AfterChanges("publish_approvals", publish_approvals, seconds=5.0, eager=True),
     ),
     tables=(impersonal("catalogue_item"), impersonal("approval_feed")),
+    matters=MATTERS,
 )

@@ -1,6 +1,6 @@
 """Recurring problems."""
 
-from chassis.features import Every, Feature, impersonal, kept
+from chassis.features import Every, Feature, NoOpenMatters, impersonal, kept
 from chassis.jobs.child_process import ChildProcess
 from services.intake.recurring import handlers, queries
 from services.intake.recurring.repository import is_outdated
@@ -12,4 +12,5 @@ RECURRING = Feature(
     queries=queries.QUERIES,
     timers=(Every("group_cases", GROUPING.tick, seconds=60.0, exclusive=True),),
     tables=(kept("recurring_problem"), impersonal("recurring_grouping")),
+    matters=NoOpenMatters("A recurring problem groups past cases by place, and is held by no person."),
 )

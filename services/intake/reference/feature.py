@@ -1,6 +1,6 @@
 """Intake's copy of registry's reference data."""
 
-from chassis.features import NAMES_STAFF, Feature, impersonal, kept
+from chassis.features import NAMES_STAFF, Feature, NoOpenMatters, impersonal, kept
 from services.intake.reference import handlers, queries
 
 REFERENCE = Feature(
@@ -10,4 +10,5 @@ REFERENCE = Feature(
         kept("public_categories", why=NAMES_STAFF),
         impersonal("categories", "departments", "grid_change", "places", "working_hours", "working_year"),
     ),
+    matters=NoOpenMatters("It holds copies of reference data, and settings."),
 )

@@ -1,6 +1,6 @@
 """The dispatchers' desk, suggested categories and automatic dispatch."""
 
-from chassis.features import AfterChanges, Every, Feature, impersonal, kept
+from chassis.features import AfterChanges, Every, Feature, NoOpenMatters, impersonal, kept
 from services.intake.triage import desk
 from services.intake.triage.automatic import handlers as automatic_handlers
 from services.intake.triage.automatic.dispatching import dispatch_all
@@ -19,4 +19,5 @@ TRIAGE = Feature(
         kept("automatic_setting"),
         impersonal("automatic_decision", "learned_category", "learned_cursor", "suggestion_model"),
     ),
+    matters=NoOpenMatters("It holds settings, and what was learnt from past cases."),
 )

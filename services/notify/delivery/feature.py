@@ -1,6 +1,6 @@
 """People's preferences, and the deliveries that registry is asked to send."""
 
-from chassis.features import ONLY_IDS, Every, Feature, erased, kept
+from chassis.features import ONLY_IDS, Every, Feature, NoOpenMatters, erased, kept
 from services.notify.delivery import deceased, handlers, preferences
 from services.notify.hooks import DELETE_ROWS
 
@@ -16,4 +16,5 @@ DELIVERY = Feature(
             "DELETE FROM preference WHERE person = ANY(:ids)",
         ),
     ),
+    matters=NoOpenMatters("Nothing is sent to the dead, and a deletion removes what was still to be sent."),
 )

@@ -57,6 +57,7 @@ KINDS: dict[AnyTemplate, Kind] = {
     Template.PERSON_LEFT: Kind.MANDATORY,
     Template.PERSON_RETURNED: Kind.MANDATORY,
     Template.MEDIATOR_LEFT: Kind.MANDATORY,
+    Template.SUPERVISOR_LEFT: Kind.MANDATORY,
     VoteTemplate.ANNOUNCED: Kind.MANDATORY,
     VoteTemplate.NOTICE_CORRECTED: Kind.MANDATORY,
     VoteTemplate.NOTICE_VOIDED: Kind.MANDATORY,

@@ -503,6 +503,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.SUPERVISOR, Template.SUPERVISED_CASE_MERGED, _is_change(SupervisionChange.CASE_MERGED)),
         Rule(To.SUPERVISOR, Template.SUPERVISED_CASE_DROPPED, _is_change(SupervisionChange.CASE_DROPPED)),
         Rule(To.SUPERVISOR, Template.SUPERVISED_CASE_CLOSED, _is_change(SupervisionChange.CASE_CLOSED)),
+        Rule(To.INSPECTOR, Template.SUPERVISOR_LEFT, _is_change(SupervisionChange.SUPERVISOR_LEFT)),
     ),
     dispatch.WorkOrderAssigned: (
         Rule(To.COLLEAGUE, Template.ORDER_ASSIGNED),

@@ -44,6 +44,7 @@ class Template(StrEnum):
     PERSON_LEFT = "case.person_left"
     PERSON_RETURNED = "case.person_returned"
     MEDIATOR_LEFT = "case.mediator_left"
+    SUPERVISOR_LEFT = "case.supervisor_left"
     ORDER_RELEASED = "order.released"
     ESCALATED = "case.escalated"
     TO_CONFERENCE = "case.to_conference"
@@ -257,6 +258,10 @@ CATALOGUE: dict[Template, Text] = {
     Template.MEDIATOR_LEFT: Text(
         "The mediator of case {subject} is no longer responsible for it. Please name another.",
         "案件{subject}的调解员已不再负责此案，请另行指定调解员。",
+    ),
+    Template.SUPERVISOR_LEFT: Text(
+        "The supervisor of case {subject} has left. Please renew the supervision, or end it.",
+        "案件{subject}的督办人已离任，请重新督办或解除督办。",
     ),
     Template.ORDER_RELEASED: Text(
         "The colleague who had the order of case {subject} has left. Please assign it again.",

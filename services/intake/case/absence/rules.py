@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from contracts.intake.views.absences import AbsenceCause, CaseAbsence
 from contracts.intake.views.proceedings import PersonPart
-from contracts.procedures import Procedure
+from contracts.procedures import AUDIENCES, Procedure
 from contracts.vocabulary import Role
 from services.intake.case.absence.values import Absence
 from services.intake.case.case import Case
@@ -51,7 +51,8 @@ def get_reporter_to_contact(case: Case) -> UUID:
 
 def is_secret(case: Case) -> bool:
     """Return whether local staff must not learn who is behind a case, as a death's date would tell them."""
-    return case.confidential or Role.CLERK not in case.restriction.rules.reads
+    is_local = Role.CLERK in AUDIENCES[case.lasting_audience].reads
+    return case.confidential or case.may_accuse_unread or not is_local
 
 
 def list_absences(case: Case) -> tuple[CaseAbsence, ...]:

@@ -1,0 +1,151 @@
+"""What staff see and may do after a person of a case has died or left, or its building has moved."""
+
+from datetime import timedelta
+
+import pytest
+
+from contracts.changes import Change
+from demo.http_client import RefusedError
+from services.registry.demo import derive_account_id
+from tests.integration.changes.probes.cases import apply, list_told, mediate, name_parties, petition, report
+from tests.integration.changes.world import CLERK, DISPATCHER, FAR_GRID, WORKER
+
+BUREAU, FAR_CLERK, FAR_WORKER = "officer-mzj", "clerk-c06", f"worker-{FAR_GRID}"
+APPROVAL = {"finding": "approved", "text": "下月起发放。"}
+AGREEMENT = {"finding": "agreed_orally", "text": "花盆一周内搬回屋里。"}
+
+
+@pytest.fixture
+def person(cast):
+    return cast.persons["application"]
+
+
+def die(world, person):
+    world.apply(Change.DEATH, [person], {})
+
+
+def refusal_of(call, *args):
+    with pytest.raises(RefusedError) as caught:
+        call(*args)
+    return caught.value
+
+
+def absences(world, who, case_id):
+    return [(each["part"], each["cause"]) for each in world.get(who, f"/cases/{case_id}").get("absences", ())]
+
+
+def is_told(world, login, case_id, template):
+    return (str(derive_account_id(login)), template) in list_told(world, case_id)
+
+
+def timeline(world, who, case_id):
+    return world.get(who, f"/cases/{case_id}/timeline")["entries"]
+
+
+def test_a_bureau_approves_for_a_dead_applicant_only_knowingly(world, person):
+    case_id = apply(world, person)
+    die(world, person)
+    for login in (BUREAU, CLERK):
+        assert absences(world, login, case_id) == [("applicant", "deceased")]
+        assert is_told(world, login, case_id, "case.person_died")
+    assert absences(world, WORKER, case_id) == []
+    assert [timeline(world, each, case_id)[-1]["detail"].get("absence") for each in (BUREAU, WORKER)] == [
+        "deceased",
+        None,
+    ]
+    path = f"/cases/{case_id}/conclusion"
+    assert refusal_of(world.post, BUREAU, path, APPROVAL).code == "invalid"
+    world.post(BUREAU, path, APPROVAL | {"absence_noted": True})
+    world.settle()
+    assert any(each["detail"].get("absence_noted") for each in timeline(world, CLERK, case_id))
+
+
+def test_an_undone_death_leaves_an_application_as_it_was(world, person):
+    case_id = apply(world, person)
+    die(world, person)
+    assert refusal_of(apply, world, person).code == "invalid"
+    world.apply(Change.DEATH_UNDONE, [person], {})
+    assert absences(world, BUREAU, case_id) == []
+    assert is_told(world, BUREAU, case_id, "case.person_returned")
+    path = f"/cases/{case_id}/conclusion"
+    assert (
+        refusal_of(world.post, BUREAU, path, {"finding": "discontinued", "text": "终止。"}).code == "invalid"
+    )
+    world.post(BUREAU, path, APPROVAL)
+
+
+def test_a_discontinued_application_closes_without_a_call(world, person):
+    case_id = apply(world, person)
+    die(world, person)
+    world.post(BUREAU, f"/cases/{case_id}/conclusion", {"finding": "discontinued", "text": "申请人已去世。"})
+    world.settle()
+    if world.post(CLERK, f"/cases/{case_id}/follow-up", {"holds": True})["state"] == "checked":
+        assert refusal_of(world.post, CLERK, f"/cases/{case_id}/contact").code == "reporter_unknown"
+        world.post(CLERK, f"/cases/{case_id}/visits/unreachable")
+    assert world.get(CLERK, f"/cases/{case_id}")["state"] == "closed"
+
+
+def test_the_window_of_her_new_home_takes_over_an_application(world, cast, person):
+    case_id = apply(world, person)
+    world.apply(Change.MOVE_TO_OTHER_COMMUNITY, [person], cast.homes)
+    assert [each["case_id"] for each in world.get(FAR_CLERK, "/applications")["items"]] == [case_id]
+    assert is_told(world, FAR_CLERK, case_id, "case.moved_with_applicant")
+
+
+def test_a_dead_party_agrees_to_nothing_but_an_heir_does(world, person):
+    case_id, (other, heir) = mediate(world, person), world.neighbours
+    die(world, person)
+    assert "agreed_orally" not in world.get(CLERK, f"/cases/{case_id}/proceeding")["findings"]
+    assert refusal_of(world.post, CLERK, f"/cases/{case_id}/conclusion", AGREEMENT).code == "invalid"
+    assert refusal_of(name_parties, world, case_id, [person.id, other]).code == "invalid"
+    name_parties(world, case_id, [heir, other])
+    world.post(CLERK, f"/cases/{case_id}/conclusion", AGREEMENT)
+
+
+def test_a_question_does_not_wait_for_a_dead_reporter(world, person):
+    case_id = report(world, person, category=None)
+    question = (DISPATCHER, f"/cases/{case_id}/question", {"question": "是哪一盏灯？"})
+    world.post(*question)
+    die(world, person)
+    assert world.get(DISPATCHER, f"/cases/{case_id}")["state"] == "reported"
+    assert refusal_of(world.post, *question).code == "reporter_unknown"
+    assert refusal_of(world.post, DISPATCHER, f"/cases/{case_id}/question/contact").code == "reporter_unknown"
+
+
+def test_only_the_centre_can_tell_that_a_confidential_reporter_has_died(world, person):
+    case_id = report(world, person)
+    world.post(DISPATCHER, f"/cases/{case_id}/confidentiality")
+    world.settle()
+
+    def read_locally():
+        pages = (f"/cases/{case_id}", f"/cases/{case_id}/timeline")
+        return [world.get(who, page) for who in (CLERK, WORKER, "officer-cgj") for page in pages]
+
+    before, told = read_locally(), set(list_told(world, case_id))
+    die(world, person)
+    assert read_locally() == before
+    assert set(list_told(world, case_id)) <= told
+    assert absences(world, DISPATCHER, case_id) == [("reporter", "deceased")]
+
+
+def test_the_community_does_not_learn_that_a_petitioner_has_died(world, person):
+    case_id = petition(world, person)
+    before = timeline(world, WORKER, case_id)
+    die(world, person)
+    assert absences(world, DISPATCHER, case_id) == [("petitioner", "deceased")]
+    assert (absences(world, CLERK, case_id), timeline(world, WORKER, case_id)) == ([], before)
+    assert not is_told(world, CLERK, case_id, "case.person_died")
+
+
+def test_the_danger_of_a_missed_check_in_goes_with_its_building(world, person):
+    terms = {"weekdays": [1, 2, 3, 4, 5, 6, 7], "hour": 10, "about": "窗帘拉开", "signed": True}
+    world.post(WORKER, "/watches", {"person_id": person.id, "neighbours": world.neighbours, **terms})
+    for hours in (25.1, 1.1, 1.1):
+        world.advance(timedelta(hours=hours))
+    case_id = world.row("intake", "SELECT case_id::text FROM cases WHERE danger")[0]
+    world.apply(Change.BUILDING_TRANSFER, [person], {})
+    assert world.get(FAR_WORKER, f"/cases/{case_id}")["grid"] == FAR_GRID
+    assert world.row("dispatch", "SELECT community FROM work_order WHERE case_id = :id", id=case_id) == (
+        "c06",
+    )
+    assert all(is_told(world, each, case_id, "case.danger") for each in (FAR_WORKER, FAR_CLERK))
