@@ -417,6 +417,11 @@ CODES: dict[str, Problem] = {
     "parts_open": Problem(
         409, "The co-handlers have not finished their parts yet; please wait", "协办事项尚未全部办结，请稍候"
     ),
+    "person_absent": Problem(
+        409,
+        "The applicant or a party has died or left; open the order's page and record a conclusion there",
+        "申请人或当事人已去世或离开，请打开工单页面作出结论",
+    ),
     "not_current": Problem(
         409, "This case has a newer order; use that one", "此案件已有新工单，请按新工单办理"
     ),

@@ -375,13 +375,15 @@ class CaseAbsenceNoted(OpenCaseEvent, frozen=True, kw_only=True):
     """A person of an open case has died, left or returned; the case's state does not change.
 
     `lead` is the department that is to be told, and `for_window` says whether the clerks are. The dispatchers
-    are told if no department is.
+    are told if no department is. While the case `needs_conclusion`, a plain result does not complete its
+    order; the field is absent if the news does not bear on that.
     """
 
     type: ClassVar[str] = "intake.case.absence_noted.v1"
     news: AbsenceNews
     lead: str | None = None
     for_window: bool = False
+    needs_conclusion: bool | UnsetType = UNSET
 
 
 class CaseSupported(OpenCaseEvent, frozen=True, kw_only=True):

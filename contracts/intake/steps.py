@@ -74,7 +74,7 @@ class Step(StrEnum):
     FAIL_CHECK = "fail_check", "核查不通过", "Fail the check"
     RECORD_ATTEMPT = "record_attempt", "未接通", "Nobody reached"
     RECORD_SATISFIED = "record_satisfied", "已回访评价", "Rated by the reporter"
-    RECORD_UNREACHABLE = "record_unreachable", "三次未联系上", "Reporter could not be reached"
+    RECORD_UNREACHABLE = "record_unreachable", "未能联系上报人", "Reporter could not be reached"
     RECORD_DISSATISFIED = "record_dissatisfied", "回访不满意", "Reporter not satisfied"
     RESOLUTION_ADOPTED = "resolution.adopted", "联席会议决议", "Reopened by the joint conference"
     RESOLUTION_DECLINED = "resolution.declined", "联席会议不再办理", "Ended by the joint conference"

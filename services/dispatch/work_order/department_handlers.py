@@ -23,7 +23,7 @@ from services.dispatch import metrics
 from services.dispatch.deadline.clock import get_clock
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import Departments
-from services.dispatch.work_order import handling, requests, result
+from services.dispatch.work_order import absences, handling, requests, result
 from services.dispatch.work_order.corrections.taking_back import RETURNED, pass_to_supervisor
 from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.errors import ResultConflict, StatementConflict, UnknownOrder
@@ -109,6 +109,8 @@ def complete_part(command: CompletePart, uow: UnitOfWork) -> OrderReceipt:
 def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
     """办结反馈: complete an order with its result."""
     order, move = load_for_step(command, Step.COMPLETE, uow)
+    if command.concluded is not True and order.is_running:
+        absences.check_plain_completion(order, uow)
     outcome = handling.complete(
         order,
         uow.store(Results).get(command.result_id),

@@ -33,6 +33,12 @@ class PartsOpen(Refusal):
     code = "parts_open"
 
 
+class PersonAbsent(Refusal):
+    """The applicant or a party has died or left, so an officer has to record a conclusion."""
+
+    code = "person_absent"
+
+
 class Designated(Refusal):
     """The lead department was designated, and therefore cannot return the order."""
 

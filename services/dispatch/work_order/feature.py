@@ -9,6 +9,7 @@ from services.dispatch import metrics
 from services.dispatch.hooks import CASE_TEXTS
 from services.dispatch.responsibility import queries as responsibility_queries
 from services.dispatch.work_order import (
+    absences,
     deadline_queries,
     desk_counts,
     handlers,
@@ -37,7 +38,7 @@ def _count_open(database: Database) -> None:
 WORK_ORDERS = Feature(
     commands=routes.COMMANDS,
     queries=(*queries.QUERIES, *outcomes.QUERIES, *desk_counts.QUERIES, *deadline_queries.QUERIES),
-    events=handlers.EVENTS,
+    events=(*handlers.EVENTS, *absences.EVENTS),
     timers=(
         Every("count_open", _count_open, seconds=5.0, first_only=True),
         WhenDue("watch_the_clock", timer_handlers.run_all_due),
@@ -55,7 +56,7 @@ WORK_ORDERS = Feature(
     tables=(
         erased("work_order", "work_order_result", "work_order_statement", "work_order_timeline"),
         kept("work_order_case", why=ONLY_IDS),
-        impersonal("deadline", "due", "refused_reply", "work_order_part", "work_order_told"),
+        impersonal("case_absence", "deadline", "due", "refused_reply", "work_order_part", "work_order_told"),
     ),
     hooks=(
         CASE_TEXTS.attach(

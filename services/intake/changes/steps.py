@@ -6,7 +6,14 @@ from msgspec.structs import replace
 
 from contracts.intake.events import AbsenceNews, CaseAbsenceNoted
 from contracts.intake.views.absences import AbsenceCause
-from services.intake.case.absence.rules import REPORTER, is_secret, list_absences, set_absence
+from contracts.procedures import ENQUIRY, Procedure
+from services.intake.case.absence.rules import (
+    REPORTER,
+    is_secret,
+    list_absences,
+    list_absent_subjects,
+    set_absence,
+)
 from services.intake.case.absence.values import Absence
 from services.intake.case.advancing import Actor, Outcome, Values, advance, build_event
 from services.intake.case.case import Case
@@ -34,13 +41,13 @@ def note_absence(case: Case, absence: Absence, *, tells_lead: bool, now: datetim
         return _tell(noted, {"news": news}, now) if is_awaited else Outcome(noted, (), ())
     fields = {"news": news, "lead": case.lead if tells_lead else None, "for_window": not is_secret(case)}
     if is_secret(case) or (case.lead is not None and not tells_lead):
-        return _tell(noted, fields, now)
+        return _tell(noted, fields | {"needs_conclusion": False}, now)
     return advance(
         noted,
         check_timer_step(noted, Step.NOTE_ABSENCE, now),
         Actor(By.SYSTEM, now),
         detail={"absent_part": part, "absence": absence.cause or AbsenceNews.RETURNED},
-        event_fields=fields,
+        event_fields=fields | {"needs_conclusion": _needs_conclusion(noted)},
     )
 
 
@@ -59,6 +66,14 @@ def release_mediator(case: Case, *, now: datetime) -> Outcome:
         detail={"absent_part": "mediator", "absence": AbsenceCause.LEFT_POST},
         event_fields={"news": AbsenceNews.MEDIATOR_LEFT, "lead": case.lead},
     )
+
+
+def _needs_conclusion(case: Case) -> bool:
+    """Return whether the applicant is absent, or a party has died."""
+    causes = {each.cause for each in list_absent_subjects(case)}
+    if case.procedure is Procedure.APPLICATION:
+        return bool(causes) and case.category != ENQUIRY
+    return AbsenceCause.DECEASED in causes
 
 
 def _tell(case: Case, fields: Values, now: datetime) -> Outcome:

@@ -60,6 +60,18 @@ def test_a_bureau_approves_for_a_dead_applicant_only_knowingly(world, person):
     assert any(each["detail"].get("absence_noted") for each in timeline(world, CLERK, case_id))
 
 
+def test_a_plain_result_does_not_complete_the_order_of_a_dead_applicant(world, person):
+    case_id = apply(world, person)
+    order_id = world.row("dispatch", "SELECT id FROM work_order WHERE case_id = :id", id=case_id).id
+    world.post(BUREAU, f"/department/orders/{order_id}/signature")
+    die(world, person)
+    result = {"text": "已批准，下月起发放。", "contact": {"at": world.now.isoformat(), "channel": "phone"}}
+    completion = (BUREAU, f"/department/orders/{order_id}/completion", result)
+    assert refusal_of(world.post, *completion).code == "person_absent"
+    world.apply(Change.DEATH_UNDONE, [person], {})
+    assert refusal_of(world.post, *completion).code == "evidence_missing"
+
+
 def test_an_undone_death_leaves_an_application_as_it_was(world, person):
     case_id = apply(world, person)
     die(world, person)

@@ -105,6 +105,7 @@ WORDS: dict[str, dict[str, tuple[str, str]]] = {
         "too_many_days": ("超过原办理时限", "longer than the original limit"),
         "review_too_far": ("复查日期超过三十日", "the review is more than thirty days ahead"),
         "parts_open": ("协办事项尚未全部办结", "the co-handlers have not finished their parts"),
+        "person_absent": ("申请人或当事人已去世或离开", "the applicant or a party has died or left"),
         "part_not_open": ("没有待办的协办事项", "no part is open"),
         "unknown_result": ("没有找到这份处置结果", "there is no such result"),
         "result_differs": ("哈希值与处置结果不符", "the hash is not that of the result"),

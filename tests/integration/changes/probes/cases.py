@@ -80,7 +80,9 @@ def assign_order(world, person):
     case_id = report(world, person)
     order_id = world.row("dispatch", _ORDER, id=case_id).id
     world.post(
-        LAMP_OFFICER, f"/orders/{order_id}/assignment", {"assignee": str(derive_account_id(LAMP_OFFICER))}
+        LAMP_OFFICER,
+        f"/department/orders/{order_id}/assignment",
+        {"assignee": str(derive_account_id(LAMP_OFFICER))},
     )
     return case_id
 
