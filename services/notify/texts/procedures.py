@@ -96,6 +96,10 @@ _APPLICATION: Texts = {
         "Your application {subject} has been approved. Open it to read the decision.",
         "您的申请{subject}已批准，请打开查看决定。",
     ),
+    (Template.ANSWERED, Finding.DISCONTINUED): Text(
+        "Your application {subject} has been discontinued. Open it to read why.",
+        "您的申请{subject}已终止办理，请打开查看原因。",
+    ),
     (Template.ANSWERED, Finding.REFUSED): Text(
         f"Your application {{subject}} has been refused; open it to read why. {_APPEAL.en} "
         "You can also apply again.",
@@ -136,6 +140,7 @@ _DISPUTE: Texts = {
     (Template.ANSWERED, Finding.AGREED_IN_WRITING): _AGREED,
     (Template.ANSWERED, Finding.NOT_AGREED): _NOT_AGREED,
     (Template.ANSWERED, Finding.DECLINED): _NOT_AGREED,
+    (Template.ANSWERED, Finding.DISCONTINUED): _NOT_AGREED,
     (Template.REWORKED, ""): _MEDIATED_AGAIN,
     (Template.REOPENED, ""): _MEDIATED_AGAIN,
     (Template.TO_CHECK, ""): Text(

@@ -26,7 +26,8 @@ const form = useForm({
 })
 const { values } = form
 const canRate = props.view.actions?.some(({ step, needs }) => step === 'follow_up' && needs?.includes('score'))
-const hasFailed = ['not_agreed', 'declined'].includes(props.view.proceeding.conclusion?.finding ?? '')
+const finding = props.view.proceeding.conclusion?.finding ?? ''
+const hasFailed = props.part === 'mediation' && ['not_agreed', 'declined', 'discontinued'].includes(finding)
 const outcomes = computed(() => {
   const { holds, fails } = hasFailed ? t.withoutAgreement : t.parts[props.part]
   return [

@@ -16,7 +16,9 @@ function describeState({ proceeding }: ProceedingView, { state }: CaseView): str
   if (!conclusion || !['answered', 'checked', ...(application ? ['closed'] : [])].includes(state)) return ''
   if (conclusion.finding === 'approved') return t.approved
   const finding = t.findings[conclusion.finding]
-  return conclusion.finding === 'refused' || state === 'checked' ? finding : t.awaitsFollowUp(finding)
+  return ['refused', 'discontinued'].includes(conclusion.finding) || state === 'checked'
+    ? finding
+    : t.awaitsFollowUp(finding)
 }
 
 export function wordingOf(view: ProceedingView, caseView: CaseView): Wording {
