@@ -7,14 +7,14 @@ from msgspec.structs import replace
 from contracts.intake.events import AbsenceNews, CaseAbsenceNoted
 from contracts.intake.views.absences import AbsenceCause
 from contracts.procedures import ENQUIRY, Procedure
-from services.intake.case.absence.rules import (
+from services.intake.case.absence_state import Absence
+from services.intake.case.absences import (
     REPORTER,
     is_secret,
     list_absences,
     list_absent_subjects,
     set_absence,
 )
-from services.intake.case.absence.values import Absence
 from services.intake.case.advancing import Actor, Outcome, Values, advance, build_event
 from services.intake.case.case import Case
 from services.intake.case.permissions import check_timer_step
