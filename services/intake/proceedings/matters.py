@@ -3,7 +3,7 @@
 from chassis.features import Matter
 from contracts.changes import BOUNDARY_CHANGES, LOCAL_MOVES, Change
 
-_ABSENCES = (Change.DEATH, Change.MOVE_AWAY, Change.DELETION)
+_ABSENCES = (Change.DEATH, Change.MOVE_AWAY)
 
 MATTERS = (
     Matter(
@@ -11,11 +11,11 @@ MATTERS = (
         owner="the deciding department and the window",
         follows=(Change.DEATH_UNDONE, *LOCAL_MOVES, *BOUNDARY_CHANGES),
         asks=_ABSENCES,
-        stays=(Change.STAFF_DEPARTURE,),
+        stays=(Change.DELETION, Change.STAFF_DEPARTURE),
         note=(
             "It goes to the window of the applicant's new home, unless it is confidential or a danger. After "
             "a death or a departure the department can discontinue it, and approves only by confirming that "
-            "it knows. Nobody can apply in the name of a dead person."
+            "it knows. Nobody can apply in the name of a dead person. A deletion waits until the case ends."
         ),
     ),
     Matter(
@@ -23,11 +23,12 @@ MATTERS = (
         owner="the mediating unit and the window",
         follows=(Change.DEATH_UNDONE, *BOUNDARY_CHANGES),
         asks=(*_ABSENCES, Change.STAFF_DEPARTURE),
-        stays=LOCAL_MOVES,
+        stays=(*LOCAL_MOVES, Change.DELETION),
         note=(
             "It stays at the place of the dispute. No agreement is recorded while a party is dead: the unit "
             "names the heirs as parties, or discontinues it. If the mediator leaves, or the dispute goes to "
-            "another community, the unit is asked to name another."
+            "another community, the unit is asked to name another. A deletion waits until the case ends; if "
+            "one is carried out all the same, the unit is told as of a departure."
         ),
     ),
     Matter(
@@ -35,10 +36,11 @@ MATTERS = (
         owner="its lead department, or the guidance centre if the lead may not know the petitioner",
         follows=(Change.DEATH_UNDONE, *BOUNDARY_CHANGES),
         asks=_ABSENCES,
-        stays=(*LOCAL_MOVES, Change.STAFF_DEPARTURE),
+        stays=(*LOCAL_MOVES, Change.DELETION, Change.STAFF_DEPARTURE),
         note=(
             "A lead that may know the petitioner can discontinue it, and upholds it only by confirming that "
-            "it knows. The community learns nothing, and the timeline has no entry."
+            "it knows. The community learns nothing, and the timeline has no entry. A deletion waits "
+            "until the case ends."
         ),
     ),
 )
