@@ -289,6 +289,48 @@ class WatchChanged(WatchEvent, frozen=True, kw_only=True):
     helpers: tuple[UUID, ...] = ()
 
 
+class CareNews(StrEnum):
+    """What a death, a move or a new boundary has done to somebody's care."""
+
+    ARRIVED = "arrived"
+    HANDED_OVER = "handed_over"
+    HOUSEHOLD_CHANGED = "household_changed"
+    ENDED = "ended"
+    TO_DECIDE = "to_decide"
+    RESUMED = "resumed"
+    DELETED = "deleted"
+    PAPERS_TO_HAND_OVER = "papers_to_hand_over"
+    PAPERS_TO_RETURN = "papers_to_return"
+    WATCH_ARRIVED = "watch_arrived"
+    ALARM_ARRIVED = "alarm_arrived"
+    NEIGHBOURS_NEEDED = "neighbours_needed"
+    NO_LONGER_NEAR = "no_longer_near"
+    NEAR_AGAIN = "near_again"
+    TASK_OFF = "task_off"
+    TASK_CHANGED = "task_changed"
+    VOLUNTEER_LEFT = "volunteer_left"
+    MEMBER_LEFT = "member_left"
+    LEADER_LEFT = "leader_left"
+    CANVASS_ARRIVED = "canvass_arrived"
+    OFF_THE_LIST = "off_the_list"
+    ROLL_CALL_ARRIVED = "roll_call_arrived"
+
+
+class CareChanged(msgspec.Struct, frozen=True, kw_only=True):
+    """News `about` a commitment, a team or a canvass. The resident and their address stay in registry.
+
+    It is for `persons`. If there are none, it is for the workers of `grid`, or else the community's clerks.
+    """
+
+    type: ClassVar[str] = "registry.care.changed.v1"
+    news: CareNews
+    about: UUID
+    community: str
+    grid: str | None = None
+    persons: tuple[UUID, ...]
+    at: datetime
+
+
 class UpdateNews(StrEnum):
     """What has happened to an update to the register."""
 

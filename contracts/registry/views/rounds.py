@@ -79,11 +79,22 @@ class HouseholdDeath(StrEnum):
     CONFIRMED = "confirmed"
 
 
+class CommitmentChange(StrEnum):
+    """What has happened to the people to whom a commitment is owed."""
+
+    ARRIVED = "arrived"  # 随居民转入
+    HOUSEHOLD_CHANGED = "household_changed"  # 家庭成员有变动
+    DIED = "died"  # 去世
+    MOVED_AWAY = "moved_away"  # 迁出本区
+
+
 class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
     """A commitment to a household or a grid; `seen_on` is the day of the last visit.
 
     An errand has `lapsed` when the person has died: its papers go back to the relatives. `lacks_principal` is
-    true until somebody has recorded who signed the errand's authorisation.
+    true until somebody has recorded who signed the errand's authorisation. `change` is shown until the next
+    visit, or until the commitment ends. `papers_elsewhere` is true if an errand's originals were taken by
+    somebody who no longer looks after the household.
     """
 
     commitment_id: UUID
@@ -100,6 +111,8 @@ class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
     confidential: bool = False
     lacks_principal: bool | UnsetType = UNSET
     death: HouseholdDeath | UnsetType = UNSET
+    change: CommitmentChange | UnsetType = UNSET
+    papers_elsewhere: bool | UnsetType = UNSET
 
 
 class DayWritten(msgspec.Struct, frozen=True, kw_only=True):
@@ -121,6 +134,8 @@ class Round(msgspec.Struct, frozen=True, kw_only=True):
     today: date
     items: tuple[CommitmentView, ...]
     written: DayWritten
+    # The visits and requests that a death or a departure has ended within the last week.
+    ended: tuple[CommitmentView, ...] = ()
 
 
 class Doorstep(msgspec.Struct, frozen=True, kw_only=True):

@@ -28,12 +28,22 @@ class WatchEnding(StrEnum):
     DIED = "died"  # 去世
 
 
+class WatchRenewal(msgspec.Struct, frozen=True, kw_only=True):
+    """What a new agreement takes over from a watch that lacks a neighbour."""
+
+    person_id: UUID
+    household: str
+    weekdays: tuple[int, ...]
+    hour: int
+
+
 class WatchView(msgspec.Struct, frozen=True, kw_only=True):
     """A neighbour watch.
 
     `expected_at` is when the next sign of life, or the missed one, is due. `neighbours` counts the neighbours
     who still take part. `role` is the caller's role in the watch. Reporting an absence beyond
-    `short_absence_until` needs proof of the caller's identity.
+    `short_absence_until` needs proof of the caller's identity. `has_arrived` is true from a move until the
+    next sign of life. Only those who look after the household get `renewal`.
     """
 
     commitment_id: UUID
@@ -47,6 +57,8 @@ class WatchView(msgspec.Struct, frozen=True, kw_only=True):
     role: WatchRole | None = None
     away_reported_by: WatchRole | None = None
     short_absence_until: date | None = None
+    has_arrived: bool = False
+    renewal: WatchRenewal | None = None
 
 
 class EndedWatch(msgspec.Struct, frozen=True, kw_only=True):

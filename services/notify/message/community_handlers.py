@@ -8,6 +8,8 @@ from chassis.processing.events import EventRoute, on
 from contracts.intake.events import WeekSummed
 from contracts.registry.events import (
     AnnouncementTold,
+    CareChanged,
+    CareNews,
     CommitteeNews,
     CommitteeTold,
     RegisterUpdateChanged,
@@ -38,6 +40,10 @@ _WATCH_CHANGES = {
     WatchChange.DELETED: CommunityTemplate.WATCH_DELETED,
     WatchChange.LONG_ABSENCE: CommunityTemplate.WATCH_ABSENCE,
     WatchChange.NEIGHBOUR_LEFT: CommunityTemplate.WATCH_NEIGHBOUR_LEFT,
+}
+_CARE_NEWS = {
+    each: CommunityTemplate["WATCH_WORKER" if each is CareNews.ALARM_ARRIVED else f"CARE_{each.name}"]
+    for each in CareNews
 }
 _FOR_DISTRICT = frozenset(
     {
@@ -120,10 +126,16 @@ def watch_changed(event: WatchChanged, uow: UnitOfWork) -> None:
     _notify(event.helpers, CommunityTemplate.WATCH_OVER, event, uow)
 
 
-def _find_responsible_staff(event: WatchEvent, uow: UnitOfWork) -> Iterable[UUID]:
+def care_changed(event: CareChanged, uow: UnitOfWork) -> None:
+    """Notify staff or helpers of what a death, a move or a new boundary has done to somebody's care."""
+    people, template = event.persons or _find_responsible_staff(event, uow), _CARE_NEWS[event.news]
+    save_messages([Note(each, template, event.about, "", None, event.at) for each in people], uow)
+
+
+def _find_responsible_staff(event: WatchEvent | CareChanged, uow: UnitOfWork) -> Iterable[UUID]:
     """Return the grid's current workers, or the service centre's clerks if it has none."""
     staff = uow.store(Addressees)
-    workers = staff.get(Relation(Role.GRID_WORKER, event.grid))
+    workers = staff.get(Relation(Role.GRID_WORKER, event.grid)) if event.grid else None
     return workers or staff.get(Relation(Role.CLERK, event.community)) or ()
 
 
@@ -139,4 +151,5 @@ EVENTS: tuple[EventRoute, ...] = (
     on(WatchMissed, watch_missed),
     on(WatchWorkerCalled, call_worker),
     on(WatchChanged, watch_changed),
+    on(CareChanged, care_changed),
 )

@@ -6,7 +6,7 @@ from contracts.text import Text
 
 
 class CommunityTemplate(StrEnum):
-    """The key of a text about an announcement, the register, a neighbour watch or the weekly summary."""
+    """The key of a text about an announcement, the register, care or the weekly summary."""
 
     ANNOUNCED = "announcement.made"
     OVER = "announcement.over"
@@ -26,6 +26,27 @@ class CommunityTemplate(StrEnum):
     WATCH_ABSENCE = "watch.long_absence"
     WATCH_NEIGHBOUR_LEFT = "watch.neighbour_left"
     WATCH_OVER = "watch.over"
+    CARE_ARRIVED = "care.arrived"
+    CARE_HANDED_OVER = "care.handed_over"
+    CARE_HOUSEHOLD_CHANGED = "care.household_changed"
+    CARE_ENDED = "care.ended"
+    CARE_TO_DECIDE = "care.to_decide"
+    CARE_RESUMED = "care.resumed"
+    CARE_DELETED = "care.deleted"
+    CARE_PAPERS_TO_HAND_OVER = "care.papers_to_hand_over"
+    CARE_PAPERS_TO_RETURN = "care.papers_to_return"
+    CARE_WATCH_ARRIVED = "watch.watch_arrived"
+    CARE_NEIGHBOURS_NEEDED = "watch.neighbours_needed"
+    CARE_NO_LONGER_NEAR = "watch.no_longer_near"
+    CARE_NEAR_AGAIN = "watch.near_again"
+    CARE_TASK_OFF = "team.task_off"
+    CARE_TASK_CHANGED = "team.task_changed"
+    CARE_VOLUNTEER_LEFT = "team.volunteer_left"
+    CARE_MEMBER_LEFT = "team.member_left"
+    CARE_LEADER_LEFT = "team.leader_left"
+    CARE_CANVASS_ARRIVED = "care.canvass_arrived"
+    CARE_OFF_THE_LIST = "care.off_the_list"
+    CARE_ROLL_CALL_ARRIVED = "care.roll_call_arrived"
     WEEK = "week.figures"
 
 
@@ -92,10 +113,103 @@ COMMUNITY_TEXTS: dict[CommunityTemplate, Text] = {
         "A neighbour watch that you took part in has ended. Ask the grid worker if you did not expect this.",
         "您参加的一户邻里守望已结束，不会再有提醒。如有疑问，请联系网格员。",
     ),
+    CommunityTemplate.CARE_ARRIVED: Text(
+        "Visits, promises, errands or requests for help have come to you with a resident's new address. "
+        "See today's list.",
+        "有居民的住址或所属网格变了，相关的走访、承诺、代办或求助现由您负责，请查看今日清单。",
+    ),
+    CommunityTemplate.CARE_HANDED_OVER: Text(
+        "A resident in your care now belongs to another grid. Its worker has been told, and takes over.",
+        "您照看的一位居民已归其他网格，相关事项已转给那里的网格员。",
+    ),
+    CommunityTemplate.CARE_HOUSEHOLD_CHANGED: Text(
+        "Somebody has left a household in your care. Please check whether what was agreed still fits.",
+        "您照看的一户人家成员有变动，请核实原来的约定是否还合适。",
+    ),
+    CommunityTemplate.CARE_ENDED: Text(
+        "Visits or a request for help have ended, because the resident has died or left. See today's list.",
+        "因居民去世或迁出本区，一项走访或求助已结束，请查看今日清单。",
+    ),
+    CommunityTemplate.CARE_TO_DECIDE: Text(
+        "A resident has died or left, and a promise or an errand is still open. Please finish or end it.",
+        "一位居民已去世或迁出本区，还有承诺或代办未了结，请办结或结束。",
+    ),
+    CommunityTemplate.CARE_RESUMED: Text(
+        "A resident is back on the register, so their visits, watch or request for help go on.",
+        "一位居民已恢复登记，原来的走访、守望或求助继续进行。",
+    ),
+    CommunityTemplate.CARE_DELETED: Text(
+        "Visits, a promise, an errand or a request for help have ended: the person's data was deleted.",
+        "一位居民的个人信息已删除，相关的走访、承诺、代办或求助随之结束。",
+    ),
+    CommunityTemplate.CARE_PAPERS_TO_HAND_OVER: Text(
+        "An errand has gone to another grid. "
+        "Give its original papers to that grid's worker or to their owner.",
+        "一项代办已转到其他网格。请把手中的原件交给那里的网格员，或退还本人。",
+    ),
+    CommunityTemplate.CARE_PAPERS_TO_RETURN: Text(
+        "An errand has ended because the person's data was deleted. Please give back its original papers.",
+        "一位居民的个人信息已删除，代办随之结束。请退还手中的原件。",
+    ),
+    CommunityTemplate.CARE_WATCH_ARRIVED: Text(
+        "A neighbour watch has come to you with a resident's new address or grid. Its alarms now reach you.",
+        "一位受守望居民的住址或所属网格变了，守望现由您负责，提醒会发给您。",
+    ),
+    CommunityTemplate.CARE_NEIGHBOURS_NEEDED: Text(
+        "A resident has moved away from the neighbours of their watch. Please stand in, and find new ones.",
+        "一位受守望的居民搬家后，原来的邻居已不在附近。请先代为查看，再重新结对。",
+    ),
+    CommunityTemplate.CARE_NO_LONGER_NEAR: Text(
+        "The neighbour whom you looked after has moved. The grid worker takes over. Thank you.",
+        "您守望的邻居已搬家，今后由网格员另行安排，您不用再去查看。谢谢您。",
+    ),
+    CommunityTemplate.CARE_NEAR_AGAIN: Text(
+        "A neighbour watch that you took part in goes on. Please look in as agreed.",
+        "您参加过的一户邻里守望已恢复，请继续按约定查看。",
+    ),
+    CommunityTemplate.CARE_TASK_OFF: Text(
+        "A task that you signed up for is off. You need not go.",
+        "您报名的一项志愿服务已取消，不用再去。",
+    ),
+    CommunityTemplate.CARE_TASK_CHANGED: Text(
+        "A task that you signed up for has changed. Please check it before you go.",
+        "您报名的一项志愿服务有变化，出发前请再看一下。",
+    ),
+    CommunityTemplate.CARE_VOLUNTEER_LEFT: Text(
+        "A volunteer who signed up for a task is no longer in the community. Please find another.",
+        "一位已报名的志愿者已不在本社区，请另找人手。",
+    ),
+    CommunityTemplate.CARE_MEMBER_LEFT: Text(
+        "A team of volunteers has lost a member, who is no longer in the community.",
+        "志愿服务队的一位队员已不在本社区，已从名单中移除。",
+    ),
+    CommunityTemplate.CARE_LEADER_LEFT: Text(
+        "The leader of a team of volunteers is no longer in the community. Please name another.",
+        "志愿服务队的一位队长已不在本社区，请另行指定。",
+    ),
+    CommunityTemplate.CARE_CANVASS_ARRIVED: Text(
+        "A door-to-door check has more to visit in your grid. See today's list.",
+        "一项排查在您的网格新增了对象，请查看今日清单。",
+    ),
+    CommunityTemplate.CARE_OFF_THE_LIST: Text(
+        "Somebody is off the list of a door-to-door check, because their data was deleted.",
+        "一位居民的个人信息已删除，已从排查名单中移除。",
+    ),
+    CommunityTemplate.CARE_ROLL_CALL_ARRIVED: Text(
+        "Somebody on a roll call now belongs to your grid and has not been reached. "
+        "Please check on them now.",
+        "重点人员排查中有居民转入您的网格，还没有联系上，请马上确认是否平安。",
+    ),
     CommunityTemplate.WEEK: Text(
         "Cases last week: {reported} reported, {closed} closed. Now: {open} open, {late} late.",
         "上周全区上报{reported}件，结案{closed}件。现在未结{open}件，其中逾期{late}件。",
     ),
 }
 # The page that each kind of message leads to.
-PATHS = {"announcement": "/messages", "watch": "/watches", "week": "/desk/report"}
+PATHS = {
+    "care": "/today",
+    "team": "/volunteers",
+    "announcement": "/messages",
+    "watch": "/watches",
+    "week": "/desk/report",
+}

@@ -54,6 +54,14 @@ EVENTS = (
     registry.WatchMissed(neighbours=(RESIDENT,), **_WATCH),
     registry.WatchWorkerCalled(**_WATCH),
     registry.WatchChanged(change=registry.WatchChange.ENDED, by=PERSON, helpers=(RESIDENT,), **_WATCH),
+    registry.CareChanged(
+        news=registry.CareNews.ARRIVED,
+        about=CASE,
+        community=_WATCH["community"],
+        grid=_WATCH["grid"],
+        persons=(WORKER,),
+        at=_WATCH["at"],
+    ),
     registry.WatchEscalated(case_id=CASE, **_WATCH),
 )
 COMMANDS = (

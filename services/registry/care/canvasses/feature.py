@@ -1,15 +1,19 @@
 """Door-to-door checks and roll calls."""
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.features import NAMES_STAFF, Feature, erased, kept
+from chassis.features import NAMES_STAFF, Feature, Matter, erased, kept
+from contracts.changes import Change
 from contracts.intake.erasure import DeletedPerson
-from services.registry.care.canvasses import handlers, queries, roll_call
+from services.registry.care.canvasses import following, handlers, queries, roll_call
 from services.registry.care.canvasses.repository import Targets
+from services.registry.care.rounds.matters import DEPARTURES, FOLLOWED
 from services.registry.hooks import (
+    APPLY_PERSON_CHANGES,
     DELETE_ROWS,
     DELETE_UNREADABLE,
     ENCRYPTED_TABLES,
     ERASE_MENTIONS,
+    TRANSFER_BUILDINGS,
     EncryptedTable,
 )
 
@@ -23,7 +27,9 @@ CANVASSES = Feature(
     queries=(*queries.QUERIES, *roll_call.QUERIES),
     tables=(erased("canvass_target"), kept("canvass"), kept("canvass_part", why=NAMES_STAFF)),
     hooks=(
-        ERASE_MENTIONS.attach(_erase_door_notes),
+        APPLY_PERSON_CHANGES.attach(following.follow_persons),
+        TRANSFER_BUILDINGS.attach(following.follow_buildings),
+        ERASE_MENTIONS.attach(_erase_door_notes, following.report_deletion),
         DELETE_ROWS.attach("DELETE FROM canvass_target WHERE person_id = ANY(:ids)"),
         ENCRYPTED_TABLES.attach(
             EncryptedTable("canvass", "canvass_id", ("title", "office", "questions")),
@@ -32,6 +38,16 @@ CANVASSES = Feature(
         DELETE_UNREADABLE.attach(
             "DELETE FROM canvass WHERE least(title, office, questions) < :oldest",
             "DELETE FROM canvass_target WHERE least(premises, answers) < :oldest",
+        ),
+    ),
+    matters=(
+        Matter(
+            name="canvass entry",
+            owner="the grid worker",
+            follows=FOLLOWED,
+            ends=(*DEPARTURES, Change.DELETION),
+            note="This is a person whom a check or a roll call has not reached yet. Somebody who has died "
+            "or left is marked as gone on the list. Doors and premises stay with their building.",
         ),
     ),
 )

@@ -179,7 +179,7 @@ def find_building(connection: Connection, household: str) -> str:
 def follow_moves(connection: Connection, found: Collection[Target]) -> list[Target]:
     """Update the household of each unvisited person who has moved within the community.
 
-    They stay on the list of the building in which they lived when the canvass began.
+    `following.py` moves them to another list, but only in a running canvass and a moment later.
     """
     ids = [each.target_id for each in found if each.person_id and not each.is_done]
     key = targets.c.target_id

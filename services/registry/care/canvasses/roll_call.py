@@ -8,7 +8,6 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.context import Context
-from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
@@ -34,14 +33,13 @@ from contracts.registry.views.canvasses import CanvassResult as Result
 from contracts.registry.views.people import Revealable
 from contracts.vocabulary import Role
 from services.registry import metrics
-from services.registry.accounts.grids import group_workers_by_grid
-from services.registry.accounts.staff_reads import list_open_accounts
 from services.registry.care.canvasses import repository
 from services.registry.care.canvasses.at_risk import find_people_at_risk
 from services.registry.care.canvasses.canvass import Canvass, Target
 from services.registry.care.canvasses.repository import Canvasses, Part, Parts, Targets
 from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds.queries import list_own_grids
+from services.registry.care.rounds.staffing import load_workers
 from services.registry.residents.people import reads
 from services.registry.residents.people.repository import log_reveal
 from services.registry.residents.people.sealed import decrypt_person
@@ -107,7 +105,7 @@ def get_roll_call(database: Database, principal: Principal, query: GetRollCall) 
             departed = repository.find_departed(connection, found)
             for each in repository.list_targets(connection, found):
                 results[each.building][Result.GONE if each.target_id in departed else _get_result(each)] += 1
-        grids, workers = _load_parents(connection, results), _load_workers(connection)
+        grids, workers = _load_parents(connection, results), load_workers(connection)
     buildings = tuple(
         RollCallBuilding(
             code=code,
@@ -205,7 +203,7 @@ def _notify_workers(canvass_id: UUID, buildings: Collection[str], uow: UnitOfWor
 
     Where a grid has no worker, its community is notified.
     """
-    grids, workers = set(_load_parents(uow.connection, buildings).values()), _load_workers(uow.connection)
+    grids, workers = set(_load_parents(uow.connection, buildings).values()), load_workers(uow.connection)
     unstaffed = _load_parents(uow.connection, [each for each in grids if not workers.get(each)])
     event = RollCallStarted(
         canvass_id=canvass_id,
@@ -215,15 +213,6 @@ def _notify_workers(canvass_id: UUID, buildings: Collection[str], uow: UnitOfWor
     )
     subject = f"news:{uuid7()}"
     uow.outbox.event(event, subject=subject, sequence=1, ordering_key=subject)
-
-
-def _load_workers(connection: Connection) -> dict[str, list[UUID]]:
-    """Return today's grid workers and stand-ins by grid."""
-    today = to_local_day(cell_now(connection))
-    return {
-        grid: [each.account_id for each in charges if (each.first_day or today) <= today]
-        for grid, charges in group_workers_by_grid(list_open_accounts(connection), today).items()
-    }
 
 
 def _list_visible_grids(connection: Connection, principal: Principal) -> Collection[str]:

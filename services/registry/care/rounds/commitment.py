@@ -11,9 +11,9 @@ from msgspec import UNSET, UnsetType
 from chassis.local_time import to_local_day
 from chassis.refusal import Invalid
 from contracts.registry.commands.rounds import CorrectErrand, TakeErrand
+from contracts.registry.views.rounds import CommitmentChange, Errand, Met
 from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentState as State
-from contracts.registry.views.rounds import Errand, Met
 from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.care.rounds.authority import Carer
@@ -69,6 +69,8 @@ class Watch(msgspec.Struct, frozen=True, kw_only=True):
     # were found. The digest is None if the watch has never been compared with the register.
     relatives: tuple[UUID, ...] = ()
     contact_digest: str | None = None
+    # Where a participant lived when the watch was agreed. It is noted when their record first changes.
+    agreed_homes: dict[UUID, str] = {}
 
 
 class ErrandVersion(msgspec.Struct, frozen=True, kw_only=True):
@@ -98,7 +100,8 @@ class Commitment(msgspec.Struct, frozen=True, kw_only=True):
 
     `every_days` is the interval between regular visits. `reason` says why the commitment ended. `person_id`
     is the beneficiary, if there is one. `helpers` are the neighbours and relatives in a watch, or the
-    volunteers for a task. `alarm_at` is the time at which a watch escalates automatically.
+    volunteers for a task. `alarm_at` is the time at which a watch escalates automatically. `moved_on` is
+    the day on which the commitment followed somebody to its present household.
     """
 
     commitment_id: UUID
@@ -127,6 +130,18 @@ class Commitment(msgspec.Struct, frozen=True, kw_only=True):
     organiser: UUID | None = None
     agreement_id: UUID | None = None
     confidential: bool = False
+    moved_on: date | None = None
+    change: CommitmentChange | None = None
+
+    @property
+    def owed_since(self) -> date:
+        """The day since which it is owed to its household."""
+        return self.moved_on or to_local_day(self.made_at)
+
+    @property
+    def holds_originals(self) -> bool:
+        """Whether it is an errand for which original papers were taken."""
+        return self.errand is not None and bool(self.errand.originals)
 
 
 def plan_visits(
@@ -295,7 +310,7 @@ def record_visit(visits: Commitment, met: Met, *, by: Role, on: date) -> Commitm
         return visits
     wait = _WAITS.get(met, timedelta(days=visits.every_days))
     seen = on if met in {Met.SPOKE, Met.PHONED} else visits.seen_on
-    return msgspec.structs.replace(visits, state=row.target, due_on=on + wait, seen_on=seen)
+    return msgspec.structs.replace(visits, state=row.target, due_on=on + wait, seen_on=seen, change=None)
 
 
 def reschedule_visits(
@@ -349,7 +364,7 @@ def end_without_reason(commitment: Commitment, *, by: Role, at: datetime) -> Com
     Raises: IllegalTransition.
     """
     return msgspec.structs.replace(
-        commitment, state=require_transition(commitment, Step.END, by).target, ended_at=at
+        commitment, state=require_transition(commitment, Step.END, by).target, ended_at=at, change=None
     )
 
 
@@ -374,7 +389,9 @@ def end(commitment: Commitment, *, reason: str, by: Role, at: datetime) -> Commi
     """
     row = require_transition(commitment, Step.END, by)
     why = fit_text(reason, "reason", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH)
-    return msgspec.structs.replace(commitment, state=row.target, reason=why, ended_at=at, alarm_at=None)
+    return msgspec.structs.replace(
+        commitment, state=row.target, reason=why, ended_at=at, alarm_at=None, change=None
+    )
 
 
 def _validate_papers(names: Iterable[str], field: str) -> tuple[str, ...]:
@@ -400,8 +417,8 @@ def require_transition(commitment: Commitment, step: Step, by: Role) -> Row:
 
     Raises: Forbidden, IllegalTransition, EvidenceMissing.
     """
-    holds = commitment.errand is not None and bool(commitment.errand.originals)
-    return transition(commitment.state, step, GuardInput(by=by, kind=commitment.kind, holds_originals=holds))
+    facts = GuardInput(by=by, kind=commitment.kind, holds_originals=commitment.holds_originals)
+    return transition(commitment.state, step, facts)
 
 
 def validate_due_date(day: date, field: str, *, now: datetime) -> date:

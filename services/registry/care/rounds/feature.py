@@ -1,9 +1,18 @@
 """Grid workers' rounds, diaries and commitments."""
 
-from chassis.features import Every, Feature, erased, impersonal
-from services.registry.care.rounds import cards, cover, directory, handlers, queries
+from chassis.features import Feature, erased, impersonal
+from services.registry.care.rounds import cards, cover, directory, following, handlers, queries
+from services.registry.care.rounds.matters import MATTERS
 from services.registry.deleted_persons import NOBODY
-from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, EncryptedTable
+from services.registry.hooks import (
+    APPLY_PERSON_CHANGES,
+    DELETE_ROWS,
+    DELETE_UNREADABLE,
+    ENCRYPTED_TABLES,
+    ERASE_MENTIONS,
+    TRANSFER_BUILDINGS,
+    EncryptedTable,
+)
 
 # These delete what was written about a home while the person lived there, unless it names somebody.
 _DELETE_HOME_ENTRIES = """
@@ -14,7 +23,8 @@ AND r.valid_from <= e.at::date AND (r.valid_to IS NULL OR e.at::date <= r.valid_
 _DELETE_HOME_COMMITMENTS = """
 DELETE FROM commitment c USING residence r
 WHERE r.person_id = ANY(:ids) AND r.household = c.household AND c.person_id IS NULL
-AND r.valid_from <= c.made_at::date AND (r.valid_to IS NULL OR c.made_at::date <= r.valid_to)
+AND coalesce(c.moved_on, timezone('Asia/Shanghai', c.made_at)::date)
+    <@ daterange(r.valid_from, r.valid_to, '[]')
 """
 # The promises of an agreement stay, with their texts replaced.
 _DELETE_UNREADABLE_COMMITMENTS = """
@@ -24,9 +34,11 @@ DELETE FROM commitment WHERE least(about, reason, errand, watch) < :oldest AND a
 ROUNDS = Feature(
     commands=(*cover.COMMANDS, *handlers.COMMANDS),
     queries=(*directory.QUERIES, *queries.QUERIES, *cards.QUERIES),
-    timers=(Every("forget_left_homes", handlers.delete_commitments_of_departed, seconds=3600.0),),
     tables=(erased("commitment", "diary_entry", "diary_version"), impersonal("service_card")),
     hooks=(
+        APPLY_PERSON_CHANGES.attach(following.follow_persons),
+        TRANSFER_BUILDINGS.attach(following.follow_buildings),
+        ERASE_MENTIONS.attach(following.report_deletion),
         DELETE_ROWS.attach(
             _DELETE_HOME_ENTRIES,
             _DELETE_HOME_COMMITMENTS,
@@ -50,4 +62,5 @@ ROUNDS = Feature(
             "DELETE FROM diary_version WHERE least(heard, promise) < :oldest",
         ),
     ),
+    matters=MATTERS,
 )

@@ -4,11 +4,9 @@ from collections.abc import Iterable
 from datetime import date
 from uuid import UUID, uuid5
 
-import structlog
 from msgspec import UNSET
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
-from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
@@ -48,8 +46,6 @@ from services.registry.care.rounds.repository import Commitments, Entries, Versi
 from services.registry.care.rounds.watch import set_ending
 from services.registry.care.rounds.watch_events import report_end
 from services.registry.residents.people.errors import UnknownHousehold, UnknownPerson
-
-log = structlog.get_logger()
 
 
 def plan_visits(command: PlanVisits, uow: UnitOfWork) -> CommitmentReceipt:
@@ -198,14 +194,6 @@ def write_entry(command: WriteEntry, uow: UnitOfWork, *, updates_watch: bool = T
     return DiaryReceipt(entry_id=entry.entry_id)
 
 
-def delete_commitments_of_departed(database: Database) -> None:
-    """Delete the planned visits to households that nobody lives in any more."""
-    with database.engine.begin() as connection:
-        number = len(repository.delete_for_departed(connection))
-    if number:
-        log.info("visits.forgotten", visits=number)
-
-
 def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
     """更正日志: correct a diary entry and store its earlier version.
 
@@ -352,15 +340,14 @@ def _check_speaker(person_id: UUID | None, household: str | None, uow: UnitOfWor
 
 
 def _save_promise(promised: Commitment, entry: Entry, uow: UnitOfWork) -> None:
-    """Store a promise, copying the place, the speaker and the confidentiality from its diary entry."""
-    promised = replace(
-        promised,
-        community=entry.community,
-        grid=entry.grid,
-        household=entry.household,
-        person_id=entry.person_id,
-        confidential=entry.confidential,
-    )
+    """Store a promise, copying the place, the speaker and the confidentiality from its diary entry.
+
+    A promise that has followed its speaker to another home stays there.
+    """
+    if promised.moved_on is None or promised.person_id != entry.person_id:
+        home = Home(community=entry.community, grid=entry.grid, household=entry.household)
+        promised = replace(promised, **asdict(home), moved_on=None)
+    promised = replace(promised, person_id=entry.person_id, confidential=entry.confidential)
     uow.store(Commitments).put(promised.commitment_id, promised)
 
 

@@ -7,7 +7,13 @@ import msgspec
 
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
-from contracts.registry.events import WatchChanged, WatchEscalated, WatchMissed, WatchWorkerCalled
+from contracts.registry.events import (
+    CareChanged,
+    WatchChanged,
+    WatchEscalated,
+    WatchMissed,
+    WatchWorkerCalled,
+)
 from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentState as State
 from contracts.vocabulary import Role
@@ -32,6 +38,9 @@ class Step(StrEnum):
     LEAVE = "leave"  # 退出
     WITHDRAW = "withdraw"  # 撤回
     LAPSE = "lapse"  # 自动结束
+    RESUME = "resume"  # 恢复
+    RESUME_OFFER = "resume_offer"  # 恢复招募
+    RECALL = "recall"  # 收回招募
     MISS = "miss"  # 提醒邻居
     CALL_WORKER = "call_worker"  # 通知网格员
     ESCALATE = "escalate"  # 转紧急案件
@@ -90,6 +99,11 @@ def is_help(facts: GuardInput) -> bool:
     return facts.kind is Kind.HELP
 
 
+def is_visit_or_help(facts: GuardInput) -> bool:
+    """The household is visited regularly, or volunteers are asked for."""
+    return is_visit(facts) or is_help(facts)
+
+
 def require_no_originals(facts: GuardInput) -> None:
     """No papers have to be given back against signature. Raises: EvidenceMissing."""
     if facts.holds_originals:
@@ -138,6 +152,13 @@ TABLE: tuple[Row, ...] = (
         for each in _WATCHING
     ),
     *(timer(each, Step.LAPSE, State.ENDED, _SYSTEM, when=is_watch, emits=WatchChanged) for each in _WATCHING),
+    timer(State.OPEN, Step.LAPSE, State.ENDED, _SYSTEM, when=is_visit_or_help, emits=CareChanged),
+    timer(State.OFFERED, Step.LAPSE, State.ENDED, _SYSTEM, emits=CareChanged),
+    # A death was undone, or the person is back in the district.
+    timer(State.ENDED, Step.RESUME, State.OPEN, _SYSTEM, emits=CareChanged),
+    timer(State.ENDED, Step.RESUME_OFFER, State.OFFERED, _SYSTEM, when=is_help, emits=CareChanged),
+    # The request has gone to another community, whose own teams serve it.
+    timer(State.OFFERED, Step.RECALL, State.OPEN, _SYSTEM, emits=CareChanged),
     command(None, Step.ASK, State.OPEN, _ALL, when=is_help),
     command(State.OPEN, Step.OFFER, State.OFFERED, _CARERS, when=is_help),
     command(State.OFFERED, Step.JOIN, State.OFFERED, _ALL),

@@ -1,7 +1,7 @@
 """Query handlers for grid workers and clerks: due commitments, households, errands and the diary."""
 
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from typing import NamedTuple
 from uuid import UUID
 
@@ -25,6 +25,7 @@ from contracts.registry.queries.rounds import (
     ListErrands,
 )
 from contracts.registry.views.rounds import (
+    CommitmentState,
     CommitmentView,
     DayWritten,
     DiaryEntryView,
@@ -39,6 +40,7 @@ from contracts.registry.views.rounds import (
     Round,
 )
 from contracts.vocabulary import Role
+from services.registry.accounts.staff_reads import list_open_accounts
 from services.registry.care.rounds import repository, residents
 from services.registry.care.rounds.authority import (
     find_carer,
@@ -50,10 +52,12 @@ from services.registry.care.rounds.authority import (
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.entry import Entry
 from services.registry.care.rounds.repository import Reader
+from services.registry.care.rounds.staffing import is_in_charge
 
 MAX_PAGE_SIZE, MAX_DUE = 100, 200
 # Today, tomorrow and the day after: what can be done on the way.
 _AHEAD = timedelta(days=2)
+_ENDED_SHOWN_FOR = timedelta(days=7)
 
 
 class Cursor(NamedTuple):
@@ -74,37 +78,47 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
     require_carer(principal)
     assert principal.account is not None, "only accounts look after households"
     with database.reading() as connection:
-        today = to_local_day(cell_now(connection))
-        found = repository.list_due(
-            connection, _load_reader(connection, principal), until=today + _AHEAD, limit=MAX_DUE
-        )
-        addresses = repository.load_addresses(connection, {each.household for each in found})
+        now, reader = cell_now(connection), _load_reader(connection, principal)
+        today = to_local_day(now)
+        due = repository.list_due(connection, reader, until=today + _AHEAD, limit=MAX_DUE)
+        ended = repository.list_lapsed(connection, reader, since=now - _ENDED_SHOWN_FOR, limit=MAX_DUE)
+        views = _build_commitment_views(connection, [*due, *ended], today=today)
         done = repository.count_activity(connection, principal.account, since=get_day_start(today))
-        lapsed = repository.find_lapsed_errands(connection, found)
-        deaths = repository.find_recent_deaths(connection, found, today=today)
-    residents.log_note_access(database, principal, found)
+    residents.log_note_access(database, principal, due)
     return Round(
-        today=today,
-        items=tuple(
-            CommitmentView(
-                commitment_id=each.commitment_id,
-                kind=each.kind,
-                state=each.state,
-                household=each.household,
-                address=addresses.get(each.household),
-                about=each.about,
-                due_on=each.due_on,
-                every_days=each.every_days,
-                seen_on=each.seen_on,
-                errand=each.errand.get_terms() if each.errand else None,
-                lapsed=each.commitment_id in lapsed,
-                confidential=each.confidential,
-                lacks_principal=each.person_id is None if each.errand else UNSET,
-                death=deaths.get(each.household, UNSET),
-            )
-            for each in found
-        ),
-        written=DayWritten(**done._asdict()),
+        today=today, items=views[: len(due)], written=DayWritten(**done._asdict()), ended=views[len(due) :]
+    )
+
+
+def _build_commitment_views(
+    connection: Connection, found: Sequence[Commitment], *, today: date
+) -> tuple[CommitmentView, ...]:
+    addresses = repository.load_addresses(connection, {each.household for each in found})
+    lapsed = repository.find_lapsed_errands(connection, found)
+    deaths = repository.find_recent_deaths(connection, found, today=today)
+    held = [each for each in found if each.holds_originals and each.state is CommitmentState.OPEN]
+    staff = list_open_accounts(connection) if held else []
+    elsewhere = {each.commitment_id for each in held if not is_in_charge(each.made_by, each, staff, today)}
+    return tuple(
+        CommitmentView(
+            commitment_id=each.commitment_id,
+            kind=each.kind,
+            state=each.state,
+            household=each.household,
+            address=addresses.get(each.household),
+            about=each.about,
+            due_on=each.due_on,
+            every_days=each.every_days,
+            seen_on=each.seen_on,
+            errand=each.errand.get_terms() if each.errand else None,
+            lapsed=each.commitment_id in lapsed,
+            confidential=each.confidential,
+            lacks_principal=each.person_id is None if each.errand else UNSET,
+            death=deaths.get(each.household, UNSET),
+            change=each.change or UNSET,
+            papers_elsewhere=each.commitment_id in elsewhere or UNSET,
+        )
+        for each in found
     )
 
 

@@ -59,6 +59,8 @@ commitments = sa.Table(
     sa.Column("organiser", sa.UUID),
     sa.Column("agreement_id", sa.UUID),
     sa.Column("confidential", sa.Boolean, nullable=False),
+    sa.Column("moved_on", sa.Date),
+    sa.Column("change", sa.Text),
 )
 
 entries = sa.Table(
@@ -137,17 +139,18 @@ FROM diary_entry WHERE written_by = :by AND at >= :since AND withdrawn_at IS NUL
 """)
 _ADDRESSES = sa.text("SELECT code, name_zh, name_en FROM place WHERE code = ANY(:codes)")
 _NAMES = sa.text("SELECT account_id, display_name FROM account WHERE account_id = ANY(:ids)")
+# As `Commitment.owed_since`.
+OWED_SINCE = sa.func.coalesce(commitments.c.moved_on, to_local_date(commitments.c.made_at))
 
 
 def _is_owed_to_anybody(*conditions: Condition) -> Condition:
     """Build the condition that a commitment is owed to somebody who meets these conditions.
 
     A commitment is owed to the person that it names. If it names nobody, it is owed to everybody who lived in
-    the household when the commitment was made.
+    the household when the commitment was made or came there.
     """
-    made_on = to_local_date(commitments.c.made_at)
-    lived_there = (residences.c.valid_from <= made_on) & (
-        residences.c.valid_to.is_(None) | (residences.c.valid_to >= made_on)
+    lived_there = (residences.c.valid_from <= OWED_SINCE) & (
+        residences.c.valid_to.is_(None) | (residences.c.valid_to >= OWED_SINCE)
     )
     return sa.exists().where(
         residences.c.household == commitments.c.household,
@@ -297,9 +300,9 @@ def _select_doorsteps(grids: Sequence[str]) -> Query:
 
 
 def list_due(connection: Connection, reader: Reader, *, until: date, limit: int) -> list[Commitment]:
-    """Return the commitments due by `until` in a reader's grids, earliest first."""
+    """Return the commitments in a reader's grids that are due by `until` or have changed, earliest first."""
     row = commitments.c
-    is_due = is_one_of(row.kind, ("visit", "promise")) & (row.due_on <= until)
+    is_due = is_one_of(row.kind, ("visit", "promise")) & ((row.due_on <= until) | row.change.is_not(None))
     query = Commitments.select().where(
         row.ended_at.is_(None),
         reader.can_read(commitments, author=row.made_by),
@@ -335,14 +338,16 @@ def list_errands(
     return Commitments.fetch(connection, query.limit(limit))
 
 
-def delete_for_departed(connection: Connection) -> set[UUID]:
-    """Delete the visits and requests of people who have died or moved away; return their ids."""
+def list_lapsed(connection: Connection, reader: Reader, *, since: datetime, limit: int) -> list[Commitment]:
+    """Return the visits and requests in a reader's grids that a death or a departure has ended."""
     row = commitments.c
-    # A watch is ended instead, and its grid worker is notified.
-    statement = sa.delete(commitments).where(
-        row.ended_at.is_(None), row.kind != inline("watch"), EVERYBODY_HAS_LEFT
+    query = Commitments.select().where(
+        is_one_of(row.kind, ("visit", "help")),
+        is_one_of(row.change, ("died", "moved_away")),
+        row.ended_at > since,
+        reader.can_read(commitments, author=row.made_by),
     )
-    return set(connection.scalars(statement.returning(row.commitment_id)))
+    return Commitments.fetch(connection, query.order_by(row.ended_at.desc(), row.commitment_id).limit(limit))
 
 
 def find_recent_deaths(

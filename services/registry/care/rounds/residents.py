@@ -65,14 +65,6 @@ def has_lived_in(connection: Connection, person_id: UUID, household: str | None)
     return bool(connection.scalar(_HAS_LIVED, {"person_id": person_id, "household": household}))
 
 
-def filter_still_at_home(
-    connection: Connection, person_ids: Iterable[UUID], *, since: date
-) -> tuple[UUID, ...]:
-    """Return the ids of the persons who have not moved since a day."""
-    query = _LIVING.where(equals_any(_residence.person_id, person_ids), _residence.valid_from <= since)
-    return tuple(connection.scalars(query.order_by(_residence.person_id)))
-
-
 def list_dwellers(connection: Connection, person_ids: Iterable[UUID], *, today: date) -> tuple[Dweller, ...]:
     """Return those of these persons who are alive, with masked names, oldest first."""
     found = sorted(PersonStore.find(connection, person_ids).values(), key=lambda each: each.birthday)

@@ -79,7 +79,7 @@ def record_sign_of_life(commitment: Commitment, *, by: Role, at: datetime) -> Co
     row, day = require_transition(commitment, Step.SEE_WELL, by), _find_day_of_sign(commitment, at)
     if _is_outdated(commitment, day):
         return commitment
-    return replace(_schedule_next_sign(commitment, row.target, after=day), seen_on=day)
+    return replace(_schedule_next_sign(commitment, row.target, after=day), change=None, seen_on=day)
 
 
 def record_visit(commitment: Commitment, entry_id: UUID, *, by: Role, at: datetime) -> Commitment:
@@ -227,12 +227,22 @@ def leave(commitment: Commitment, *, by: Carer, now: datetime) -> Commitment:
 
 
 def lapse(commitment: Commitment, ending: WatchEnding, *, now: datetime) -> Commitment:
-    """自动结束: end a watch because the person has died or moved."""
+    """自动结束: end a watch because the person has died or left the district."""
     row = transition(
         commitment.state, Step.LAPSE, GuardInput(by=Actor.SYSTEM, kind=commitment.kind), kind=Trigger.TIMER
     )
     assert row is not None, "only a watch that goes on can lapse"
     return set_ending(replace(commitment, state=row.target, ended_at=now, alarm_at=None), ending)
+
+
+def restart(resumed: Commitment, *, today: date) -> Commitment:
+    """Return a resumed watch whose next sign of life is due after today, or after a reported absence."""
+    terms = get_terms(resumed)
+    begun = _schedule_next_sign(resumed, resumed.state, after=max(today, terms.away_until or today))
+    watch = replace(
+        get_terms(begun), ending=None, away_until=terms.away_until, away_reported_by=terms.away_reported_by
+    )
+    return replace(begun, watch=watch)
 
 
 def set_ending(ended: Commitment, ending: WatchEnding) -> Commitment:

@@ -22,6 +22,7 @@ from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentReceipt
 from contracts.registry.views.volunteers import TeamReceipt
 from contracts.vocabulary import Role
+from services.registry.accounts.staff_reads import list_open_accounts
 from services.registry.care.community.authority import require_own_community
 from services.registry.care.rounds import residents
 from services.registry.care.rounds.authority import Carer
@@ -42,6 +43,7 @@ from services.registry.care.rounds.handlers import (
 )
 from services.registry.care.rounds.lifecycle import GuardInput, Step, transition
 from services.registry.care.rounds.repository import Commitments
+from services.registry.care.rounds.staffing import is_in_charge
 from services.registry.care.volunteers.repository import (
     Acceptance,
     Acceptances,
@@ -180,7 +182,11 @@ def record_hours(command: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
     """
     task, by = load_commitment_for_carer(command.commitment_id, uow)
     row, done_at = require_transition(task, Step.RECORD, by.role), task.ended_at or uow.now
-    if by.role is not Role.CLERK and by.account_id != task.organiser:
+    is_other_worker = by.role is not Role.CLERK and by.account_id != task.organiser
+    # The grid's workers take over from an organiser who has left, or whose grid the task has left.
+    if is_other_worker and is_in_charge(
+        task.organiser, task, list_open_accounts(uow.connection), to_local_day(uow.now)
+    ):
         raise Forbidden
     if any(each.person_id not in task.helpers for each in command.given):
         raise Invalid("record time only for those who took the task", field="given")

@@ -2,7 +2,6 @@
 
 from uuid import UUID, uuid4
 
-import sqlalchemy as sa
 from msgspec.structs import replace
 
 from chassis.context import Context
@@ -13,7 +12,7 @@ from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAw
 from contracts.registry.events import WatchChange
 from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentReceipt
-from contracts.registry.views.watches import WatchEnding, WatchRole
+from contracts.registry.views.watches import WatchRole
 from contracts.vocabulary import Role
 from services.registry.care.rounds import residents, watch
 from services.registry.care.rounds.authority import Carer, find_carer
@@ -21,33 +20,18 @@ from services.registry.care.rounds.commitment import Commitment, require_transit
 from services.registry.care.rounds.errors import UnknownCommitment
 from services.registry.care.rounds.handlers import load_home_for_carer, save
 from services.registry.care.rounds.lifecycle import Step
-from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
+from services.registry.care.rounds.news import Newsletter
+from services.registry.care.rounds.repository import Commitments, commitments
 from services.registry.care.rounds.visit_signs import count_response
 from services.registry.care.rounds.watch_events import report_alarm, report_change, report_end
-from services.registry.care.rounds.watch_participants import list_neighbours, takes_part
+from services.registry.care.rounds.watch_participants import takes_part
 from services.registry.care.watches import relatives
+from services.registry.care.watches.following import follow_person
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
-from services.registry.residents.people.models import persons, residences
-from services.registry.sql import to_local_date
 
 _BATCH_SIZE = 200
 _alarm_at = commitments.c.alarm_at
 _RUNNING = Commitments.select().where(_alarm_at.is_not(None)).with_for_update(skip_locked=True)
-_helpers = sa.func.jsonb_array_elements_text(commitments.c.helpers).table_valued("value")
-_HELPER_IS_AT_HOME = (
-    sa.exists()
-    .where(
-        residences.c.person_id == sa.cast(_helpers.c.value, sa.UUID),
-        persons.c.person_id == residences.c.person_id,
-        residences.c.valid_to.is_(None),
-        persons.c.died_on.is_(None),
-        residences.c.valid_from <= to_local_date(commitments.c.made_at),
-    )
-    .correlate(commitments, _helpers)
-)
-# Which helpers are neighbours is encrypted, so this is also true if a relative has moved.
-_A_HELPER_HAS_LEFT = sa.exists().select_from(_helpers).where(~_HELPER_IS_AT_HOME)
-_HAS_DIED = sa.text("SELECT died_on IS NOT NULL FROM person WHERE person_id = :person_id")
 _OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL FOR UPDATE"
 
 
@@ -129,28 +113,18 @@ def _load_watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer
 def raise_alarms(database: Database) -> None:
     """Escalate every watch whose alarm time has passed."""
     with database.writing(Context.for_system()) as uow:
-        due = _RUNNING.where(_alarm_at <= uow.now, ~EVERYBODY_HAS_LEFT).order_by(_alarm_at).limit(_BATCH_SIZE)
-        for commitment in uow.store(Commitments).lock_selected(due):
-            moved = watch.escalate(commitment, now=uow.now, case_id=uuid4())
-            save(moved, uow)
-            report_alarm(moved, uow)
-
-
-def apply_deaths_and_moves(database: Database) -> None:
-    """End the watches over people who have died or moved, and remove such people as neighbours."""
-    with database.writing(Context.for_system()) as uow:
-        store = uow.store(Commitments)
-        for commitment in store.lock_selected(_RUNNING.where(EVERYBODY_HAS_LEFT)):
-            has_died = uow.connection.scalar(_HAS_DIED, {"person_id": commitment.person_id})
-            ended = watch.lapse(commitment, WatchEnding.DIED if has_died else WatchEnding.MOVED, now=uow.now)
-            save(ended, uow)
-            report_end(ended, uow)
-        for commitment in store.lock_selected(_RUNNING.where(_A_HELPER_HAS_LEFT, ~EVERYBODY_HAS_LEFT)):
-            if gone := {*watch.get_terms(commitment).neighbours} - {
-                *list_neighbours(uow.connection, commitment)
-            }:
-                save(watch.remove_helpers(commitment, gone), uow)
-                report_change(commitment, WatchChange.NEIGHBOUR_LEFT, uow)
+        due, news = (
+            _RUNNING.where(_alarm_at <= uow.now).order_by(_alarm_at).limit(_BATCH_SIZE),
+            Newsletter(uow),
+        )
+        for found in uow.store(Commitments).lock_selected(due):
+            # The register may have changed a moment ago, and no alarm may go to a former grid.
+            commitment = follow_person(found, news, uow)
+            if commitment.ended_at is None:
+                commitment = watch.escalate(commitment, now=uow.now, case_id=uuid4())
+                report_alarm(commitment, uow)
+            save(commitment, uow)
+        news.send()
 
 
 COMMANDS: tuple[CommandRoute, ...] = (

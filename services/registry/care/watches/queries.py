@@ -20,7 +20,7 @@ from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.processing.queries import answer, answer_in_context
 from contracts.registry.queries.rounds import ListWatches, RevealWatchContacts
 from contracts.registry.views.rounds import CommitmentState as State
-from contracts.registry.views.watches import EndedWatch, WatchEnding, Watches, WatchView
+from contracts.registry.views.watches import EndedWatch, WatchEnding, Watches, WatchRenewal, WatchView
 from contracts.vocabulary import Name, Role
 from services.registry.care.rounds import repository, residents
 from services.registry.care.rounds.commitment import Commitment
@@ -43,6 +43,7 @@ def list_watches(database: Database, principal: Principal, query: ListWatches) -
     handles |= query.has_order and principal.has(Role.DEPARTMENT)
     with database.reading() as connection:
         grids, any_case = list(list_own_grids(connection, principal)), handles and query.case_id is not None
+        own_grids = set(grids)
         if query.case_id is not None and principal.working_community is not None:
             grids += repository.list_grids(connection, principal.working_community)
         now, account = cell_now(connection), principal.account
@@ -59,7 +60,14 @@ def list_watches(database: Database, principal: Principal, query: ListWatches) -
         ended = [each for each in recent if _may_see_ended(connection, each, account, grids)]
         addresses = repository.load_addresses(connection, {each.household for each in (*found, *ended)})
         items = tuple(
-            _build_watch_view(connection, each, addresses[each.household], account=account, now=now)
+            _build_watch_view(
+                connection,
+                each,
+                addresses[each.household],
+                account=account,
+                now=now,
+                is_carer=each.grid in own_grids,
+            )
             for each in found
         )
     residents.log_access(database, principal, addresses)
@@ -114,7 +122,8 @@ def _matches_query(
     """Return whether a watch matches the query's case or household.
 
     If the query names neither, a watch matches if the caller takes part in it or if it needs attention. It
-    needs attention if the person is away, a sign of life is overdue, or a neighbour is missing.
+    needs attention if the person is away, a sign of life is overdue, a neighbour is missing, or the watch has
+    just arrived.
     """
     if query.case_id is not None:
         return query.case_id in get_terms(commitment).cases
@@ -124,6 +133,7 @@ def _matches_query(
     return (
         is_own
         or is_away
+        or commitment.change is not None
         or commitment.state is not State.OPEN
         or len(list_neighbours(connection, commitment)) < _PAIR
     )
@@ -143,8 +153,15 @@ def _may_see_ended(
 
 
 def _build_watch_view(
-    connection: Connection, commitment: Commitment, address: Name, *, account: UUID | None, now: datetime
+    connection: Connection,
+    commitment: Commitment,
+    address: Name,
+    *,
+    account: UUID | None,
+    now: datetime,
+    is_carer: bool,
 ) -> WatchView:
+    near = len(list_neighbours(connection, commitment))
     return WatchView(
         commitment_id=commitment.commitment_id,
         state=commitment.state,
@@ -152,12 +169,21 @@ def _build_watch_view(
         about=commitment.about,
         expected_at=get_terms(commitment).expected_at,
         away_until=get_terms(commitment).away_until,
-        neighbours=len(list_neighbours(connection, commitment)),
+        neighbours=near,
         case_id=commitment.case_id,
         role=find_role(commitment, account),
         away_reported_by=get_terms(commitment).away_reported_by,
         short_absence_until=compute_short_absence_end(now),
+        has_arrived=commitment.change is not None,
+        renewal=_build_renewal(commitment) if is_carer and near < _PAIR else None,
     )
+
+
+def _build_renewal(commitment: Commitment) -> WatchRenewal | None:
+    terms, person_id, household = get_terms(commitment), commitment.person_id, commitment.household
+    if person_id is None or household is None:
+        return None
+    return WatchRenewal(person_id=person_id, household=household, weekdays=terms.weekdays, hour=terms.hour)
 
 
 def _build_ended_watch_view(ended: Commitment, address: Name, *, is_carer: bool) -> EndedWatch:

@@ -25,8 +25,9 @@ from contracts.registry.commands.rounds import (
 from contracts.registry.queries.rounds import GetRound, ListDoorsteps, ListEntries
 from contracts.registry.views.rounds import Errand, Met, Round
 from contracts.vocabulary import Role
-from services.registry.care.rounds import handlers, queries
+from services.registry.care.rounds import queries
 from services.registry.privacy.deletion import delete_person
+from services.registry.residents.changes.handlers import apply_person_changes
 from tests.integration.community_reports import reported_care
 from tests.integration.registry.residents.test_people import (
     CLERK,
@@ -119,8 +120,11 @@ def test_nobody_is_visited_who_has_moved_away(estate: Database) -> None:
         connection.exec_driver_sql("UPDATE commitment SET made_at = made_at - interval '1 day'")
     do(estate, registering(HOME, since=today(estate)))
     assert the_round(estate).items == ()
-    handlers.delete_commitments_of_departed(estate)
-    assert rows(estate, "SELECT 1 FROM commitment") == []
+    apply_person_changes(estate)
+    assert (the_round(estate).items, [each.change for each in the_round(estate).ended]) == (
+        (),
+        ["moved_away"],
+    )
 
 
 def test_what_was_written_about_a_home_is_deleted_with_who_lived_there(estate: Database) -> None:

@@ -2,7 +2,9 @@ from datetime import date
 from uuid import uuid4
 
 import pytest
+from msgspec.structs import replace
 
+from chassis.context import Context
 from chassis.principal import SHARED_PHONE, Principal
 from contracts.registry.commands.volunteers import (
     AcceptMember,
@@ -17,6 +19,9 @@ from contracts.registry.commands.volunteers import (
 )
 from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.queries.rounds import GetCertificate, GetVolunteering
+from contracts.vocabulary import Role
+from demo.district.accounts import make_demo_account
+from services.registry.accounts.handlers import define_account
 from services.registry.care.volunteers import queries
 from services.registry.privacy.own_data import get_own_record
 from tests.integration.community_reports import reported_care
@@ -133,7 +138,20 @@ def test_nobody_is_signed_up_who_has_not_joined_the_team(offered):
     assert step(offered, JoinTask, CLERK, person_id=RIGHT) == "offered"
 
 
+def employ_organiser(town, *, grid=GRID):
+    account = make_demo_account("organiser", "王芳", Role.GRID_WORKER, community=grid[:3], grid=grid).account
+    with town.writing(Context.for_system()) as uow:
+        define_account(replace(account, account_id=WORKER.account), uow)
+
+
+def test_the_next_worker_records_the_hours_of_an_organiser_who_has_left_the_grid(offered):
+    employ_organiser(offered, grid="c02-g02")
+    step(offered, JoinTask, resident(LEFT))
+    assert record(offered, a_worker(GRID), 60) == "kept"
+
+
 def test_whoever_organised_records_the_hours_and_the_certificate_follows_a_correction(offered):
+    employ_organiser(offered)
     step(offered, JoinTask, resident(LEFT))
     assert record(offered, resident(LEFT), 600) == record(offered, a_worker(GRID), 600) == "forbidden"
     assert record(offered, WORKER, 60, RIGHT) == "invalid"

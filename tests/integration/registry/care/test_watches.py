@@ -12,11 +12,11 @@ from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAw
 from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.queries.rounds import GetHomeLedger, ListEntries, ListWatches, RevealWatchContacts
 from ops.runtime.delivery import find_problems
-from services.registry.care.rounds.handlers import delete_commitments_of_departed
 from services.registry.care.rounds.queries import get_ledger, list_entries
 from services.registry.care.watches import contacts, handlers, queries
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.own_data import get_own_record
+from services.registry.residents.changes.handlers import apply_person_changes
 from services.retention import delete_old
 from tests.integration.registry.accounts.test_codes import NOBODY
 from tests.integration.registry.care.test_rounds import NEIGHBOUR, WORKER, the_round, wrote
@@ -59,8 +59,8 @@ def at(town, moment):
         )
     before = len(sent(town))
     for _ in range(5):
+        apply_person_changes(town)
         handlers.raise_alarms(town)
-        handlers.apply_deaths_and_moves(town)
     return [each.type.split(".")[2] for each in sent(town)[before:]]
 
 
@@ -213,14 +213,14 @@ def test_the_worker_sees_every_absence_while_it_lasts_and_is_told_once_of_a_long
     [
         (lambda town: step(town, LeaveWatch, resident(ELDER)), ("withdrawn", None)),
         (lambda town: step(town, EndCommitment, CLERK, reason="住进养老院"), ("by_staff", "住进养老院")),
-        (lambda town: do(town, moving(ELDER, "c02-g02-s11-d1-h101", date(2030, 4, 2))), ("moved", None)),
+        (lambda town: do(town, moving(ELDER, None, date(2030, 4, 2))), ("moved", None)),
     ],
 )
 def test_the_end_of_a_watch_is_reported_and_listed_for_a_week_with_its_cause_for_the_worker(town, end, cause):
     agree(town)
     at(town, "02T08:00")
     end(town)
-    delete_commitments_of_departed(town)
+    apply_person_changes(town)
     at(town, "09T07:00")
     assert changes(town) == [("ended", [LEFT, RIGHT, DAUGHTER])]
     assert (ended_for(town, WORKER), ended_for(town, resident(LEFT))) == ([cause], [(None, None)])
@@ -248,7 +248,7 @@ def test_after_a_death_no_alarm_is_raised_and_only_the_worker_is_told(town):
     agree(town)
     dies(town, ELDER)
     assert seen_by(town, resident(LEFT)) == ()
-    assert (at(town, "02T12:00"), changes(town)) == (["changed"], [("ended", [])])
+    assert (at(town, "02T12:00"), changes(town)) == (["changed"] * 2, [("ended", [])])
     assert (ended_for(town, WORKER), ended_for(town, resident(LEFT))) == ([("died", None)], [])
 
 

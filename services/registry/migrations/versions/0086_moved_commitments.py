@@ -1,0 +1,19 @@
+"""The day on which a commitment came to its household, and the latest change that its owner should see."""
+
+from alembic import op
+
+from chassis.data import online
+
+revision = "0086"
+down_revision = "0085"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    online.add_column(op, "commitment", "moved_on", "date")
+    online.add_column(op, "commitment", "change", "text")
+
+
+def downgrade() -> None:
+    op.execute("ALTER TABLE commitment DROP COLUMN moved_on, DROP COLUMN change")
