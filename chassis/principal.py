@@ -52,6 +52,10 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
         """The caller's community, followed by the dissolved ones whose archives it has inherited."""
         return tuple(f"{self.scope.get('community', '')} {self.scope.get(INHERITED, '')}".split())
 
+    def list_with_predecessors(self, community: str) -> list[str]:
+        """Return a community and, if it is the caller's own, the dissolved ones whose work it continues."""
+        return list(self.communities) if community == self.scope.get("community") else [community]
+
     @property
     def is_proven(self) -> bool:
         """Whether the identity is certain: False for a guest, and for a shared phone without proof."""

@@ -19,21 +19,22 @@ from services.governance.funds.reads import list_statements
 _COUNTS = sa.text("""
 SELECT
     (SELECT count(*) FROM consultation
-     WHERE community = :community AND reason IS NULL AND asked_at <@ tstzrange(:begin, :end))
+     WHERE community = ANY(:communities) AND reason IS NULL AND asked_at <@ tstzrange(:begin, :end))
         AS consultations,
-    (SELECT count(*) FROM hearing WHERE community = :community AND closed_at <@ tstzrange(:begin, :end))
+    (SELECT count(*) FROM hearing WHERE community = ANY(:communities) AND closed_at <@ tstzrange(:begin, :end))
         + (SELECT count(*) FROM small_hearing
-           WHERE community = :community AND state = 'recorded' AND held_at <@ tstzrange(:begin, :end))
+           WHERE community = ANY(:communities) AND state = 'recorded'
+           AND held_at <@ tstzrange(:begin, :end))
         AS hearings,
     count(*) AS work_decided, count(*) FILTER (WHERE case_state IN ('closed', 'archived')) AS work_done
-FROM work_item WHERE community = :community AND certified_at <@ tstzrange(:begin, :end)
+FROM work_item WHERE community = ANY(:communities) AND certified_at <@ tstzrange(:begin, :end)
 """)
 _DECISIONS = sa.text("""
 SELECT kind, title, state FROM (
     SELECT 'vote' AS kind, title, state, coalesce(published_at, closes_at) AS at, community FROM vote
     UNION ALL SELECT 'assembly', title, state, held_at, community FROM assembly
 ) AS decision
-WHERE community = :community AND state IN ('published', 'certified', 'rejected', 'failed_quorum')
+WHERE community = ANY(:communities) AND state IN ('published', 'certified', 'rejected', 'failed_quorum')
 AND at <@ tstzrange(:begin, :end)
 ORDER BY at
 """)
@@ -41,11 +42,15 @@ _OF_DRAFT = "WHERE community = %(community)s AND year = %(year)s AND quarter = %
 
 
 def get_civic_summary(database: Database, principal: Principal, query: GetCivicSummary) -> CivicSummary:
-    """Return a period's decisions, money and saved texts. Raises: Forbidden, Invalid."""
+    """Return a period's decisions, money and saved texts. The first two include the predecessors'.
+
+    Raises: Forbidden, Invalid.
+    """
     authorize(principal, query.code, Role.COMMITTEE, Role.CLERK)
+    communities = principal.list_with_predecessors(query.code)
     with database.snapshot() as connection:
         since, until = compute_period(query.year, query.quarter, today=to_local_day(cell_now(connection)))
-        params = {"community": query.code, "begin": get_day_start(since), "end": get_day_start(until)}
+        params = {"communities": communities, "begin": get_day_start(since), "end": get_day_start(until)}
         draft = {"community": query.code, "year": query.year, "quarter": query.quarter}
         return CivicSummary(
             since=since,
@@ -53,7 +58,7 @@ def get_civic_summary(database: Database, principal: Principal, query: GetCivicS
             texts={each.subject: each.text for each in DraftTexts.read(connection, _OF_DRAFT, draft)},
             counts=connection.execute(_COUNTS, params).one()._asdict(),
             decisions=tuple(fetch_values(connection, ReportedDecision, _DECISIONS, params)),
-            funds=list_statements(connection, query.code, since=since, until=until),
+            funds=list_statements(connection, *communities, since=since, until=until),
         )
 
 

@@ -26,7 +26,7 @@ FROM unnest(ARRAY['work', 'party', 'task']) WITH ORDINALITY AS funds (fund, rank
 LEFT JOIN (
     SELECT fund, day, amount_fen, day >= :since AND day < :until AS in_period,
            (amount_fen > 0) = (reverses IS NULL) AS is_received
-    FROM posting WHERE holder = :community
+    FROM posting WHERE holder = ANY(:communities) AND (other = holder OR other <> ALL(:communities))
 ) AS own USING (fund)
 GROUP BY fund, rank ORDER BY rank
 """)
@@ -71,10 +71,13 @@ def sum_budget(connection: Connection, community: str, *, since: date, until: da
 
 
 def list_statements(
-    connection: Connection, community: str, *, since: date, until: date
+    connection: Connection, *communities: str, since: date, until: date
 ) -> tuple[FundStatement, ...]:
-    """Return the statement of each of a community's funds for a period."""
-    params = {"community": community, "since": since, "until": until}
+    """Return the statement of each fund for a period. Of several communities, it is their joint one.
+
+    What one of them has passed to another is neither received nor paid.
+    """
+    params = {"communities": list(communities), "since": since, "until": until}
     return tuple(fetch_values(connection, FundStatement, _STATEMENTS, params))
 
 

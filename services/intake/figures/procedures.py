@@ -6,7 +6,7 @@ import sqlalchemy as sa
 from msgspec.structs import replace
 
 from chassis.data.engine import Database
-from chassis.data.sql import Query, fetch_values, inline, is_one_of, text_at
+from chassis.data.sql import Query, equals_any, fetch_values, inline, is_one_of, text_at
 from chassis.local_time import get_day_start
 from chassis.principal import Principal
 from chassis.processing.queries import answer
@@ -24,7 +24,7 @@ from services.intake.figures.review import check_period
 c = cases.c
 
 
-def _select_matters(*, since: datetime, until: datetime, community: str | None) -> sa.Subquery:
+def _select_matters(*, since: datetime, until: datetime, communities: list[str] | None) -> sa.Subquery:
     """Select the facts that are counted, for each case of a period."""
     # A petition that was later merged or refused has still been made.
     origin = (
@@ -48,8 +48,8 @@ def _select_matters(*, since: datetime, until: datetime, community: str | None) 
         .where(c.reported_at >= since, c.reported_at < until)
         .where(~is_one_of(c.state, (State.MERGED, State.CANCELLED)))
     )
-    if community is not None:
-        matters = matters.where(c.community == community, ~IS_CONFIDENTIAL)
+    if communities is not None:
+        matters = matters.where(equals_any(c.community, communities), ~IS_CONFIDENTIAL)
     return matters.subquery("matter")
 
 
@@ -76,13 +76,17 @@ def _select_counts(matters: sa.Subquery) -> Query:
 def get_procedure_counts(
     database: Database, principal: Principal, query: GetProcedureCounts
 ) -> ProcedureCounts:
-    """Return the counts of the district or of one community. Raises: Forbidden, Invalid."""
+    """Return the counts of the district or of a community and its predecessors.
+
+    Raises: Forbidden, Invalid.
+    """
     visibility, community = get_visibility(principal), query.community
     if not (visibility.district or (community is not None and community == visibility.community)):
         raise Forbidden
     check_period(query.since, query.until)
     since, until = get_day_start(query.since), get_day_start(query.until)
-    counted = _select_counts(_select_matters(since=since, until=until, community=community))
+    communities = None if community is None else principal.list_with_predecessors(community)
+    counted = _select_counts(_select_matters(since=since, until=until, communities=communities))
     with database.reading() as connection:
         (counts,) = fetch_values(connection, ProcedureCounts, counted)
     # With a short period, a community could tell which of its residents has petitioned.

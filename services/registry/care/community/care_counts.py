@@ -17,19 +17,19 @@ from contracts.vocabulary import Role
 _KEPT_DAYS = {"visits": 730, "promises": 730, "errands": 365, "help": 730}
 _COUNTS = sa.text("""
 SELECT (
-        SELECT count(*) FROM diary_entry WHERE community = :community AND met IN ('spoke', 'phoned')
+        SELECT count(*) FROM diary_entry WHERE community = ANY(:communities) AND met IN ('spoke', 'phoned')
         AND withdrawn_at IS NULL AND at >= :begin AND at < :end
     ) AS visits,
     count(*) FILTER (WHERE kind = 'promise') AS promises,
     count(*) FILTER (WHERE kind = 'errand') AS errands,
     count(*) FILTER (WHERE kind = 'help') AS help
 FROM commitment
-WHERE community = :community AND state = 'kept' AND ended_at >= :begin AND ended_at < :end
+WHERE community = ANY(:communities) AND state = 'kept' AND ended_at >= :begin AND ended_at < :end
 """)
 
 
 def get_care_counts(database: Database, principal: Principal, query: GetCareCounts) -> CareCounts:
-    """Return a period's numbers of visits and kept commitments.
+    """Return a period's numbers of visits and kept commitments, with those of the predecessors.
 
     A number is None if its records are not retained for the whole period.
     Raises: Forbidden.
@@ -39,7 +39,7 @@ def get_care_counts(database: Database, principal: Principal, query: GetCareCoun
     begin, end = get_day_start(query.since), get_day_start(query.until)
     with database.reading() as connection:
         age = cell_now(connection) - begin
-        params = {"community": query.code, "begin": begin, "end": end}
+        params = {"communities": principal.list_with_predecessors(query.code), "begin": begin, "end": end}
         found = connection.execute(_COUNTS, params).mappings().one()
     return CareCounts(
         **{name: found[name] if age <= timedelta(days=days) else None for name, days in _KEPT_DAYS.items()}

@@ -51,7 +51,9 @@ def get_community(database: Database, principal: Principal, query: GetCommunityL
             repository.list_listings(connection),
         )
         buildings = repository.list_buildings(connection, query.code, today=today)
-        figures = repository.compute_figures(connection, query.code, since=today - _HALF_A_YEAR, today=today)
+        figures = repository.compute_figures(
+            connection, principal.list_with_predecessors(query.code), since=today - _HALF_A_YEAR, today=today
+        )
     own = tuple(each for each in listed if each.community == query.code)
     covered = tuple(compute_coverage(buildings, [each.facility for each in listed if each.facility]))
     lacking = {code for each in covered for code in each.too_far}

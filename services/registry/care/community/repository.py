@@ -46,11 +46,12 @@ WHERE below.tier = 'household' GROUP BY p.code ORDER BY p.code
 _FIGURES = sa.text("""
 WITH owed AS (
     SELECT kind, state, household, due_on, timezone('Asia/Shanghai', ended_at)::date AS ended_on
-    FROM commitment WHERE community = :community AND (due_on >= :since OR ended_at IS NULL)
+    FROM commitment WHERE community = ANY(:communities) AND (due_on >= :since OR ended_at IS NULL)
 )
 SELECT wanted AS name, coalesce(sum(amount), 0)::int AS numerator, coalesce(sum(times), 0)::int AS denominator
 FROM unnest(ARRAY['settled_at_once', 'minutes_to_door']) AS wanted
-LEFT JOIN community_count ON name = wanted AND community = :community AND day >= :since GROUP BY wanted
+LEFT JOIN community_count ON name = wanted AND community = ANY(:communities) AND day >= :since
+GROUP BY wanted
 UNION ALL SELECT 'promises_kept', count(*) FILTER (WHERE state = 'kept' AND ended_on <= due_on), count(*)
 FROM owed WHERE kind = 'promise' AND (due_on < :today OR state = 'kept')
 UNION ALL SELECT 'papers_returned', count(ended_on), count(*) FROM owed WHERE kind = 'errand'
@@ -79,9 +80,9 @@ def list_buildings(connection: Connection, community: str, *, today: date) -> li
 
 
 def compute_figures(
-    connection: Connection, community: str, *, since: date, today: date
+    connection: Connection, communities: list[str], *, since: date, today: date
 ) -> list[CommunityFigure]:
-    """Return a community's service figures for the period from `since` to today."""
+    """Return these communities' joint service figures for the period from `since` to today."""
     return fetch_values(
-        connection, CommunityFigure, _FIGURES, {"community": community, "since": since, "today": today}
+        connection, CommunityFigure, _FIGURES, {"communities": communities, "since": since, "today": today}
     )
