@@ -19,6 +19,7 @@ import { t } from './words'
 const { agreement } = defineProps<{ agreement: WatchView; caseId?: string | null | undefined }>()
 const emit = defineEmits<{ changed: [] }>()
 const path = `/watches/${agreement.commitment_id}`
+const renewalLink = computed(() => (agreement.renewal ? path : '/watches/new'))
 const isCareStaff = hasRole('grid_worker') || hasRole('clerk')
 const handlesCases = hasRole('dispatcher') || hasRole('committee') || hasRole('department')
 const absenceForm = useForm({ draft: false, initial: { until: localDay(7) }, keepValues: true })
@@ -71,12 +72,13 @@ async function leave() {
     <div>
       <p class="soft">{{ [t.watch, t.states[agreement.state]].filter(Boolean).join(' · ') }}</p>
       <p class="address">{{ localized(agreement.address) }}</p>
+      <p v-if="isCareStaff && agreement.has_arrived" class="soft">{{ t.arrived }}</p>
       <p class="when" role="status">{{ statusText }}</p>
       <p v-if="isAway && agreement.away_reported_by" class="soft">{{ t.awayBy[agreement.away_reported_by] }}</p>
       <p v-else class="soft">{{ t.lookFor(agreement.about) }}</p>
       <p v-if="isCareStaff && agreement.neighbours < 2">
-        {{ t.short }}
-        <a href="/watches/new">{{ t.agreeAgain }}</a>
+        {{ agreement.neighbours ? t.short : t.noNeighbours }}
+        <a :href="renewalLink">{{ t.agreeAgain }}</a>
       </p>
       <p v-if="isMissed" class="soft">{{ t.rescue }}</p>
       <p v-if="receiptText" role="status">{{ receiptText }}</p>

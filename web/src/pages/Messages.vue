@@ -39,6 +39,8 @@ async function openMessage(message: MessageView) {
   if (message.vote_id && hasRole('resident')) return navigate(`/votes/${message.vote_id}`)
   if (message.template.startsWith('update.')) return navigate(hasRole('clerk') ? '/desk/updates' : '/residents')
   if (message.template === 'week.figures') return navigate('/cockpit/review')
+  if (message.template.startsWith('care.')) return navigate('/today')
+  if (message.template.startsWith('team.')) return navigate('/volunteers')
   if (message.template.startsWith('watch.')) return navigate('/watches')
   if (!message.number) return void markingRead?.then(messagesQuery.refresh)
   const isCommunityOrder = message.template.startsWith('order.') && (hasRole('clerk') || hasRole('committee'))

@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import { AgreeWatchLimits } from '../../api/lengths'
+import { useQuery } from '../../api/query'
 import ResidentPicker from '../../care/ResidentPicker.vue'
 import { t as roundWords } from '../../care/round/words'
 import { t } from '../../care/words'
@@ -11,24 +12,41 @@ import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
 import { readHomes } from '../../place/offlineLedger'
-import { navigate } from '../../router/router'
+import { id as renewedId, navigate } from '../../router/router'
 import Frame from '../Frame.vue'
 import RegisteredRelative from './RegisteredRelative.vue'
 
 // Sets up a neighbour watch (守望结对): who is watched, by which two neighbours, and when.
+// With a watch's id in the address, it starts from that watch's person and terms.
 
 /** From 6:00 to 21:00, inclusive. */
 const HOURS = Array.from({ length: 16 }, (_, index) => index + 6)
 /** The person who is watched, then the two neighbours. */
 const people = [0, 1, 2].map(() => ({ household: null as string | null, id: null as string | null }))
+const renews = renewedId.value === 'new' ? '' : renewedId.value
 const form = useForm({
-  draft: 'watch',
+  draft: `watch ${renews}`.trim(),
   initial: { people, weekdays: [1, 2, 3, 4, 5, 6, 7], hour: 9, about: '', kin: '', kinName: '', signed: false },
 })
 const { values } = form
 const weekdayOptions = computed(() => t.weekdays.map((label, index) => ({ value: index + 1, label })))
 const elder = computed(() => values.people[0]!)
 const homes = readHomes().data
+
+if (renews) {
+  watch(
+    useQuery(() => '/watches').data,
+    async watches => {
+      const earlier = watches?.items.find(each => each.commitment_id === renews)
+      await form.loaded
+      if (!earlier?.renewal || elder.value.household) return
+      const { person_id: id, household, weekdays, hour } = earlier.renewal
+      Object.assign(elder.value, { id, household })
+      Object.assign(values, { weekdays: [...weekdays], hour, about: earlier.about })
+    },
+    { immediate: true },
+  )
+}
 
 async function createWatch() {
   const { people: chosen, kin, kinName, ...terms } = values

@@ -110,13 +110,19 @@ function cardTitle({ kind, address, confidential, about }: CommitmentView): stri
   return confidential ? t.confidentialPromise : about
 }
 
-function cardNote({ kind, death, about, seen_on: seenOn, household, address, confidential }: CommitmentView): string {
+function cardNote(commitment: CommitmentView): string {
+  const { kind, death, change, about, seen_on: seenOn, household, address, confidential } = commitment
   const lastVisit = seenOn ? t.seen(formatFullDate(seenOn)) : t.neverSeen
   const parts =
     kind === 'visit'
       ? [death && t.deaths[death], about, lastVisit]
       : [t.promised, household && !confidential && localized(address)]
-  return parts.filter(Boolean).join(' · ')
+  return [change && t.changes[change], ...parts].filter(Boolean).join(' · ')
+}
+
+function errandNote({ address, change, papers_elsewhere: isElsewhere, lacks_principal: isUnsigned }: CommitmentView) {
+  const flags = [change && t.changes[change], isElsewhere && t.papersElsewhere, isUnsigned && t.noPrincipal]
+  return [localized(address), ...flags].filter(Boolean).join(' · ')
 }
 </script>
 
@@ -190,6 +196,19 @@ function cardNote({ kind, death, about, seen_on: seenOn, household, address, con
         </ul>
       </Listing>
     </section>
+    <section v-if="roundQuery.data.value?.ended?.length">
+      <h2>{{ t.endedLately }}</h2>
+      <ul class="card-list">
+        <ListRow
+          v-for="{ commitment_id, address, about, change } in roundQuery.data.value.ended"
+          :key="commitment_id"
+          :title="localized(address)"
+          :note="about"
+          :state="change ? t.changes[change] : ''"
+        />
+      </ul>
+      <p class="soft">{{ t.resumesIfCorrected }}</p>
+    </section>
     <section v-if="errands.length || unsentErrands.length">
       <h2>{{ t.errands }}</h2>
       <ul class="card-list">
@@ -206,9 +225,7 @@ function cardNote({ kind, death, about, seen_on: seenOn, household, address, con
           :key="commitment.commitment_id"
           :href="commitmentLink(commitment)"
           :title="commitment.about"
-          :note="
-            [localized(commitment.address), commitment.lacks_principal && t.noPrincipal].filter(Boolean).join(' · ')
-          "
+          :note="errandNote(commitment)"
           :state="lastUnsentStep(commitment.commitment_id, waiting)?.state ?? describeErrandState(commitment)"
           :late="
             !commitment.errand.office &&
