@@ -21,7 +21,8 @@ SELECT
     (SELECT count(*) FROM consultation
      WHERE community = ANY(:communities) AND reason IS NULL AND asked_at <@ tstzrange(:begin, :end))
         AS consultations,
-    (SELECT count(*) FROM hearing WHERE community = ANY(:communities) AND closed_at <@ tstzrange(:begin, :end))
+    (SELECT count(*) FROM hearing
+     WHERE community = ANY(:communities) AND closed_at <@ tstzrange(:begin, :end))
         + (SELECT count(*) FROM small_hearing
            WHERE community = ANY(:communities) AND state = 'recorded'
            AND held_at <@ tstzrange(:begin, :end))

@@ -8,7 +8,7 @@ _TARGET = """
 SELECT target_id, place_above(building, 'grid') AS grid FROM canvass_target
 WHERE canvass_id = :canvass AND person_id = :person
 """
-_TOLD = "SELECT account_id, template FROM message WHERE template LIKE 'care.%' ORDER BY at, message_id"
+_TOLD = "SELECT person, template FROM message WHERE template LIKE 'care.%' ORDER BY at, message_id"
 
 
 def read_commitment(world, _person, commitment_id):
