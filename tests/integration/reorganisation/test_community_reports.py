@@ -18,8 +18,11 @@ from contracts.governance.commands.funds import GrantBudget
 from contracts.governance.commands.tasks import ProposeTask, ReportTaskDone
 from contracts.governance.queries import GetCivicSummary, GetOwnTask, ListCommunityReports
 from contracts.governance.views.community_reports import ReportSubject, ReportText
+from contracts.registry.commands.rounds import WriteEntry
 from contracts.registry.queries.rounds import GetCareCounts
+from contracts.registry.views.rounds import Met
 from contracts.vocabulary import Evidence, MediaKind
+from gateway.routes.governance import report_content
 from services.retention import delete_old
 from tests.contract.samples.community_reports import CONTENT
 from tests.integration.reorganisation.town import plan
@@ -91,6 +94,23 @@ def test_the_heir_withdraws_the_texts_of_a_community_that_has_ended(town):
     town.reorganise(plan(ended={"east": "west"}))
     heir = replace(town.who("committee-west"), scope={"community": "west", INHERITED: "east"})
     town.does(heir, WithdrawReportTexts, report_id=key, reason="写了姓名")
+
+
+def test_the_heirs_report_counts_the_work_and_the_money_of_its_predecessor(town, monkeypatch):
+    def draft(code, **scope):
+        caller = replace(town.who(f"committee-{code}"), scope={"community": code, **scope})
+        monkeypatch.setattr(report_content, "principal", lambda: caller)
+        monkeypatch.setattr(report_content, "send_query", lambda query: town.ask(query, caller))
+        found = report_content.assemble_report(GetCivicSummary(code=code, year=town.today.year))
+        return [(line.label.en, line.value.en) for each in found.sections for line in each.lines]
+
+    for _ in range(6):
+        town.does("worker-east-1", WriteEntry, entry_id=uuid4(), household="east-1a-h", met=Met.SPOKE)
+    town.settle("east-1")
+    town.grant("east", 10_000)
+    before, empty = draft("east"), draft("west")
+    town.reorganise(plan(ended={"east": "west"}))
+    assert draft("west", **{INHERITED: "east"}) == before != empty
 
 
 def test_drafts_and_the_reports_on_tasks_expire(town):

@@ -4,7 +4,7 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from contracts.registry.events import AccountOpened, WatchChange, WatchChanged
+from contracts.registry.events import AccountOpened, CareChanged, CareNews, WatchChange, WatchChanged
 from contracts.vocabulary import Role
 from tests.integration.notify.message.test_telling import messages
 from tests.integration.notify.message.test_votes_told import hear
@@ -35,3 +35,20 @@ def test_the_service_centre_is_told_where_the_grid_has_no_worker(database):
 
 def test_the_helpers_are_told_of_an_end_and_the_worker_who_made_it_is_not(database):
     assert told_of(database, WatchChange.ENDED, by=WORKER, helpers=(NEIGHBOUR,)) == [[], [], ["watch.over"]]
+
+
+@pytest.mark.parametrize(
+    ("grid", "persons", "told"),
+    [
+        ("c01-g01", (NEIGHBOUR,), NEIGHBOUR),
+        ("c01-g01", (), WORKER),
+        ("c01-g02", (), CLERK),
+        (None, (), CLERK),
+    ],
+)
+def test_an_alarm_that_changes_hands_always_reaches_somebody(database, grid, persons, told):
+    told_of(database, WatchChange.ENDED, by=WORKER)
+    place = {"community": "c01", "grid": grid, "persons": persons}
+    hear(database, CareChanged(news=CareNews.ALARM_ARRIVED, about=uuid4(), at=AT, **place), source="registry")
+    pages = {each: messages(database, each, everything=True).items for each in (WORKER, CLERK, NEIGHBOUR)}
+    assert [(to, each.template) for to in pages for each in pages[to]] == [(told, "watch.worker_called")]

@@ -8,9 +8,9 @@ import pytest
 import sqlalchemy as sa
 from alembic import command
 from alembic.config import Config
-from chassis.data.migrations import migrate
 from msgspec.structs import replace
 
+from chassis.data.migrate import migrate
 from contracts.registry.commands.reference import DefinePlace
 from contracts.registry.commands.rounds import CorrectEntry, PlanVisits, TakeErrand
 from contracts.registry.commands.volunteers import AskForHelp, FoundTeam, JoinTask, JoinTeam, OfferTask
@@ -48,7 +48,7 @@ FAR_WORKER = a_worker("c06-g01")
 @pytest.fixture
 def town(founded):
     """Give a district of its own, in which an old woman lives alone next to three neighbours."""
-    do(founded, replace(registering(HOME, person_id=ELDER), birthday=date(1945, 3, 2)))
+    do(founded, replace(registering(HOME, person_id=ELDER), birthday=date(1945, 3, 2), id_number=None))
     do(founded, *(registering(NEXT_DOOR, person_id=each) for each in (LEFT, RIGHT, STRANGER)))
     at(founded, "01T12:00")
     return founded
@@ -88,7 +88,7 @@ def flags(town, worker):
 
 
 def add_son(town):
-    do(town, replace(registering(HOME, person_id=SON), birthday=date(1990, 1, 1)))
+    do(town, replace(registering(HOME, person_id=SON), birthday=date(1990, 1, 1), id_number=None))
 
 
 def test_a_watch_moves_with_her_and_her_former_neighbours_see_and_hear_no_more(town):
@@ -279,8 +279,11 @@ def offered(town):
 
 
 def test_a_task_that_leaves_the_community_is_off_for_its_volunteers_and_waits_for_a_new_team(offered):
-    ((far,),) = rows(offered, "SELECT min(code) FROM place WHERE tier = 'household' AND code ^@ 'c06-g01'")
-    moves(offered, ELDER, far)
+    change(
+        offered,
+        DefinePlace(command_id=uuid4(), code=NEXT_GRID.partition("-d")[0], parent="c06-g01", on=TODAY),
+    )
+    moves(offered, ELDER, NEXT_GRID)
     assert {("task_off", (LEFT,)), ("arrived", "c06-g01")} <= news(offered)
     assert rows(offered, "SELECT state, team_id, helpers FROM commitment") == [("open", None, [])]
 

@@ -5,8 +5,8 @@ Registry applies them as it starts, like any other move, so the new grid workers
 
 from alembic import op
 
-revision = "0087"
-down_revision = "0086"
+revision = "0088"
+down_revision = "0087"
 branch_labels = None
 depends_on = None
 

@@ -1,0 +1,51 @@
+import { expect, test, vi } from 'vitest'
+import WatchCard from '../src/care/WatchCard.vue'
+import NewWatch from '../src/phone/care/NewWatch.vue'
+import Today from '../src/phone/round/Today.vue'
+import { path } from '../src/router/router'
+import { mount } from './pages'
+import { fakeServer, json } from './server'
+import { waitFor } from './waiting'
+
+vi.mock('../src/session/session', async original => ({
+  ...(await original<object>()),
+  hasRole: (role: string) => role === 'grid_worker',
+}))
+
+const address = { zh: '5单元401', en: 'Flat 401' }
+const agreement = {
+  commitment_id: 'w1',
+  state: 'open',
+  address,
+  about: '厨房窗帘拉开',
+  expected_at: '2026-03-02T10:00:00Z',
+  neighbours: 0,
+  renewal: { person_id: 'p1', household: 'h1', weekdays: [1, 3], hour: 11 },
+}
+
+test('a watch without neighbours leads its worker to a form that has its terms', async () => {
+  fakeServer(({ url }) => json({ items: url.endsWith('/watches') ? [agreement] : [{ code: 'h1', name_zh: '401' }] }))
+  const card = document.createElement('div')
+  mount(card, WatchCard, { agreement })
+  expect(card.textContent).toContain('附近已没有结对的邻居')
+  path.value = card.querySelector('a')!.getAttribute('href')!
+  const page = document.createElement('div')
+  mount(page, NewWatch)
+  await waitFor(() => expect(page.querySelector<HTMLInputElement>('#about')?.value).toBe('厨房窗帘拉开'))
+  expect(page.querySelector<HTMLSelectElement>('#hour')!.value).toBe('11')
+})
+
+test('today says what has arrived, whose papers are elsewhere, and what has ended', async () => {
+  const visit = { commitment_id: 'v1', kind: 'visit', address, about: '血压高', due_on: '2026-03-20' }
+  const errand = { ...visit, commitment_id: 'e1', kind: 'errand', errand: {}, papers_elsewhere: true }
+  const round = {
+    today: '2026-03-02',
+    written: {},
+    items: [{ ...visit, change: 'arrived' }, errand],
+    ended: [{ ...visit, commitment_id: 'v2', change: 'died' }],
+  }
+  fakeServer(({ url }) => json(url.endsWith('/round') ? round : { items: [], teams: [], tasks: [] }))
+  const page = document.createElement('div')
+  mount(page, Today)
+  await waitFor(() => expect(page.textContent).toMatch(/新网格转来.*最近自动结束的.*居民已去世.*请当面接收/s))
+})
