@@ -24,7 +24,7 @@ const agreement = {
 }
 
 test('a watch without neighbours leads its worker to a form that has its terms', async () => {
-  fakeServer(({ url }) => json({ items: url.endsWith('/watches') ? [agreement] : [{ code: 'h1', name_zh: '401' }] }))
+  fakeServer(request => json({ items: request.path === '/watches' ? [agreement] : [{ code: 'h1', name_zh: '401' }] }))
   const card = document.createElement('div')
   mount(card, WatchCard, { agreement })
   expect(card.textContent).toContain('附近已没有结对的邻居')
@@ -44,7 +44,7 @@ test('today says what has arrived, whose papers are elsewhere, and what has ende
     items: [{ ...visit, change: 'arrived' }, errand],
     ended: [{ ...visit, commitment_id: 'v2', change: 'died' }],
   }
-  fakeServer(({ url }) => json(url.endsWith('/round') ? round : { items: [], teams: [], tasks: [] }))
+  fakeServer(request => json(request.path === '/round' ? round : { items: [], teams: [], tasks: [] }))
   const page = document.createElement('div')
   mount(page, Today)
   await waitFor(() => expect(page.textContent).toMatch(/新网格转来.*最近自动结束的.*居民已去世.*请当面接收/s))

@@ -183,13 +183,15 @@ const en: typeof zh = {
   endings: {
     withdrawn: 'The person ended it on their phone. Please confirm this with them.',
     by_staff: 'A member of staff ended it.',
-    moved: 'The register says that the person has left the district. If they are back within 30 days, the watch resumes.',
+    moved:
+      'The register says that the person has left the district. If they are back within 30 days, the watch resumes.',
     died: 'The register says that the person has died. If that is wrong, ask the service centre to correct it; the watch then resumes.',
   },
   toResume: 'To start it again, ask the grid worker.',
   agreeAgain: 'Agree on a new watch',
   short: 'A neighbour has left. Please stand in, and find another.',
-  noNeighbours: 'No neighbour of this watch lives near any more, so alarms go straight to the grid worker. Please stand in.',
+  noNeighbours:
+    'No neighbour of this watch lives near any more, so alarms go straight to the grid worker. Please stand in.',
   arrived: 'Came with the resident’s new address or grid',
   lookFor: sign => `The agreed sign: ${sign}`,
   well: 'All is well',
