@@ -42,6 +42,7 @@ PASSING_TYPES = (
     "registry.party.",
     "registry.person.changed.",
     "registry.roll_call.",
+    "registry.care.",
     "registry.update.",
     "registry.watch.",
 )

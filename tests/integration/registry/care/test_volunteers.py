@@ -20,8 +20,8 @@ from contracts.registry.commands.volunteers import (
 from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.queries.rounds import GetCertificate, GetVolunteering
 from contracts.vocabulary import Role
-from demo.district.accounts import make_demo_account
-from services.registry.accounts.handlers import define_account
+from demo.district.accounts import DemoAccount, make_demo_account
+from demo.district.seed import define_accounts
 from services.registry.care.volunteers import queries
 from services.registry.privacy.own_data import get_own_record
 from tests.integration.community_reports import reported_care
@@ -139,9 +139,11 @@ def test_nobody_is_signed_up_who_has_not_joined_the_team(offered):
 
 
 def employ_organiser(town, *, grid=GRID):
-    account = make_demo_account("organiser", "王芳", Role.GRID_WORKER, community=grid[:3], grid=grid).account
+    account = make_demo_account("organiser", "王芳", Role.GRID_WORKER, community=grid[:3], grid=grid)
     with town.writing(Context.for_system()) as uow:
-        define_account(replace(account, account_id=WORKER.account), uow)
+        define_accounts(
+            [DemoAccount(account.login, replace(account.account, account_id=WORKER.account))], uow
+        )
 
 
 def test_the_next_worker_records_the_hours_of_an_organiser_who_has_left_the_grid(offered):

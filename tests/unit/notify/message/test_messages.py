@@ -173,6 +173,7 @@ def test_only_messages_that_warn_of_a_danger_are_marked() -> None:
         "order.danger",
         "case.danger_escalated",
         "announcement.danger",
+        "care.roll_call_arrived",
         "watch.missed",
         "watch.worker_called",
     }
