@@ -496,6 +496,7 @@ ALL = (
     WatchWorkerCalled,
     WatchEscalated,
     WatchChanged,
+    CareChanged,
     RegisterUpdateChanged,
     ReorganisationInForce,
     RepresentativesElected,
