@@ -334,6 +334,12 @@ RETENTION = (
     ),
     Kept(
         database="governance",
+        table="person_departure",
+        holds="that the person with an id has died, moved or been deleted, and when that was recorded",
+        why="nobody may vote or sign in their name; after a deletion, only the deletion is kept",
+    ),
+    Kept(
+        database="governance",
         table="roll_entry",
         holds="which accounts are on the roll of a vote",
         why="anybody on it can have the result checked",

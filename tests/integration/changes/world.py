@@ -35,9 +35,10 @@ SELECT household, place_above(household, 'building') AS building, place_above(ho
     place_above(household, 'community') AS community, valid_to IS NULL AS is_current
 FROM residence WHERE person_id = :id ORDER BY valid_from DESC LIMIT 1
 """
+# Only the demo's logins have a dash. The password of an elected member's account is not known.
 _STAFF_IN_OFFICE = """
 SELECT login FROM credential JOIN account USING (account_id)
-WHERE roles ? :role AND (community = :place OR grid = :place) ORDER BY login
+WHERE roles ? :role AND (community = :place OR grid = :place) AND strpos(login, '-') > 0 ORDER BY login
 """
 
 
