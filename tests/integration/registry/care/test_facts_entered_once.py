@@ -173,6 +173,7 @@ class TestSignOfLife:
 
     def test_a_visit_that_names_nobody_counts_for_the_only_occupant_and_for_one_day(self, town):
         do(town, moving(DAUGHTER, None, DAY))
+        apply_person_changes(town)
         self.visit(town, person_id=None)
         assert (at(town, "02T12:00"), at(town, "03T09:00")) == ([], ["missed"])
 
