@@ -4,7 +4,7 @@ import DepartureTag from './DepartureTag.vue'
 import { t } from './words'
 
 /** Lists whom a vote or an election names although they have died or left, and what to do about each. */
-defineProps<{ persons?: DepartedPerson[] }>()
+defineProps<{ persons: DepartedPerson[] | undefined }>()
 </script>
 
 <template>

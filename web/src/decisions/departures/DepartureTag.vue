@@ -3,7 +3,7 @@ import type { Departure } from '../../api/types'
 import { t } from './words'
 
 /** Says, beside a name, that the person has died or left. */
-defineProps<{ departure?: Departure }>()
+defineProps<{ departure: Departure | undefined }>()
 </script>
 
 <template>
