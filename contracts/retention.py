@@ -77,7 +77,7 @@ RETENTION = (
     Kept(
         database="registry",
         table="register_update",
-        holds="a move, birth, death, number or empty flat that was handed in, encrypted, once settled",
+        holds="a register update, such as a move, a death or a sale, encrypted, once settled",
         why="the worker reads the decision, and a mistake can be undone",
         period=180 * _DAY,
         since="settled_at",

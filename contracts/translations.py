@@ -773,6 +773,46 @@ SENTENCES = {
     "this person has signed in or is in other records by now; record a move out instead": (
         "此人已登录过或已有其他记录，请改为登记迁出"
     ),
+    "they live in this flat already; choose the new one": ("他们本来就住在这一户，请选择新的住址"),
+    "enter the area in square metres, such as 68.25": ("请填写以平方米计的面积，例如68.25"),
+    "enter only the number on the door, such as 502": ("请只填写门牌号，例如502"),
+    "enter the name of each new owner": ("请填写每位新产权人的姓名或名称"),
+    "a new owner's number is not valid; check it against the document": (
+        "新产权人的证件号码有误，请对照证件核对"
+    ),
+    "only the service centre can close this question": ("这一项只能由社区服务中心办结"),
+    "choose the flat that they have moved to": ("请选择搬去的住址，具体到户"),
+    "none of them is on record in this flat; check the address": ("这些人都没有登记在这一户，请核对住址"),
+    "another household is on record in that flat; record its move first, or tick that they join it": (
+        "新住址已登记有另一户。请先登记那一户迁出，或勾选“并入该户”"
+    ),
+    "no owner of this name has died; record the death first": ("没有这个姓名的已故产权人，请先登记去世"),
+    "the owners on record came later than this day; check the date": (
+        "这个日期早于现产权人取得房屋的日期，请核对"
+    ),
+    "these owners are on record already; check the names": ("这些产权人已经登记在册，请核对姓名"),
+    "the owners have changed again since; undo the later change first": (
+        "此后产权人又有变更，请先撤销后一次变更"
+    ),
+    "choose the property that has changed hands": ("请选择变更产权的房屋"),
+    "this flat's area is not on record; enter it from the deed": ("这套房屋还没有登记面积，请按产权证填写"),
+    "a new owner is on record as deceased; name the heirs instead": (
+        "新产权人中有人已登记去世，请改填其继承人"
+    ),
+    "enter the ID number of each new owner who does not live here": (
+        "不住在这一户的新产权人，请填写证件号码"
+    ),
+    "a new owner's number is on record under another name; check both": (
+        "新产权人的证件号码登记在别人名下，请核对姓名和号码"
+    ),
+    "this person is the head of the household already": ("此人已经是户主，请另选一人"),
+    "the door has this number already; enter the right one": ("现在登记的就是这个门牌号，请填写正确的号码"),
+    "the door's number has changed again since; correct it on the household's page": (
+        "此后门牌号又改过，请到住户页面更正"
+    ),
+    "another door has this number; move the household there, or correct that door's number first": (
+        "本单元已有这个门牌号。住户登记错了门的，请办理整户搬迁；那一户的门牌也错了的，请先更正那一户"
+    ),
     "choose at least one care need": "请至少选一项关怀需求",
     "this person is not on record here; correct the update or decline it": (
         "这一户的登记中没有此人，请更正或退回"

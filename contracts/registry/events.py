@@ -341,6 +341,8 @@ class UpdateNews(StrEnum):
     UNDONE = "undone"
     MERGED = "merged"
     RETRACTED = "retracted"
+    ASKED = "asked"
+    DROPPED = "dropped"
 
 
 class RegisterUpdateChanged(msgspec.Struct, frozen=True, kw_only=True):

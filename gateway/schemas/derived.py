@@ -33,7 +33,7 @@ _HTTP_NAMES = {"master_id": "master"}
 _SCHEMA_NAMES = {
     each: f"{each}Given"
     for each in (
-        *("Appointment", "Facility", "PartyConsent", "Premises", "Provider", "UpdateDetails"),
+        *("Appointment", "Facility", "PartyConsent", "Premises", "Provider", "UpdateDetails", "NewOwner"),
         *("ReorganisationPlan", "Founding", "Moving", "Renaming", "Ending", "StaffMove", "PremisesMove"),
         *("DangerRules", "DangerRule", "WordList", "ContextWords", "DutyLevel"),
     )

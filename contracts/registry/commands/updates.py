@@ -3,7 +3,9 @@
 from typing import Annotated, ClassVar
 from uuid import UUID
 
-from contracts.limits import limited
+from msgspec import UNSET, UnsetType
+
+from contracts.limits import described, limited
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.views.updates import RegisterUpdateReceipt, UpdateDetails
 
@@ -12,7 +14,7 @@ _Reason = Annotated[str, limited(minLength=MIN_REASON_LENGTH, maxLength=MAX_REAS
 
 
 class SubmitRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
-    """Report a move, a birth, a death, a new phone number, a care need or an empty flat in your grid.
+    """Report a change in a household that you look after, such as a move, a death or the sale of its flat.
 
     The register changes only when the service centre confirms the update. Until then, a reported death pauses
     routine visits if nobody else lives there.
@@ -23,6 +25,7 @@ class SubmitRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):
     command_id: UUID
     update_id: UUID
     details: UpdateDetails
+    confirm: Annotated[bool | UnsetType, described("For a clerk: enter it in the register at once.")] = UNSET
 
 
 class ConfirmRegisterUpdate(RegistryCommand[RegisterUpdateReceipt]):

@@ -32,6 +32,7 @@ class ListRegisterUpdates(RegistryQuery[RegisterUpdatePage]):
     method: ClassVar[str] = "list_register_updates"
     cursor: Cursor | None = None
     limit: PageSize = 20
+    household: Code | None = None
 
 
 class CountRegisterUpdates(RegistryQuery[RegisterUpdateCount]):

@@ -261,6 +261,7 @@ class OwnerView(msgspec.Struct, frozen=True, kw_only=True):
     name: str
     organisation: bool
     since: date
+    has_died: bool = False
 
 
 class UnitView(msgspec.Struct, frozen=True, kw_only=True):

@@ -7,15 +7,16 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.changes import PersonStatus
 from contracts.limits import AnyDay, Code, described, limited
 from contracts.registry.views.facts import HomeTenure, PersonFacts
 from contracts.registry.views.lists import CareNeed
-from contracts.registry.views.people import Relation
+from contracts.registry.views.people import IdKind, Relation
 from contracts.vocabulary import Name
 
 
 class UpdateKind(StrEnum):
-    """The kind of change that a grid worker reports."""
+    """The kind of change that a grid worker reports, or a clerk enters."""
 
     MOVE_IN = "move_in"  # 迁入
     MOVE_OUT = "move_out"  # 迁出
@@ -24,6 +25,11 @@ class UpdateKind(StrEnum):
     PHONE = "phone"  # 换号码
     CARE_NEED = "care_need"  # 关怀需求
     VACANCY = "vacancy"  # 房屋空置
+    HOUSEHOLD_MOVE = "household_move"  # 整户搬迁
+    SALE = "sale"  # 房屋出售
+    INHERITANCE = "inheritance"  # 房屋继承
+    NEW_HEAD = "new_head"  # 变更户主
+    DOOR_NUMBER = "door_number"  # 更正门牌
 
 
 class UpdateState(StrEnum):
@@ -35,6 +41,15 @@ class UpdateState(StrEnum):
     WITHDRAWN = "withdrawn"  # 已撤回
     UNDONE = "undone"  # 已撤销
     MERGED = "merged"  # 已登记，一并办结
+
+
+class NewOwner(msgspec.Struct, frozen=True, kw_only=True):
+    """A buyer or an heir. A person needs `id_number`, unless they already live in the flat or own it."""
+
+    name: Annotated[str, limited(minLength=1, maxLength=64)]
+    id_number: Annotated[str, limited(maxLength=40)] = ""
+    id_kind: IdKind = IdKind.IDENTITY_CARD
+    is_organisation: bool = False
 
 
 class UpdateDetails(msgspec.Struct, frozen=True, kw_only=True):
@@ -52,6 +67,23 @@ class UpdateDetails(msgspec.Struct, frozen=True, kw_only=True):
     tenure: HomeTenure | None = None
     needs: Annotated[tuple[CareNeed, ...], limited(maxItems=len(CareNeed))] = ()
     note: Annotated[str, limited(maxLength=200)] = ""
+    members: Annotated[
+        tuple[UUID, ...],
+        limited(maxItems=100),
+        described("Who leaves with a household or at a sale; by default everybody but the buyers."),
+    ] = ()
+    stays_in_district: Annotated[bool, described("If so, confirming needs a `destination`.")] = False
+    destination: Annotated[Code | None, described("The new home; without one, they leave the district.")] = (
+        None
+    )
+    joins_household: Annotated[bool, described("The family joins a household, which keeps its head.")] = False
+    owners: Annotated[tuple[NewOwner, ...], limited(maxItems=10)] = ()
+    occupants_leave: Annotated[bool, described("Whether `members` move out at a sale.")] = False
+    unit_id: Annotated[UUID | None, described("What changes hands; by default the flat's dwelling.")] = None
+    area_m2: Annotated[
+        str, limited(maxLength=10), described("Of a sold flat that has no unit on record.")
+    ] = ""
+    door: Annotated[str, limited(maxLength=20), described("The right number of the door.")] = ""
 
 
 class RegisterUpdateReceipt(msgspec.Struct, frozen=True, kw_only=True):
@@ -92,6 +124,13 @@ class RegisterUpdateView(msgspec.Struct, frozen=True, kw_only=True):
     settled_by: str | None
     settled_at: datetime | None
     reason: str | None
+    member_names: tuple[str, ...] = ()
+    destination: Name | None = None
+    former_address: Annotated[Name | None, described("Before the door's number was corrected.")] = None
+    is_question: Annotated[bool, described("The register itself asks for a new head or for heirs.")] = False
+    person_status: Annotated[
+        PersonStatus | None, described("Set if the person of a waiting update has died or left meanwhile.")
+    ] = None
 
 
 class RegisterUpdatePage(msgspec.Struct, frozen=True, kw_only=True):

@@ -71,10 +71,10 @@ routes.query("/register-updates/count", CountRegisterUpdates, _CARERS)
 routes.command(
     "/register-updates",
     updates.SubmitRegisterUpdate,
-    _WORKER,
+    _CARERS,
     makes="update",
     status=201,
-    problems=("unknown_household",),
+    problems=_ENTERING,
     example={"details": {"kind": "vacancy", "household": "c02-g01-s01-d1-h101", "on": "2026-03-02"}},
 )
 routes.command(

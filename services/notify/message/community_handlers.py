@@ -35,6 +35,13 @@ _ANNOUNCEMENTS = {
     (True, False): CommunityTemplate.WARNED,
     (True, True): CommunityTemplate.DANGER_OVER,
 }
+_NEWS_FOR_CLERKS = {
+    UpdateNews.SUBMITTED,
+    UpdateNews.OVERDUE,
+    UpdateNews.RETRACTED,
+    UpdateNews.ASKED,
+    UpdateNews.DROPPED,
+}
 _WATCH_CHANGES = {
     WatchChange.ENDED: CommunityTemplate.WATCH_ENDED,
     WatchChange.DELETED: CommunityTemplate.WATCH_DELETED,
@@ -80,7 +87,7 @@ def send_weekly_summary(event: WeekSummed, uow: UnitOfWork) -> None:
 
 def notify_of_register_update(event: RegisterUpdateChanged, uow: UnitOfWork) -> None:
     """Notify the clerks of a waiting update to the register, and grid workers of an objection."""
-    waits = event.news in {UpdateNews.SUBMITTED, UpdateNews.OVERDUE, UpdateNews.RETRACTED}
+    waits = event.news in _NEWS_FOR_CLERKS
     relation = Relation(Role.CLERK, event.community) if waits else Relation(Role.GRID_WORKER, event.grid)
     template, staff = CommunityTemplate(f"update.{event.news}"), uow.store(Addressees).get(relation) or ()
     save_messages([Note(each, template, event.update_id, "", None, event.at) for each in staff], uow)

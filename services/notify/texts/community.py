@@ -19,6 +19,8 @@ class CommunityTemplate(StrEnum):
     UPDATE_UNDONE = "update.undone"
     UPDATE_MERGED = "update.merged"
     UPDATE_RETRACTED = "update.retracted"
+    UPDATE_ASKED = "update.asked"
+    UPDATE_DROPPED = "update.dropped"
     WATCH_MISSED = "watch.missed"
     WATCH_WORKER = "watch.worker_called"
     WATCH_ENDED = "watch.ended"
@@ -72,6 +74,14 @@ COMMUNITY_TEXTS: dict[CommunityTemplate, Text] = {
     CommunityTemplate.UPDATE_DECLINED: Text(
         "The service centre has declined an update from your grid. See why.",
         "您网格的一条居民变动被退回，请查看原因。",
+    ),
+    CommunityTemplate.UPDATE_ASKED: Text(
+        "A household needs a new head, or a flat a new owner. See the register updates.",
+        "有住户需要确定新户主，或有房屋需要登记继承人，请查看居民变动。",
+    ),
+    CommunityTemplate.UPDATE_DROPPED: Text(
+        "A waiting update was removed, because the resident's data has been deleted.",
+        "有居民的个人信息已删除，与其有关的一条待确认变动随之删除。",
     ),
     CommunityTemplate.UPDATE_UNDONE: Text(
         "An update from your grid was undone. See why, and check the household's visits and watch.",

@@ -75,6 +75,7 @@ def _find_reported_departures(
     waiting = [each.content.details for each in updates]
     empty = {each.household for each in waiting if each.kind is UpdateKind.VACANCY}
     reported = {each.person_id: ReportedDeparture.VACANCY for each in people if each.household in empty}
+    reported |= {member: ReportedDeparture.MOVE_OUT for each in waiting for member in each.members}
     for kind in (UpdateKind.MOVE_OUT, UpdateKind.DEATH):
         reported |= {
             each.person_id: ReportedDeparture(kind)

@@ -20,9 +20,10 @@ from services.registry.residents.people.fact_handlers import change_facts
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore, ResidenceStore
 from services.registry.residents.property.buildings import is_vacant, set_vacancy
-from services.registry.updates.update import ARRIVALS, Replaced, build_newcomer
+from services.registry.updates import doors, heads, relocation, transfers
+from services.registry.updates.update import ARRIVALS, TRANSFERS, Replaced, build_newcomer, has_movers
 
-_REASON = "网格员报送 handed in by the grid worker"
+_REASON = "居民变动 an update to the register"
 
 
 def enter(details: UpdateDetails, uow: UnitOfWork, *, known: Person | None) -> tuple[UUID | None, Replaced]:
@@ -38,6 +39,16 @@ def enter(details: UpdateDetails, uow: UnitOfWork, *, known: Person | None) -> t
         return None, Replaced(was_vacant=was_vacant)
     if details.kind in ARRIVALS:
         return _enter_arrival(details, known, uow)
+    if details.kind is Kind.DOOR_NUMBER:
+        return None, doors.correct_number(details, uow)
+    if details.kind in (*TRANSFERS, Kind.HOUSEHOLD_MOVE):
+        moved = relocation.move_together(details.members, details, uow) if has_movers(details) else Replaced()
+        transfer = transfers.transfer(details, uow) if details.kind in TRANSFERS else None
+        return details.person_id, replace(moved, transfer=transfer)
+    return _enter_for_resident(details, uow)
+
+
+def _enter_for_resident(details: UpdateDetails, uow: UnitOfWork) -> tuple[UUID, Replaced]:
     person = None if details.person_id is None else uow.store(PersonStore).get(details.person_id)
     home = None if person is None else uow.store(ResidenceStore).get(person.person_id)
     if person is None or home is None or home.household != details.household:
@@ -48,6 +59,10 @@ def enter(details: UpdateDetails, uow: UnitOfWork, *, known: Person | None) -> t
         earlier = {need.value: getattr(person.facts, need) for need in details.needs}
         change_facts(person.person_id, uow, **dict.fromkeys(earlier, True))
         return person.person_id, Replaced(needs=earlier)
+    if details.kind is Kind.NEW_HEAD:
+        return person.person_id, heads.name_head(home, uow)
+    if details.kind is Kind.MOVE_OUT and details.stays_in_district:
+        return person.person_id, relocation.move_together([person.person_id], details, uow)
     if details.kind is Kind.MOVE_OUT:
         moves.move(MovePerson(command_id=uuid7(), person_id=person.person_id, on=details.on), uow)
     elif details.kind is Kind.DEATH:
@@ -63,6 +78,7 @@ def _enter_arrival(details: UpdateDetails, known: Person | None, uow: UnitOfWork
     replaced = replace(
         Replaced() if known is None else _collect_replaced(known),
         had_home=home is not None,
+        former_home=home,
         was_vacant=is_vacant(uow.connection, details.household),
         lone_hosts=moves.list_lone_members(uow.connection, details.household),
     )

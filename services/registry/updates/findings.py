@@ -52,7 +52,10 @@ def retract_finding(update_id: UUID, uow: UnitOfWork) -> None:
 def _is_reported(details: UpdateDetails, uow: UnitOfWork) -> bool:
     params = {"building": find_building(uow.connection, details.household)}
     return any(
-        each.content.details.kind in {details.kind, UpdateKind.DEATH}
-        and (each.content.details.household, each.person_id) == (details.household, details.person_id)
+        details.person_id in each.content.details.members
+        or (
+            each.content.details.kind in {details.kind, UpdateKind.DEATH}
+            and (each.content.details.household, each.person_id) == (details.household, details.person_id)
+        )
         for each in RegisterUpdates.read(uow.connection, _WAITING, params)
     )

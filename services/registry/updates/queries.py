@@ -1,7 +1,7 @@
 """Lists the updates to the register for a grid's workers and its service centre."""
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
 import sqlalchemy as sa
@@ -18,6 +18,7 @@ from chassis.data.sql import (
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid
+from contracts.changes import PersonStatus
 from contracts.registry.queries.updates import CountRegisterUpdates, ListRegisterUpdates
 from contracts.registry.views.updates import (
     NewcomerMatch,
@@ -25,6 +26,7 @@ from contracts.registry.views.updates import (
     RegisterUpdatePage,
     RegisterUpdateView,
     UpdateDetails,
+    UpdateKind,
 )
 from contracts.vocabulary import Role
 from services.registry.care.rounds import repository as rounds
@@ -35,6 +37,8 @@ from services.registry.places.organisation.models import places
 from services.registry.residents.people import masking
 from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.person import Person
+from services.registry.residents.people.repository import PersonStore
+from services.registry.residents.property.buildings import find_building
 from services.registry.updates.matching import Matches, find_matches
 from services.registry.updates.repository import RegisterUpdates
 from services.registry.updates.update import RegisterUpdate
@@ -43,6 +47,11 @@ _update = RegisterUpdates.table.c
 _LAST_HOME = sa.text("""
 SELECT household, valid_to IS NOT NULL FROM residence WHERE person_id = :person_id
 ORDER BY valid_to DESC NULLS FIRST LIMIT 1
+""")
+_STATUS = sa.text("""
+SELECT CASE WHEN died_on IS NOT NULL THEN 'deceased' ELSE 'moved_away' END FROM person
+WHERE person_id = :person_id
+AND NOT EXISTS (SELECT FROM residence WHERE person_id = :person_id AND valid_to IS NULL)
 """)
 _MAX_OFFSET = 1_000_000
 
@@ -68,7 +77,10 @@ def list_updates(database: Database, principal: Principal, query: ListRegisterUp
             .where(_is_in_grids(list_own_grids(connection, principal)))
             .order_by(_update.settled_at.desc().nulls_first(), _update.submitted_at, _update.update_id)
         )
-        found = RegisterUpdates.fetch(connection, select.limit(query.limit + 1).offset(offset))
+        if query.household is None:
+            found = RegisterUpdates.fetch(connection, select.limit(query.limit + 1).offset(offset))
+        else:
+            found = _list_of_household(connection, select, query.household)[offset:][: query.limit + 1]
         updates, further = CURSORS.page(found, query.limit, lambda _: Cursor(offset + query.limit))
         to_decide = {
             each.update_id: find_matches(connection, each.content.details)
@@ -94,6 +106,16 @@ def count_updates(
     return RegisterUpdateCount(waiting=waiting, late=late)
 
 
+def _list_of_household(
+    connection: Connection, select: sa.Select[Any], household: str
+) -> list[RegisterUpdate]:
+    """Return the updates of one household. Only the building is stored unencrypted."""
+    found = RegisterUpdates.fetch(
+        connection, select.where(_update.building == find_building(connection, household))
+    )
+    return [each for each in found if each.content.details.household == household]
+
+
 def _is_in_grids(grids: Collection[str]) -> Condition:
     return _update.building.in_(sa.select(places.c.code).where(equals_any(places.c.parent, grids)))
 
@@ -105,7 +127,11 @@ def _build_views(
     to_decide: Mapping[UUID, Matches],
 ) -> tuple[RegisterUpdateView, ...]:
     """Build the views of updates. Personal details are masked, except for the updates in `to_decide`."""
-    addresses = rounds.load_addresses(connection, {each.content.details.household for each in updates})
+    details = [each.content.details for each in updates]
+    addresses = rounds.load_addresses(
+        connection, {code for each in details for code in (each.household, each.destination)}
+    )
+    members = PersonStore.find(connection, {member for each in details for member in each.members})
     names = rounds.load_account_names(
         connection, {by for each in updates for by in (each.submitted_by, each.settled_by) if by}
     )
@@ -129,9 +155,22 @@ def _build_views(
             settled_by=names.get(each.settled_by) if each.settled_by else None,
             settled_at=each.settled_at,
             reason=each.content.reason,
+            member_names=tuple(members[key].name for key in each.content.details.members if key in members),
+            destination=addresses.get(each.content.details.destination),
+            former_address=each.content.replaced.address if each.content.replaced else None,
+            is_question=each.is_question,
+            person_status=_find_status(connection, each),
         )
         for each in updates
     )
+
+
+def _find_status(connection: Connection, update: RegisterUpdate) -> PersonStatus | None:
+    """Return whether the person of a waiting update has died or left; None if they have not."""
+    if update.settled_at or update.person_id is None or update.content.details.kind is UpdateKind.INHERITANCE:
+        return None
+    status = connection.scalar(_STATUS, {"person_id": update.person_id})
+    return None if status is None else PersonStatus(status)
 
 
 def _build_match_view(connection: Connection, principal: Principal, person: Person) -> NewcomerMatch:
@@ -160,7 +199,7 @@ def _log_access(database: Database, principal: Principal, views: Sequence[Regist
         unmasked = ("id_number", "phone") if view.settled_at is None and principal.has(Role.CLERK) else ()
         facts = (FACTS,) if view.details.needs or (view.original and view.original.needs) else ()
         fields = ("home_notes", *facts, *(each for each in unmasked if getattr(view.details, each)))
-        ids = (view.details.person_id, *(each.person_id for each in view.matches))
+        ids = (view.details.person_id, *view.details.members, *(each.person_id for each in view.matches))
         seen.setdefault(fields, set()).update(each for each in ids if each)
     for shown, persons in seen.items():
         residents.log_access(database, principal, (), persons=persons, fields=shown)
@@ -171,6 +210,10 @@ def _mask_details(details: UpdateDetails) -> UpdateDetails:
         details,
         phone=details.phone and masking.mask_phone(details.phone),
         id_number=details.id_number and masking.mask_id_number(details.id_number),
+        owners=tuple(
+            replace(each, id_number=each.id_number and masking.mask_id_number(each.id_number))
+            for each in details.owners
+        ),
     )
 
 

@@ -35,7 +35,13 @@ updates = sa.Table(
     sa.Column("settled_at", _TIME),
 )
 
-_OF_PERSON = "WHERE person_id = %(person_id)s ORDER BY submitted_at DESC"
+_NEAR_PERSON = """
+WHERE person_id = %(person_id)s OR building IN (
+    SELECT place_above(household, 'building') FROM residence WHERE person_id = %(person_id)s
+    UNION SELECT place_above(place, 'building') FROM ownership JOIN property_unit USING (unit_id)
+    WHERE person_id = %(person_id)s
+) ORDER BY submitted_at DESC
+"""
 _HOMES = sa.text("SELECT household FROM residence WHERE person_id = :person_id")
 _LABELS: dict[str, str] = {
     UpdateKind.MOVE_IN: "迁入 moved in",
@@ -44,6 +50,11 @@ _LABELS: dict[str, str] = {
     UpdateKind.DEATH: "去世 death",
     UpdateKind.PHONE: "换号码 new number",
     UpdateKind.CARE_NEED: "关怀需求 care need",
+    UpdateKind.HOUSEHOLD_MOVE: "整户搬迁 the household moved",
+    UpdateKind.SALE: "房屋出售 the flat was sold",
+    UpdateKind.INHERITANCE: "房屋继承 inheritance",
+    UpdateKind.NEW_HEAD: "变更户主 new head of household",
+    UpdateKind.DOOR_NUMBER: "更正门牌 door number corrected",
     CareNeed.LIVES_ALONE: "独居 lives alone",
     CareNeed.HAS_DISABILITY: "残疾 has a disability",
     CareNeed.LIMITED_MOBILITY: "行动不便 limited mobility",
@@ -102,8 +113,12 @@ def find_updates_about(
 
 def list_update_notes(connection: Connection, person_id: UUID) -> tuple[HomeNote, ...]:
     """Return the updates that were submitted about a person, for the copy of their own data."""
-    found = RegisterUpdates.read(connection, _OF_PERSON, {"person_id": person_id})
-    return tuple(HomeNote(at=each.submitted_at, text=_format_note(each)) for each in found)
+    found = RegisterUpdates.read(connection, _NEAR_PERSON, {"person_id": person_id})
+    return tuple(
+        HomeNote(at=each.submitted_at, text=_format_note(each))
+        for each in found
+        if person_id in each.list_person_ids()
+    )
 
 
 def _format_note(update: RegisterUpdate) -> str:

@@ -4,6 +4,7 @@ Residences are written at once, and a refusal would not roll them back, so every
 """
 
 from typing import Any
+from uuid import UUID
 
 import sqlalchemy as sa
 from msgspec.structs import replace
@@ -11,7 +12,6 @@ from msgspec.structs import replace
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import Conflict
 from contracts.envelope import uuid7
-from contracts.registry.commands.facts import SetVacancy
 from contracts.registry.commands.people import CorrectPerson, Removable
 from contracts.registry.views.people import Relation
 from contracts.registry.views.updates import UpdateDetails
@@ -24,42 +24,58 @@ from services.registry.residents.people.correction_handlers import correct_perso
 from services.registry.residents.people.errors import HeadKnown
 from services.registry.residents.people.fact_handlers import change_facts
 from services.registry.residents.people.persistence import queue_account_review
-from services.registry.residents.people.person import Person, Residence
-from services.registry.residents.property.buildings import mark_occupied, set_vacancy
-from services.registry.updates.update import Replaced
+from services.registry.residents.people.person import Person, Residence, end_residence
+from services.registry.residents.property.buildings import find_building, mark_flats, mark_occupied
+from services.registry.updates import doors, heads, relocation, transfers
+from services.registry.updates.update import TRANSFERS, Mover, Replaced
+from services.registry.updates.usage import is_newcomer_in_use
 
 _REASON = "撤销误确认的变动 a mistaken update was undone"
-# The arrival itself accounts for one update, and for one correction if it has set the tenure.
-_IS_IN_USE = sa.text("""
-SELECT EXISTS (SELECT FROM account WHERE account_id = :id)
-    OR EXISTS (SELECT FROM roll_elector WHERE person_id = :id)
-    OR EXISTS (SELECT FROM roll_ruling WHERE person_id = :id)
-    OR EXISTS (SELECT FROM ownership WHERE person_id = :id)
-    OR EXISTS (SELECT FROM commitment WHERE person_id = :id)
-    OR EXISTS (SELECT FROM diary_entry WHERE person_id = :id)
-    OR EXISTS (SELECT FROM diary_version WHERE person_id = :id)
-    OR EXISTS (SELECT FROM canvass_target WHERE person_id = :id)
-    OR EXISTS (SELECT FROM data_request WHERE person_id = :id)
-    OR EXISTS (SELECT FROM phone_change WHERE person_id = :id)
-    OR EXISTS (SELECT FROM party_offer WHERE person_id = :id)
-    OR EXISTS (SELECT FROM team_member WHERE person_id = :id)
-    OR EXISTS (SELECT FROM volunteer_service WHERE person_id = :id)
-    OR (SELECT count(*) FROM register_update WHERE person_id = :id) > 1
-    OR (SELECT count(*) FROM person_correction WHERE person_id = :id) > :own_corrections
-""")
 _DELETE_RESIDENCE = sa.text("DELETE FROM residence WHERE person_id = :id AND valid_to IS NULL")
 
 
 def undo(details: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> None:
     """Restore what a confirmation has replaced. Raises: Conflict, HeadKnown, UnknownPerson."""
-    if details.person_id is None:
-        if not replaced.was_vacant:
-            mark_occupied(details.household, uow)
-        return
-    person = uow.store(repository.PersonStore).get(details.person_id)
-    homes = repository.lock_residences(uow.connection, details.person_id)
+    if details.kind in TRANSFERS or replaced.movers:
+        _undo_move_and_transfer(details, replaced, uow)
+    elif details.kind is Kind.NEW_HEAD:
+        heads.restore_relations(details, replaced, uow)
+    elif details.kind is Kind.DOOR_NUMBER:
+        doors.restore_number(details, replaced, uow)
+    elif details.person_id is not None:
+        _undo_for_person(details.person_id, details, replaced, uow)
+    elif details.kind is Kind.HOUSEHOLD_MOVE:
+        raise Conflict(relocation.CHANGED_SINCE)
+    elif not replaced.was_vacant:
+        mark_occupied(details.household, uow)
+
+
+def _undo_move_and_transfer(details: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> None:
+    """Give a flat back to its former owners, and bring back those who have moved."""
+    latest = [relocation.require_unchanged(each, details, uow) for each in replaced.movers]
+    for mover in replaced.movers:
+        _refuse_second_head(mover.residence, uow)
+    if replaced.transfer is not None:
+        transfers.undo_transfer(replaced.transfer, uow)
+    for mover, home in zip(replaced.movers, latest, strict=True):
+        _bring_back(mover, home, uow)
+    if details.destination is not None:
+        _restore_household(details.destination, replaced, uow)
+
+
+def _bring_back(mover: Mover, latest: Residence, uow: UnitOfWork) -> None:
+    before = mover.residence
+    if latest.valid_from != before.valid_from:
+        uow.connection.execute(_DELETE_RESIDENCE, {"id": before.person_id})
+    _reopen(before, Replaced(tenure=mover.tenure, lives_alone=mover.lives_alone), uow)
+    _record_undone_move(latest, uow)
+
+
+def _undo_for_person(person_id: UUID, details: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> None:
+    person = uow.store(repository.PersonStore).get(person_id)
+    homes = repository.lock_residences(uow.connection, person_id)
     if person is None or not homes or not _is_still_in_effect(details, person, homes[0]):
-        raise Conflict("the record has changed since; correct it on the person's page")
+        raise Conflict(relocation.CHANGED_SINCE)
     if details.kind is Kind.DEATH:
         _correct(person, uow, remove=(Removable.DIED_ON,))
     elif details.kind is Kind.PHONE:
@@ -88,7 +104,7 @@ def _is_still_in_effect(details: UpdateDetails, person: Person, latest: Residenc
     if person.died_on is not None or latest.household != details.household:
         return False
     if details.kind is Kind.MOVE_OUT:
-        return latest.valid_to == details.on
+        return latest == end_residence(latest, details.on)
     return (latest.valid_from, latest.valid_to) == (details.on, None)
 
 
@@ -98,7 +114,7 @@ def _undo_arrival(
     """Delete a newly registered person, or else restore their earlier details and home."""
     params = {"id": person.person_id}
     if replaced.is_new_person:
-        if uow.connection.scalar(_IS_IN_USE, {**params, "own_corrections": 1 if details.tenure else 0}):
+        if is_newcomer_in_use(uow.connection, person.person_id, has_tenure=details.tenure is not None):
             raise Conflict(
                 "this person has signed in or is in other records by now; record a move out instead"
             )
@@ -107,12 +123,14 @@ def _undo_arrival(
         _restore_numbers(person, details, replaced, uow)
         change_facts(person.person_id, uow, tenure=replaced.tenure)
         _record_undone_move(homes[0], uow)
-    if replaced.had_home:
-        _refuse_second_head(homes[1], uow)
+    former = (replaced.former_home or homes[1]) if replaced.had_home else None
+    if former is not None:
+        _refuse_second_head(former, uow)
     # Without a residence, deleting the person leaves the household's diary alone.
-    uow.connection.execute(_DELETE_RESIDENCE, params)
-    if replaced.had_home:
-        _reopen(homes[1], replaced, uow)
+    if former is None or former.valid_from != homes[0].valid_from:
+        uow.connection.execute(_DELETE_RESIDENCE, params)
+    if former is not None:
+        _reopen(former, replaced, uow)
 
 
 def _restore_household(household: str, replaced: Replaced, uow: UnitOfWork) -> None:
@@ -122,7 +140,7 @@ def _restore_household(household: str, replaced: Replaced, uow: UnitOfWork) -> N
         if each.person_id in replaced.lone_hosts and each.facts.lives_alone is None:
             change_facts(each.person_id, uow, lives_alone=True)
     if replaced.was_vacant and not members:
-        set_vacancy(SetVacancy(command_id=uuid7(), household=household, is_vacant=True), uow)
+        mark_flats({household: find_building(uow.connection, household)}, uow, is_vacant=True)
 
 
 def _restore_numbers(person: Person, details: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> None:

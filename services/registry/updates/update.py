@@ -7,17 +7,48 @@ import msgspec
 from msgspec.structs import replace
 
 from chassis.refusal import Invalid
+from chassis.tables import values
+from chassis.tables.addresses import normalise_address, parse_flat
 from chassis.tables.values import normalise_name
 from contracts.registry.views.facts import HomeTenure
-from contracts.registry.views.updates import UpdateDetails, UpdateState
+from contracts.registry.views.people import Relation
+from contracts.registry.views.updates import NewOwner, UpdateDetails, UpdateState
 from contracts.registry.views.updates import UpdateKind as Kind
-from services.registry.residents.people import id_number
+from contracts.vocabulary import Name
+from services.registry.residents.people import documents, id_number
 from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.documents import normalise_number
 from services.registry.residents.people.errors import InvalidPerson
-from services.registry.residents.people.person import Person, check_person
+from services.registry.residents.people.person import MAX_NAME_LENGTH, Person, Residence, check_person
+from services.registry.residents.property.unit import Ownership, parse_area
+from services.wording import is_printable_line
 
 ARRIVALS = (Kind.MOVE_IN, Kind.BIRTH)
+TRANSFERS = (Kind.SALE, Kind.INHERITANCE)
+# These kinds name no single resident.
+OF_HOUSEHOLD = (Kind.VACANCY, Kind.HOUSEHOLD_MOVE, Kind.SALE, Kind.DOOR_NUMBER)
+# Stands in for the account that hands in the register's own questions.
+REGISTER = UUID(int=0)
+
+
+class Mover(msgspec.Struct, frozen=True, kw_only=True):
+    """The residence from which somebody has moved, with the facts that the move has cleared."""
+
+    residence: Residence
+    tenure: HomeTenure | None
+    lives_alone: bool | None
+
+
+class Transfer(msgspec.Struct, frozen=True, kw_only=True):
+    """What a sale or an inheritance has changed. `ended` holds the ownerships as they were before."""
+
+    unit_id: UUID
+    on: date
+    is_new_unit: bool
+    ended: tuple[Ownership, ...]
+    begun: tuple[Ownership, ...]
+    new_persons: tuple[UUID, ...]
+    tenures: dict[UUID, HomeTenure | None]
 
 
 class Replaced(msgspec.Struct, frozen=True, kw_only=True):
@@ -25,6 +56,7 @@ class Replaced(msgspec.Struct, frozen=True, kw_only=True):
 
     is_new_person: bool = False
     had_home: bool = False
+    former_home: Residence | None = None
     was_vacant: bool = False
     phone: str | None = None
     had_id_number: bool = False
@@ -32,6 +64,11 @@ class Replaced(msgspec.Struct, frozen=True, kw_only=True):
     lives_alone: bool | None = None
     lone_hosts: tuple[UUID, ...] = ()
     needs: dict[str, bool | None] = msgspec.field(default_factory=dict)
+    movers: tuple[Mover, ...] = ()
+    transfer: Transfer | None = None
+    relations: dict[UUID, Relation] = msgspec.field(default_factory=dict)
+    address: Name | None = None
+    door: str = ""
 
 
 class Content(msgspec.Struct, frozen=True, kw_only=True):
@@ -65,6 +102,17 @@ class RegisterUpdate(msgspec.Struct, frozen=True, kw_only=True):
         """The person on record whom the update is about."""
         return self.content.details.person_id
 
+    def list_person_ids(self) -> set[UUID]:
+        """Return everybody on record whom the update concerns: its person, those who move, and owners."""
+        transfer = self.content.replaced.transfer if self.content.replaced else None
+        owners = [each.person_id for each in (*transfer.ended, *transfer.begun)] if transfer else []
+        return {each for each in (self.person_id, *self.content.details.members, *owners) if each}
+
+    @property
+    def is_question(self) -> bool:
+        """Whether the register itself has raised the update, for the service centre to complete."""
+        return self.submitted_by == REGISTER
+
     @property
     def paused_household(self) -> str | None:
         """The household of a reported death that is not confirmed yet; None for any other update.
@@ -85,7 +133,8 @@ def validate(submitted: UpdateDetails, *, demo: bool, today: date) -> UpdateDeta
     details = UpdateDetails(
         kind=submitted.kind, household=submitted.household, on=submitted.on, note=submitted.note.strip()
     )
-    if submitted.kind is Kind.VACANCY:
+    details = _add_household_details(details, submitted, demo=demo, today=today)
+    if submitted.kind in OF_HOUSEHOLD:
         return details
     person_id = None if submitted.kind in ARRIVALS else submitted.person_id
     details = replace(details, name=normalise_name(submitted.name), person_id=person_id)
@@ -102,6 +151,58 @@ def validate(submitted: UpdateDetails, *, demo: bool, today: date) -> UpdateDeta
         if submitted.kind in ARRIVALS
         else details
     )
+
+
+def has_movers(details: UpdateDetails) -> bool:
+    """Return whether an update moves the members of a household together."""
+    return details.kind is Kind.HOUSEHOLD_MOVE or (details.kind is Kind.SALE and details.occupants_leave)
+
+
+def _add_household_details(
+    details: UpdateDetails, submitted: UpdateDetails, *, demo: bool, today: date
+) -> UpdateDetails:
+    """Add who moves and where to, who the new owners are, or the door's number."""
+    if has_movers(submitted):
+        details = replace(
+            details,
+            members=tuple(dict.fromkeys(submitted.members)),
+            joins_household=submitted.joins_household,
+            occupants_leave=submitted.kind is Kind.SALE,
+        )
+    if has_movers(submitted) or submitted.kind is Kind.MOVE_OUT:
+        if submitted.destination == submitted.household:
+            raise Invalid("they live in this flat already; choose the new one", field="destination")
+        details = replace(
+            details,
+            destination=submitted.destination,
+            stays_in_district=submitted.stays_in_district or submitted.destination is not None,
+            relation=submitted.relation if submitted.kind is Kind.MOVE_OUT else Relation.OTHER,
+        )
+    if submitted.kind in TRANSFERS:
+        area = values.normalise_number(submitted.area_m2) if submitted.area_m2 else ""
+        if area and parse_area(area) is None:
+            raise Invalid("enter the area in square metres, such as 68.25", field="area_m2")
+        owners = tuple(
+            dict.fromkeys(_validate_owner(each, demo=demo, today=today) for each in submitted.owners)
+        )
+        details = replace(details, owners=owners, unit_id=submitted.unit_id, area_m2=area)
+    if submitted.kind is Kind.DOOR_NUMBER:
+        door = parse_flat(normalise_address(submitted.door))
+        if not door:
+            raise Invalid("enter only the number on the door, such as 502", field="door")
+        details = replace(details, door=door)
+    return details
+
+
+def _validate_owner(owner: NewOwner, *, demo: bool, today: date) -> NewOwner:
+    name, number = normalise_name(owner.name), normalise_number(owner.id_number)
+    if not is_printable_line(name, MAX_NAME_LENGTH):
+        raise Invalid("enter the name of each new owner", field="owners")
+    if owner.is_organisation:
+        return NewOwner(name=name, is_organisation=True)
+    if number and documents.find_fault(owner.id_kind, number, demo=demo, today=today):
+        raise Invalid("a new owner's number is not valid; check it against the document", field="owners")
+    return replace(owner, name=name, id_number=number)
 
 
 def _add_newcomer_details(

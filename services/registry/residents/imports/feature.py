@@ -2,6 +2,7 @@
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.features import AfterChanges, Every, Feature, erased, impersonal
+from chassis.features.matters import NoOpenMatters
 from contracts.intake.erasure import DeletedPerson, Wording
 from services.registry.hooks import ERASE_MENTIONS
 from services.registry.residents.imports import background, excerpts, handlers, job_repository, runner, sample
@@ -20,5 +21,6 @@ IMPORTS = Feature(
         Every("forget_old_imports", job_repository.delete_expired, seconds=60.0),
     ),
     tables=(erased("import_job"), impersonal("column_mapping", "import_progress")),
+    matters=NoOpenMatters("A file is compared with the register as it stands when its import runs."),
     hooks=(ERASE_MENTIONS.attach(_erase_excerpts),),
 )

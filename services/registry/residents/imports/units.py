@@ -139,7 +139,7 @@ def compare_deeds(
         elif not _is_same_unit(unit, deed):
             faults.add(row, "code", "on_record_otherwise")
         elif not _has_same_owners(unit, deed, known):
-            began = max(each.valid_from for each in known.ownerships[unit.unit_id])
+            began = max((each.valid_from for each in known.ownerships[unit.unit_id]), default=date.min)
             if deed.since is None or deed.since <= began:
                 faults.add(row, "since", "not_after_the_owners_before")
             fresh.append(deed)

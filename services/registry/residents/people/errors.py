@@ -33,7 +33,7 @@ class HeadKnown(Refusal):
 
 
 class MovedBefore(Refusal):
-    """The date of a move must be after the previous move and not in the future."""
+    """The date of a move must be neither before the previous move nor in the future."""
 
     code = "move_out_of_order"
 

@@ -1,6 +1,8 @@
 """The register of persons and their homes, and noted callers."""
 
 from chassis.features import Every, Feature, erased, impersonal, kept
+from chassis.features.matters import Matter
+from contracts.changes import BOUNDARY_CHANGES, LOCAL_MOVES, Change
 from services.registry.hooks import (
     DELETE_ROWS,
     DELETE_UNREADABLE,
@@ -35,6 +37,17 @@ PEOPLE = Feature(
         kept("caller_reveal", "reveal"),
         kept("account_review", why="it queues the ids of accounts to update, and empties within seconds"),
         impersonal("account_revision"),
+    ),
+    matters=(
+        Matter(
+            name="household",
+            owner="service centre",
+            follows=(Change.DEATH_UNDONE, *BOUNDARY_CHANGES),
+            asks=(Change.DEATH, *LOCAL_MOVES, Change.MOVE_AWAY, Change.DELETION),
+            stays=(Change.STAFF_DEPARTURE,),
+            note="If the head goes and others remain, a register update asks for the new head. It is "
+            "withdrawn once the household has a head again, or no members.",
+        ),
     ),
     hooks=(
         ERASE_MENTIONS.attach(fact_handlers.keep_survivors_alone),

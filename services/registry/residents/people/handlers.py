@@ -5,11 +5,13 @@ from datetime import date
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from chassis.refusal import Conflict
+from contracts.envelope import uuid7
 from contracts.registry.commands.people import MovePerson, RegisterPerson
 from contracts.registry.views.people import IdKind, PersonReceipt, Relation
 from contracts.registry.views.sessions import SignOutCause
 from services.registry.residents.people import reads, repository
 from services.registry.residents.people.authority import require_managed_community
+from services.registry.residents.people.correction import Correction
 from services.registry.residents.people.documents import normalise_number
 from services.registry.residents.people.errors import (
     HeadKnown,
@@ -30,6 +32,8 @@ from services.registry.residents.people.person import (
 )
 from services.registry.residents.people.repository import EndedResidences, PersonStore, ResidenceStore
 from services.registry.residents.people.settings import get_person_settings
+
+_SAME_DAY = "入住当天搬家 moved on the day of arrival"
 
 
 def get_today(uow: UnitOfWork) -> date:
@@ -115,9 +119,23 @@ def move_person(message: MovePerson, uow: UnitOfWork) -> PersonReceipt:
             uow.store(ResidenceStore).put(message.person_id, residence)
         else:
             uow.store(EndedResidences).append(residence)
+    before = resident.residence
+    if before is not None and before.valid_from == message.on and message.household is not None:
+        _record_replaced_residence(before, uow)
     leaves = message.household is None and resident.residence is not None
     queue_account_review(message.person_id, uow, cause=SignOutCause.LEFT if leaves else None)
     return PersonReceipt(person_id=message.person_id, household=message.household)
+
+
+def _record_replaced_residence(replaced: Residence, uow: UnitOfWork) -> None:
+    correction = Correction(
+        correction_id=uuid7(),
+        person_id=replaced.person_id,
+        corrected_by=uow.principal.subject,
+        reason=_SAME_DAY,
+        earlier={"household": replaced.household, "relation": replaced.relation.value},
+    )
+    uow.store(repository.Corrections).append(correction)
 
 
 def check_household(uow: UnitOfWork, code: str, community: str | None, on: date, *, born: date) -> None:

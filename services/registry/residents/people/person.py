@@ -1,6 +1,6 @@
 """Persons and where they live. Pure."""
 
-from datetime import date
+from datetime import date, timedelta
 from typing import NamedTuple
 from uuid import UUID
 
@@ -131,7 +131,8 @@ def _find_birthday_fault(person: Person, *, today: date) -> str | None:
 def move(resident: Resident, *, to: str | None, relation: Relation, on: date, today: date) -> list[Residence]:
     """搬家: return the residences that a move changes: the old one, if any, and the new one, if any.
 
-    `to` is None for a person who leaves the district.
+    `to` is None for a person who leaves the district. A residence lasts at least a day, so on its first day
+    the new one takes its place.
 
     Raises: MovedBefore; InvalidPerson if an owner moves in without a birthday, which is needed to decide
     whether they may vote.
@@ -140,13 +141,19 @@ def move(resident: Resident, *, to: str | None, relation: Relation, on: date, to
         raise InvalidPerson({"birthday": "required"})
     before = resident.residence
     back_before = resident.left is not None and on < resident.left
-    if on > today or back_before or (before is not None and on <= before.valid_from):
+    if on > today or back_before or (before is not None and on < before.valid_from):
         raise MovedBefore
-    ended = [] if before is None else [msgspec.structs.replace(before, valid_to=on)]
+    is_replaced = before is not None and to is not None and on == before.valid_from
+    ended = [] if before is None or is_replaced else [end_residence(before, on)]
     if to is None:
         return ended
     person_id = resident.person.person_id
     return [*ended, Residence(person_id=person_id, household=to, relation=relation, valid_from=on)]
+
+
+def end_residence(residence: Residence, on: date) -> Residence:
+    """Return a residence that ends on a day, or on the next if that was its first."""
+    return msgspec.structs.replace(residence, valid_to=max(on, residence.valid_from + timedelta(days=1)))
 
 
 def validate_reason(text: str) -> str:

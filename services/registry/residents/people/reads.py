@@ -25,15 +25,16 @@ _PERSONS = sa.select(
     persons, residences, (_residence.person_id == _person.person_id) & _residence.valid_to.is_(None)
 )
 _ONE = _PERSONS.where(_person.person_id == sa.bindparam("person_id"))
-# A person belongs to the community where they live, else where they own, else where they last lived,
-# else where an election committee has added them to its roll.
+# A person belongs to the community where they live or lived until their death, else where they own, else
+# where they last lived, else where an election committee has added them to its roll.
 _COMMUNITY = sa.text("""
 SELECT place_above(place, 'community') FROM (
     SELECT 1 AS rank, household AS place, valid_from FROM residence
     WHERE person_id = :person_id AND valid_to IS NULL
     UNION ALL SELECT 2, u.place, o.valid_from FROM ownership o JOIN property_unit u USING (unit_id)
     WHERE o.person_id = :person_id AND o.valid_to IS NULL
-    UNION ALL SELECT 3, household, valid_from FROM residence
+    UNION ALL SELECT CASE WHEN died_on <= valid_to THEN 1 ELSE 3 END, household, valid_from
+    FROM residence JOIN person USING (person_id)
     WHERE person_id = :person_id AND valid_to IS NOT NULL
     UNION ALL SELECT 4, community, made_at::date FROM roll_ruling WHERE person_id = :person_id AND is_addition
 ) AS places ORDER BY rank, valid_from DESC LIMIT 1

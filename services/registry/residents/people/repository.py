@@ -58,6 +58,8 @@ _REVEAL = sa.text(
     "VALUES (:person_id, :revealed_to, :fields, :reason, :confidential)"
 )
 _END = "ON CONFLICT (person_id, valid_from) DO UPDATE SET valid_to = EXCLUDED.valid_to"
+# A move on the first day of a residence takes its place.
+_REPLACE = f"{_END}, household = EXCLUDED.household, relation = EXCLUDED.relation"
 
 
 _RESIDENCES = sa.text(
@@ -131,7 +133,7 @@ class ResidenceStore(Store[UUID, Residence]):
 
     def save_many(self, changes: list[Change[UUID, Residence]]) -> None:
         """Write residences, after those that have ended."""
-        _upsert_residences(self.connection, [change.new for change in changes])
+        _upsert_residences(self.connection, [change.new for change in changes], _REPLACE)
 
 
 class EndedResidences(Journal[Residence]):
@@ -141,12 +143,12 @@ class EndedResidences(Journal[Residence]):
 
     def write_many(self, rows: list[Residence]) -> None:
         """Store the end dates of the residences."""
-        _upsert_residences(self.connection, rows)
+        _upsert_residences(self.connection, rows, _END)
 
 
-def _upsert_residences(connection: Connection, values: Sequence[Residence]) -> None:
+def _upsert_residences(connection: Connection, values: Sequence[Residence], on_conflict: str) -> None:
     rows = [msgspec.structs.asdict(value) for value in values]
-    bulk.insert(connection, residences, rows, on_conflict=_END)
+    bulk.insert(connection, residences, rows, on_conflict=on_conflict)
 
 
 def load_households(connection: Connection, codes: Collection[str]) -> dict[str, Household]:

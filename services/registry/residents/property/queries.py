@@ -51,7 +51,11 @@ def _build_owner_view(row: Any) -> OwnerView:
         decrypt_column(row["person"], row["owner_id"], "name", get_person_settings().vault)
     )
     return OwnerView(
-        owner_id=row["owner_id"], name=name, organisation=organisation is not None, since=row["valid_from"]
+        owner_id=row["owner_id"],
+        name=name,
+        organisation=organisation is not None,
+        since=row["valid_from"],
+        has_died=row["has_died"],
     )
 
 

@@ -107,8 +107,8 @@ def test_a_move_ends_one_residence_and_begins_another() -> None:
     assert move(nowhere, to="h2", relation=Relation.CHILD, on=TODAY, today=TODAY) == [begun]
 
 
-@pytest.mark.parametrize("on", [HOME.valid_from, date(2012, 5, 31), date(2026, 3, 2)])
-def test_a_move_lies_after_the_last_and_not_in_the_future(on: date) -> None:
+@pytest.mark.parametrize("on", [date(2012, 5, 31), date(2026, 3, 2)])
+def test_a_move_lies_neither_before_the_last_nor_in_the_future(on: date) -> None:
     with pytest.raises(MovedBefore):
         move(Resident(person=WOMAN, residence=HOME), to="h2", relation=Relation.CHILD, on=on, today=TODAY)
 

@@ -7,11 +7,13 @@ import TextField from '../../forms/TextField.vue'
 import { localDay } from '../../time/calendar'
 import { t as facts } from '../facts/words'
 import { t as care } from '../words'
-import { isArrival, useDoor, type UpdateValues } from './updates'
+import MoveFields from './MoveFields.vue'
+import OwnerFields from './OwnerFields.vue'
+import { hasMovers, isArrival, isOfHousehold, isTransfer, useDoor, type UpdateValues } from './updates'
 import { t } from './words'
 
 /** The fields of an update. Without a network, a resident's name is typed instead of chosen. */
-const { household } = defineProps<{ household: string }>()
+const { household } = defineProps<{ household: string; isKindFixed?: boolean }>()
 const values = defineModel<UpdateValues>({ required: true })
 
 const door = useDoor(() => household).data
@@ -19,6 +21,16 @@ const residents = computed(() => door.value?.items ?? [])
 const options = computed(() =>
   residents.value.map(({ person_id, name, age }) => ({ value: person_id, label: care.person(name, age) })),
 )
+/** The register itself asks for heirs, once it knows of the owner's death. */
+const kinds = computed(() =>
+  Object.entries(t.kinds)
+    .filter(([kind]) => kind !== 'inheritance' || values.value.kind === kind)
+    .map(([value, label]) => ({ value, label })),
+)
+const occupancies = computed(() => [
+  { value: true, label: t.occupantsLeave },
+  { value: false, label: t.occupantsStay },
+])
 const asksWhereTo = computed(() => values.value.kind === 'vacancy' && residents.value.length > 0)
 
 function chooseResident(id: string | null) {
@@ -36,20 +48,30 @@ function onKindChanged(kind: string | null) {
 
 <template>
   <ChoiceField
+    v-if="!isKindFixed"
     v-model="values.kind"
     name="kind"
     :label="t.kind"
-    :options="t.kinds"
+    :options="kinds"
     required
     @update:model-value="onKindChanged"
   />
   <template v-if="values.kind">
-    <template v-if="values.kind !== 'vacancy'">
+    <TextField
+      v-if="values.kind === 'inheritance'"
+      v-model="values.name"
+      name="name"
+      :label="t.deceasedOwner"
+      v-bind="limits.name"
+      required
+      @input="values.person_id = null"
+    />
+    <template v-else-if="!isOfHousehold(values.kind)">
       <ChoiceField
         v-if="options.length && !isArrival(values.kind)"
         :model-value="values.person_id"
         name="person_id"
-        :label="t.who"
+        :label="values.kind === 'new_head' ? t.newHead : t.who"
         :hint="values.person_id ? undefined : values.name"
         :options="options"
         :required="!values.name"
@@ -82,7 +104,16 @@ function onKindChanged(kind: string | null) {
       :options="facts.needs"
     />
     <TextField
-      v-else
+      v-else-if="values.kind === 'door_number'"
+      v-model="values.door"
+      name="door"
+      :label="t.doorNumber"
+      :hint="t.doorNumberHow"
+      v-bind="limits.door"
+      required
+    />
+    <TextField
+      v-else-if="values.kind !== 'new_head'"
       v-model="values.on"
       name="on"
       type="date"
@@ -90,6 +121,16 @@ function onKindChanged(kind: string | null) {
       :max="localDay()"
       required
     />
+    <OwnerFields v-if="isTransfer(values.kind)" :model-value="values" :household="household" />
+    <ChoiceField
+      v-if="values.kind === 'sale' && (!door || options.length)"
+      v-model="values.occupants_leave"
+      name="occupants_leave"
+      :label="t.occupants"
+      :options="occupancies"
+      required
+    />
+    <MoveFields v-if="hasMovers(values) || values.kind === 'move_out'" :model-value="values" :residents="residents" />
     <template v-if="values.kind === 'move_in'">
       <ChoiceField v-model="values.tenure" :label="facts.fields.tenure" :options="facts.options.tenure" />
       <TextField v-model="values.phone" name="phone" type="tel" :label="t.phone" v-bind="limits.phone" optional />

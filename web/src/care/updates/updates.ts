@@ -1,10 +1,11 @@
 import { api } from '../../api/client'
 import { useCustomQuery, useListQuery } from '../../api/query'
-import type { GridResidents, RegisterUpdateView, UpdateDetails, UpdateDetailsGiven } from '../../api/types'
+import type { GridResidents, NewOwner, RegisterUpdateView, UpdateDetails, UpdateDetailsGiven } from '../../api/types'
 import { FieldErrors } from '../../forms/form'
 import { localDay } from '../../time/calendar'
 import { isPast } from '../../time/clock'
 import { formatFullDate } from '../../time/format'
+import { localized } from '../../words/words'
 import { t as facts } from '../facts/words'
 import { t } from './words'
 
@@ -19,6 +20,25 @@ export const useUpdates = () => useListQuery('/register-updates', undefined, { i
 
 export const isArrival = (kind: string | null): boolean => kind === 'move_in' || kind === 'birth'
 
+export const isTransfer = (kind: string | null): boolean => kind === 'sale' || kind === 'inheritance'
+/** These kinds name no single resident. */
+export const isOfHousehold = (kind: string | null): boolean =>
+  ['vacancy', 'household_move', 'sale', 'door_number'].includes(kind ?? '')
+export const hasMovers = ({
+  kind,
+  occupants_leave,
+}: {
+  kind: string | null
+  occupants_leave?: boolean | null
+}): boolean => kind === 'household_move' || (kind === 'sale' && !!occupants_leave)
+
+/** An owner in a form. Their number is kept apart, in `owner_numbers`, because drafts must leave it out. */
+export const toOwner = (owner?: NewOwner) => ({
+  name: owner?.name ?? '',
+  kind: owner?.is_organisation ? ('organisation' as const) : (owner?.id_kind ?? 'identity_card'),
+})
+export const UNSAVED: ('id_number' | 'owner_numbers')[] = ['id_number', 'owner_numbers']
+
 /** Return a form's values for an update, or for a new one. */
 export const toValues = (details: Partial<UpdateDetails> = {}) => ({
   kind: details.kind ?? null,
@@ -32,24 +52,45 @@ export const toValues = (details: Partial<UpdateDetails> = {}) => ({
   tenure: details.tenure ?? null,
   needs: [...(details.needs ?? [])],
   note: details.note ?? '',
+  /** Null stands for everybody. */
+  members: details.members?.length ? [...details.members] : null,
+  stays_in_district: details.stays_in_district ?? false,
+  destination: details.destination ?? '',
+  joins_household: details.joins_household ?? false,
+  owners: details.owners?.length ? details.owners.map(toOwner) : [toOwner()],
+  owner_numbers: details.owners?.map(({ id_number }) => id_number ?? '') ?? [],
+  occupants_leave: details.occupants_leave ?? null,
+  unit_id: details.unit_id ?? null,
+  area_m2: details.area_m2 ?? '',
+  door: details.door ?? '',
 })
 export type UpdateValues = ReturnType<typeof toValues>
 
 const PHONE = /^(1\d{10}|0\d{9,11}|(00)?86\d{9,12})$/
 
 /** Refuse slips while the worker is still at the door: the server may see the update hours later. */
-export function checkValues({ kind, phone, needs }: UpdateValues): void {
+export function checkValues(values: UpdateValues): void {
+  const { kind, phone, needs, members } = values
+  if (hasMovers(values) && members?.length === 0) throw new FieldErrors({ members: t.needsMember })
   const hasPhone = kind === 'phone' || (kind === 'move_in' && phone)
   if (hasPhone && !PHONE.test(phone.normalize('NFKC').replace(/\D/g, ''))) throw new FieldErrors({ phone: t.badPhone })
   if (kind === 'care_need' && !needs.length) throw new FieldErrors({ needs: t.needsNeed })
 }
 
 /** The server drops what the kind does not use. */
-export const toDetails = (values: UpdateValues, household: string): UpdateDetailsGiven => ({
+export const toDetails = ({ owner_numbers, ...values }: UpdateValues, household: string): UpdateDetailsGiven => ({
   ...values,
   household,
   kind: values.kind!,
   birthday: values.birthday || null,
+  members: values.members ?? [],
+  destination: (values.stays_in_district && values.destination) || null,
+  occupants_leave: !!values.occupants_leave,
+  owners: (isTransfer(values.kind) ? values.owners : []).map(({ name, kind }, index) =>
+    kind === 'organisation'
+      ? { name, is_organisation: true }
+      : { name, id_kind: kind, id_number: owner_numbers[index] ?? '' },
+  ),
 })
 
 export const joinParts = (...parts: (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' · ')
@@ -65,5 +106,24 @@ export const describeDetails = ({ on, needs, birthday, id_number, phone, note }:
     phone,
     note,
   )
+const describeOwners = ({ owners = [] }: UpdateDetails): string =>
+  owners.map(({ name, id_number }) => [name, id_number].filter(Boolean).join(' ')).join(facts.separator)
+
+/** Return the labels and values that say who moves where, who the new owners are, or the door's number. */
+export function listHouseholdRows(update: RegisterUpdateView): [string, string][] {
+  const { details, destination, former_address, member_names = [] } = update
+  const isMove = hasMovers(details) || details.kind === 'move_out'
+  const whereTo = destination ? localized(destination) : details.stays_in_district ? t.inDistrict : t.outOfDistrict
+  const rows: [string, string | false | null | undefined][] = [
+    [t.owners, describeOwners(details)],
+    [t.area, details.area_m2],
+    [t.occupants, details.kind === 'sale' && (details.occupants_leave ? t.occupantsLeave : t.occupantsStay)],
+    [t.whoMoves, member_names.join(facts.separator)],
+    [t.destination, isMove && joinParts(whereTo, details.joins_household && t.joins)],
+    [t.doorNumber, details.door],
+    [t.formerAddress, former_address && localized(former_address)],
+  ]
+  return rows.filter((row): row is [string, string] => !!row[1])
+}
 export const describeState = ({ state, due_at }: RegisterUpdateView): string =>
   state === 'waiting' && isPast(due_at) ? t.late : t.states[state]

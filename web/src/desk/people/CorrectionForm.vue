@@ -6,7 +6,7 @@ import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
-import HomeField from './HomeField.vue'
+import HomeField from '../../place/HomeField.vue'
 import { omitBlank } from './register'
 import { t } from './words'
 

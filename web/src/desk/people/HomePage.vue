@@ -8,6 +8,7 @@ import type { BuildingFacts, HomeView, PersonView, UnitView } from '../../api/ty
 import { findBuilding } from '../../place/buildingOfHome'
 import { nameOf, words } from '../../words/words'
 import Building from './Building.vue'
+import HouseholdChanges from './HouseholdChanges.vue'
 import NewResidentForm from './NewResidentForm.vue'
 import PremisesList from './PremisesList.vue'
 import PropertyUnits from './PropertyUnits.vue'
@@ -111,6 +112,13 @@ function onResidentAdded() {
       <PropertyUnits v-if="units.length" :units="units" @choose="emit('choose', $event)" />
       <p v-else class="soft">{{ t.noUnits }}</p>
     </section>
+    <HouseholdChanges
+      v-if="isHousehold && canSeeFacts()"
+      :key="code"
+      :household="code"
+      :has-residents="people.length > 0"
+      @changed="load"
+    />
   </article>
   <p v-else class="aside" :role="loading.error ? 'alert' : 'status'">{{ loading.error || words.loading }}</p>
 </template>

@@ -38,7 +38,7 @@ const { values } = form
 const results = ref<SearchResults | null>(null)
 const person = ref<PersonView | null>(null)
 const loading = useAction({ concurrent: true })
-const deletionNotice = ref('')
+const goneNotice = ref('')
 const searchField = ref<{ focus(): void }>()
 
 const ownCommunity = account.value?.community
@@ -112,8 +112,8 @@ const highlightedKey = computed(() => {
 })
 
 const showsOverview = computed(() => !chosen.value || chosen.value === OVERVIEW)
-/** Each deletion discards the loaded list, which may have the person on it. */
-const deletionCount = ref(0)
+/** Each deletion or move to another community discards the loaded list, which may have the person on it. */
+const goneCount = ref(0)
 
 async function search() {
   // Deselect first, so that nobody acts on the previous person by mistake while the search runs.
@@ -128,9 +128,9 @@ const loadPerson = () =>
     if (response.person_id === chosen.value) person.value = response
   })
 const refresh = () => Promise.all([loadPerson(), loadDataRequests()])
-function onPersonDeleted() {
-  deletionNotice.value = t.isDeleted
-  deletionCount.value += 1
+function onPersonGone(notice: string) {
+  goneNotice.value = notice
+  goneCount.value += 1
   results.value = null
   choose('')
   void loadDataRequests()
@@ -143,7 +143,7 @@ watch(
   chosen,
   () => {
     person.value = null
-    if (chosen.value) deletionNotice.value = ''
+    if (chosen.value) goneNotice.value = ''
     if (isPersonSelected.value) void loadPerson()
   },
   { immediate: true },
@@ -218,8 +218,8 @@ useKeys([
       </div>
     </template>
 
-    <p v-if="deletionNotice" class="overview" role="status">{{ deletionNotice }}</p>
-    <KeepAlive :key="deletionCount">
+    <p v-if="goneNotice" class="overview" role="status">{{ goneNotice }}</p>
+    <KeepAlive :key="goneCount">
       <ResidentTable
         v-if="showsOverview && canSeeFacts()"
         class="overview"
@@ -234,7 +234,8 @@ useKeys([
       :person="person"
       :requests="dataRequests.filter(each => each.person_id === chosen)"
       @changed="refresh"
-      @deleted="onPersonDeleted"
+      @deleted="onPersonGone(t.isDeleted)"
+      @left="onPersonGone"
       @choose="choose"
     />
     <HomePage v-else-if="!showsOverview && !isPersonSelected" :key="chosen" :code="chosen" @choose="choose" />

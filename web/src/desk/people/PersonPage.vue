@@ -12,6 +12,7 @@ import CorrectionForm from './CorrectionForm.vue'
 import DataExportForm from './DataExportForm.vue'
 import DataRequestAnswer from './DataRequestAnswer.vue'
 import DataRequestForm from './DataRequestForm.vue'
+import DeathForm from './DeathForm.vue'
 import MoveForm from './MoveForm.vue'
 import PersonDetails from './PersonDetails.vue'
 import PersonFacts from './PersonFacts.vue'
@@ -22,11 +23,12 @@ import { t } from './words'
 
 /** A resident's page: their record, the actions on it, and logs of corrections, sign-outs and reveals. */
 const props = defineProps<{ person: PersonView; requests: DataRequestItem[] }>()
-const emit = defineEmits<{ changed: []; deleted: []; choose: [key: string] }>()
+const emit = defineEmits<{ changed: []; deleted: []; left: [message: string]; choose: [key: string] }>()
 
 const FORMS = {
   correct: CorrectionForm,
   move: MoveForm,
+  death: DeathForm,
   handOut: DataExportForm,
   dataRequest: DataRequestForm,
   signOut: SignOutForm,
@@ -76,6 +78,8 @@ watch(
   { immediate: true },
 )
 
+const onLeft = (message: string) => emit('left', message)
+
 function onDone(message: string, isDeleted = false) {
   notice.value = message
   openForm.value = undefined
@@ -109,7 +113,14 @@ function onDone(message: string, isDeleted = false) {
     </section>
     <aside v-if="canEditRegister()">
       <p v-if="notice" class="done" role="status">{{ notice }}</p>
-      <component :is="FORMS[openForm]" v-if="openForm" :person="person" @done="onDone" @cancel="openForm = undefined" />
+      <component
+        :is="FORMS[openForm]"
+        v-if="openForm"
+        :person="person"
+        v-on="openForm === 'move' ? { left: onLeft } : {}"
+        @done="onDone"
+        @cancel="openForm = undefined"
+      />
       <template v-else>
         <DataRequestAnswer
           v-for="each in requests"
@@ -121,6 +132,9 @@ function onDone(message: string, isDeleted = false) {
         <button v-if="!person.died_on" type="button" class="button" @click="openForm = 'move'">{{ t.moveOut }}</button>
         <button v-if="!person.died_on" type="button" class="button" @click="openForm = 'windowCode'">
           {{ t.windowCode }}
+        </button>
+        <button type="button" class="button" @click="openForm = 'death'">
+          {{ person.died_on ? t.undoDeath : t.recordDeath }}
         </button>
         <ActionMenu align-start>
           <button type="button" class="button" @click="openForm = 'handOut'">{{ t.handOut }}</button>

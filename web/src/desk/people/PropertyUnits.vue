@@ -28,6 +28,7 @@ const formatArea = (hundredths: number) =>
           <button v-else type="button" class="button plain" @click="emit('choose', owner.owner_id)">
             {{ owner.name }}
           </button>
+          <strong v-if="owner.has_died">{{ t.died }}</strong>
           <span class="soft">{{ t.ownsSince(formatFullDate(owner.since)) }}</span>
         </li>
       </ul>

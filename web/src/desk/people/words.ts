@@ -17,11 +17,6 @@ const zh = {
   noBuildings: '这个社区还没有登记楼栋。',
   next: '下一条',
   previous: '上一条',
-  building: '楼栋',
-  doorway: '单元',
-  household: '户',
-  anyOf: '全部',
-  choosePlace: '请选择',
   count: (n: number): string => `${n}人`,
   nobody: '本社区没有找到。请换一种写法，或按楼栋查找。',
   overview: '人数和名单',
@@ -127,6 +122,18 @@ const zh = {
   chooseHome: '请选择新的住址，或勾选“迁出本区”。',
   movesOn: '从哪天起',
   moved: '已登记迁居。',
+  movedElsewhere: '已登记迁居。此人的资料现由新社区管理。',
+
+  // Deaths
+  recordDeath: '登记去世',
+  recordDeathHow: '请先向家属核实。登记后此人不能再登录，与其有关的事项会通知各自的负责人。登记错了可以撤销。',
+  deathReason: '登记去世，已向家属核实',
+  undoDeath: '撤销去世登记',
+  undoDeathHow: '此人恢复为原住址的居民，可以重新登录。',
+  undoDeathWhy: (least: number) => `撤销的原因，至少${least}个字`,
+  hasNewHead: '这一户已有新户主，请选择此人与新户主的关系。',
+  deathRecorded: '已登记去世。',
+  deathUndone: '已撤销去世登记。',
 
   // Data export
   handOut: '给本人全部资料',
@@ -201,11 +208,6 @@ const en: typeof zh = {
   noBuildings: 'No building of this community is on record.',
   next: 'Next',
   previous: 'Previous',
-  building: 'Building',
-  doorway: 'Doorway',
-  household: 'Household',
-  anyOf: 'All',
-  choosePlace: 'Choose',
   count: n => (n === 1 ? '1 person' : `${n} people`),
   nobody: 'Nothing was found in your community. Write it differently, or go by building.',
   overview: 'Numbers and lists',
@@ -306,6 +308,18 @@ const en: typeof zh = {
   chooseHome: 'Choose the new home, or tick “Leaves the district”.',
   movesOn: 'From which day',
   moved: 'The move is on record.',
+  movedElsewhere: 'The move is recorded. The new community keeps this person’s record now.',
+
+  recordDeath: 'Record a death',
+  recordDeathHow:
+    'Check with the family first. The person can no longer sign in, and whoever is responsible for their open matters is told. A mistake can be undone.',
+  deathReason: 'Death recorded after checking with the family',
+  undoDeath: 'Undo the death',
+  undoDeathHow: 'The person is a resident of their former home again, and can sign in.',
+  undoDeathWhy: least => `Why it is undone, in at least ${least} characters`,
+  hasNewHead: 'The household has a new head. Choose how this person is related to them.',
+  deathRecorded: 'The death is recorded.',
+  deathUndone: 'The death is undone.',
 
   handOut: 'Hand out all data',
   handOutHow:

@@ -5,7 +5,16 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { RegisterUpdateReceipt, RegisterUpdateView } from '../../api/types'
 import { t as facts } from '../../care/facts/words'
-import { describeDetails, describeNeeds, isArrival, joinParts, updateTitle, useDoor } from '../../care/updates/updates'
+import {
+  describeDetails,
+  describeNeeds,
+  isArrival,
+  isOfHousehold,
+  joinParts,
+  listHouseholdRows,
+  updateTitle,
+  useDoor,
+} from '../../care/updates/updates'
 import { t } from '../../care/updates/words'
 import { t as care } from '../../care/words'
 import ChoiceField from '../../forms/ChoiceField.vue'
@@ -56,10 +65,14 @@ const rows = computed((): [string, string | null | undefined][] => {
     [t.relation, care.relations[details.relation ?? '']],
     [facts.fields.tenure, details.tenure && facts.options.tenure[details.tenure]],
     [facts.careNeeds, describeNeeds(details.needs)],
+    ...listHouseholdRows(update),
     [t.note, details.note],
     [t.movesFrom, update.needs_choice ? null : matches.value[0]?.label],
     [t.onRecord, residents && (residents.join(facts.separator) || t.nobody)],
-    [t.submitted, joinParts(update.submitted_by, formatDateTime(update.submitted_at))],
+    [
+      t.submitted,
+      joinParts(update.is_question ? t.byRegister : update.submitted_by, formatDateTime(update.submitted_at)),
+    ],
     [t.original, original && joinParts(updateTitle(original), describeDetails(original))],
     [
       t.states[update.state],
@@ -69,10 +82,14 @@ const rows = computed((): [string, string | null | undefined][] => {
   ]
 })
 const obstacle = computed(() => {
-  const { kind, birthday, person_id } = update.details
+  const { kind, birthday, person_id, stays_in_district, destination, owners } = update.details
+  if (update.is_question) return t.questions[kind] ?? ''
+  if (update.person_status) return t.overtaken[update.person_status] ?? ''
+  if (stays_in_district && !destination) return t.needsDestination
+  if (kind === 'sale' && !owners?.length) return t.needsOwner
   if (update.needs_choice && !choice.value) return t.needsChoice
   if (isArrival(kind)) return birthday ? '' : t.needsBirthday
-  return person_id || kind === 'vacancy' ? '' : t.needsPerson
+  return person_id || isOfHousehold(kind) ? '' : t.needsPerson
 })
 
 function onDone({ state }: RegisterUpdateReceipt) {
@@ -131,6 +148,7 @@ if (update.state === 'waiting')
       <ErrorMessage :error="confirming.error" />
       <div class="wrap">
         <button
+          v-if="!update.is_question"
           type="button"
           class="button main"
           :disabled="!isReady || confirming.busy || !!obstacle"
@@ -139,8 +157,8 @@ if (update.state === 'waiting')
           {{ t.confirm }}
           <KeyCap of="y" />
         </button>
-        <button type="button" class="button" @click="begin('correct')">
-          {{ t.correct }}
+        <button type="button" class="button" :class="{ main: update.is_question }" @click="begin('correct')">
+          {{ update.is_question ? t.answer : t.correct }}
           <KeyCap of="e" />
         </button>
         <button type="button" class="button" @click="begin('decline')">

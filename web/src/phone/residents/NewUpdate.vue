@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { UpdateDetails } from '../../api/types'
 import UpdateFields from '../../care/updates/UpdateFields.vue'
-import { checkValues, joinParts, toDetails, toValues } from '../../care/updates/updates'
+import { checkValues, joinParts, toDetails, toValues, UNSAVED } from '../../care/updates/updates'
 import { t } from '../../care/updates/words'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
@@ -25,8 +25,11 @@ const unsent = () => entries.value.find(({ key }) => key === editedKey)?.body.de
 const form = useForm({
   draft: `register-update ${household}`,
   tabOnly: !editedKey,
-  unsaved: ['id_number'],
-  initial: () => ({ ...toValues(), id_number: unsent()?.id_number ?? '' }),
+  unsaved: UNSAVED,
+  initial: () => {
+    const { id_number, owner_numbers } = toValues(unsent())
+    return { ...toValues(), id_number, owner_numbers }
+  },
 })
 
 async function send() {

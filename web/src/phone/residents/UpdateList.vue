@@ -4,7 +4,14 @@ import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { RegisterUpdateView, UpdateDetails } from '../../api/types'
-import { describeDetails, describeState, joinParts, updateTitle, useUpdates } from '../../care/updates/updates'
+import {
+  describeDetails,
+  describeState,
+  joinParts,
+  listHouseholdRows,
+  updateTitle,
+  useUpdates,
+} from '../../care/updates/updates'
 import { t } from '../../care/updates/words'
 import { entries } from '../../outbox/outbox'
 import { formatDateTime } from '../../time/format'
@@ -51,13 +58,17 @@ async function withdraw(update: RegisterUpdateView) {
             <a :href="`/residents/${update.details.household}`">{{ localized(update.address) }}</a>
           </p>
           <p class="soft user-text">{{ describeDetails(update.details) }}</p>
+          <p v-for="row in listHouseholdRows(update)" :key="row[0]" class="soft user-text">{{ joinParts(...row) }}</p>
+          <p v-if="update.is_question && !update.settled_at">{{ t.byRegister }}</p>
           <p v-if="update.original" class="soft user-text">
             {{ joinParts(t.original, updateTitle(update.original), describeDetails(update.original)) }}
           </p>
           <p v-if="update.settled_at" class="user-text">{{ joinParts(update.settled_by, update.reason) }}</p>
           <template v-else>
             <p>{{ t.due(formatDateTime(update.due_at)) }}</p>
-            <button type="button" class="button plain" @click="withdraw(update)">{{ t.withdraw }}</button>
+            <button v-if="!update.is_question" type="button" class="button plain" @click="withdraw(update)">
+              {{ t.withdraw }}
+            </button>
           </template>
         </li>
       </ul>

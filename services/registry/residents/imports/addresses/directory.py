@@ -106,7 +106,7 @@ class Directory:
         if whole.code not in self._parts:
             self._parts[whole.code] = parts = dict[str, list[Site]]()
             for each in self._below.get(whole.code, ()):
-                parts.setdefault(_parse_part_number(each, whole), []).append(each)
+                parts.setdefault(parse_part_number(each, whole), []).append(each)
         return self._parts[whole.code]
 
     def find_or_add_home(self, building: Site, address: Address) -> Site:
@@ -150,7 +150,7 @@ class Directory:
         return next(filter(self._is_free, (f"{start}{each:0{digits}d}" for each in self._counters[start])))
 
 
-def _parse_part_number(part: Site, whole: Site) -> str:
+def parse_part_number(part: Site, whole: Site) -> str:
     """Extract the number from the name of a doorway or home, which may begin with its parent's name."""
     name = normalise_address(part.name_zh)
     own = name.removeprefix(normalise_address(whole.name_zh)).strip("-")

@@ -1,24 +1,45 @@
 <script setup lang="ts">
 import { computed, ref, watch, type Ref } from 'vue'
-import { api } from '../../api/client'
-import { url } from '../../api/routes'
-import type { PlaceView } from '../../api/types'
-import SelectField from '../../forms/SelectField.vue'
-import { account, isOffered, places } from '../../session/session'
-import { nameOf } from '../../words/words'
-import { t } from './words'
+import { api } from '../api/client'
+import { url } from '../api/routes'
+import type { PlaceView } from '../api/types'
+import SelectField from '../forms/SelectField.vue'
+import { account, isOffered, places } from '../session/session'
+import { nameOf } from '../words/words'
+import { findBuilding } from './buildingOfHome'
+import { t } from './homeWords'
 
-/** Picks a building, doorway and household in the user's community. The model is the most specific code chosen. */
+/**
+ * Picks a building, doorway and household, in the user's community or in `anyCommunity`. The model is the most
+ * specific code chosen.
+ */
+defineProps<{ anyCommunity?: boolean; name?: string }>()
 const code = defineModel<string>({ required: true })
 
 const doorways = ref<PlaceView[]>([])
 const households = ref<PlaceView[]>([])
 
+const findParent = (place?: string | null) => places.value.find(each => each.code === place)?.parent
+const pickedCommunity = ref('')
+const community = computed({
+  get: () =>
+    findParent(findBuilding(code.value)?.parent) ||
+    pickedCommunity.value ||
+    account.value?.community ||
+    findParent(account.value?.grid) ||
+    '',
+  set(selected) {
+    pickedCommunity.value = selected
+    code.value = ''
+  },
+})
+const communities = computed(() => {
+  const withGrids = new Set(places.value.filter(place => place.tier === 'grid').map(place => place.parent))
+  return places.value.filter(place => withGrids.has(place.code) && isOffered(place))
+})
 const buildings = computed(() => {
   const ownGrids = new Set(
-    places.value
-      .filter(place => place.tier === 'grid' && place.parent === account.value?.community)
-      .map(place => place.code),
+    places.value.filter(place => place.tier === 'grid' && place.parent === community.value).map(place => place.code),
   )
   return places.value.filter(place => place.tier === 'building' && ownGrids.has(place.parent ?? '') && isOffered(place))
 })
@@ -41,7 +62,10 @@ function watchChildren(parent: Ref<string>, children: Ref<PlaceView[]>): void {
 const levelModel = (options: Ref<PlaceView[]>, parent?: Ref<string>) =>
   computed({
     get: () => options.value.find(place => `${code.value}-`.startsWith(`${place.code}-`))?.code ?? '',
-    set: selected => (code.value = selected || parent?.value || ''),
+    set(selected) {
+      pickedCommunity.value = community.value
+      code.value = selected || parent?.value || ''
+    },
   })
 const building = levelModel(buildings)
 const doorway = levelModel(doorways, building)
@@ -53,13 +77,14 @@ watchChildren(doorway, households)
 </script>
 
 <template>
-  <SelectField v-model="building" :label="t.building" :options="toOptions(buildings)">
+  <SelectField v-if="anyCommunity" v-model="community" :label="t.community" :options="toOptions(communities)" />
+  <SelectField v-model="building" :name="name ?? 'building'" :label="t.building" :options="toOptions(buildings)">
     <option value="">{{ t.choosePlace }}</option>
   </SelectField>
   <SelectField v-if="doorways.length" v-model="doorway" :label="t.doorway" :options="toOptions(doorways)">
-    <option value="">{{ t.anyOf }}</option>
+    <option value="">{{ t.choosePlace }}</option>
   </SelectField>
   <SelectField v-if="households.length" v-model="household" :label="t.household" :options="toOptions(households)">
-    <option value="">{{ t.anyOf }}</option>
+    <option value="">{{ t.choosePlace }}</option>
   </SelectField>
 </template>
