@@ -24,6 +24,7 @@ LANDLORD = "四矿房产管理处(虚构)"
 FEW = ("c02-g01-s01-", "c02-g02-s11-")
 _VISITED = FEW[-1]
 _VISITOR_BORN = date(1985, 5, 4)
+_MOTHER_BORN = date(1943, 3, 8)
 
 _SURNAMES = "王李张刘陈杨赵黄周吴徐孙胡朱高林何郭马罗"
 _GIVEN = (
@@ -98,6 +99,19 @@ def find_visitor(households: Iterable[Place]) -> Resident:
         facts=PersonFacts(sex=Sex.FEMALE, hukou=Hukou.LOCAL, tenure=HomeTenure.TENANT),
     )
     return Resident(person=person, residence=residence)
+
+
+def make_visitors_mother(visitor: Resident) -> Resident:
+    """Return the old mother who lives with the trial account's resident, and for whom she can apply."""
+    person_id = derive_person_id(visitor.residence.household, Relation.OTHER)
+    first = f"{DEMO_PREFIX}0303{_MOTHER_BORN:%Y%m%d}002"
+    number = first + compute_check_digit(first)
+    return Resident(
+        person=replace(
+            visitor.person, person_id=person_id, name="赵桂香", birthday=_MOTHER_BORN, id_number=number
+        ),
+        residence=replace(visitor.residence, person_id=person_id),
+    )
 
 
 def _iter_residents(place: Place, order: int, *, first: int) -> Iterator[Resident]:

@@ -125,7 +125,8 @@ def _add_residents(data: ReferenceData, uow: UnitOfWork, *, few: bool) -> int:
         each for each in data.places if each.tier is Tier.HOUSEHOLD and each.code.startswith(beginnings)
     ]
     visitor = people.find_visitor(places)
-    residents = [] if are_known(uow.connection, [visitor.person.person_id]) else [visitor]
+    family = [visitor] if few else [visitor, people.make_visitors_mother(visitor)]
+    residents = [] if are_known(uow.connection, [visitor.person.person_id]) else family
     first = [people.derive_person_id(each.code, Relation.HEAD) for each in places[:1]]
     homes = [] if are_known(uow.connection, first) else list(people.iter_homes(places))
     residents += [resident for home in homes for resident in home.residents]

@@ -4,6 +4,7 @@ from contracts.dispatch import events as dispatch
 from contracts.envelope import Payload
 from contracts.governance import events as governance
 from contracts.intake import events as intake
+from contracts.intake.approval_events import ApprovalChanged
 from contracts.intake.incident_events import IncidentTold
 from contracts.notify import events as notify
 from contracts.registry import events as registry
@@ -27,6 +28,7 @@ SILENT: dict[type[Payload], str] = {
     registry.ReorganisationInForce: "it was published for comments, and the district announces its day",
     registry.RepresentativesElected: "the residents have elected them",
     registry.SupervisorsChanged: "registry tells those who join or leave by an event of its own",
+    ApprovalChanged: "the applicant hears of the decision from its case",
     IncidentTold: "registry makes an announcement of it",
     intake.CaseSupported: "whoever joins a report has just done so",
     intake.CaseFollowingChanged: "whoever follows a case or stops has just done so",

@@ -135,6 +135,62 @@ def test_an_allowance_with_a_missing_paper_reaches_its_decision(district, sit_do
     expect(worker.get_by_text("社区服务中心窗口").first).to_be_visible()
 
 
+def photograph(page: Page, paper: str) -> None:
+    field = page.get_by_role("group", name=paper)
+    field.locator("input[type=file]").set_input_files(
+        {"name": "paper.jpg", "mimeType": "image/jpeg", "buffer": a_photo()}
+    )
+    expect(field.get_by_role("img")).to_be_visible()
+
+
+def test_a_daughter_applies_by_phone_with_a_paper_missing(district, sit_down, phone) -> None:
+    mother = district.person("resident").get("/me/home?members=true").json()["members"][1]["name"]
+    phone.use_session(new_session(district.base, "resident"))
+    page = phone.open("/")
+    page.get_by_role("link", name="办事申请").click()
+    page.get_by_role("link", name="高龄津贴").click()
+    page.get_by_text(mother, exact=True).click()
+    for paper in ("身份证", "户口簿"):
+        photograph(page, paper)
+    expect(page.get_by_text("还没有照片：本人银行卡")).to_be_visible()
+    check(page)
+    press(page, "提交申请")
+    expect(page.get_by_role("heading", name="待窗口核对")).to_be_visible()
+    check(page)
+
+    desk = sit_down(CLERK, "/desk/window")
+    waiting = desk.get_by_role("region", name="居民在手机上提交的申请").get_by_role("link")
+    expect(waiting).to_have_count(1)
+    check(desk)
+    waiting.click()
+    expect(desk.locator(".papers").get_by_role("img", name="户口簿")).to_be_visible()
+    expect(desk.get_by_role("region", name="申请人的其他申请")).to_be_visible()
+    press(desk, "核对材料")
+    check(desk)
+    press(desk, "告知所缺材料")
+    expect(page.get_by_role("heading", name="待补材料")).to_be_visible()
+    check(page)
+    expect(page.get_by_text("补充照片或录像")).to_have_count(0)
+    press(page, "查看申请人")
+    expect(page.get_by_text(mother, exact=True)).to_be_visible()
+    press(page, "拍照补交材料")
+    photograph(page, "本人银行卡")
+    press(page, "提交材料")
+    press(desk, "核对材料")
+    expect(desk.get_by_role("checkbox", name="本人银行卡")).to_be_checked()
+    press(desk, "受理申请")
+    expect(page.get_by_text("承诺在")).to_be_visible()
+    check(page)
+
+    desk.goto(f"{district.base}/people")
+    desk.get_by_label("办事事项").select_option(label="高龄津贴")
+    desk.get_by_text("未获批准", exact=True).click()
+    desk.get_by_text("填报部门表格").click()
+    desk.locator("form.purpose .main").click()
+    expect(desk.get_by_role("columnheader", name="是否已批准")).to_be_visible()
+    check(desk)
+
+
 def test_the_district_words_a_certificate_and_the_window_prints_it_at_once(sit_down, tmp_path) -> None:
     operator = sit_down("operator", "/reference#catalogue")
     press(operator, "居住证明")

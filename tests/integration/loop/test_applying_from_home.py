@@ -140,6 +140,9 @@ def test_only_the_two_the_window_and_the_bureau_see_the_papers(home):
 
     _, applicant, other, *_ = home.members()
     assert read_as(applicant)
+    (named,) = home.post(RESIDENT, f"/cases/{case_id}/persons", {})["items"]
+    assert {name for name, value in named.items() if value} == {"person_id", "name"}
+    assert named["person_id"] == applicant
     with pytest.raises(NotFound):
         read_as(other)
 

@@ -69,3 +69,12 @@ def test_a_flat_is_its_heads_alone_a_couples_a_neighbours_or_an_organisations(ho
 def test_most_residents_are_of_working_age(homes: list[Home]) -> None:
     ages = [2027 - each.person.birthday.year for home in homes for each in home.residents]
     assert sum(age < 60 for age in ages) > len(ages) / 2
+
+
+def test_whoever_tries_the_demo_has_a_mother_at_home_to_apply_for(homes: list[Home]) -> None:
+    places = [each for each in reference_data.read().places if each.tier is Tier.HOUSEHOLD]
+    visitor = demo_people.find_visitor(places)
+    mother = demo_people.make_visitors_mother(visitor)
+    assert find_faults(mother.person, demo=True, today=TODAY) == {}
+    assert mother.residence.household == visitor.residence.household
+    assert mother.person.id_number not in {each.person.id_number for home in homes for each in home.residents}

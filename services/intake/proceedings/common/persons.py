@@ -56,6 +56,9 @@ def list_visible_parties(
         return nobody if is_kept or case.returned or case.state not in STILL_OPEN else everybody
     if principal.has(Role.CLERK, Role.COMMITTEE, Role.GRID_WORKER):
         return replace(everybody, community=case.community)
+    if case.submitter_id is not None and case.is_reported_by(principal.account):
+        # The name alone, so that somebody who has applied for both parents can tell the two apart.
+        return replace(nobody, person_ids=everybody.person_ids)
     return replace(
         nobody, person_ids=tuple(each for each in everybody.person_ids if each == principal.account)
     )

@@ -5,11 +5,14 @@ from datetime import timedelta
 import pytest
 from msgspec.structs import replace
 
+from contracts.intake.views.applications import Application
+from contracts.intake.views.proceedings import CaseProceeding
 from contracts.vocabulary import MediaKind, Urgency
 from services.intake.case.case import Accusation
 from services.intake.case.danger_state import Danger
 from services.intake.case.states import By, State
 from services.intake.erasure.expiry import needs_files
+from tests.unit.intake.case.examples import ITEM
 from tests.unit.intake.case.test_amending import FILES, NOW, a_case
 
 EARLIER = NOW - timedelta(days=1)
@@ -34,3 +37,11 @@ def test_only_an_uncontested_archived_case_gives_up_its_files(change):
     ordinary = a_case(state=State.ARCHIVED, archived_at=EARLIER)
     assert not needs_files(ordinary, before=NOW)
     assert needs_files(replace(ordinary, **change), before=NOW)
+
+
+def test_an_applicants_papers_expire_even_if_she_has_withdrawn():
+    record = CaseProceeding(application=Application(item=ITEM, taken_on=EARLIER.date()))
+    withdrawn = a_case(state=State.CANCELLED, aside_at=EARLIER, proceeding=record)
+    assert not needs_files(withdrawn, before=NOW)
+    assert needs_files(withdrawn, before=EARLIER)
+    assert needs_files(replace(withdrawn, state=State.REPORTED, aside_at=None), before=NOW)

@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import type { ApplicationSummary } from '../../api/types'
 import { formatFullDate } from '../../time/format'
 import { t as shared } from '../proceedings/words'
-import { t } from './sendingWords'
+import { t } from './sending/words'
 import { describeState } from './status'
 
 /** For the window: an applicant's other applications, and how each was decided. */

@@ -3,13 +3,13 @@ import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { allows } from '../../api/steps'
 import type { CaseView, OrderView, ProceedingView } from '../../api/types'
 import { readNames } from '../../district/names'
-import { hasRole } from '../../session/session'
+import { account, hasRole } from '../../session/session'
 import { ActionForm } from '../../steps/lazyForm'
 import NextStep from '../proceedings/NextStep.vue'
 import PersonList from '../proceedings/PersonList.vue'
 import { useCasePersons } from '../proceedings/persons'
 import PaperList from './PaperList.vue'
-import { t as sending } from './sendingWords'
+import { t as sending } from './sending/words'
 import { describeProgress, describeRemedy, isBeingDecided, openRequest } from './status'
 import { t } from './words'
 
@@ -27,6 +27,9 @@ const persons = useCasePersons(props.view.case_id)
 const isHandler = hasRole('clerk') || hasRole('dispatcher') || !!props.order
 const application = computed(() => props.view.proceeding.application)
 const applicant = computed(() => props.view.proceeding.persons?.find(({ part }) => part === 'applicant')?.person_id)
+const isForAnother = computed(
+  () => props.caseView.mine && !!applicant.value && applicant.value !== account.value?.account_id,
+)
 const isAtWindow = hasRole('clerk') && !props.caseView.mine
 const request = computed(() => openRequest(props.caseView))
 const advice = computed(
@@ -55,7 +58,7 @@ function onDone() {
     <p class="soft">{{ application.item.eligibility }}</p>
   </div>
   <PersonList
-    v-if="isHandler && !caseView.withheld && !caseView.anonymous"
+    v-if="(isHandler || isForAnother) && !caseView.withheld && !caseView.anonymous"
     :persons="persons"
     :label="t.showApplicant"
   />

@@ -3,7 +3,7 @@ import FormField from '../../forms/FormField.vue'
 import Photos from '../../media/Photos.vue'
 import type { MediaFile } from '../../storage/store'
 import { photoField } from './paperPhotos'
-import { t } from './sendingWords'
+import { t } from './sending/words'
 
 /** A camera button for each paper. `files` are those of the form. */
 defineProps<{ papers: string[]; files: Record<string, MediaFile[]> }>()

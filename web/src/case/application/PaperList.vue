@@ -4,7 +4,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { Application } from '../../api/types'
 import CasePhoto from '../../media/CasePhoto.vue'
-import { t as sending } from './sendingWords'
+import { t as sending } from './sending/words'
 import { t } from './words'
 
 /** An application's papers, each with its state and with the photos that a resident has sent of it. */

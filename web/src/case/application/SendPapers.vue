@@ -5,7 +5,7 @@ import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import PaperCameras from './PaperCameras.vue'
 import { photoField, uploadPapers } from './paperPhotos'
-import { t } from './sendingWords'
+import { t } from './sending/words'
 
 /** The applicant's form for photos of missing papers. Until the window has checked them, it takes any paper. */
 const props = defineProps<{ caseId: string; application: Application }>()

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import ApplicationCards from './ApplicationCards.vue'
-import { t } from './sendingWords'
+import { t } from './sending/words'
 
 /** The applications that residents have sent and the window has to check, oldest first. */
 const { data } = useQuery(() => '/applications', { isPrivate: true })
@@ -15,3 +15,9 @@ const items = computed(() => (data.value?.items ?? []).filter(each => each.to_ch
     <ApplicationCards :items="items" />
   </section>
 </template>
+
+<style scoped>
+section {
+  margin-top: var(--gap-4);
+}
+</style>

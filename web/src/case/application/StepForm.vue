@@ -7,7 +7,7 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { upload } from '../../outbox/delivery'
 import PaperFields from './PaperFields.vue'
-import { t as sending } from './sendingWords'
+import { t as sending } from './sending/words'
 import { t } from './words'
 
 /** The form for supplying or checking papers, asking for more, taking an application back, or voiding a certificate. */

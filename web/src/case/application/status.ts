@@ -2,7 +2,7 @@ import type { ApplicationSummary, CaseView, Conclusion, ProceedingView } from '.
 import { nameOfCode } from '../../district/names'
 import { stateName } from '../../words/procedures'
 import { formatDateTime, formatFullDate } from '../../time/format'
-import { t as sending } from './sendingWords'
+import { t as sending } from './sending/words'
 import { t } from './words'
 
 export const COMMUNITY = 'COM'

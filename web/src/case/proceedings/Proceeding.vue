@@ -50,6 +50,8 @@ watchEffect(() =>
   emit('replaces', [
     ...(canConclude.value && usesOwnForms.value ? ['complete'] : []),
     ...(canFollowUp.value ? ['pass_check', 'fail_check'] : []),
+    // A paper that is added as an ordinary photo would not reach the window.
+    ...(view.value && allows(view.value, 'send_papers') ? ['add_evidence'] : []),
   ]),
 )
 

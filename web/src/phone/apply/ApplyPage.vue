@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
-import { t } from '../../case/application/sendingWords'
+import { t } from '../../case/application/sending/words'
 import { id } from '../../router/router'
 import { account, renewing } from '../../session/session'
 import LinkCard from '../../ui/LinkCard.vue'

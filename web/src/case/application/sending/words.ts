@@ -1,4 +1,4 @@
-import { bilingual } from '../../words/words'
+import { bilingual } from '../../../words/words'
 
 const zh = {
   title: '办事申请',
