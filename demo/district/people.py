@@ -103,6 +103,7 @@ def find_visitor(households: Iterable[Place]) -> Resident:
 
 def make_visitors_mother(visitor: Resident) -> Resident:
     """Return the old mother who lives with the trial account's resident, and for whom she can apply."""
+    assert visitor.residence is not None, "the visitor has a home"
     person_id = derive_person_id(visitor.residence.household, Relation.OTHER)
     first = f"{DEMO_PREFIX}0303{_MOTHER_BORN:%Y%m%d}002"
     number = first + compute_check_digit(first)

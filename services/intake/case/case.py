@@ -266,7 +266,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def awaits_window(self) -> bool:
         """Whether the case is an application that waits for the window's check, and not for a dispatcher."""
-        application = self.proceeding and self.proceeding.application
+        application = self.proceeding.application if self.proceeding else None
         is_sent = self.state is State.REPORTED and application is not None and application.to_check
         return is_sent and not (self.danger.is_active or self.confidential)
 
