@@ -12,6 +12,7 @@ from services.dispatch.work_order.actions import list_actions as order_actions
 from services.dispatch.work_order.reads import OrderDetails
 from services.intake.case.actions import list_actions
 from services.intake.case.guard_input import Related
+from services.intake.case.remedies import result_stands
 from services.intake.case.repository import Timeline
 from services.intake.case.states import STILL_OPEN
 from tests.support.examples import examples
@@ -121,5 +122,7 @@ def check_random_walk(category, seed):
         assert last.step not in APPROVALS or by.account not in handlers
         assert last.step != "record_satisfied" or by is REPORTER or by is not reporter
         assert loop.case.state not in STILL_OPEN or can_go_on(loop, staff), loop.case.state
-        if loop.case.state == "awaiting_conference":
+        if loop.case.state == "awaiting_conference" or (
+            loop.case.state == "closed" and result_stands(loop.case)
+        ):
             break
