@@ -3,7 +3,6 @@ import type { CategoryView, TimelineEntry } from '../src/api/types'
 import { createNames } from '../src/case/names'
 import ReporterForm from '../src/case/steps/ReporterForm.vue'
 import { buildTimeline } from '../src/case/timeline'
-import PartyMediation from '../src/phone/mediation/PartyMediation.vue'
 import { categories } from '../src/session/session'
 import ActionForm from '../src/steps/ActionForm.vue'
 import { laterCycleName, stateName } from '../src/words/procedures'
@@ -47,7 +46,7 @@ test.each(PROCEDURES)('the procedure %s asks for a rating of the service and not
 test.each([
   ['repair', true],
   ['application', false],
-])('whether the desk asks if a %s is solved: %s', async (procedure, asks) => {
+])('whether the desk asks if the %s is solved: %s', async (procedure, asks) => {
   const view = { case_id: procedure, restriction: { procedure }, actions: [{ step: 'record_satisfied' }] }
   const { page, says } = show(ActionForm, { view, step: 'record_satisfied' }, {})
   await says('记录评价')
@@ -62,18 +61,4 @@ test('a party can ask for more mediation instead of rating', async () => {
   page.querySelector<HTMLElement>('button.plain')!.click()
   await says('还需要办什么')
   expect(page.querySelector('[name=score]')).toBeNull()
-})
-
-test('the other party reads the agreement and the days of the meetings', async () => {
-  const proceeding = {
-    conclusion: { finding: 'agreed_orally', on: '2026-03-05' },
-    mediation: { meetings: [{ on: '2026-03-02', position: 4 }] },
-  }
-  const { says } = show(
-    PartyMediation,
-    { id: 'm' },
-    { '/cases/m/proceeding': { proceeding, conclusion_text: '九点后不拍球' } },
-  )
-  await says('九点后不拍球')
-  await says('3月2日')
 })

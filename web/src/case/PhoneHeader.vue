@@ -5,6 +5,7 @@ import { entries } from '../outbox/outbox'
 import { isPast } from '../time/clock'
 import { formatDateTime } from '../time/format'
 import Loop from '../ui/Loop.vue'
+import { hasOwnWords } from '../words/procedures'
 import { words } from '../words/words'
 import { awaitsDangerDecision } from './course'
 import { t } from './words'
@@ -13,7 +14,9 @@ import { t } from './words'
 const props = defineProps<{ view: CaseView | null; subject: CaseView | OrderView; state: string }>()
 
 const isUnconfirmedDanger = computed(() => awaitsDangerDecision(props.subject))
-const due = computed(() => !isUnconfirmedDanger.value && props.subject.due_at)
+/** The limit for asking for a rating would be mistaken for the limit of an appeal. */
+const awaitsRating = computed(() => props.subject.state === 'checked' && hasOwnWords(props.subject))
+const due = computed(() => !isUnconfirmedDanger.value && !awaitsRating.value && props.subject.due_at)
 const isLate = computed(() => !isUnconfirmedDanger.value && isPast(props.subject.due_at))
 const unsentEntries = computed(() =>
   entries.value.filter(({ caseId, state }) => caseId === props.subject.case_id && state === 'waiting'),

@@ -3,14 +3,15 @@ import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t as shared } from '../../case/proceedings/words'
+import { id } from '../../router/router'
 import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import { t } from './partyWords'
 
-/** A mediation as its other party reads it: the days of the meetings, and the agreement. */
-const props = defineProps<{ id: string }>()
-const query = useQuery(() => url('/cases/{case_id}/proceeding', { case_id: props.id }), { isPrivate: true })
+// A mediation as its other party reads it: the days of the meetings, and the agreement.
+
+const query = useQuery(() => url('/cases/{case_id}/proceeding', { case_id: id.value }), { isPrivate: true })
 const view = query.data
 const record = computed(() => view.value?.proceeding)
 </script>
