@@ -13,6 +13,7 @@ from contracts.vocabulary import Building
 
 CODES = {
     "accused_department",
+    "building",
     "category",
     "channel",
     "co_handlers",

@@ -3,6 +3,8 @@
 from datetime import date
 from typing import Annotated, ClassVar
 
+from msgspec import UNSET, UnsetType
+
 from contracts.intake.commands.cases import CaseCommand, PersonsChannel
 from contracts.intake.commands.mediation import Violence
 from contracts.intake.views.cases import Channel
@@ -35,9 +37,10 @@ class ConcludeCase(CaseCommand):
     consented: Annotated[
         bool, described("Whether all parties accepted a mediation in which they cannot be named.")
     ] = False
-    absence_noted: Annotated[
-        bool, described("Required to approve or uphold for somebody among the case's `absences`.")
-    ] = False
+    absence_noted: (
+        Annotated[bool, described("Required to approve or uphold for somebody among the case's `absences`.")]
+        | UnsetType
+    ) = UNSET
     violence: Violence = False
     expected_version: Version | None = None
 

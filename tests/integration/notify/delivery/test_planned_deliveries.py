@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
+from contracts.changes import Change, PersonStatus
 from contracts.dispatch import events as dispatch
 from contracts.intake import events as intake
 from contracts.intake.events import WeekSummed
@@ -19,7 +20,7 @@ from contracts.notify.commands import ChangeNotifications
 from contracts.notify.events import Notice, NoticesDue
 from contracts.notify.queries import GetNotifications, PreviewTexts
 from contracts.notify.views import NotificationSettings
-from contracts.registry.events import AccountOpened, PersonDeleted, Reach, ReachChanged
+from contracts.registry.events import AccountOpened, PersonChanged, PersonDeleted, Reach, ReachChanged
 from contracts.vocabulary import DeliveryChannel, Role
 from services.notify.delivery import handlers, preferences
 from services.notify.message.queries import preview_texts
@@ -78,6 +79,21 @@ def test_a_reporter_who_does_not_look_is_sent_the_answer_once(database: Database
     assert (notice.number, notice.path) == (NUMBER, f"/cases/{CASE}")
     assert (notice.subject_zh, "“路灯故障”" in notice.text_zh) == ("路灯故障", True)
     assert handed_over(database) == [notice]
+    assert rows(database, "SELECT * FROM planned_delivery") == []
+
+
+@pytest.mark.parametrize(("is_undone", "count"), [(False, 0), (True, 1)])
+def test_nothing_is_sent_to_somebody_who_has_died(
+    database: Database, at: Clock, *, is_undone: bool, count: int
+) -> None:
+    reach(database, REPORTER, SMS)
+    hear(database, ANSWERED)
+    death = PersonChanged(person_id=REPORTER, change=Change.DEATH, status=PersonStatus.DECEASED)
+    undoing = replace(death, change=Change.DEATH_UNDONE, status=PersonStatus.RESIDENT)
+    for sequence, told in enumerate([death, undoing][: 1 + is_undone], 1):
+        EVENTS.process(database, [an_event(told, subject="person", sequence=sequence, source="registry")])
+    at("12:02")
+    assert len(handed_over(database)) == count
     assert rows(database, "SELECT * FROM planned_delivery") == []
 
 
