@@ -24,7 +24,8 @@ const agreement = {
 }
 
 test('a watch without neighbours leads its worker to a form that has its terms', async () => {
-  fakeServer(request => json({ items: request.path === '/watches' ? [agreement] : [{ code: 'h1', name_zh: '401' }] }))
+  const homes = { items: [{ code: 'h1', name_zh: '401', name_en: '401' }], households: {} }
+  fakeServer(request => json(request.path === '/watches' ? { items: [agreement] } : homes))
   const card = document.createElement('div')
   mount(card, WatchCard, { agreement })
   expect(card.textContent).toContain('附近已没有结对的邻居')
