@@ -135,7 +135,7 @@ class Round(msgspec.Struct, frozen=True, kw_only=True):
     items: tuple[CommitmentView, ...]
     written: DayWritten
     # The visits and requests that a death or a departure has ended within the last week.
-    ended: tuple[CommitmentView, ...] = ()
+    ended: tuple[CommitmentView, ...] | UnsetType = UNSET
 
 
 class Doorstep(msgspec.Struct, frozen=True, kw_only=True):

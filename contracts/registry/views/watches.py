@@ -57,8 +57,8 @@ class WatchView(msgspec.Struct, frozen=True, kw_only=True):
     role: WatchRole | None = None
     away_reported_by: WatchRole | None = None
     short_absence_until: date | None = None
-    has_arrived: bool = False
-    renewal: WatchRenewal | None = None
+    has_arrived: bool | msgspec.UnsetType = msgspec.UNSET
+    renewal: WatchRenewal | msgspec.UnsetType | None = msgspec.UNSET
 
 
 class EndedWatch(msgspec.Struct, frozen=True, kw_only=True):

@@ -22,7 +22,7 @@ from services.registry.care.rounds.commitment import Commitment, Home, amend_vis
 from services.registry.care.rounds.lifecycle import Step
 from services.registry.care.rounds.news import Newsletter
 from services.registry.care.rounds.repository import OWED_SINCE, Commitments, commitments
-from services.registry.hooks import BuildingTransfer, PersonChange, Whereabouts
+from services.registry.hooks import BuildingTransfer, PersonChange
 from services.registry.residents.people.models import residences
 from services.registry.residents.people.repository import PersonStore
 from services.registry.sql import is_valid_on, place_above
@@ -110,8 +110,9 @@ def report_deletion(person: DeletedPerson, uow: UnitOfWork) -> None:
 
 def find_present_home(change: PersonChange) -> Home | None:
     """Return where a person lives after a change; None if they have died or left the district."""
-    home: Whereabouts | None = None if change.change is Change.DEATH else change.after
-    return home and Home(community=home.community, grid=home.grid, household=home.household)
+    if change.change is Change.DEATH or (home := change.after) is None:
+        return None
+    return Home(community=home.community, grid=home.grid, household=home.household)
 
 
 class _Follower:
