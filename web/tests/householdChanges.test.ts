@@ -13,6 +13,7 @@ const place = (code: string, tier: string, parent: string | null) =>
 const RESIDENTS = ['赵大山', '钱桂花'].map((name, index) => ({ person_id: `p${index}`, name, age: 70 }))
 const LISTS: Record<string, object[]> = {
   '/round/residents/search': RESIDENTS,
+  '/reference/places?tier=community&ended=true': [place('c2', 'community', null)],
   '/reference/places?parent=b2': [place('b2-d1', 'doorway', 'b2')],
   '/reference/places?parent=b2-d1': [place('b2-d1-h1', 'household', 'b2-d1')],
 }
@@ -38,7 +39,7 @@ function open(component: Component, props: Record<string, unknown>) {
 }
 
 test('a family moves to a flat in another community, and one member stays', async () => {
-  places.value = [place('c2', 'community', null), place('g2', 'grid', 'c2'), place('b2', 'building', 'g2')]
+  places.value = [place('g2', 'grid', 'c2'), place('b2', 'building', 'g2')]
   const { set, submit, bodies } = open(HouseholdChangeForm, { household: 'h', kind: 'household_move' })
   await set('input[value=p1]')
   await set('input[value=true]')

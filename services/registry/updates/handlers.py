@@ -31,7 +31,6 @@ from services.registry.residents.moves.handlers import list_household_members
 from services.registry.residents.people.authority import require_served_community
 from services.registry.residents.people.errors import UnknownHousehold
 from services.registry.residents.people.person import Person
-from services.registry.residents.people.repository import load_households
 from services.registry.residents.people.settings import get_person_settings
 from services.registry.residents.property.buildings import find_building
 from services.registry.updates import questions, transfers
@@ -155,8 +154,6 @@ def _validate_and_link(submitted: UpdateDetails, uow: UnitOfWork) -> UpdateDetai
     if home.household is None:
         raise UnknownHousehold(household=submitted.household)
     details = validate(submitted, demo=get_person_settings().demo, today=to_local_day(uow.now))
-    if details.destination is not None and not load_households(uow.connection, [details.destination]):
-        raise Invalid("choose the flat that they have moved to", field="destination")
     if details.kind in ARRIVALS:
         return details
     if details.kind is Kind.INHERITANCE:

@@ -24,7 +24,8 @@ def move_together(members: Sequence[UUID], details: UpdateDetails, uow: UnitOfWo
     Raises: Invalid, Conflict, and as a single move.
     """
     destination = details.destination
-    if details.stays_in_district and destination is None:
+    # A worker may have known only the building, or not even that.
+    if details.stays_in_district and not repository.load_households(uow.connection, [destination or ""]):
         raise Invalid("choose the flat that they have moved to", field="destination")
     movers = tuple(_load_mover(each, uow) for each in members)
     if destination is None:

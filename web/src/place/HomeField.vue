@@ -3,6 +3,7 @@ import { computed, ref, watch, type Ref } from 'vue'
 import { api } from '../api/client'
 import { url } from '../api/routes'
 import type { PlaceView } from '../api/types'
+import { communities, readNames } from '../district/names'
 import SelectField from '../forms/SelectField.vue'
 import { account, isOffered, places } from '../session/session'
 import { nameOf } from '../words/words'
@@ -13,7 +14,7 @@ import { t } from './homeWords'
  * Picks a building, doorway and household, in the user's community or in `anyCommunity`. The model is the most
  * specific code chosen.
  */
-defineProps<{ anyCommunity?: boolean; name?: string }>()
+const { anyCommunity } = defineProps<{ anyCommunity?: boolean; name?: string }>()
 const code = defineModel<string>({ required: true })
 
 const doorways = ref<PlaceView[]>([])
@@ -33,9 +34,9 @@ const community = computed({
     code.value = ''
   },
 })
-const communities = computed(() => {
+const offeredCommunities = computed(() => {
   const withGrids = new Set(places.value.filter(place => place.tier === 'grid').map(place => place.parent))
-  return places.value.filter(place => withGrids.has(place.code) && isOffered(place))
+  return communities.value.filter(place => withGrids.has(place.code) && isOffered(place))
 })
 const buildings = computed(() => {
   const ownGrids = new Set(
@@ -72,12 +73,13 @@ const doorway = levelModel(doorways, building)
 const household = levelModel(households, doorway)
 const toOptions = (list: PlaceView[]) => list.map(place => ({ value: place.code, label: nameOf(place) }))
 
+if (anyCommunity) void readNames()
 watchChildren(building, doorways)
 watchChildren(doorway, households)
 </script>
 
 <template>
-  <SelectField v-if="anyCommunity" v-model="community" :label="t.community" :options="toOptions(communities)" />
+  <SelectField v-if="anyCommunity" v-model="community" :label="t.community" :options="toOptions(offeredCommunities)" />
   <SelectField v-model="building" :name="name ?? 'building'" :label="t.building" :options="toOptions(buildings)">
     <option value="">{{ t.choosePlace }}</option>
   </SelectField>

@@ -140,8 +140,9 @@ def test_a_family_joins_another_household_only_on_purpose(estate, family):
     assert {homes(estate)[each] for each in family.values()} == {(NEXT_DOOR, "other")}
 
 
-def test_a_move_within_the_district_waits_for_its_flat(estate, family):
-    update = submit(estate, "household_move", stays_in_district=True)
+@pytest.mark.parametrize("known", [None, "c02-g01-s01"])
+def test_a_move_within_the_district_waits_for_its_flat(estate, family, known):
+    update = submit(estate, "household_move", stays_in_district=True, destination=known)
     assert confirm(estate, update) == "invalid"
     details = replace(listed(estate)[0].details, destination=NEXT_DOOR)
     assert confirm(estate, update, details=details, reason="问到了门牌") == "confirmed"

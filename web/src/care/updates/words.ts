@@ -59,7 +59,7 @@ const zh = {
   late: '已超期',
   needsPerson: '这个姓名对不上这一户的登记，请点“更正”选人，或退回。',
   stayOnRecord: (people: number): string =>
-    `这一户登记着${people}人。房屋空置时，他们仍计入人数和名单；已搬走的，请改报“整户搬迁”。`,
+    `这一户登记着${people}人。房屋空置时，他们仍计入人数和名单；已搬走的，请改用“整户搬迁”。`,
   whereTo: '登记在这一户的人去了哪里',
   badPhone: '号码不对：手机号是11位，座机请加区号。',
   whichNeeds: '需要哪些关怀',
