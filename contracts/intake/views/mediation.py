@@ -33,4 +33,4 @@ class Mediation(msgspec.Struct, frozen=True, kw_only=True):
     meetings: tuple[MediationMeeting, ...] = ()
     violence: bool = False
     kept: bool | None = None
-    danger: bool = False
+    danger: bool | msgspec.UnsetType = msgspec.UNSET

@@ -71,7 +71,7 @@ class CategoryView(msgspec.Struct, frozen=True, kw_only=True):
     photos: bool = False
     valid_to: date | None = None
     earlier_names: tuple[EarlierName, ...] = ()
-    procedure: Procedure = Procedure.REPAIR
+    procedure: Procedure | msgspec.UnsetType = msgspec.UNSET
 
 
 class DepartmentView(msgspec.Struct, frozen=True, kw_only=True):

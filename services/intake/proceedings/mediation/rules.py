@@ -1,5 +1,6 @@
 """Who reads a mediation 人民调解, and how it may end. Pure."""
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from chassis.principal import COMMUNITY_WORK, Principal
@@ -22,7 +23,7 @@ def get_visible_part(case: Case, principal: Principal) -> Mediation | None:
     mediation = get_record(case).mediation
     if mediation is None or principal.has(*STAFF, Role.DEPARTMENT):
         return mediation
-    return replace(mediation, violence=False, danger=False, mediator_id=None)
+    return replace(mediation, violence=False, danger=UNSET, mediator_id=None)
 
 
 def _can_be_mediated(case: Case) -> bool:
