@@ -1,12 +1,11 @@
 <script setup lang="ts">
-import { computed, nextTick, onActivated, onDeactivated, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, nextTick, onActivated, onDeactivated, ref, watch } from 'vue'
 import AppForm from '../../forms/AppForm.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import { canDownload } from '../../lib/capabilities'
 import { wideScreen } from '../../router/router'
 import { hasRole } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import ApprovalFields from './ApprovalFields.vue'
 import ColumnChooser from './ColumnChooser.vue'
 import { countMissing, toTable } from './columns'
 import CountsTable from './CountsTable.vue'
@@ -20,6 +19,8 @@ import { t } from './words'
 
 /** The numbers and lists of the residents `within` a community or some grids. Listening to `choose` links names. */
 defineProps<{ title: string; within: string[]; onChoose?: (personId: string) => void }>()
+
+const ApprovalFields = defineAsyncComponent(() => import('./ApprovalFields.vue'))
 
 const PAGE_SIZE = 100
 const { form, isFiltered, totals, counts, listing, notice, load, exportList, refresh } = useResidentList()

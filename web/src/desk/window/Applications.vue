@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { errorMessage } from '../../api/action'
 import { TakeApplicationLimits } from '../../api/lengths'
 import { useQuery } from '../../api/query'
@@ -8,7 +8,6 @@ import { emptyPerson, resolvePerson } from '../../care/casePerson'
 import CasePersonField from '../../care/CasePersonField.vue'
 import { useHouseholdMembers } from '../../care/residents'
 import ApplicationCards from '../../case/application/ApplicationCards.vue'
-import EarlierDecisions from '../../case/application/EarlierDecisions.vue'
 import PaperFields from '../../case/application/PaperFields.vue'
 import { minimumAge, t } from '../../case/application/words'
 import { nameOfCode, readNames } from '../../district/names'
@@ -28,6 +27,8 @@ import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 
 // Takes an application (一口受理). The open ones stand beside the form, for people who come back with a paper.
+
+const EarlierDecisions = defineAsyncComponent(() => import('../../case/application/EarlierDecisions.vue'))
 
 void readNames()
 const catalogue = useQuery(() => '/catalogue')

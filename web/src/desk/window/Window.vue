@@ -7,7 +7,6 @@ import type { PlaceView } from '../../api/types'
 import { t as callWords } from '../../case/calls/words'
 import ComplaintField from '../../case/complaint/ComplaintField.vue'
 import DangerQuestion from '../../case/danger/DangerQuestion.vue'
-import SentApplications from '../../case/application/SentApplications.vue'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
@@ -29,6 +28,8 @@ import { caller, findOrCreateCaller, clearCaller, findPhoneOwner, type PhoneOwne
 import Frame from '../Frame.vue'
 import { emptyMatter, canSettle, HOUSEHOLD_KINDS, isSettled, createsCase, lastReceipt, submitMatter } from './matter'
 import { t } from './words'
+
+const SentApplications = defineAsyncComponent(() => import('../../case/application/SentApplications.vue'))
 
 const ResidentPicker = defineAsyncComponent(() => import('../../care/ResidentPicker.vue'))
 const HouseholdCommitments = defineAsyncComponent(() => import('./HouseholdCommitments.vue'))
