@@ -7,6 +7,7 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.intake.approval_events import Approval, ApprovalChanged
 from contracts.procedures import Finding
+from services.intake.case.absences import is_secret
 from services.intake.case.case import Case
 from services.intake.case.records import get_application, get_decision
 from services.intake.case.repository import CaseStore
@@ -23,7 +24,9 @@ RETURNING case_id, sent
 
 
 def get_approval(case: Case) -> Approval | None:
-    """Return the approval that an application stands for now, or None."""
+    """Return the approval that an application stands for now; None if there is none, or it is secret."""
+    if is_secret(case):
+        return None
     application, decision = get_application(case), get_decision(case)
     if not (application and decision and case.reporter_id) or decision.finding is not Finding.APPROVED:
         return None

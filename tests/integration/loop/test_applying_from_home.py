@@ -247,6 +247,13 @@ def test_approvals_from_before_the_upgrade_reach_the_lists(home):
     overturn(home, case_id)
 
 
+def test_the_approval_of_a_confidential_application_is_in_no_list(home):
+    case_id = approve(home)
+    assert list(list_approved(home, approved=True)) == [home.members()[1]]
+    home.post(RESIDENT, f"/cases/{case_id}/confidentiality", {})
+    assert list_approved(home, approved=True) == {}
+
+
 def test_the_papers_go_when_the_applicant_is_deleted(home):
     case_id, database, system = home.apply(*PAPERS), home.cell.databases["intake"], Context.for_system()
     home.post(RESIDENT, f"/cases/{case_id}/withdrawal", {})
