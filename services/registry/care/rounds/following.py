@@ -151,12 +151,12 @@ class _Follower:
                 )
             return
         if commitment.ended_at is not None:
-            if (
-                commitment.change is CommitmentChange.MOVED_AWAY
-                and self._uow.now - commitment.ended_at > GRACE
-            ):
-                return
-            self._resume(commitment, homes[0])
+            if commitment.change is CommitmentChange.DIED:
+                is_back = any(each.change is Change.DEATH_UNDONE for each in changes)
+            else:
+                is_back = self._uow.now - commitment.ended_at <= GRACE
+            if is_back:
+                self._resume(commitment, homes[0])
         elif relocation.get_home(commitment) in homes:
             self._save(replace(commitment, change=None))
         else:

@@ -235,9 +235,15 @@ def lapse(commitment: Commitment, ending: WatchEnding, *, now: datetime) -> Comm
     return set_ending(replace(commitment, state=row.target, ended_at=now, alarm_at=None), ending)
 
 
-def restart(resumed: Commitment, *, today: date) -> Commitment:
-    """Return a resumed watch whose next sign of life is due after today, or after a reported absence."""
-    terms = get_terms(resumed)
+def restart(resumed: Commitment, *, ended_at: datetime, now: datetime) -> Commitment:
+    """Return a resumed watch whose next sign of life is due after today, or after a reported absence.
+
+    A sign that is not due yet stays due. An alarm that the end cut off within the last day starts again.
+    """
+    terms, today = get_terms(resumed), to_local_day(now)
+    was_cut_off = terms.expected_at <= ended_at and now - ended_at < timedelta(days=1)
+    if was_cut_off or now < terms.expected_at:
+        return replace(resumed, alarm_at=max(terms.expected_at, now), watch=replace(terms, ending=None))
     begun = _schedule_next_sign(resumed, resumed.state, after=max(today, terms.away_until or today))
     watch = replace(
         get_terms(begun), ending=None, away_until=terms.away_until, away_reported_by=terms.away_reported_by
@@ -254,7 +260,14 @@ def remove_helpers(commitment: Commitment, gone: Collection[UUID]) -> Commitment
     """Return a watch without these neighbours or relatives."""
     helpers = tuple(each for each in commitment.helpers if each not in gone)
     neighbours = tuple(each for each in get_terms(commitment).neighbours if each in helpers)
-    return replace(commitment, helpers=helpers, watch=replace(get_terms(commitment), neighbours=neighbours))
+    terms = get_terms(commitment)
+    watch = replace(
+        terms,
+        neighbours=neighbours,
+        relatives=tuple(each for each in terms.relatives if each in helpers),
+        agreed_homes={key: home for key, home in terms.agreed_homes.items() if key not in gone},
+    )
+    return replace(commitment, helpers=helpers, watch=watch)
 
 
 def escalate(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitment:

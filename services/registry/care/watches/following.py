@@ -127,12 +127,12 @@ def _review_neighbours(
 
 
 def _resume(ended: Commitment, news: Newsletter, uow: UnitOfWork) -> None:
-    """Start a watch again from tomorrow, if a death or a recent departure ended it and the person is back."""
+    """Start a watch again, if a death or a recent departure ended it and the person is back."""
     ending, home = watch.get_terms(ended).ending, residents.find_person_home(uow.connection, ended.person_id)
     is_recent = ended.ended_at is not None and uow.now - ended.ended_at <= GRACE
     if home is None or not (ending is WatchEnding.DIED or (ending is WatchEnding.MOVED and is_recent)):
         return
-    resumed = watch.restart(relocation.resume(ended), today=to_local_day(uow.now))
+    resumed = watch.restart(relocation.resume(ended), ended_at=ended.ended_at or uow.now, now=uow.now)
     if home != relocation.get_home(resumed):
         resumed = _relocate(resumed, home, uow)
     save(resumed, uow)

@@ -10,11 +10,15 @@ from alembic import command
 from alembic.config import Config
 from msgspec.structs import replace
 
+from chassis.context import Context
 from chassis.data.migrate import migrate
+from contracts.intake.erasure import DeletedPerson
 from contracts.registry.commands.reference import DefinePlace
 from contracts.registry.commands.rounds import CorrectEntry, PlanVisits, TakeErrand
 from contracts.registry.commands.volunteers import AskForHelp, FoundTeam, JoinTask, JoinTeam, OfferTask
 from contracts.registry.commands.watches import SeeWell
+from services.registry.care.rounds.repository import Commitments
+from services.registry.care.watches.following import remove_deleted_helper
 from services.registry.care.watches.handlers import raise_alarms
 from services.registry.privacy.deletion import delete_person
 from services.registry.reorganisation.buildings import apply_building_transfers
@@ -315,3 +319,37 @@ def test_an_upgrade_brings_stranded_watches_and_visits_to_the_right_grid(town, w
         ("visit", "c02-g02"),
         ("watch", "c02-g02"),
     ]
+
+
+def test_the_visits_to_a_dead_mother_do_not_resume_for_a_son_who_returns_to_the_district(town):
+    add_son(town)
+    plan(town)
+    at(town, "02T12:00")
+    do(town, moving(SON, None, date(2030, 4, 2)))
+    news(town)
+    dies(town, ELDER)
+    assert news(town) == {("ended", "c02-g01")}
+    do(town, moving(SON, NEXT_GRID, date(2030, 4, 2)))
+    assert news(town) == set()
+    assert rows(town, "SELECT FROM commitment WHERE ended_at IS NULL") == []
+
+
+@pytest.mark.parametrize(("undone_at", "missed_at"), [("02T08:30", "02T09:00"), ("02T10:30", "02T10:31")])
+def test_a_death_that_is_undone_at_once_loses_neither_the_days_sign_nor_its_alarm(town, undone_at, missed_at):
+    agree(town, kin_phone=None)
+    at(town, undone_at)
+    dies(town, ELDER)
+    news(town)
+    revives(town, ELDER)
+    news(town)
+    assert at(town, missed_at) == ["missed"]
+
+
+def test_a_watch_forgets_where_a_deleted_neighbour_lived(town):
+    agree(town, kin_phone=None)
+    moves(town, LEFT, NEXT_GRID)
+    news(town)
+    with town.writing(Context.for_system()) as uow:
+        remove_deleted_helper(DeletedPerson(person_id=LEFT, deleted_at=uow.now), uow)
+    with town.reading() as connection:
+        assert str(LEFT) not in str(Commitments.fetch(connection, Commitments.select()))
