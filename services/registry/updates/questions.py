@@ -4,7 +4,7 @@ A question is an update that the register hands in itself, and that the clerk co
 """
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 from uuid import UUID
 
 import sqlalchemy as sa
@@ -27,7 +27,19 @@ from services.registry.updates.news import open_update, publish
 from services.registry.updates.repository import RegisterUpdates
 from services.registry.updates.update import REGISTER, RegisterUpdate, Replaced
 
+# An upgrade brings in the departures of many years. Older ones are asked about without a message.
+_NEWS_FOR = timedelta(days=90)
 _OPEN = "WHERE settled_at IS NULL AND submitted_by = %(register)s ORDER BY update_id FOR UPDATE"
+_OPEN_NEARBY = """
+WHERE settled_at IS NULL AND submitted_by = %(register)s AND (
+    person_id = ANY(%(ids)s::uuid[])
+    OR building = ANY(ARRAY(SELECT place_above(home, 'building') FROM unnest(%(homes)s::text[]) AS home))
+) ORDER BY update_id FOR UPDATE
+"""
+_LONG_HEADLESS = sa.text("""
+SELECT household FROM residence WHERE person_id = ANY(:ids) AND relation = 'head'
+GROUP BY household HAVING max(valid_to) < :day
+""")
 _HEADLESS = sa.text("""
 SELECT household FROM residence WHERE household = ANY(:households) AND valid_to IS NULL
 GROUP BY household HAVING NOT bool_or(relation = 'head')
@@ -47,8 +59,13 @@ WHERE person_id = ANY(:ids) AND o.valid_to IS NULL AND u.valid_to IS NULL AND di
 
 def ask_about_changes(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
     """Ask what deaths and departures leave open, and withdraw the questions that no longer arise."""
-    asked = {_identify(each.content.details) for each in _withdraw_answered(uow)}
-    heads = set(uow.connection.scalars(_HEADS, {"ids": [each.person_id for each in changes]}))
+    ids = [each.person_id for each in changes]
+    homes = [home.household for each in changes for home in (each.before, each.after) if home]
+    nearby = uow.store(RegisterUpdates).lock_where(
+        _OPEN_NEARBY, {"register": REGISTER, "ids": ids, "homes": homes}
+    )
+    asked = {_identify(each.content.details) for each in _withdraw_answered(nearby, uow)}
+    heads = set(uow.connection.scalars(_HEADS, {"ids": ids}))
     left = [each.before.household for each in changes if each.before and each.person_id in heads]
     questions = [
         _build_head_question(each, uow) for each in uow.connection.scalars(_HEADLESS, {"households": left})
@@ -58,9 +75,12 @@ def ask_about_changes(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
     questions += [
         _build_heir_question(row.person_id, row.unit_id, row.place, row.day, uow) for row in estates
     ]
+    long_ago = to_local_day(uow.now) - _NEWS_FOR
+    long_headless = set(uow.connection.scalars(_LONG_HEADLESS, {"ids": ids, "day": long_ago}))
     for each in questions:
         if _identify(each) not in asked:
-            _ask(each, uow)
+            is_old = each.household in long_headless if each.kind is Kind.NEW_HEAD else each.on < long_ago
+            _ask(each, uow, quietly=is_old)
 
 
 def ask_for_deleted_head(person: DeletedPerson, uow: UnitOfWork) -> None:
@@ -83,13 +103,13 @@ def ask_again(undone: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> Non
 def close_answered(database: Database) -> None:
     """Withdraw the questions that a correction, an import or another update has answered."""
     with database.writing(Context.for_system()) as uow:
-        _withdraw_answered(uow)
+        _withdraw_answered(uow.store(RegisterUpdates).lock_where(_OPEN, {"register": REGISTER}), uow)
 
 
-def _withdraw_answered(uow: UnitOfWork) -> list[RegisterUpdate]:
+def _withdraw_answered(locked: Sequence[RegisterUpdate], uow: UnitOfWork) -> list[RegisterUpdate]:
     """Withdraw the questions that no longer arise or are asked twice, and return the others."""
     store = uow.store(RegisterUpdates)
-    waiting = [each for each in store.lock_where(_OPEN, {"register": REGISTER}) if each.settled_at is None]
+    waiting = [each for each in locked if each.settled_at is None]
     if not waiting:
         return []
     homes = uow.connection.scalars(
@@ -128,7 +148,10 @@ def _build_heir_question(
     )
 
 
-def _ask(details: UpdateDetails, uow: UnitOfWork) -> None:
+def _ask(details: UpdateDetails, uow: UnitOfWork, *, quietly: bool = False) -> None:
     question = open_update(uuid7(), details, uow, by=REGISTER)
+    if quietly:
+        question = replace(question, reminded_at=uow.now)
+    else:
+        publish(question, UpdateNews.ASKED, uow)
     uow.store(RegisterUpdates).put(question.update_id, question)
-    publish(question, UpdateNews.ASKED, uow)

@@ -1,21 +1,25 @@
 """A family moves, a flat is sold or inherited, and a door is renumbered, each by one update."""
 
-from datetime import date
+from datetime import date, timedelta
 from uuid import UUID, uuid4
 
 import pytest
 from msgspec.structs import replace
 
+from chassis.context import Context
+from contracts.changes import Change
 from contracts.registry.commands import updates
 from contracts.registry.queries.people import ListUnits
 from contracts.registry.queries.updates import ListRegisterUpdates
 from contracts.registry.views.updates import NewOwner, UpdateDetails
 from contracts.translations import translate
+from services.registry.hooks import PersonChange, Whereabouts
 from services.registry.privacy.deletion import delete_person
 from services.registry.residents.changes.handlers import apply_person_changes
 from services.registry.residents.property.queries import list_units
+from services.registry.updates.handlers import remind_of_overdue
 from services.registry.updates.queries import list_updates
-from services.registry.updates.questions import close_answered
+from services.registry.updates.questions import ask_about_changes, close_answered
 from tests.integration.registry.care.test_care_needs import AS_CLERK, change, facts_of
 from tests.integration.registry.care.test_rounds import WORKER, today
 from tests.integration.registry.residents.test_people import CLERK, FOREIGNER, HOME, NEXT_DOOR, do
@@ -29,7 +33,7 @@ from tests.integration.registry.updates.test_register_updates import (
     submit,
     undo,
 )
-from tests.support.messages import rows
+from tests.support.messages import data_of, rows, sent
 from tests.unit.registry.neighbours import an_id_number, correcting, moving, registering
 
 FAMILY = {"head": "赵大山", "spouse": "钱桂花", "child": "赵小山"}
@@ -265,3 +269,28 @@ def test_a_deleted_member_leaves_the_update_of_the_others_standing(estate, famil
         delete_person(uow, family["child"], at=uow.now)
     assert FAMILY["child"] not in repr(listed(estate, CLERK))
     assert (confirm(estate, update), homes(estate)) == ("confirmed", {})
+
+
+@pytest.mark.parametrize(("days_ago", "told"), [(10, 2), (400, 0)])
+def test_a_death_of_long_ago_is_asked_about_without_messages_or_reminders(estate, family, days_ago, told):
+    buy(estate, FAMILY["head"])
+    execute(estate, "UPDATE residence SET valid_from = '2015-01-01'")
+    do(estate, correcting(family["head"], died_on=today(estate) - timedelta(days=days_ago)))
+    before = len(sent(estate))
+    assert set(questions(estate)) == {"new_head", "inheritance"}
+    execute(estate, "UPDATE register_update SET due_at = due_at - interval '1 year'")
+    remind_of_overdue(estate)
+    news = [data_of(each).get("news") for each in sent(estate)[before:]]
+    assert (news.count("asked"), news.count("overdue")) == (told, told)
+
+
+def test_a_move_does_not_wait_for_the_questions_about_other_buildings(estate, family, far_home):
+    do(estate, correcting(family["head"], died_on=DAY))
+    assert set(questions(estate)) == {"new_head"}
+    with estate.engine.begin() as holder:
+        holder.exec_driver_sql("SELECT FROM register_update FOR UPDATE")
+        with estate.writing(Context.for_system()) as uow:
+            uow.connection.exec_driver_sql("SET LOCAL lock_timeout = '1s'")
+            far = Whereabouts(far_home, "c01-g01", "c01")
+            left = PersonChange(person_id=uuid4(), change=Change.MOVE_AWAY, before=far, after=None)
+            ask_about_changes([left], uow)
