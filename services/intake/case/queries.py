@@ -115,8 +115,6 @@ def get_case(database: Database, principal: Principal, query: GetCase) -> CaseVi
             _build_case_view(connection, found, principal),
             reads.find_city_ticket(connection, found.case),
         )
-        if absences := list_visible_absences(connection, found.case, principal):
-            view = msgspec.structs.replace(view, absences=absences)
     view = window_code.filter_actions(view, principal)
     # With the city's number, another resident could ask the city who has called.
     is_shown = find_disclosure(principal, found.case) or find_department_disclosure(principal, found.case)
@@ -461,6 +459,7 @@ def _build_case_view(connection: Connection, found: VisibleCase, principal: Prin
     return msgspec.structs.replace(
         view,
         actions=tuple(list_actions(found.case, principal, related, now=now)),
+        absences=list_visible_absences(connection, found.case, principal) or msgspec.UNSET,
         main_id=reads.find_main_id(connection, found.case),
         merged_count=count_members(connection, found.case.case_id) if found.case.is_incident else listed,
         merged=tuple(build_merged_report_view(each, disclosure) for each, disclosure in seen if disclosure),

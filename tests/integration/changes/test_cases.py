@@ -68,6 +68,7 @@ def test_a_plain_result_does_not_complete_the_order_of_a_dead_applicant(world, p
     result = {"text": "已批准，下月起发放。", "contact": {"at": world.now.isoformat(), "channel": "phone"}}
     completion = (BUREAU, f"/department/orders/{order_id}/completion", result)
     assert refusal_of(world.post, *completion).code == "person_absent"
+    assert world.get(BUREAU, f"/department/orders/{order_id}")["case"]["absences"][0]["cause"] == "deceased"
     world.apply(Change.DEATH_UNDONE, [person], {})
     assert refusal_of(world.post, *completion).code == "evidence_missing"
 
