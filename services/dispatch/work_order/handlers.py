@@ -25,6 +25,7 @@ from contracts.intake.events import (
     CaseTextAdded,
 )
 from contracts.procedures import UNRESTRICTED
+from contracts.states import OPEN_ORDER_STATES
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.clock import get_clock
 from services.dispatch.responsibility.matrix import find_limit, find_responsible
@@ -33,7 +34,6 @@ from services.dispatch.work_order import offering, proceedings
 from services.dispatch.work_order.callers import INTAKE
 from services.dispatch.work_order.corrections import handlers as corrections
 from services.dispatch.work_order.corrections.taking_back import pass_on_if_sensitive
-from services.dispatch.work_order.decision import OPEN_ORDER_STATES
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.offering import Handlers, Terms
 from services.dispatch.work_order.persistence import StepInfo, record_late_fact, save_order, save_outcome
