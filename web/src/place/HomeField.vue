@@ -8,7 +8,7 @@ import SelectField from '../forms/SelectField.vue'
 import { account, isOffered, places } from '../session/session'
 import { nameOf } from '../words/words'
 import { findBuilding } from './buildingOfHome'
-import { t } from './homeWords'
+import { t } from './home/words'
 
 /**
  * Picks a building, doorway and household, in the user's community or in `anyCommunity`. The model is the most

@@ -36,6 +36,7 @@ const isEditing = ref(!corrects || !!history.state?.draft)
 const makesCase = computed(() => values.failed.some(each => !props.target.failed.includes(each)))
 const labels = computed(() => (props.canvass.is_roll_call ? t.rollCall : t))
 const failureLabel = computed(() => (makesCase.value ? labels.value.report : t.save))
+const goneHint = computed(() => t.goneHandsIn(resultName('gone', props.canvass)))
 /** The result of the pressed button; null for the primary one. */
 const otherResult = ref<AnswerCanvass['result'] | null>(null)
 
@@ -99,7 +100,7 @@ async function save() {
     </template>
     <p v-else-if="target.failed.length" class="soft">{{ values.failed.length ? t.reported : t.caseStays }}</p>
     <p v-if="!target.premises && !values.failed.length" class="soft">
-      {{ t.goneHandsIn(resultName('gone', canvass)) }}
+      {{ goneHint }}
     </p>
     <div class="results">
       <button class="button main" :disabled="form.busy" @click="otherResult = null">

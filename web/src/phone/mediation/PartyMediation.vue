@@ -7,7 +7,7 @@ import { id } from '../../router/router'
 import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
-import { t } from './partyWords'
+import { t } from './words'
 
 // A mediation as its other party reads it: the days of the meetings, and the agreement.
 

@@ -1,4 +1,4 @@
-import { bilingual } from '../words/words'
+import { bilingual } from '../../words/words'
 
 const zh = { community: '社区', building: '楼栋', doorway: '单元', household: '户', choosePlace: '请选择' }
 
