@@ -38,6 +38,7 @@ const GROUPS = {
     'ui/danger/certainty.ts',
     'ui/elder.ts',
     'ui/pageClass.ts',
+    'words/procedureOf.ts',
   ],
   reporting: ['media/Photos.vue', 'place/PlaceField.vue', 'words/likely.ts'],
   phone: [

@@ -3,6 +3,7 @@ import { h, provide, ref } from 'vue'
 import type { CaseAbsence, CaseView } from '../src/api/types'
 import AbsenceNotice from '../src/case/absence/AbsenceNotice.vue'
 import { ABSENCES, mayRing } from '../src/case/absence/absences'
+import { t as adviceWords } from '../src/case/absence/advice/words'
 import { t } from '../src/case/absence/words'
 import ConclusionForm from '../src/case/proceedings/ConclusionForm.vue'
 import { mount } from './pages'
@@ -19,9 +20,9 @@ function noticeOf(absence: CaseAbsence, state: string, steps: string[] = []) {
 
 test('the notice says who has died, and what the reader can do at this stage', () => {
   expect(noticeOf(DEAD_APPLICANT, 'in_progress')).toContain(t.describe('applicant', 'deceased'))
-  expect(noticeOf({ part: 'party', cause: 'deceased' }, 'in_progress')).toContain(t.deadParty)
-  expect(noticeOf({ part: 'party', cause: 'moved_away' }, 'in_progress')).not.toContain(t.deadParty)
-  expect(noticeOf(DEAD_APPLICANT, 'checked', ['record_unreachable'])).toContain(t.closeUnrated)
+  expect(noticeOf({ part: 'party', cause: 'deceased' }, 'in_progress')).toContain(adviceWords.deadParty)
+  expect(noticeOf({ part: 'party', cause: 'moved_away' }, 'in_progress')).not.toContain(adviceWords.deadParty)
+  expect(noticeOf(DEAD_APPLICANT, 'checked', ['record_unreachable'])).toContain(adviceWords.closeUnrated)
 })
 
 test('somebody who has left can be rung, but nobody who has died', () => {
@@ -40,10 +41,10 @@ test('an approval for a dead applicant is sent with the confirmation that the of
     },
   })
   const choose = (index: number) => page.querySelectorAll<HTMLInputElement>('input[type=radio]')[index]!.click()
-  expect(page.textContent).not.toContain(t.knowing)
+  expect(page.textContent).not.toContain(adviceWords.knowing)
   choose(0)
-  await waitFor(() => expect(page.textContent).toContain(t.knowing))
+  await waitFor(() => expect(page.textContent).toContain(adviceWords.knowing))
   choose(view.findings.length)
   page.querySelector('form')!.dispatchEvent(new Event('submit', { cancelable: true }))
-  await waitFor(() => expect(received.at(-1)?.body).toMatchObject({ finding: 'approved', absence_noted: true }))
+  await waitFor(() => expect(received[received.length - 1]?.body).toMatchObject({ finding: 'approved', absence_noted: true }))
 })

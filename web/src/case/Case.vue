@@ -17,7 +17,8 @@ import { formatDateTime } from '../time/format'
 import { certaintyOf } from '../ui/danger/certainty'
 import DangerNotice from '../ui/danger/DangerNotice.vue'
 import Emergency from '../ui/Emergency.vue'
-import { hasOwnWords, stateName } from '../words/procedures'
+import { hasOwnWords } from '../words/procedureOf'
+import { stateName } from '../words/procedures'
 import { words } from '../words/words'
 import { ABSENCES, mayRing } from './absence/absences'
 import Additions from './Additions.vue'
@@ -30,7 +31,6 @@ import { nextStepMessage } from './nextStep'
 import { optimisticState } from './order'
 import PhoneHeader from './PhoneHeader.vue'
 import { isFromMergedReport } from './pictures'
-import Pictures from './Pictures.vue'
 import type { Wording } from './proceedings/wording'
 import { useCaseRecord } from './record'
 import { markMessagesReadWhileOpen } from './seen'
@@ -70,6 +70,7 @@ const ResultWarnings = defineAsyncComponent(() => import('./doubts/ResultWarning
 const RedirectNotice = defineAsyncComponent(() => import('./handling/RedirectNotice.vue'))
 const TakeoverNotice = defineAsyncComponent(() => import('./handling/TakeoverNotice.vue'))
 const AddToAddressButton = defineAsyncComponent(() => import('./handling/AddToAddressButton.vue'))
+const Pictures = defineAsyncComponent(() => import('./Pictures.vue'))
 const AbsenceNotice = defineAsyncComponent(() => import('./absence/AbsenceNotice.vue'))
 const KeptNotice = defineAsyncComponent(() => import('./confidential/KeptNotice.vue'))
 const ConfidentialNotice = defineAsyncComponent(() => import('./confidential/ConfidentialNotice.vue'))
@@ -449,6 +450,7 @@ provide(
         <KeptNotice v-else-if="view?.kept_for && !hasRole('resident')" :view="view" />
         <p v-else-if="view?.withheld" class="soft">{{ t.isNotForRole }}</p>
         <Pictures
+          v-if="files.length"
           :files="files.filter(each => !isFromMergedReport(each, view))"
           :view="view"
           :is-lead="isLead"

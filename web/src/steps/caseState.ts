@@ -1,6 +1,7 @@
 import type { CaseSummary } from '../api/types'
 import { hasRole } from '../session/session'
-import { stateName, type OfProcedure } from '../words/procedures'
+import type { OfProcedure } from '../words/procedureOf'
+import { stateName } from '../words/procedures'
 import { words } from '../words/words'
 
 type CaseStatus = Pick<CaseSummary, 'state' | 'waits_for'> & OfProcedure

@@ -1,5 +1,5 @@
 import type { Procedure } from '../api/types'
-import { procedureOf, type OfProcedure } from './procedures'
+import { procedureOf, type OfProcedure } from './procedureOf'
 import { bilingual } from './words'
 
 type Labels = Record<string, string>

@@ -1,5 +1,5 @@
 import type { Procedure } from '../api/types'
-import { categories } from '../session/session'
+import { procedureOf, type OfProcedure } from './procedureOf'
 import { bilingual, words } from './words'
 
 type Labels = Record<string, string>
@@ -80,19 +80,6 @@ const en: typeof zh = {
   },
 }
 const t = bilingual(zh, en)
-
-/** A case or an order, in full or in a list. */
-export interface OfProcedure {
-  category?: string | null | undefined
-  restriction?: { procedure?: Procedure } | undefined
-}
-
-/** Return the procedure that a case names, or else that of its category. */
-export const procedureOf = ({ restriction, category }: OfProcedure): Procedure =>
-  restriction?.procedure ?? categories.value.find(({ code }) => code === category)?.procedure ?? 'repair'
-
-/** Return whether a case ends with a conclusion. Nobody is then asked whether it is solved. */
-export const hasOwnWords = (subject: OfProcedure): boolean => !!t[procedureOf(subject)]
 
 /** Return the name of a case's state in its procedure. */
 export const stateName = (subject: OfProcedure & { state: string }): string =>

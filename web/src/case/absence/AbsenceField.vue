@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import { useAbsences } from './absences'
+import { t as adviceWords } from './advice/words'
 import { t } from './words'
 
 /** Has whoever approves or upholds confirm that they know of the applicant's death or departure. */
@@ -23,7 +24,7 @@ const absence = computed(() =>
     v-model="isNoted"
     name="absence_noted"
     :label="t.describe(absence.part, absence.cause)"
-    :options="[{ value: true, label: t.knowing }]"
+    :options="[{ value: true, label: adviceWords.knowing }]"
     required
   />
 </template>

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { allows } from '../../api/steps'
 import type { CaseAbsence, CaseView } from '../../api/types'
+import { t as adviceWords } from './advice/words'
 import { t } from './words'
 
 /** Tells staff that a person of the case has died or left, and what they can do now. */
@@ -14,8 +15,8 @@ const isOfRegister = computed(() =>
 )
 
 function adviceFor({ part, cause }: CaseAbsence): string {
-  if (!isUndecided.value) return allows(props.view, 'record_unreachable') ? t.closeUnrated : ''
-  return part === 'party' && cause === 'deceased' ? t.deadParty : t.advice[part]!
+  if (!isUndecided.value) return allows(props.view, 'record_unreachable') ? adviceWords.closeUnrated : ''
+  return part === 'party' && cause === 'deceased' ? adviceWords.deadParty : adviceWords.byPart[part]!
 }
 </script>
 
@@ -25,7 +26,7 @@ function adviceFor({ part, cause }: CaseAbsence): string {
       <strong>{{ t.describe(absence.part, absence.cause) }}</strong>
       <p v-if="adviceFor(absence)">{{ adviceFor(absence) }}</p>
     </div>
-    <p v-if="isOfRegister && isUndecided" class="unprinted">{{ t.ifWrong }}</p>
+    <p v-if="isOfRegister && isUndecided" class="unprinted">{{ adviceWords.ifWrong }}</p>
   </section>
 </template>
 

@@ -2,7 +2,6 @@ import type { ApplicationSummary, CaseView, Conclusion, ProceedingView } from '.
 import { nameOfCode } from '../../district/names'
 import { stateName } from '../../words/procedures'
 import { formatDateTime, formatFullDate } from '../../time/format'
-import { t as sending } from './sending/words'
 import { t } from './words'
 
 export const COMMUNITY = 'COM'
@@ -18,7 +17,7 @@ export const openRequest = (view: CaseView): string =>
 /** Return what the applicant should know until there is a decision, on screen and on paper alike. */
 export function describeProgress({ application, waits_until }: ProceedingView['proceeding'], view: CaseView): string {
   if (view.state === 'awaiting_reporter' && waits_until) return t.bringBy(formatFullDate(waits_until))
-  if (view.state === 'reported' && application?.to_check) return sending.atWindow
+  if (view.state === 'reported' && application?.to_check) return t.atWindow
   if (!application || !isBeingDecided(view)) return ''
   return [
     t.acceptedOn(formatFullDate(application.accepted_on ?? application.taken_on), nameOfCode(view.lead)),
@@ -34,7 +33,7 @@ export function describeRemedy(conclusion: Conclusion | null | undefined): strin
 }
 
 export function describeState({ state, needs_papers, to_check, check_by }: ApplicationSummary): string {
-  if (to_check) return check_by ? sending.checkBy(formatDateTime(check_by)) : sending.toCheck
+  if (to_check) return check_by ? t.checkBy(formatDateTime(check_by)) : t.toCheck
   if (needs_papers) return t.needsPapers
   return state === 'answered' ? t.toHandOver : stateName({ state, restriction: { procedure: 'application' } })
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { readPages } from '../../api/query'
@@ -8,7 +8,6 @@ import type { BuildingFacts, HomeView, PersonView, UnitView } from '../../api/ty
 import { findBuilding } from '../../place/buildingOfHome'
 import { nameOf, words } from '../../words/words'
 import Building from './Building.vue'
-import HouseholdChanges from './HouseholdChanges.vue'
 import NewResidentForm from './NewResidentForm.vue'
 import PremisesList from './PremisesList.vue'
 import PropertyUnits from './PropertyUnits.vue'
@@ -20,6 +19,8 @@ import { t } from './words'
 /** Shows a household's residents and owners, or a building's flats. */
 const props = defineProps<{ code: string }>()
 const emit = defineEmits<{ choose: [key: string] }>()
+
+const HouseholdChanges = defineAsyncComponent(() => import('./HouseholdChanges.vue'))
 
 const MAX_ITEMS = 1000
 /** The place that `code` names, followed by the homes inside it. */

@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
-import Pictures from '../../case/Pictures.vue'
 import { nameOfCode } from '../../district/names'
 import { caseTitle } from '../../district/title'
 import { formatDateTime } from '../../time/format'
@@ -11,6 +10,8 @@ import { t } from './words'
 
 /** A summary of the case behind an order or agenda item. With `short`, only its title. */
 const props = defineProps<{ id: string; short?: boolean }>()
+
+const Pictures = defineAsyncComponent(() => import('../../case/Pictures.vue'))
 const caseView = useQuery(() => url('/cases/{case_id}', { case_id: props.id })).data
 const evidence = useQuery(() => url('/cases/{case_id}/evidence', { case_id: props.id })).data
 const place = computed(() =>
@@ -24,7 +25,7 @@ const place = computed(() =>
   <section v-if="caseView">
     <h3>{{ caseTitle(caseView.text, caseView.category) }}</h3>
     <template v-if="!short">
-      <Pictures :files="evidence?.items ?? []" />
+      <Pictures v-if="evidence?.items.length" :files="evidence.items" />
       <DetailList
         :items="[
           [t.place, place],

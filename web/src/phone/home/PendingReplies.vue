@@ -4,7 +4,7 @@ import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from '../../district/offices/words'
 import { caseTitle } from '../../district/title'
-import { hasOwnWords } from '../../words/procedures'
+import { hasOwnWords } from '../../words/procedureOf'
 
 // The user's reports that need an answer or a rating.
 

@@ -1,0 +1,17 @@
+// Apart from the procedures' words, which the first page of a phone does not need.
+import type { Procedure } from '../api/types'
+import { categories } from '../session/session'
+
+/** A case or an order, in full or in a list. */
+export interface OfProcedure {
+  category?: string | null | undefined
+  restriction?: { procedure?: Procedure } | undefined
+}
+
+/** Return the procedure that a case names, or else that of its category. */
+export const procedureOf = ({ restriction, category }: OfProcedure): Procedure =>
+  restriction?.procedure ?? categories.value.find(({ code }) => code === category)?.procedure ?? 'repair'
+
+/** Return whether a case ends with a conclusion. Nobody is then asked whether it is solved. */
+export const hasOwnWords = (subject: OfProcedure): boolean => !['repair', 'complaint'].includes(procedureOf(subject))
+
