@@ -46,5 +46,7 @@ test('an approval for a dead applicant is sent with the confirmation that the of
   await waitFor(() => expect(page.textContent).toContain(adviceWords.knowing))
   choose(view.findings.length)
   page.querySelector('form')!.dispatchEvent(new Event('submit', { cancelable: true }))
-  await waitFor(() => expect(received[received.length - 1]?.body).toMatchObject({ finding: 'approved', absence_noted: true }))
+  await waitFor(() =>
+    expect(received[received.length - 1]?.body).toMatchObject({ finding: 'approved', absence_noted: true }),
+  )
 })

@@ -14,4 +14,3 @@ export const procedureOf = ({ restriction, category }: OfProcedure): Procedure =
 
 /** Return whether a case ends with a conclusion. Nobody is then asked whether it is solved. */
 export const hasOwnWords = (subject: OfProcedure): boolean => !['repair', 'complaint'].includes(procedureOf(subject))
-

@@ -17,7 +17,7 @@ export const openRequest = (view: CaseView): string =>
 /** Return what the applicant should know until there is a decision, on screen and on paper alike. */
 export function describeProgress({ application, waits_until }: ProceedingView['proceeding'], view: CaseView): string {
   if (view.state === 'awaiting_reporter' && waits_until) return t.bringBy(formatFullDate(waits_until))
-  if (view.state === 'reported' && application?.to_check) return t.atWindow
+  if (view.state === 'reported' && application?.to_check) return t.beingChecked
   if (!application || !isBeingDecided(view)) return ''
   return [
     t.acceptedOn(formatFullDate(application.accepted_on ?? application.taken_on), nameOfCode(view.lead)),

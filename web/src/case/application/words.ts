@@ -26,7 +26,7 @@ const zh = {
   find: '按住址、事项或编号查找',
   noneOpen: '没有在办的申请。',
   toCheck: '待窗口核对',
-  atWindow: '社区窗口正在核对材料。受理了或者还缺材料，都会通知申请人和提交人。',
+  beingChecked: '社区窗口正在核对材料。受理了或者还缺材料，都会通知申请人和提交人。',
   checkBy: (time: string): string => `请在${time}前核对`,
   needsPapers: '待补材料',
   toHandOver: '已有决定，待送达',
@@ -99,7 +99,7 @@ const en: typeof zh = {
   find: 'Find by address, service or number',
   noneOpen: 'There are no open applications.',
   toCheck: 'Waiting for the window',
-  atWindow:
+  beingChecked:
     'The window is checking the papers. The applicant and whoever applied are told when it accepts them or needs more.',
   checkBy: time => `Check by ${time}`,
   needsPapers: 'Papers missing',

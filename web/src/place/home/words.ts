@@ -1,6 +1,12 @@
 import { bilingual } from '../../words/words'
 
-const zh = { community: '社区', building: '楼栋', doorway: '单元', household: '户', choosePlace: '请选择' }
+const zh = {
+  community: '社区',
+  building: '楼栋',
+  doorway: '单元',
+  household: '户',
+  choosePlace: '请选择',
+}
 
 const en: typeof zh = {
   community: 'Community',
