@@ -3,6 +3,7 @@ import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { allows } from '../../api/steps'
 import type { CaseView, OrderView, ProceedingView } from '../../api/types'
 import { readNames } from '../../district/names'
+import { navigateWithPrefill } from '../../place/prefill'
 import { account, hasRole } from '../../session/session'
 import { ActionForm } from '../../steps/lazyForm'
 import NextStep from '../proceedings/NextStep.vue'
@@ -31,6 +32,14 @@ const isForAnother = computed(
   () => props.caseView.mine && !!applicant.value && applicant.value !== account.value?.account_id,
 )
 const isAtWindow = hasRole('clerk') && !props.caseView.mine
+const mayApplyAgain = computed(
+  () =>
+    props.view.proceeding.conclusion?.finding === 'refused' &&
+    !isBeingDecided(props.caseView) &&
+    hasRole('resident') &&
+    (props.caseView.mine || applicant.value === account.value?.account_id),
+)
+const applyAgain = () => navigateWithPrefill(`/apply/${application.value!.item.code}`, { applicant: applicant.value })
 const request = computed(() => openRequest(props.caseView))
 const advice = computed(
   () => describeProgress(props.view.proceeding, props.caseView) || describeRemedy(props.view.proceeding.conclusion),
@@ -96,6 +105,9 @@ function onDone() {
       @click="step = 'send'"
     >
       {{ sending.addPapers }}
+    </button>
+    <button v-else-if="mayApplyAgain" type="button" class="button unprinted" @click="applyAgain">
+      {{ sending.applyAgain }}
     </button>
     <div v-else-if="isHandler" class="wrap unprinted">
       <Sheet :view="view" :case-view="caseView" :application="application" />

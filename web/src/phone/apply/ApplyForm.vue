@@ -12,16 +12,19 @@ import AppForm from '../../forms/AppForm.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import { FieldErrors, useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
+import { consumePrefill } from '../../place/prefill'
 import { navigate } from '../../router/router'
 
 /** The application for one service. The first of `members` is the user. */
 const props = defineProps<{ service: CatalogueItem; members: Housemate[] }>()
 
 void readNames()
+const prefill: { applicant?: string } = consumePrefill()
+// With several people, only the one of a refused application is chosen, or a daughter would apply in her own name.
+const chosen = props.members.find(({ person_id }) => props.members.length === 1 || person_id === prefill.applicant)
 const form = useForm({
   draft: `apply ${props.service.code}`,
-  // With several people nobody is chosen in advance, or a daughter would apply in her own name by mistake.
-  initial: { applicant: props.members.length === 1 ? props.members[0]!.person_id : '', text: '' },
+  initial: { applicant: chosen?.person_id ?? '', text: '' },
   files: props.service.papers.map(photoField),
 })
 const { values, files } = form
