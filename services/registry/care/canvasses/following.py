@@ -31,6 +31,9 @@ def follow_persons(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
         assert target.person_id is not None, "it was found by its person"
         home = homes[target.person_id]
         building = repository.find_building(uow.connection, home.household or "")
+        part = uow.store(Parts).get((target.canvass_id, building))
+        if part is not None and part.ended_at is not None:
+            continue  # It is over in her new building, so she stays on a list that somebody works on.
         uow.store(Targets).put(target.target_id, replace(target, building=building, household=home.household))
         uow.store(Parts).put(
             (target.canvass_id, building), Part(canvass_id=target.canvass_id, building=building)
