@@ -33,6 +33,7 @@ _MOVING_STEPS = {
     },
     "awaiting_reporter": {
         "complete_papers": "reported",
+        "send_papers": "reported",
         "merge": "merged",
         "answer_question": "reported",
         "classify": "classified",

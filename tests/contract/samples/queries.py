@@ -307,7 +307,7 @@ QUERIES = (
         name="王小花", phone="12000000000", id_number="990303197001010011", address="11号楼"
     ),
     homes.FindHomes(address="1号楼101"),
-    homes.GetOwnHome(),
+    homes.GetOwnHome(members=True),
     CountResidents(filter=PeopleFilter(place="c02")),
     RevealResidentList(
         filter=PeopleFilter(min_age=80, needs=(CareNeed.LIVES_ALONE,)),

@@ -26,7 +26,10 @@ desk = test_stopped_writes.desk
 REPORTER, OTHER, STRANGER = (str(get_head_id(each)) for each in ("4-302", "4-402", "2-102"))
 COMPLAINT, NOTES, TERMS = "楼上夜里拍球，这家人不讲理。", "楼下私下说想搬走。", "晚上九点以后不在屋里拍球。"
 UNHAPPY = {"reason": "没有得到想要的结果。", "channel": "phone"}
-TODAY = to_local_day(datetime.now(UTC)).isoformat()
+
+
+def today():
+    return to_local_day(datetime.now(UTC)).isoformat()
 
 
 def resident(person):
@@ -89,7 +92,7 @@ def record_dispute(desk):
 def meet(desk, case):
     parties = [{"person_id": each, "agrees": True} for each in (REPORTER, OTHER)]
     desk.post(COMMITTEE, f"{case}/mediation", {"parties": parties, "violence": False})
-    desk.post(COMMITTEE, f"{case}/mediation/meetings", {"on": TODAY, "text": NOTES})
+    desk.post(COMMITTEE, f"{case}/mediation/meetings", {"on": today(), "text": NOTES})
     return case
 
 
@@ -164,8 +167,8 @@ def test_the_other_party_learns_of_meetings_and_the_agreement_but_reads_no_other
     ("login", "path", "body"),
     [
         (DISPATCHER, "confidentiality", {}),
-        (COMMITTEE, "mediation/meetings", {"on": TODAY, "text": "她说被推倒了。", "violence": True}),
-        (COMMITTEE, "mediation/meetings", {"on": TODAY, "text": "他拿着刀说要杀人"}),
+        (COMMITTEE, "mediation/meetings", {"on": today(), "text": "她说被推倒了。", "violence": True}),
+        (COMMITTEE, "mediation/meetings", {"on": today(), "text": "他拿着刀说要杀人"}),
         (CLERK, "additions", {"text": "他拿着刀说要杀人"}),
         (COMMITTEE, "conclusion", {"finding": "agreed_orally", "text": TERMS, "violence": True}),
     ],

@@ -133,6 +133,8 @@ CORRECTED_BY: dict[str, tuple[str, ...] | str] = {
     "state_danger": ("state_danger", "confirm_danger", "dismiss_danger"),
     "confirm_outcome": ("confirm_outcome", "unmerge"),
     "supply_papers": ("supply_papers",),
+    "send_papers": ("send_papers",),
+    "check_papers": ("supply_papers", "send_papers"),
     "void_certificate": "The clerk issues another certificate on a new application.",
     "open_mediation": ("open_mediation",),
     "record_mediation_meeting": ("add_text",),

@@ -20,7 +20,7 @@ SOURCE = (
 )
 MAX_FILES = 50
 # Tests of several services together, or of the released versions.
-ACROSS_FOLDERS = {"compatibility", "features", "loop", "reorganisation"}
+ACROSS_FOLDERS = {"changes", "compatibility", "features", "loop", "reorganisation"}
 
 
 def test_no_source_folder_holds_more_than_fifty_loose_files():
