@@ -15,6 +15,7 @@ const GROUPS = {
     'api/lengths.ts',
     'district/district.ts',
     'district/lazyLetterhead.ts',
+    'district/procedures/procedureOf.ts',
     'district/title.ts',
     'forms/AppForm.vue',
     'forms/CheckboxField.vue',
@@ -38,7 +39,6 @@ const GROUPS = {
     'ui/danger/certainty.ts',
     'ui/elder.ts',
     'ui/pageClass.ts',
-    'words/procedureOf.ts',
   ],
   reporting: ['media/Photos.vue', 'place/PlaceField.vue', 'words/likely.ts'],
   phone: [

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { CaseView, OrderView } from '../api/types'
+import { hasOwnWords } from '../district/procedures/procedureOf'
 import { entries } from '../outbox/outbox'
 import { isPast } from '../time/clock'
 import { formatDateTime } from '../time/format'
 import Loop from '../ui/Loop.vue'
-import { hasOwnWords } from '../words/procedureOf'
 import { words } from '../words/words'
 import { awaitsDangerDecision } from './course'
 import { t } from './words'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { CaseView, TimelineEntry } from '../api/types'
+import { stepWordsOf } from '../district/procedures/steps/words'
 import { formatTime, formatDate } from '../time/format'
-import { stepWordsOf } from '../words/procedureSteps'
 import { words } from '../words/words'
 import { stageEntries, awaitsDangerDecision } from './course'
 import { t } from './words'

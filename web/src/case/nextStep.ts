@@ -1,5 +1,5 @@
 import type { CaseView, OrderView } from '../api/types'
-import { stepWordsOf } from '../words/procedureSteps'
+import { stepWordsOf } from '../district/procedures/steps/words'
 import { findExplainingEvent, type TimelineLine } from './timeline'
 import { t } from './words'
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { stepWordsOf } from '../district/procedures/steps/words'
 import ActionMenu from '../ui/ActionMenu.vue'
 import KeyCap from '../ui/KeyCap.vue'
-import { stepWordsOf } from '../words/procedureSteps'
 import { ActionForm } from './lazyForm'
 import { findFormSchema, primaryStep, type StepSubject } from './schema'
 import { t } from './words'

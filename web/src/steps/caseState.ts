@@ -1,7 +1,7 @@
 import type { CaseSummary } from '../api/types'
+import type { OfProcedure } from '../district/procedures/procedureOf'
+import { stateName } from '../district/procedures/words'
 import { hasRole } from '../session/session'
-import type { OfProcedure } from '../words/procedureOf'
-import { stateName } from '../words/procedures'
 import { words } from '../words/words'
 
 type CaseStatus = Pick<CaseSummary, 'state' | 'waits_for'> & OfProcedure

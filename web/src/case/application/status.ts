@@ -1,6 +1,6 @@
 import type { ApplicationSummary, CaseView, Conclusion, ProceedingView } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { stateName } from '../../words/procedures'
+import { stateName } from '../../district/procedures/words'
 import { formatDateTime, formatFullDate } from '../../time/format'
 import { t } from './words'
 

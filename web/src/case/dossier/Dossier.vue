@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { stateName } from '../../words/procedures'
+import { stateName } from '../../district/procedures/words'
 import { nameOf, words } from '../../words/words'
 import AfterSealing from '../erasure/AfterSealing.vue'
 import { formatScore } from '../timeline'

@@ -3,8 +3,8 @@ import { computed } from 'vue'
 import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from '../../district/offices/words'
+import { hasOwnWords } from '../../district/procedures/procedureOf'
 import { caseTitle } from '../../district/title'
-import { hasOwnWords } from '../../words/procedureOf'
 
 // The user's reports that need an answer or a rating.
 

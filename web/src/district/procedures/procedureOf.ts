@@ -1,6 +1,6 @@
 // Apart from the procedures' words, which the first page of a phone does not need.
-import type { Procedure } from '../api/types'
-import { categories } from '../session/session'
+import type { Procedure } from '../../api/types'
+import { categories } from '../../session/session'
 
 /** A case or an order, in full or in a list. */
 export interface OfProcedure {

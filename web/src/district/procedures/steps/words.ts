@@ -1,6 +1,6 @@
-import type { Procedure } from '../api/types'
-import { procedureOf, type OfProcedure } from './procedureOf'
-import { bilingual } from './words'
+import type { Procedure } from '../../../api/types'
+import { procedureOf, type OfProcedure } from '../procedureOf'
+import { bilingual } from '../../../words/words'
 
 type Labels = Record<string, string>
 

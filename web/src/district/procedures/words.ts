@@ -1,6 +1,6 @@
-import type { Procedure } from '../api/types'
+import type { Procedure } from '../../api/types'
 import { procedureOf, type OfProcedure } from './procedureOf'
-import { bilingual, words } from './words'
+import { bilingual, words } from '../../words/words'
 
 type Labels = Record<string, string>
 
@@ -55,6 +55,7 @@ const en: typeof zh = {
       in_progress: 'Being decided',
       answered: 'Result to be handed over',
       checked: 'Result handed over',
+      closed: 'Closed',
     },
     again: 'To be decided again',
   },
@@ -75,6 +76,7 @@ const en: typeof zh = {
       in_progress: 'Being looked into',
       answered: 'Answer to be delivered',
       checked: 'Answer delivered',
+      closed: 'Closed',
     },
     again: 'To be answered again',
   },
