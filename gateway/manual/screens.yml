@@ -18,6 +18,8 @@
 /watches: { resident: resident#look-after-a-neighbour, others: grid-worker#neighbour-watch }
 /volunteers: &volunteers { resident: resident#get-help-or-give-it, others: clerk#volunteers }
 /certificate/:id: *volunteers
+/apply: resident#applications-mediation-and-petitions
+/apply/:id: resident#applications-mediation-and-petitions
 /mediations/:id: resident#applications-mediation-and-petitions
 /courtyard/:id: { resident: resident#have-a-say, others: committee#small-matters }
 /desk/window: &window { clerk: clerk#the-one-window, others: hotline#taking-a-call }

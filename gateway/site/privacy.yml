@@ -78,6 +78,9 @@ kinds:
   - rules: [registry.person]
     zh: "姓名、出生日期、证件号码、电话、户籍地址、居住和产权情况：用于核实身份、编制表决名册。性别、户籍类型、自住或租住、紧急联系人和关怀需求（独居、残疾、行动不便、依赖用电医疗设备、低保或特困、无人照护儿童）：用于照护、填报部门表格和应急联络，由社区服务中心和您的网格员查看。以上均可申请删除。"
     en: "Name, birthday, identity number, phone, registered address, homes and property, to identify you and draw up voting rolls. Sex, household registration, whether you own or rent, an emergency contact and care needs (living alone, disability, limited mobility, powered medical equipment, subsistence allowance, a child without a carer), which your service centre and grid worker read to arrange care, fill in official forms and reach you in an emergency. You can ask for their deletion."
+  - rules: [registry.service_approval]
+    zh: "您获批的服务项目和审批部门：用于提供服务和向主管部门报送名单。"
+    en: "The services for which you were approved, and by which department, to provide them and for the bureaus' lists."
   - rules: [registry.building_record]
     zh: "空置房屋、楼内的商铺和其他场所：用于社区服务和应急联络。"
     en: "Empty flats, and a building's shops and other premises, for community services and emergencies."
@@ -110,6 +113,9 @@ kinds:
   - rules: [gateway.uploads where is_used]
     zh: "事项中的照片、视频、录音及其拍摄时间和地点：作为办理的证据。"
     en: "Photos, videos and recordings of cases, with their time and place, as evidence."
+  - rules: [governance.person_departure]
+    zh: "去世、迁居或删除个人信息的标记，不含姓名：防止他人冒名投票或签到。"
+    en: "A mark, without a name, that somebody has died, moved or been deleted, so that nobody votes or signs in for them."
   - rules: [governance.roll_entry, governance.open_ballot]
     zh: "表决名册和记名选票：用于复核结果。无记名选票不与投票人关联。"
     en: "Voting rolls and open ballots, so that results can be checked. Secret ballots are not linked to voters."
@@ -141,8 +147,8 @@ kinds:
     zh: "您就个人信息提出的申请和答复：供双方查证。"
     en: "Your requests about your data and our answers, as proof for both sides."
   - rules: [registry.register_update]
-    zh: "网格员报送的迁入迁出、出生、去世、新号码、关怀需求和空置房屋，自处理之日起计：便于核对和纠错。"
-    en: "Moves, births, deaths, new numbers, care needs and empty flats that grid workers handed in, once settled, so that mistakes can be undone."
+    zh: "报送的迁入迁出、出生、去世、新号码、关怀需求、房屋过户和空置情况，自处理之日起计：便于核对和纠错。"
+    en: "Moves, births, deaths, new numbers, care needs, new owners and empty flats that staff handed in, once settled, so that mistakes can be undone."
   - rules: [registry.diary_entry, registry.commitment where kind <> 'pledge']
     zh: "民情日志，以及已结束的走访、承诺和求助：便于接续服务。"
     en: "Grid workers' diaries, and visits, promises and requests for help that have ended, so that care can continue."
