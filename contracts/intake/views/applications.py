@@ -55,7 +55,8 @@ class Application(msgspec.Struct, frozen=True, kw_only=True):
 
     `accepted_on` and `due_on` are set when the application is passed on for a decision. `voided` applies only
     to a certificate. `to_check` is true from when a resident sends it, or a paper for it, until the window
-    has looked. Until then, a paper with one of the `photos` does not count as missing.
+    has looked. Until then, a paper with one of the `photos` does not count as missing, and is
+    `unchecked` if its photo has come since the window last looked.
     """
 
     item: CatalogueItem
@@ -67,6 +68,7 @@ class Application(msgspec.Struct, frozen=True, kw_only=True):
     voided: bool = False
     to_check: bool = False
     photos: tuple[PaperPhoto, ...] = ()
+    unchecked: tuple[str, ...] = ()
 
 
 class ApplicationSummary(msgspec.Struct, frozen=True, kw_only=True):

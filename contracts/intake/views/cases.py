@@ -9,7 +9,7 @@ from msgspec import UNSET, UnsetType
 
 from contracts.intake.views.absences import CaseAbsence
 from contracts.intake.views.erasure import ErasedDocument
-from contracts.procedures import UNRESTRICTED, Procedure, Restriction
+from contracts.procedures import UNRESTRICTED, Finding, Procedure, Restriction
 from contracts.vocabulary import Building, Evidence, Name, Point
 
 # How the stored text of a case begins that a meeting has decided.
@@ -115,7 +115,8 @@ class CaseSummary(CaseBase, frozen=True, kw_only=True):
     and `mine` says whether the caller reported it. `picture` is the id of its first photo or video, and
     `preview` that picture as a `data:` URL of at most 1,200 bytes, which the gateway adds. `asks_you` is
     true while a question waits for the caller's answer, and `asks_if_fixed` while their merged case waits
-    for them to say whether it is fixed.
+    for them to say whether it is fixed. The caller's own application has its `applicant_id`, and its
+    `finding` once it is decided.
 
     In a search for related cases, `related` marks a case that does not contain the exact search words,
     `matches` are the words to highlight, and `excerpt` begins near the first of them.
@@ -126,6 +127,8 @@ class CaseSummary(CaseBase, frozen=True, kw_only=True):
     mine: bool = False
     asks_you: bool = False
     asks_if_fixed: bool | UnsetType = UNSET
+    applicant_id: UUID | UnsetType = UNSET
+    finding: Finding | UnsetType = UNSET
     picture: UUID | None = None
     preview: str | None = None
     related: bool = False

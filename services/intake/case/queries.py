@@ -71,6 +71,7 @@ from services.intake.case.lists.own_reports import find_joined_in_secret
 from services.intake.case.lists.related import add_matches, build_scope, find_related_cases, read_meaning
 from services.intake.case.outcome.repository import find_awaiting_answer
 from services.intake.case.permissions import find_role
+from services.intake.case.records import get_application, get_decision
 from services.intake.case.states import UNRESOLVED, Step
 from services.intake.case.steps import publicity, urging, window_code
 from services.intake.case.steps.reaching import (
@@ -416,6 +417,13 @@ def _find_disclosure_by_role(principal: Principal, case: Case) -> Disclosure | N
 
 def _add_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> CaseSummary:
     excerpt = build_excerpt(case, _find_disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS)
+    if case.is_reported_by(principal.account) and get_application(case) is not None:
+        decision = get_decision(case)
+        summary = msgspec.structs.replace(
+            summary,
+            applicant_id=case.reporter_id or msgspec.UNSET,
+            finding=decision.finding if decision else msgspec.UNSET,
+        )
     return msgspec.structs.replace(
         summary,
         excerpt=excerpt.excerpt,

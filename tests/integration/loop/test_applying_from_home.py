@@ -113,6 +113,32 @@ def test_it_waits_at_the_window_until_the_window_has_accepted_every_paper(home):
     assert home.accept(case_id) == "classified"
 
 
+def test_a_paper_that_the_window_has_accepted_stays_accepted_when_she_adds_another(home):
+    def unchecked():
+        return home.get(RESIDENT, f"/cases/{case_id}/proceeding")["proceeding"]["application"]["unchecked"]
+
+    case_id = home.apply(*PAPERS[:2])
+    assert unchecked() == PAPERS[:2]
+    home.accept(case_id, PAPERS[:2])
+    home.post(RESIDENT, f"/applications/{case_id}/papers", home.photos(PAPERS[2]))
+    assert unchecked() == PAPERS[2:]
+
+
+def test_her_own_list_alone_says_whom_an_application_is_for_and_how_it_was_decided(home):
+    def listed(login, path):
+        (row,) = (each for each in home.get(login, path)["items"] if each["case_id"] == case_id)
+        return row.get("applicant_id"), row.get("finding")
+
+    case_id, mother = home.apply(*PAPERS), home.members()[1]
+    home.accept(case_id)
+    assert listed(RESIDENT, "/cases?mine=true") == (mother, None)
+    order_id = home.get(OFFICER, f"/cases/{case_id}/orders")["items"][0]["order_id"]
+    home.post(OFFICER, f"/department/orders/{order_id}/signature", {})
+    home.post(OFFICER, f"/cases/{case_id}/conclusion", {"finding": "refused", "text": "未满八十周岁。"})
+    assert listed(RESIDENT, "/cases?mine=true") == (mother, "refused")
+    assert listed(DISPATCHER, "/cases") == (None, None)
+
+
 def test_she_applies_only_for_her_own_household_and_only_once(home):
     stranger = {"item": "old-age", "applicant": get_head_id("4-302")}
     assert refusal(home.post, RESIDENT, "/applications", stranger) == 422

@@ -102,4 +102,5 @@ def _add_photos(
         missing=tuple(each for each in application.missing if each not in shown),
         photos=tuple(dict.fromkeys((*application.photos, *added))),
         to_check=True,
+        unchecked=tuple(each for each in application.item.papers if each in {*application.unchecked, *shown}),
     )

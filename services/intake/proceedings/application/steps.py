@@ -111,7 +111,9 @@ def supply(
     )
     row = check_step(case, step, actor, evidence=evidence)
     assert before is not None, "only an application has this row"
-    application = replace(before, missing=_list_missing(before.item, command.received), to_check=False)
+    application = replace(
+        before, missing=_list_missing(before.item, command.received), to_check=False, unchecked=()
+    )
     documents = add_documents(case, evidence, Stage.REPORT)
     if (application, documents) == (before, case.documents):
         raise Invalid("tick the papers that have been brought", field="received")
