@@ -171,7 +171,6 @@ def test_a_daughter_applies_by_phone_with_a_paper_missing(district, sit_down, ph
     expect(page.get_by_role("heading", name="待补材料")).to_be_visible()
     check(page)
     expect(page.get_by_text("补充照片或录像")).to_have_count(0)
-    press(page, "查看申请人")
     expect(page.get_by_text(mother, exact=True)).to_be_visible()
     press(page, "拍照补交材料")
     photograph(page, "本人银行卡")

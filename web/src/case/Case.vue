@@ -451,7 +451,13 @@ provide(
         <p v-else-if="view?.withheld" class="soft">{{ t.isNotForRole }}</p>
         <Pictures
           v-if="files.length"
-          :files="files.filter(each => !isFromMergedReport(each, view))"
+          :files="
+            files.filter(
+              each =>
+                !isFromMergedReport(each, view) &&
+                !(each.kind === 'photo' && each.url && wording?.shownPhotos.includes(each.media_id)),
+            )
+          "
           :view="view"
           :is-lead="isLead"
           @done="onStepDone"

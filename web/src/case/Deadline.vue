@@ -28,7 +28,7 @@ const explanation = computed(() => {
   if (props.isDecided && props.span.reason === 'initial') return t.asDecided
   if (
     props.hasOwnDates &&
-    ['initial', 'awaiting_reporter', 'answered', 'checked', 'rework'].includes(props.span.reason)
+    ['reported', 'initial', 'awaiting_reporter', 'answered', 'checked', 'rework'].includes(props.span.reason)
   )
     return ''
   const [, number, unit] = /^(\d+)(\w+)$/.exec(props.category?.limit ?? '') ?? []

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { CaseView, OrderView } from '../api/types'
-import { hasOwnWords } from '../district/procedures/procedureOf'
+import { hasOwnWords, procedureOf } from '../district/procedures/procedureOf'
 import { entries } from '../outbox/outbox'
 import { isPast } from '../time/clock'
 import { formatDateTime } from '../time/format'
@@ -14,10 +14,20 @@ import { t } from './words'
 const props = defineProps<{ view: CaseView | null; subject: CaseView | OrderView; state: string }>()
 
 const isUnconfirmedDanger = computed(() => awaitsDangerDecision(props.subject))
-/** The limit for asking for a rating would be mistaken for the limit of an appeal. */
-const awaitsRating = computed(() => props.subject.state === 'checked' && hasOwnWords(props.subject))
-const due = computed(() => !isUnconfirmedDanger.value && !awaitsRating.value && props.subject.due_at)
-const isLate = computed(() => !isUnconfirmedDanger.value && isPast(props.subject.due_at))
+/** A limit of the staff would be mistaken for the resident's own, such as that of an appeal. */
+const isLimitOfStaff = computed(() => {
+  const { subject, view } = props
+  if (subject.state === 'checked' || (view?.mine && subject.state === 'answered')) return hasOwnWords(subject)
+  // An application's panel says by when an answer is promised.
+  return (
+    view?.mine &&
+    procedureOf(subject) === 'application' &&
+    subject.state !== 'awaiting_reporter' &&
+    !isPast(subject.due_at)
+  )
+})
+const due = computed(() => !isUnconfirmedDanger.value && !isLimitOfStaff.value && props.subject.due_at)
+const isLate = computed(() => isPast(due.value || null))
 const unsentEntries = computed(() =>
   entries.value.filter(({ caseId, state }) => caseId === props.subject.case_id && state === 'waiting'),
 )

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { CaseView, TimelineEntry } from '../api/types'
 import { stepWordsOf } from '../district/procedures/steps/words'
+import { stateName } from '../district/procedures/words'
 import { formatTime, formatDate } from '../time/format'
 import { words } from '../words/words'
 import { stageEntries, awaitsDangerDecision } from './course'
@@ -16,7 +17,19 @@ const props = defineProps<{
 }>()
 
 const own = computed(() => stepWordsOf(props.view))
-const stages = computed(() => stageEntries(props.entries, props.view.step))
+/** The index of the stage in which a procedure's result is handed over or followed up. */
+const HANDING_OVER = 3
+const awaitsHandingOver = computed(() => !!own.value && props.view.state === 'answered')
+const stages = computed(() => {
+  const started = stageEntries(props.entries, props.view.step)
+  const result = started[HANDING_OVER]
+  if (!own.value || !result) return started
+  // The time of the result would be read as the time at which it was handed over.
+  started[HANDING_OVER] = props.entries.find(
+    ({ step, position }) => step === 'pass_check' && position > result.position,
+  )
+  return started
+})
 /** The latest event within the current stage, such as a passed check. */
 const latestEvent = computed(() => {
   const last = props.entries.filter(({ step, late }) => !['remind', 'move'].includes(step) && !late).pop()
@@ -45,6 +58,7 @@ const stageClasses = (step: number) => ({
           {{ own?.deeds[latestEvent.step] ?? t.deeds[latestEvent.step] }} {{ formatDate(latestEvent.at) }}
         </span>
       </template>
+      <span v-else-if="index === HANDING_OVER && awaitsHandingOver">{{ stateName(view) }}</span>
       <span v-else-if="view.step && index + 1 >= view.step">
         {{ index === 1 && awaitsDangerDecision(view) ? t.alarmLimit : (own?.ahead ?? t.ahead)[index] }}
       </span>

@@ -58,7 +58,7 @@ const mayObject = computed(() => {
 })
 const isCheckedByCentre = computed(() => {
   const { confidential, danger, verifier } = props.view
-  return !!(confidential || danger || (verifier && verifier !== 'grid_worker'))
+  return !!(confidential || danger || (!own.value && verifier && verifier !== 'grid_worker'))
 })
 const isRepair = computed(() => (props.view.restriction?.procedure ?? 'repair') === 'repair')
 const hasObjected = computed(() => addedSinceResult(props.lines).length > 0)

@@ -10,7 +10,13 @@ import ListRow from '../ui/ListRow.vue'
 import { named, words } from '../words/words'
 
 /** A list of cases. `grids` adds each case's grid; `own` marks the cases that the user only follows. */
-const props = defineProps<{ page: CasePage | null; grids?: boolean; own?: boolean }>()
+const props = defineProps<{
+  page: CasePage | null
+  grids?: boolean
+  own?: boolean
+  /** Return the props of a row that replace the usual ones. */
+  override?: (summary: CasePage['items'][number]) => object
+}>()
 
 const formatDetails = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['items'][number]) => {
   const codes = [props.grids && grid, excerpt && category].filter(Boolean) as string[]
@@ -34,6 +40,7 @@ function formatState(summary: CasePage['items'][number]): string {
       :state="formatState(each)"
       :tone="isPast(each.due_at) ? 'late' : 'done'"
       :certainty="each.mine && each.danger_denied ? undefined : liveCertainty(each)"
+      v-bind="override?.(each)"
     >
       <p v-if="!own && isLiveDanger(each) && each.address">{{ each.address }}</p>
       <p v-if="own && !each.mine" class="soft">{{ t.followed }}</p>

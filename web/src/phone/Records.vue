@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { useListQuery } from '../api/query'
 import { url } from '../api/routes'
+import { useApplicationRows } from '../case/application/ownRows'
 import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../danger/state'
 import { connection, entries } from '../outbox/outbox'
 import { account, hasRole } from '../session/session'
@@ -24,6 +25,7 @@ const DangerWarning = defineAsyncComponent(() => import('../danger/DangerWarning
 const WindowLimits = defineAsyncComponent(() => import('../signin/window/WindowLimits.vue'))
 
 const casesQuery = useListQuery(url('/cases', { mine: true }))
+const describeApplication = useApplicationRows()
 const latestCase = computed(() => casesQuery.data.value?.items[0])
 /** How long a new report may take to appear in the server's list. */
 const LISTED_WITHIN_MS = 60_000
@@ -88,7 +90,7 @@ const unsentText = computed(() => unsentReports.value.flatMap(({ body }) => body
       :empty="!casesQuery.data.value?.items.length && !localEntries.length"
       :empty-text="words.nothingYet"
     >
-      <CaseRows :page="casesQuery.data.value" own />
+      <CaseRows :page="casesQuery.data.value" own :override="describeApplication" />
     </Listing>
     <GuestInfo v-if="account?.guest" :has-reported="!!latestCase" />
     <UnconfirmedPhone v-if="account?.phone_unconfirmed_since" />

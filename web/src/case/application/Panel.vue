@@ -9,6 +9,7 @@ import { ActionForm } from '../../steps/lazyForm'
 import NextStep from '../proceedings/NextStep.vue'
 import PersonList from '../proceedings/PersonList.vue'
 import { useCasePersons } from '../proceedings/persons'
+import { useApplicantNames } from './applicantNames'
 import PaperList from './PaperList.vue'
 import { t as sending } from './sending/words'
 import { describeProgress, describeRemedy, isBeingDecided, openRequest } from './status'
@@ -28,8 +29,13 @@ const persons = useCasePersons(props.view.case_id)
 const isHandler = hasRole('clerk') || hasRole('dispatcher') || !!props.order
 const application = computed(() => props.view.proceeding.application)
 const applicant = computed(() => props.view.proceeding.persons?.find(({ part }) => part === 'applicant')?.person_id)
-const isForAnother = computed(
-  () => props.caseView.mine && !!applicant.value && applicant.value !== account.value?.account_id,
+const nameOfApplicant = useApplicantNames()
+const ownApplicant = computed(
+  () =>
+    props.caseView.mine &&
+    hasRole('resident') &&
+    applicant.value &&
+    nameOfApplicant(props.view.case_id, applicant.value),
 )
 const isAtWindow = hasRole('clerk') && !props.caseView.mine
 const mayApplyAgain = computed(
@@ -64,21 +70,25 @@ function onDone() {
 <template>
   <div v-if="application">
     <h2>{{ application.item.name }}</h2>
-    <p class="soft">{{ application.item.eligibility }}</p>
+    <p v-if="ownApplicant">
+      {{ t.applicant }}
+      <strong>{{ ownApplicant }}</strong>
+    </p>
+    <p v-if="!(caseView.mine && view.proceeding.conclusion)" class="soft">{{ application.item.eligibility }}</p>
   </div>
   <PersonList
-    v-if="(isHandler || isForAnother) && !caseView.withheld && !caseView.anonymous"
+    v-if="isHandler && !caseView.withheld && !caseView.anonymous"
     :persons="persons"
     :label="t.showApplicant"
   />
   <template v-if="application">
-    <PaperList :case-id="view.case_id" :application="application" />
-    <EarlierDecisions v-if="isAtWindow && applicant" :applicant="applicant" :except="view.case_id" />
     <p v-if="advice">{{ advice }}</p>
     <p v-if="request">
       <strong>{{ t.asked(request) }}</strong>
     </p>
     <p v-if="application.voided" class="missing">{{ t.voided }}</p>
+    <PaperList :case-view="caseView" :application="application" @done="emit('done')" />
+    <EarlierDecisions v-if="isAtWindow && applicant" :applicant="applicant" :except="view.case_id" />
     <p v-if="order?.state === 'offered'" class="soft">{{ t.signFirst }}</p>
     <ActionForm v-if="step === 'answer'" :view="caseView" step="answer_question" @done="onDone" @cancel="step = ''" />
     <ActionForm v-else-if="step === 'withdraw'" :view="caseView" step="withdraw" @done="onDone" @cancel="step = ''" />

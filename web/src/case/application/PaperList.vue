@@ -1,21 +1,25 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
-import type { Application } from '../../api/types'
+import { allows } from '../../api/steps'
+import type { Application, CaseView } from '../../api/types'
 import CasePhoto from '../../media/CasePhoto.vue'
+import { ActionForm } from '../../steps/lazyForm'
 import { t as sending } from './sending/words'
 import { t } from './words'
 
 /** An application's papers, each with its state and with the photos that a resident has sent of it. */
-const props = defineProps<{ caseId: string; application: Application }>()
+const props = defineProps<{ caseView: CaseView; application: Application }>()
+const emit = defineEmits<{ done: [] }>()
 
-const evidence = useQuery(() => url('/cases/{case_id}/evidence', { case_id: props.caseId }))
+const evidence = useQuery(() => url('/cases/{case_id}/evidence', { case_id: props.caseView.case_id }))
 const papers = computed(() => {
-  const { item, missing = [], photos = [] } = props.application
+  const { item, missing = [], photos = [], unchecked = [] } = props.application
   return item.papers.map(name => ({
     name,
     isMissing: missing.includes(name),
+    isUnchecked: unchecked.includes(name),
     wasSent: photos.some(({ paper }) => paper === name),
     files: (evidence.data.value?.items ?? []).filter(
       file =>
@@ -25,6 +29,16 @@ const papers = computed(() => {
     ),
   }))
 })
+/** A photo can be removed until the window has accepted its paper, or the application has been decided. */
+const mayRemove = computed(
+  () => allows(props.caseView, 'remove_evidence') && !['answered', 'checked', 'closed'].includes(props.caseView.state),
+)
+const removing = ref('')
+
+function onRemoved() {
+  removing.value = ''
+  emit('done')
+}
 </script>
 
 <template>
@@ -32,12 +46,29 @@ const papers = computed(() => {
     <li v-for="paper in papers" :key="paper.name">
       {{ paper.name }} ·
       <strong v-if="paper.isMissing" class="missing">{{ paper.wasSent ? sending.notAccepted : t.isMissing }}</strong>
-      <span v-else class="soft">{{ application.to_check && paper.wasSent ? sending.isSent : t.isReceived }}</span>
+      <span v-else class="soft">{{ paper.isUnchecked ? sending.isSent : t.isReceived }}</span>
       <div v-if="paper.files.length" class="wrap">
-        <div v-for="file in paper.files" :key="file.media_id" class="photo">
+        <div v-for="(file, index) in paper.files" :key="file.media_id" class="photo">
           <CasePhoto :file="file" :label="paper.name" />
+          <button
+            v-if="mayRemove && (paper.isUnchecked || paper.isMissing || caseView.state === 'cancelled')"
+            type="button"
+            class="button plain unprinted"
+            :aria-label="sending.removePhotoOf(paper.name, index + 1)"
+            @click="removing = file.media_id"
+          >
+            {{ sending.removePhoto }}
+          </button>
         </div>
       </div>
+      <ActionForm
+        v-if="paper.files.some(file => file.media_id === removing)"
+        :key="removing"
+        :view="{ ...caseView, fixed: { media: removing } }"
+        step="remove_evidence"
+        @done="onRemoved"
+        @cancel="removing = ''"
+      />
     </li>
   </ul>
 </template>

@@ -12,7 +12,7 @@ import { wordingOf, type Wording } from './wording'
 import { t } from './words'
 
 /**
- * An application, a mediation or a petition: its own panel, then the conclusion and follow-up that all share.
+ * An application, a mediation or a petition: its conclusion, its own panel, and the forms that all share.
  * A panel gets the props `view` (the record), `caseView` and `order`, and emits `done` after a step.
  */
 const props = defineProps<{ caseView: CaseView; order: OrderView | undefined; nextSteps: HTMLElement | null }>()
@@ -71,13 +71,13 @@ function onDone() {
 
 <template>
   <section v-if="view" ref="panel" tabindex="-1" class="proceeding stack">
-    <Panel :view="view" :case-view="caseView" :order="order" @done="onDone" />
     <div v-if="conclusion">
       <h2>{{ t.found(t.findings[conclusion.finding]) }}</h2>
       <p class="soft">{{ formatFullDate(conclusion.on) }} {{ conclusion.reference }}</p>
       <p class="text">{{ view.conclusion_text }}</p>
     </div>
-    <p v-else-if="usesOwnForms && isAnswered && view.findings?.length" class="soft">{{ t.notRecorded }}</p>
+    <Panel :view="view" :case-view="caseView" :order="order" @done="onDone" />
+    <p v-if="!conclusion && usesOwnForms && isAnswered && view.findings?.length" class="soft">{{ t.notRecorded }}</p>
     <ConclusionForm
       v-if="openForm === 'conclusion' && allows(view, 'conclude')"
       :view="view"

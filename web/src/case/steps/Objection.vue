@@ -44,7 +44,7 @@ async function submit() {
     tabindex="-1"
     :form="form"
     :action="submit"
-    :submit-label="toCentre ? t.tellCentre : t.tellChecker"
+    :submit-label="toCentre ? t.tellCentre : isRepair ? t.tellChecker : t.tellStaff"
   >
     <FormField id="objection" v-slot="{ control }" :label="isRepair ? t.whatIsWrong : t.objection">
       <Phrases v-model="values.text" :phrases="isRepair ? t.phrases : t.resultPhrases" />

@@ -50,7 +50,13 @@ async function apply() {
         {{ service.is_example ? shared.example : '' }}
       </p>
     </div>
-    <ChoiceField v-model="values.applicant" name="applicant" :label="t.forWhom" :options="applicants" />
+    <ChoiceField
+      v-model="values.applicant"
+      name="applicant"
+      :label="t.forWhom"
+      :hint="t.otherHousehold"
+      :options="applicants"
+    />
     <PaperCameras :papers="service.papers" :files="files" @change="(field, photos) => (files[field] = photos)" />
     <TextField
       v-model="values.text"
