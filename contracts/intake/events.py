@@ -69,6 +69,8 @@ class AbsenceNews(StrEnum):
     LEFT = "left"  # moved out of the district, or had their data deleted
     RETURNED = "returned"  # moved back, or their death was undone
     MEDIATOR_LEFT = "mediator_left"  # the member of staff no longer works for the lead
+    ALARM_ANSWERED = "alarm_answered"  # the person of a watch's alarm is said to be well or away
+    ALARM_STANDS = "alarm_stands"  # that was taken back, or the watch has ended without a sign of life
 
 
 class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):

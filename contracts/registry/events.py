@@ -266,6 +266,28 @@ class WatchEscalated(WatchEvent, frozen=True, kw_only=True):
     building: str | msgspec.UnsetType = msgspec.UNSET
 
 
+class AlarmNews(StrEnum):
+    """What has happened in a watch since its alarm became a case."""
+
+    SEEN_WELL = "seen_well"
+    AWAY = "away"
+    WATCH_ENDED = "watch_ended"
+    # The diary entry behind a sign of life was withdrawn or corrected.
+    SIGN_RETRACTED = "sign_retracted"
+
+
+class WatchAlarmUpdated(WatchEvent, frozen=True, kw_only=True):
+    """There is news for the case that an alarm has become, from somebody whose `WatchRole` is `by`.
+
+    The case stays open: whoever handles it checks the news and closes it.
+    """
+
+    type: ClassVar[str] = "registry.watch.alarm_updated.v1"
+    case_id: UUID
+    news: AlarmNews
+    by: str | None = None
+
+
 class WatchChange(StrEnum):
     """Why a watch gives less protection than was agreed."""
 
@@ -497,6 +519,7 @@ ALL = (
     WatchMissed,
     WatchWorkerCalled,
     WatchEscalated,
+    WatchAlarmUpdated,
     WatchChanged,
     CareChanged,
     RegisterUpdateChanged,

@@ -24,6 +24,7 @@ SILENT: dict[type[Payload], str] = {
     registry.ReachChanged: "it says how people can be told, not what",
     registry.PersonDeleted: "notify deletes the person's messages, and nobody is left to tell",
     registry.PersonChanged: "each matter that names the person tells its own owner",
+    registry.WatchAlarmUpdated: "intake notes it in the case, whose handlers are then told",
     registry.WatchEscalated: "it becomes a case with a danger to life, which is told of at once",
     registry.ReorganisationInForce: "it was published for comments, and the district announces its day",
     registry.RepresentativesElected: "the residents have elected them",

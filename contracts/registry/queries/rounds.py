@@ -4,6 +4,8 @@ from datetime import date
 from typing import Annotated, ClassVar
 from uuid import UUID
 
+from msgspec import UNSET, UnsetType
+
 from contracts.limits import Code, Cursor, PageSize, described
 from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.community import CareCounts, CommunityLife, Directory, Offices
@@ -100,16 +102,19 @@ class ListWatches(RegistryQuery[Watches]):
     case_id: UUID | None = None
     # The gateway has found that the caller's department has an open order for the case.
     has_order: bool = False
+    # The gateway has found that the caller may read the case, and that it is open.
+    is_case_open: bool | UnsetType = UNSET
 
 
 class RevealWatchContacts(RegistryWritingQuery[WatchContacts]):
-    """The names and phone numbers of a watch's participants, while its alarm lasts. Access is logged."""
+    """The names and phone numbers of a watch's participants, during its alarm or case. Access is logged."""
 
     method: ClassVar[str] = "reveal_watch_contacts"
     commitment_id: UUID
-    case_id: Annotated[UUID, described("For a department: the case for which it has an order.")] | None = None
+    case_id: Annotated[UUID, described("The case that the alarm has become.")] | None = None
     # As in `ListWatches`.
     has_order: bool = False
+    is_case_open: bool | UnsetType = UNSET
 
 
 class GetVolunteering(RegistryQuery[Volunteering]):

@@ -57,6 +57,7 @@ class WatchView(msgspec.Struct, frozen=True, kw_only=True):
     role: WatchRole | None = None
     away_reported_by: WatchRole | None = None
     short_absence_until: date | None = None
+    grid: str | msgspec.UnsetType = msgspec.UNSET
     has_arrived: bool | msgspec.UnsetType = msgspec.UNSET
     renewal: WatchRenewal | msgspec.UnsetType | None = msgspec.UNSET
 

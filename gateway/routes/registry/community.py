@@ -5,7 +5,9 @@ from uuid import UUID
 
 from flask import Response
 
+from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.dispatch.queries import ListOrdersOfCase
+from contracts.intake.queries import GetCase
 from contracts.registry.commands import community, volunteers
 from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
 from contracts.registry.queries.rounds import (
@@ -18,7 +20,7 @@ from contracts.registry.queries.rounds import (
     RevealWatchContacts,
 )
 from contracts.registry.views.watches import WatchContacts, Watches
-from contracts.states import OPEN_ORDER_STATES, PartState
+from contracts.states import OPEN_ORDER_STATES, SETTLED_CASE_STATES, PartState
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_query
 from gateway.auth.access import CLERK, PUBLIC, RESIDENT, SIGNED_IN, only
@@ -35,24 +37,26 @@ _ALL = only(Role.GRID_WORKER, Role.CLERK, Role.RESIDENT)
 _PLANNERS = only(Role.CLERK, Role.COMMITTEE, Role.DISPATCHER, Role.INSPECTOR)
 _STEP = ("not_found", "illegal_transition")
 _WATCH, _TASK = "/watches/<uuid:commitment_id>", "/volunteers/tasks/<uuid:commitment_id>"
+# What the gateway finds out about a case, and no caller may claim.
+_FINDINGS = {"has_order", "is_case_open"}
 _ONE, *_PAIR = (f"01893f5a-0000-7000-8000-00000000000{each}" for each in (1, 2, 3))
 
 
-@routes.view("GET", "/watches", SIGNED_IN, answer=Watches, query=query_of(ListWatches, without={"has_order"}))
+@routes.view("GET", "/watches", SIGNED_IN, answer=Watches, query=query_of(ListWatches, without=_FINDINGS))
 def watches(query: dict[str, Any]) -> Response:
     """Return your own watches, and those in your grids that need attention or whose person is away.
 
     Staff may ask for one household's watches, or for the watch behind a case. A department may ask for the
     watch behind a case while it has that case's order. There is no list of all watches.
     """
-    return make_query_view(ListWatches)(query | {"has_order": _has_order(query.get("case_id"))})
+    return make_query_view(ListWatches)(query | _look_up_case(query.get("case_id")))
 
 
 @routes.view(
     "POST",
     f"{_WATCH}/contacts",
     only(Role.GRID_WORKER, Role.CLERK, Role.COMMITTEE, Role.DISPATCHER, Role.DEPARTMENT),
-    body=body_of(RevealWatchContacts, without={"commitment_id", "has_order"}),
+    body=body_of(RevealWatchContacts, without={"commitment_id", *_FINDINGS}),
     answer=WatchContacts,
     keyed=False,
     problems=("not_found", "no_watch_alarm"),
@@ -61,12 +65,24 @@ def watches(query: dict[str, Any]) -> Response:
 def watch_contacts(body: dict[str, Any], commitment_id: UUID) -> Response:
     """Return the names and numbers of a watched person, the neighbours and relatives. The access is logged.
 
-    This request is allowed only while the alarm lasts. The grid's worker and the community's clerks may send
-    it. Once the alarm is a case, so may the committee, dispatchers and the departments that have the case's
-    order.
+    This request is allowed only while the alarm lasts or its case is open. The grid's worker and the
+    community's clerks may send it. Once the alarm is a case, so may the committee, dispatchers and the
+    departments that have the case's order.
     """
-    has_order = _has_order(body.get("case_id"))
-    return answer(send_query(RevealWatchContacts(commitment_id=commitment_id, has_order=has_order, **body)))
+    findings = _look_up_case(body.get("case_id"))
+    return answer(send_query(RevealWatchContacts(commitment_id=commitment_id, **findings, **body)))
+
+
+def _look_up_case(case_id: UUID | None) -> dict[str, Any]:
+    """Return whether the caller has a case's order, or else may read the case and finds it open."""
+    if case_id is None or principal().has(Role.RESIDENT):
+        return {}
+    if _has_order(case_id):
+        return {"has_order": True}
+    try:
+        return {"is_case_open": send_query(GetCase(case_id=case_id)).state not in SETTLED_CASE_STATES}
+    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+        return {}
 
 
 def _has_order(case_id: UUID | None) -> bool:

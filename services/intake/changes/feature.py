@@ -1,10 +1,10 @@
 """What deaths, moves and changes of staff do to cases."""
 
 from chassis.features import AfterChanges, Every, Feature, NoOpenMatters, kept
-from services.intake.changes import persons, places, staff
+from services.intake.changes import alarms, persons, places, staff
 
 CHANGES = Feature(
-    events=(*persons.EVENTS, *staff.EVENTS),
+    events=(*alarms.EVENTS, *persons.EVENTS, *staff.EVENTS),
     timers=(
         AfterChanges("follow_buildings", places.follow_buildings, seconds=5.0, eager=True),
         Every("note_missed_absences", persons.note_missed_absences, seconds=60.0, first_only=True),

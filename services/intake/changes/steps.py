@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from contracts.intake.events import AbsenceNews, CaseAbsenceNoted
 from contracts.intake.views.absences import AbsenceCause
 from contracts.procedures import ENQUIRY, Procedure
+from contracts.registry.events import AlarmNews, WatchAlarmUpdated
 from services.intake.case.absence_state import Absence
 from services.intake.case.absences import (
     REPORTER,
@@ -48,6 +49,21 @@ def note_absence(case: Case, absence: Absence, *, tells_lead: bool, now: datetim
         Actor(By.SYSTEM, now),
         detail={"absent_part": part, "absence": absence.cause or AbsenceNews.RETURNED},
         event_fields=fields | {"needs_conclusion": _needs_conclusion(noted)},
+    )
+
+
+def note_alarm_news(case: Case, event: WatchAlarmUpdated, *, now: datetime) -> Outcome:
+    """Record news about the person of a watch's alarm. The rescue goes on until its handler ends it."""
+    is_answered = event.news in {AlarmNews.SEEN_WELL, AlarmNews.AWAY}
+    return advance(
+        case,
+        check_timer_step(case, Step.NOTE_ABSENCE, now),
+        Actor(By.SYSTEM, now),
+        detail={"alarm_news": event.news, **({"alarm_news_by": event.by} if event.by else {})},
+        event_fields={
+            "news": AbsenceNews.ALARM_ANSWERED if is_answered else AbsenceNews.ALARM_STANDS,
+            "lead": None if case.returned else case.lead,
+        },
     )
 
 

@@ -70,6 +70,8 @@ KINDS: dict[AnyTemplate, Kind] = {
     Template.PERSON_DIED: Kind.MANDATORY,
     Template.PERSON_LEFT: Kind.MANDATORY,
     Template.PERSON_RETURNED: Kind.MANDATORY,
+    Template.ALARM_ANSWERED: Kind.MANDATORY,
+    Template.ALARM_STANDS: Kind.MANDATORY,
     Template.MEDIATOR_LEFT: Kind.MANDATORY,
     Template.SUPERVISOR_LEFT: Kind.MANDATORY,
     VoteTemplate.ANNOUNCED: Kind.MANDATORY,

@@ -286,6 +286,14 @@ def _build_absence_rules(news: intake.AbsenceNews, template: Template) -> tuple[
     )
 
 
+def _build_alarm_rules(news: intake.AbsenceNews, template: Template) -> tuple[Rule, ...]:
+    """Return the rules for news about a watch's alarm, which the centre hears as well as the rescuer."""
+    return tuple(
+        Rule(to, template, lambda event: isinstance(event, intake.CaseAbsenceNoted) and event.news is news)
+        for to in (To.LEAD, To.DISPATCHER)
+    )
+
+
 RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseReported: (
         Rule(To.REPORTER, Template.REPORTED_DANGER, _is_danger),
@@ -389,6 +397,8 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         *_build_absence_rules(intake.AbsenceNews.LEFT, Template.PERSON_LEFT),
         *_build_absence_rules(intake.AbsenceNews.RETURNED, Template.PERSON_RETURNED),
         *_build_absence_rules(intake.AbsenceNews.MEDIATOR_LEFT, Template.MEDIATOR_LEFT),
+        *_build_alarm_rules(intake.AbsenceNews.ALARM_ANSWERED, Template.ALARM_ANSWERED),
+        *_build_alarm_rules(intake.AbsenceNews.ALARM_STANDS, Template.ALARM_STANDS),
     ),
     intake.CaseSupported: (),
     intake.CaseFollowingChanged: (),

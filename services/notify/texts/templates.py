@@ -43,6 +43,8 @@ class Template(StrEnum):
     PERSON_DIED = "case.person_died"
     PERSON_LEFT = "case.person_left"
     PERSON_RETURNED = "case.person_returned"
+    ALARM_ANSWERED = "case.alarm_answered"
+    ALARM_STANDS = "case.alarm_stands"
     MEDIATOR_LEFT = "case.mediator_left"
     SUPERVISOR_LEFT = "case.supervisor_left"
     ORDER_RELEASED = "order.released"
@@ -254,6 +256,14 @@ CATALOGUE: dict[Template, Text] = {
     Template.PERSON_RETURNED: Text(
         "The record that a person of case {subject} had died or left no longer holds. Please go on as usual.",
         "案件{subject}当事人的去世或迁出记录已不再有效，请照常办理。",
+    ),
+    Template.ALARM_ANSWERED: Text(
+        "The resident of case {subject} is reported well or away. Please make sure, then hand in the result.",
+        "案件{subject}的居民已有人报平安或报外出。请核实后办结。",
+    ),
+    Template.ALARM_STANDS: Text(
+        "The watch behind case {subject} has changed, and there is no sign of life. Please go and check.",
+        "案件{subject}的邻里守望有变动，居民是否平安仍未确认。请继续上门核实。",
     ),
     Template.MEDIATOR_LEFT: Text(
         "The mediator of case {subject} is no longer responsible for it. Please name another.",

@@ -63,6 +63,7 @@ EVENTS = (
         at=_WATCH["at"],
     ),
     registry.WatchEscalated(case_id=CASE, **_WATCH),
+    registry.WatchAlarmUpdated(case_id=CASE, news=registry.AlarmNews.SEEN_WELL, **_WATCH),
 )
 COMMANDS = (
     AgreeWatch(

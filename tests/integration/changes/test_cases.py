@@ -151,14 +151,58 @@ def test_the_community_does_not_learn_that_a_petitioner_has_died(world, person):
 
 
 def test_the_danger_of_a_missed_check_in_goes_with_its_building(world, person):
-    terms = {"weekdays": [1, 2, 3, 4, 5, 6, 7], "hour": 10, "about": "窗帘拉开", "signed": True}
-    world.post(WORKER, "/watches", {"person_id": person.id, "neighbours": world.neighbours, **terms})
-    for hours in (25.1, 1.1, 1.1):
-        world.advance(timedelta(hours=hours))
-    case_id = world.row("intake", "SELECT case_id::text FROM cases WHERE danger")[0]
+    _, case_id = raise_alarm(world, person)
     world.apply(Change.BUILDING_TRANSFER, [person], {})
     assert world.get(FAR_WORKER, f"/cases/{case_id}")["grid"] == FAR_GRID
     assert world.row("dispatch", "SELECT community FROM work_order WHERE case_id = :id", id=case_id) == (
         "c06",
     )
     assert all(is_told(world, each, case_id, "case.danger") for each in (FAR_WORKER, FAR_CLERK))
+
+
+def raise_alarm(world, person):
+    terms = {"weekdays": [1, 2, 3, 4, 5, 6, 7], "hour": 10, "about": "窗帘拉开", "signed": True}
+    agreed = world.post(WORKER, "/watches", {"person_id": person.id, "neighbours": world.neighbours, **terms})
+    for hours in (25.1, 1.1, 1.1):
+        world.advance(timedelta(hours=hours))
+    return agreed["commitment_id"], world.row("intake", "SELECT case_id::text FROM cases WHERE danger")[0]
+
+
+def alarm_news(world, case_id):
+    world.settle()
+    details = (each["detail"] for each in timeline(world, CLERK, case_id))
+    return [each["alarm_news"] for each in details if "alarm_news" in each]
+
+
+@pytest.mark.parametrize(
+    ("path", "body", "news"),
+    [
+        ("/watches/{}/signs", {}, "seen_well"),
+        ("/watches/{}/absence", None, "away"),
+        ("/round/{}/end", {"reason": "不需要了"}, "watch_ended"),
+    ],
+)
+def test_no_tap_calls_off_a_rescue_or_hides_its_address(world, person, path, body, news):
+    template = "case.alarm_stands" if news == "watch_ended" else "case.alarm_answered"
+    watch_id, case_id = raise_alarm(world, person)
+    world.post(WORKER, path.format(watch_id), {"until": world.day()} if body is None else body)
+    assert alarm_news(world, case_id) == [news]
+    assert world.get(CLERK, f"/cases/{case_id}")["danger"]
+    for login in (CLERK, DISPATCHER):
+        assert is_told(world, login, case_id, template)
+        assert len(world.get(login, f"/watches?case_id={case_id}")["items"]) == 1
+        assert world.post(login, f"/watches/{watch_id}/contacts", {"case_id": case_id})["items"]
+    for login in (FAR_WORKER, BUREAU):
+        assert world.get(login, f"/watches?case_id={case_id}")["items"] == []
+    with world.cell.databases["intake"].engine.begin() as connection:
+        connection.exec_driver_sql("UPDATE cases SET state = 'cancelled' WHERE danger")
+    assert world.get(DISPATCHER, f"/watches?case_id={case_id}")["items"] == []
+    assert refusal_of(world.post, DISPATCHER, f"/watches/{watch_id}/contacts", {"case_id": case_id})
+
+
+def test_the_case_of_an_alarm_hears_of_a_visit_and_of_its_withdrawal(world, person):
+    _, case_id = raise_alarm(world, person)
+    visit = {"household": person.household, "person_id": person.id, "met": "spoke", "heard": "人在家。"}
+    entry_id = world.post(WORKER, "/diary", visit)["entry_id"]
+    world.post(WORKER, f"/diary/{entry_id}/withdrawal", {"reason": "记错了门"})
+    assert alarm_news(world, case_id) == ["seen_well", "sign_retracted"]

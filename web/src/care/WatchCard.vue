@@ -6,6 +6,7 @@ import AppForm from '../forms/AppForm.vue'
 import { useForm } from '../forms/form'
 import TextField from '../forms/TextField.vue'
 import { entries, enqueue } from '../outbox/outbox'
+import { navigateWithPrefill } from '../place/prefill'
 import { account, hasRole, renewing } from '../session/session'
 import { daysBetween, localDay } from '../time/calendar'
 import { HOUR_MS } from '../time/clock'
@@ -16,21 +17,25 @@ import WatchContacts from './WatchContacts.vue'
 import { t } from './words'
 
 /** A neighbour watch, with buttons to check in or report an absence. Works offline. */
-const { agreement } = defineProps<{ agreement: WatchView; caseId?: string | null | undefined }>()
+const { agreement, caseId } = defineProps<{ agreement: WatchView; caseId?: string | null | undefined }>()
 const emit = defineEmits<{ changed: [] }>()
 const path = `/watches/${agreement.commitment_id}`
 const renewalLink = computed(() => (agreement.renewal ? path : '/watches/new'))
 const isCareStaff = hasRole('grid_worker') || hasRole('clerk')
 const handlesCases = hasRole('dispatcher') || hasRole('committee') || hasRole('department')
 const absenceForm = useForm({ draft: false, initial: { until: localDay(7) }, keepValues: true })
-const isMissed = computed(() => agreement.state !== 'open')
+const hasEnded = computed(() => agreement.state === 'ended')
+const isMissed = computed(() => agreement.state !== 'open' && !hasEnded.value)
 const isAway = computed(() => (agreement.away_until ?? '') >= localDay())
 const isDueToday = computed(() => daysBetween(localDay(), agreement.expected_at) <= 0)
 const isWatchedPerson = agreement.role === 'person'
 /** Whether the absence being entered ends after the last day that counts as a short one. */
 const isLongAbsence = computed(() => absenceForm.values.until > (agreement.short_absence_until ?? localDay()))
+const mayReport = !isWatchedPerson && (hasRole('grid_worker') || hasRole('resident'))
 const isSharedPhone = computed(() => !!account.value?.shared_phone)
 const statusText = computed(() => {
+  if (hasEnded.value) return t.endedBeforeCase
+  if (caseId && !isMissed.value) return isAway.value ? t.awayBeforeCase : t.wellBeforeCase
   if (isMissed.value) return t.missedSince(formatDateTime(agreement.expected_at))
   if (isAway.value) return t.awayUntil(formatFullDate(agreement.away_until!))
   return (isWatchedPerson ? t.ownExpected : t.expected)(formatDateTime(agreement.expected_at))
@@ -60,6 +65,15 @@ const checkIn = () => enqueue({ ...outboxFields(), path: url('/watches/{commitme
 const reportAbsence = (until: string) =>
   enqueue({ ...outboxFields(), path: url('/watches/{commitment_id}/absence', agreement), body: { until } })
 
+/** Open the report form as a danger to life at this address. It has a draft of its own. */
+const reportDanger = (text: string) =>
+  navigateWithPrefill(`/reports/${agreement.commitment_id}`, {
+    text,
+    danger: true,
+    address: agreement.address.zh,
+    grid: agreement.grid ?? null,
+  })
+
 async function leave() {
   const questionForHelper = agreement.role === 'neighbour' ? t.reallyLeave : t.reallyLeaveKin
   if (!confirm(isWatchedPerson ? t.reallyWithdraw : questionForHelper)) return
@@ -76,7 +90,7 @@ async function leave() {
       <p class="when" role="status">{{ statusText }}</p>
       <p v-if="isAway && agreement.away_reported_by" class="soft">{{ t.awayBy[agreement.away_reported_by] }}</p>
       <p v-else class="soft">{{ t.lookFor(agreement.about) }}</p>
-      <p v-if="isCareStaff && agreement.neighbours < 2">
+      <p v-if="isCareStaff && !hasEnded && agreement.neighbours < 2">
         {{ agreement.neighbours ? t.short : t.noNeighbours }}
         <a :href="renewalLink">{{ t.agreeAgain }}</a>
       </p>
@@ -86,13 +100,28 @@ async function leave() {
         {{ entry.problem ? [entry.problem.title, entry.problem.detail].join(' ') : t.noted }}
       </p>
     </div>
-    <WatchContacts v-if="isMissed && (isCareStaff || (handlesCases && caseId))" :of="agreement" :case-id="caseId" />
-    <div v-if="!isWaiting && (isCareStaff || hasRole('resident'))">
+    <WatchContacts
+      v-if="(isMissed || caseId) && (isCareStaff || (handlesCases && caseId))"
+      :of="agreement"
+      :case-id="caseId"
+    />
+    <div v-if="!isWaiting && (isMissed || !caseId) && (isCareStaff || hasRole('resident'))">
       <div class="choice">
         <button type="button" class="button" :class="{ main: isMissed || isDueToday }" @click="checkIn">
           {{ isAway ? t.back : t.well }}
         </button>
         <button v-if="!isAway" type="button" class="button" @click="reportAbsence(localDay())">{{ t.away }}</button>
+      </div>
+      <div v-if="isMissed && mayReport" class="choice dangers">
+        <button
+          v-for="{ label, text } in t.dangers"
+          :key="label"
+          type="button"
+          class="button"
+          @click="reportDanger(text)"
+        >
+          {{ label }}
+        </button>
       </div>
       <details class="fold">
         <summary>{{ t.more }}</summary>
@@ -114,7 +143,13 @@ async function leave() {
             />
             <p v-if="isLongAbsence && !isSharedPhone && !hasRole('grid_worker')" class="soft">{{ t.longAbsence }}</p>
           </AppForm>
-          <EndCommitment v-if="isCareStaff" :id="agreement.commitment_id" :title="localized(agreement.address)" />
+          <EndCommitment
+            v-if="isCareStaff"
+            :id="agreement.commitment_id"
+            :title="localized(agreement.address)"
+            :label="t.endWatch"
+            :hint="t.endWatchHow"
+          />
           <template v-else-if="isSharedPhone">
             <p>{{ t.proofNeeded }}</p>
             <button type="button" class="button" @click="renewing = true">{{ t.signInAgain }}</button>
@@ -136,6 +171,9 @@ async function leave() {
 .address {
   font-size: var(--size-l);
   font-weight: 650;
+}
+.dangers {
+  margin-top: var(--gap-2);
 }
 .missed {
   border: 2px solid var(--seal);

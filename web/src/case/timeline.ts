@@ -47,6 +47,8 @@ const FACT_FORMATTERS: Record<string, (value: string, event: RawEvent, names: Na
   grid: (code, { at }, names) => names.place(code, at),
   moved_with: cause => absenceWords.movedWith[cause] ?? '',
   absence: (cause, { detail }) => absenceWords.describe(detail.absent_part!, cause),
+  alarm_news: news => absenceWords.alarmNews[news] ?? '',
+  alarm_news_by: role => absenceWords.alarmNewsBy[role] ?? '',
   absence_noted: () => absenceWords.decidedKnowing,
   refusal: code => choiceLabel('reason', code),
   lawful_channel: code => t.askInstead(choiceLabel('channel', code)),

@@ -13,7 +13,9 @@ export function inOneLanguage(text: string, sentences = fixedSentences.value): s
   const chineseLength = text.indexOf('。 ') + 1
   if (!chineseLength) return text
   if (!sentences) void import('../words/stored').then(({ SENTENCES }) => (fixedSentences.value = SENTENCES))
-  const sentence = sentences?.find(each => each.startsWith(text))
+  // Until the list has loaded, a Chinese sentence before an English one is taken to be on it.
+  const looksFixed = /^[A-Z][ -~]+$/.test(text.slice(chineseLength + 1))
+  const sentence = sentences ? sentences.find(each => each.startsWith(text)) : looksFixed && text
   if (!sentence) return text
   return inChinese() ? sentence.slice(0, chineseLength) : sentence.slice(chineseLength + 1)
 }

@@ -40,7 +40,7 @@ _TEXT = "text"
 _FOR_OTHERS = frozenset({By.HOTLINE, By.CLERK})
 # The words of the resolution stay in governance, and the gateway shows them in place of these.
 _CERTIFIED = f"{DECIDED_WORK}具体内容见决议。 Work assigned by a meeting; see its resolution for the details."
-# The address stays in registry, which shows it beside the case until the person is found.
+# The address stays in registry, which shows it beside the case for as long as that is open.
 _NO_SIGN = (
     "邻里守望：一位居民过了约定时间两小时仍未报平安，请立即上门。 "
     "Neighbour watch: no sign of a resident two hours after the agreed time. Please go there now."

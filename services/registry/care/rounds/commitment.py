@@ -62,6 +62,8 @@ class Watch(msgspec.Struct, frozen=True, kw_only=True):
     away_until: date | None = None
     # The cases that it has become since the last sign.
     cases: tuple[UUID, ...] = ()
+    # The latest cases from before that sign. They may still be open, and their handlers need the address.
+    earlier_cases: tuple[UUID, ...] = ()
     away_reported_by: WatchRole | None = None
     ending: WatchEnding | None = None
     visit_sign: VisitSign | None = None

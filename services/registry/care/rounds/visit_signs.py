@@ -7,12 +7,14 @@ import sqlalchemy as sa
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from contracts.registry.views.rounds import Met
+from contracts.registry.views.watches import WatchRole
 from services.registry.care.counts import Count, Counts
 from services.registry.care.rounds import watch
 from services.registry.care.rounds.authority import find_carer
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.entry import Entry
 from services.registry.care.rounds.repository import Commitments
+from services.registry.care.rounds.watch_events import report_sign
 
 _WATCHES = sa.text("""
 SELECT commitment_id FROM commitment WHERE alarm_at IS NOT NULL
@@ -90,3 +92,4 @@ def _lock_watches(entry: Entry, uow: UnitOfWork) -> list[Commitment]:
 def _save(before: Commitment, after: Commitment, uow: UnitOfWork) -> None:
     if after != before:
         uow.store(Commitments).put(after.commitment_id, after)
+        report_sign(before, after, WatchRole.STAFF, uow)

@@ -35,6 +35,7 @@ _WEEKDAYS, _HOURS = frozenset(range(1, 8)), range(6, 22)
 _SHORT_ABSENCE = timedelta(days=2)
 # Until 05:00 a sign belongs to the evening before; nobody has been seen to get up yet.
 _NIGHT = 5 * _HOUR
+_MAX_EARLIER_CASES = 30
 _NEXT = {State.MISSED: Step.CALL_WORKER, State.WORKER_CALLED: Step.ESCALATE}
 
 
@@ -195,7 +196,9 @@ def _is_outdated(commitment: Commitment, day: date) -> bool:
 
 def take_over(agreed: Commitment, earlier: Commitment) -> Commitment:
     """Return the new watch with the due sign of life, alarm or absence of the watch that it replaces."""
-    new, old = get_terms(agreed), get_terms(earlier)
+    old = get_terms(earlier)
+    new = replace(get_terms(agreed), earlier_cases=old.earlier_cases)
+    agreed = replace(agreed, watch=new, case_id=earlier.case_id)
     today = to_local_day(agreed.made_at)
     if earlier.state is State.OPEN and earlier.due_on > today:
         begun = _schedule_next_sign(agreed, agreed.state, after=max(today, old.away_until or today))
@@ -208,7 +211,6 @@ def take_over(agreed: Commitment, earlier: Commitment) -> Commitment:
         watch=watch,
         due_on=earlier.due_on,
         alarm_at=earlier.alarm_at,
-        case_id=earlier.case_id,
     )
 
 
@@ -309,6 +311,12 @@ def get_terms(commitment: Commitment) -> Watch:
     return commitment.watch
 
 
+def list_cases(commitment: Commitment) -> tuple[UUID, ...]:
+    """Return the cases that a watch's alarms have become, including those from before the last sign."""
+    terms = get_terms(commitment)
+    return tuple(dict.fromkeys((*terms.earlier_cases, *terms.cases)))
+
+
 def _schedule_next_sign(commitment: Commitment, state: State, *, after: date) -> Commitment:
     at = _compute_next_sign_time(get_terms(commitment), after)
     watch = replace(
@@ -317,9 +325,10 @@ def _schedule_next_sign(commitment: Commitment, state: State, *, after: date) ->
         away_until=None,
         away_reported_by=None,
         cases=(),
+        earlier_cases=list_cases(commitment)[-_MAX_EARLIER_CASES:],
         visit_sign=None,
     )
-    return replace(commitment, state=state, watch=watch, due_on=to_local_day(at), alarm_at=at, case_id=None)
+    return replace(commitment, state=state, watch=watch, due_on=to_local_day(at), alarm_at=at)
 
 
 def _compute_next_sign_time(watch: Watch, after: date) -> datetime:

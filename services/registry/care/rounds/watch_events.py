@@ -8,6 +8,8 @@ import msgspec
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.envelope import uuid7
 from contracts.registry.events import (
+    AlarmNews,
+    WatchAlarmUpdated,
     WatchChange,
     WatchChanged,
     WatchEscalated,
@@ -16,7 +18,7 @@ from contracts.registry.events import (
     WatchWorkerCalled,
 )
 from contracts.registry.views.rounds import CommitmentState as State
-from contracts.registry.views.watches import WatchEnding
+from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.repository import Commitments
@@ -41,6 +43,20 @@ def report_alarm(commitment: Commitment, uow: UnitOfWork) -> None:
         _publish(WatchEscalated, commitment, uow, case_id=commitment.case_id, building=building)
 
 
+def report_sign(before: Commitment, after: Commitment, by: WatchRole, uow: UnitOfWork) -> None:
+    """Tell the cases of an alarm that a sign of life or an absence has ended it, or was taken back."""
+    old, new = get_terms(before), get_terms(after)
+    if old.cases and not new.cases:
+        _tell_cases(before, AlarmNews.AWAY if new.away_until else AlarmNews.SEEN_WELL, uow, by=by)
+    elif new.cases and not old.cases:
+        _tell_cases(after, AlarmNews.SIGN_RETRACTED, uow, by=by)
+
+
+def _tell_cases(alarm: Commitment, news: AlarmNews, uow: UnitOfWork, *, by: WatchRole | None = None) -> None:
+    for case_id in get_terms(alarm).cases:
+        _publish(WatchAlarmUpdated, alarm, uow, case_id=case_id, news=news, by=by)
+
+
 def report_change(
     commitment: Commitment, change: WatchChange, uow: UnitOfWork, *, helpers: tuple[UUID, ...] = ()
 ) -> None:
@@ -57,12 +73,14 @@ def report_end(ended: Commitment, uow: UnitOfWork) -> None:
     """Publish the end of a watch. Neighbours and relatives get no message about a death."""
     helpers = () if get_terms(ended).ending is WatchEnding.DIED else _list_current_helpers(ended, uow)
     report_change(ended, WatchChange.ENDED, uow, helpers=helpers)
+    _tell_cases(ended, AlarmNews.WATCH_ENDED, uow)
 
 
 def report_deletion(person_id: UUID, uow: UnitOfWork) -> None:
     """Publish the end of the watch over a person whose data is about to be deleted."""
     for commitment in Commitments.read(uow.connection, _OF_PERSON, {"person_id": person_id}):
         report_change(commitment, WatchChange.DELETED, uow, helpers=_list_current_helpers(commitment, uow))
+        _tell_cases(commitment, AlarmNews.WATCH_ENDED, uow)
 
 
 def _list_current_helpers(commitment: Commitment, uow: UnitOfWork) -> tuple[UUID, ...]:
@@ -80,4 +98,6 @@ def _publish(kind: type[WatchEvent], commitment: Commitment, uow: UnitOfWork, **
     )
     subject = f"watch:{uuid7()}"
     event = kind(**msgspec.structs.asdict(common), **fields)
-    uow.outbox.event(event, subject=subject, sequence=1, ordering_key=subject)
+    # News about a case must not overtake the event that creates it.
+    key = f"watch:{fields['case_id']}" if "case_id" in fields else subject
+    uow.outbox.event(event, subject=subject, sequence=1, ordering_key=key)

@@ -16,7 +16,7 @@ from services.registry.care.rounds.authority import find_carer
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.errors import NoWatchAlarm, UnknownCommitment
 from services.registry.care.rounds.repository import Commitments
-from services.registry.care.rounds.watch import find_role, get_terms
+from services.registry.care.rounds.watch import find_role, get_terms, list_cases
 from services.registry.care.rounds.watch_participants import takes_part
 from services.registry.care.watches.relatives import find_emergency_contact
 from services.registry.residents.people.facts import FACTS
@@ -60,13 +60,15 @@ def _require_responder(principal: Principal, watch: Commitment, query: RevealWat
     """Check that the caller may see the contacts of a watch whose sign of life is overdue.
 
     Staff who look after the household may see the contacts at once. Other staff may see them only after the
-    alarm has become a case.
+    alarm has become a case. While that case is open, no sign of life takes the contacts away.
     """
     is_carer = find_carer(principal, community=watch.community, grid=watch.grid) is not None
     handles_cases = principal.has(Role.DISPATCHER) or principal.working_community == watch.community
     has_order = query.has_order and principal.has(Role.DEPARTMENT)
     if not (is_carer or handles_cases or has_order):
         raise UnknownCommitment
+    if (query.is_case_open or has_order) and query.case_id in list_cases(watch):
+        return
     if watch.state is State.OPEN or watch.ended_at is not None:
         raise NoWatchAlarm
     cases = get_terms(watch).cases

@@ -23,7 +23,7 @@ from services.registry.care.rounds.lifecycle import Step
 from services.registry.care.rounds.news import Newsletter
 from services.registry.care.rounds.repository import Commitments, commitments
 from services.registry.care.rounds.visit_signs import count_response
-from services.registry.care.rounds.watch_events import report_alarm, report_change, report_end
+from services.registry.care.rounds.watch_events import report_alarm, report_change, report_end, report_sign
 from services.registry.care.rounds.watch_participants import takes_part
 from services.registry.care.watches import relatives
 from services.registry.care.watches.following import follow_person
@@ -65,6 +65,7 @@ def record_sign_of_life(command: SeeWell, uow: UnitOfWork) -> CommitmentReceipt:
     at = min(command.done_at or uow.now, uow.now)
     seen = watch.record_sign_of_life(commitment, by=by.role, at=max(at, commitment.made_at))
     count_response(commitment, seen, at, uow)
+    report_sign(commitment, seen, watch.find_role(commitment, by.account_id), uow)
     return save(seen, uow)
 
 
@@ -81,6 +82,7 @@ def report_absence(command: ReportAway, uow: UnitOfWork) -> CommitmentReceipt:
             raise ProofNeeded
         if watch.get_terms(paused).away_until != watch.get_terms(commitment).away_until:
             report_change(paused, WatchChange.LONG_ABSENCE, uow)
+    report_sign(commitment, paused, watch.find_role(commitment, by.account_id), uow)
     return save(paused, uow)
 
 

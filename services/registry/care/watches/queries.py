@@ -26,7 +26,7 @@ from services.registry.care.rounds import repository, residents
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.queries import list_own_grids
 from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
-from services.registry.care.rounds.watch import compute_short_absence_end, find_role, get_terms
+from services.registry.care.rounds.watch import compute_short_absence_end, find_role, get_terms, list_cases
 from services.registry.care.rounds.watch_participants import list_neighbours, takes_part
 from services.registry.care.watches.contacts import reveal_contacts
 
@@ -37,7 +37,8 @@ _ENDED_SHOWN_FOR = timedelta(days=7)
 def list_watches(database: Database, principal: Principal, query: ListWatches) -> Watches:
     """Return the watches that the caller may see.
 
-    Staff who handle the case of an escalated watch see that watch until the person is found.
+    Staff who handle the case of an escalated watch see that watch for as long as the case is open, even
+    after a sign of life or the end of the watch.
     """
     handles = principal.has(Role.DISPATCHER) or principal.department_at(None) == COMMUNITY_WORK
     handles |= query.has_order and principal.has(Role.DEPARTMENT)
@@ -55,6 +56,8 @@ def list_watches(database: Database, principal: Principal, query: ListWatches) -
                 connection, each, query, is_own=is_own, now=now
             ):
                 found.append(each)
+        if not found and query.case_id is not None and (query.is_case_open or query.has_order):
+            found = _find_behind_case(connection, query.case_id, None if any_case else grids)
         lately_ended = _select_ended(concerns_caller, household=query.household, now=now)
         recent = [] if query.case_id else Commitments.fetch(connection, lately_ended)
         ended = [each for each in recent if _may_see_ended(connection, each, account, grids)]
@@ -80,6 +83,18 @@ def list_watches(database: Database, principal: Principal, query: ListWatches) -
     )
 
 
+def _find_behind_case(
+    connection: Connection, case_id: UUID, grids: Collection[str] | None
+) -> list[Commitment]:
+    """Return the latest watch, running or not, that has raised a case. `grids=None` means all grids."""
+    watch = commitments.c
+    query = Commitments.select().where(watch.kind == inline("watch"), watch.case_id.is_not(None))
+    if grids is not None:
+        query = query.where(equals_any(watch.grid, grids))
+    raised = Commitments.fetch(connection, query.order_by(watch.made_at.desc()))
+    return [each for each in raised if case_id in list_cases(each)][:1]
+
+
 def _concerns_caller(principal: Principal, grids: Collection[str]) -> Condition:
     """Build the condition that a watch is in these grids, or the caller is its watched person or helper."""
     watch = commitments.c
@@ -90,7 +105,7 @@ def _concerns_caller(principal: Principal, grids: Collection[str]) -> Condition:
 def _select_running(wanted: Condition, *, any_case: bool) -> Query:
     """Build the query for the running watches that meet the condition `wanted`.
 
-    With `any_case`, every running watch whose alarm has become a case is included too.
+    With `any_case`, every running watch whose alarm has ever become a case is included too.
     """
     watch = commitments.c
     if any_case:
@@ -170,10 +185,11 @@ def _build_watch_view(
         expected_at=get_terms(commitment).expected_at,
         away_until=get_terms(commitment).away_until,
         neighbours=near,
-        case_id=commitment.case_id,
+        case_id=commitment.case_id if get_terms(commitment).cases else None,
         role=find_role(commitment, account),
         away_reported_by=get_terms(commitment).away_reported_by,
         short_absence_until=compute_short_absence_end(now),
+        grid=commitment.grid,
         has_arrived=commitment.change is not None,
         renewal=_build_renewal(commitment) if is_carer and near < _PAIR else None,
     )

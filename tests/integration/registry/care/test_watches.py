@@ -442,7 +442,7 @@ def test_a_department_gets_address_and_numbers_only_by_the_order_of_this_alarm(t
     assert to_ring(town, POLICE, case_id=case_id, has_order=True) == EVERYBODY
     assert to_ring(town, POLICE, case_id=uuid4(), has_order=True) == "not_found"
     step(town, LeaveWatch, resident(ELDER))
-    assert to_ring(town, POLICE, case_id=case_id, has_order=True) == "no_watch_alarm"
+    assert to_ring(town, POLICE, case_id=case_id, has_order=True) == EVERYBODY
 
 
 def test_each_look_up_is_on_the_record_of_everybody_who_still_takes_part(town):

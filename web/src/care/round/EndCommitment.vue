@@ -8,7 +8,7 @@ import { navigate } from '../../router/router'
 import { t } from './words'
 
 /** Ends regular visits, a promise or an errand. The form is closed while `reason` is null. */
-const props = defineProps<{ id: string; title: string; label?: string }>()
+const props = defineProps<{ id: string; title: string; label?: string; hint?: string }>()
 const form = useForm({ draft: `end ${props.id}`, initial: { reason: null as string | null } })
 const { values } = form
 
@@ -28,7 +28,14 @@ async function end() {
     {{ label ?? t.noLonger }}
   </button>
   <AppForm v-else class="card" :form="form" :action="end" :submit-label="t.end" secondary>
-    <TextField id="reason" v-model="values.reason" :label="t.whyEnd" v-bind="EndCommitmentLimits.reason" required />
+    <TextField
+      id="reason"
+      v-model="values.reason"
+      :label="t.whyEnd"
+      :hint="hint ?? ''"
+      v-bind="EndCommitmentLimits.reason"
+      required
+    />
     <template #buttons>
       <button type="button" class="button plain" @click="form.reset">{{ t.leaveAsItIs }}</button>
     </template>

@@ -20,6 +20,13 @@ const zh = {
   describe: (part: string, cause: string): string => `${zhParts[part]}${zhCauses[cause]}`,
   marks: zhCauses,
   decidedKnowing: '已知当事人去世或离开',
+  alarmNews: {
+    seen_well: '已报平安，请核实后办结',
+    away: '已报外出，请核实后办结',
+    watch_ended: '守望已结束，居民是否平安仍未确认',
+    sign_retracted: '报平安的记录已撤回，请继续上门核实',
+  } as Labels,
+  alarmNewsBy: { person: '本人报告', neighbour: '邻居报告', relative: '亲属报告', staff: '工作人员报告' } as Labels,
   movedWith: { building: '随楼栋划转', applicant: '申请人搬家' } as Labels,
 }
 
@@ -41,6 +48,18 @@ const en: typeof zh = {
   describe: (part, cause) => `${enParts[part]} ${enCauses[cause]}`,
   marks: enCauses,
   decidedKnowing: 'Decided knowing that the person had died or left',
+  alarmNews: {
+    seen_well: 'Reported well. Make sure, then hand in the result',
+    away: 'Reported away. Make sure, then hand in the result',
+    watch_ended: 'The watch has ended without a sign of life',
+    sign_retracted: 'The sign of life was taken back. Please go and check',
+  },
+  alarmNewsBy: {
+    person: 'Said by the person',
+    neighbour: 'Said by a neighbour',
+    relative: 'Said by a relative',
+    staff: 'Said by staff',
+  },
   movedWith: { building: 'With its building', applicant: 'The applicant has moved' },
 }
 
