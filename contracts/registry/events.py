@@ -14,7 +14,7 @@ import msgspec
 
 from contracts.changes import Change, PersonStatus
 from contracts.registry.remits import Remit
-from contracts.vocabulary import CourtyardNews, DeliveryChannel, Kind, Role, Urgency
+from contracts.vocabulary import Building, CourtyardNews, DeliveryChannel, Kind, Role, Urgency
 
 
 class Tier(StrEnum):
@@ -266,6 +266,15 @@ class WatchEscalated(WatchEvent, frozen=True, kw_only=True):
     building: str | msgspec.UnsetType = msgspec.UNSET
 
 
+class WatchRole(StrEnum):
+    """A participant's role in a watch."""
+
+    PERSON = "person"  # 本人
+    NEIGHBOUR = "neighbour"  # 邻居
+    RELATIVE = "relative"  # 亲属
+    STAFF = "staff"  # 工作人员
+
+
 class AlarmNews(StrEnum):
     """What has happened in a watch since its alarm became a case."""
 
@@ -277,7 +286,7 @@ class AlarmNews(StrEnum):
 
 
 class WatchAlarmUpdated(WatchEvent, frozen=True, kw_only=True):
-    """There is news for the case that an alarm has become, from somebody whose `WatchRole` is `by`.
+    """There is news for the case that an alarm has become, from somebody in the role `by`.
 
     The case stays open: whoever handles it checks the news and closes it.
     """
@@ -285,7 +294,7 @@ class WatchAlarmUpdated(WatchEvent, frozen=True, kw_only=True):
     type: ClassVar[str] = "registry.watch.alarm_updated.v1"
     case_id: UUID
     news: AlarmNews
-    by: str | None = None
+    by: WatchRole | None = None
 
 
 class WatchChange(StrEnum):
@@ -342,6 +351,7 @@ class CareChanged(msgspec.Struct, frozen=True, kw_only=True):
     """News `about` a commitment, a team or a canvass. The resident and their address stay in registry.
 
     It is for `persons`. If there are none, it is for the workers of `grid`, or else the community's clerks.
+    A grid that has handed over somebody's care is told from which `building`.
     """
 
     type: ClassVar[str] = "registry.care.changed.v1"
@@ -351,6 +361,7 @@ class CareChanged(msgspec.Struct, frozen=True, kw_only=True):
     grid: str | None = None
     persons: tuple[UUID, ...]
     at: datetime
+    building: Building | msgspec.UnsetType = msgspec.UNSET
 
 
 class UpdateNews(StrEnum):

@@ -1,8 +1,11 @@
 import { expect, test, vi } from 'vitest'
 import WatchCard from '../src/care/WatchCard.vue'
+import { entries } from '../src/outbox/outbox'
 import NewWatch from '../src/phone/care/NewWatch.vue'
+import NewDiaryEntry from '../src/phone/round/NewDiaryEntry.vue'
 import Today from '../src/phone/round/Today.vue'
 import { path } from '../src/router/router'
+import type { Entry } from '../src/storage/store'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
@@ -49,4 +52,26 @@ test('today says what has arrived, whose papers are elsewhere, and what has ende
   const page = document.createElement('div')
   mount(page, Today)
   await waitFor(() => expect(page.textContent).toMatch(/新网格转来.*最近自动结束的.*居民已去世.*请当面接收/s))
+})
+
+test.each([
+  ['/today', Today],
+  ['/diary/h1', NewDiaryEntry],
+])('%s asks whether the visits of a changed household go on', async (at, component) => {
+  const visit = { commitment_id: 'v1', kind: 'visit', household: 'h1', address, about: '血压高', due_on: '2026-03-20' }
+  const round = { today: '2026-03-02', written: {}, items: [{ ...visit, change: 'household_changed' }] }
+  fakeServer(request => json(request.path === '/round' ? round : { items: [], teams: [], tasks: [], households: {} }))
+  path.value = at
+  const page = document.createElement('div')
+  mount(page, component)
+  await waitFor(() => expect(page.textContent).toMatch(/还要定期走访吗.*血压高.*继续走访.*结束走访/s))
+})
+
+test('today confirms a watch that has just been saved', async () => {
+  const page = document.createElement('div')
+  entries.value = [
+    { key: 'k', path: '/watches', state: 'arrived', title: '守望结对 · 401', keptAt: Date.now() } as Entry,
+  ]
+  mount(page, Today)
+  expect(page.textContent).toContain('已保存：守望结对 · 401')
 })

@@ -6,17 +6,9 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.registry.events import WatchRole
 from contracts.registry.views.rounds import CommitmentState
 from contracts.vocabulary import Name
-
-
-class WatchRole(StrEnum):
-    """A participant's role in a watch."""
-
-    PERSON = "person"  # 本人
-    NEIGHBOUR = "neighbour"  # 邻居
-    RELATIVE = "relative"  # 亲属
-    STAFF = "staff"  # 工作人员
 
 
 class WatchEnding(StrEnum):

@@ -103,7 +103,7 @@ class DueDelivery(NamedTuple):
     category: str | None
     at: datetime
     vote_id: UUID | None
-    figures: dict[str, int] | None
+    figures: dict[str, int | str] | None
     is_read: bool
     reached_by: tuple[DeliveryChannel, ...]
     preference: Preference

@@ -136,7 +136,13 @@ def watch_changed(event: WatchChanged, uow: UnitOfWork) -> None:
 def care_changed(event: CareChanged, uow: UnitOfWork) -> None:
     """Notify staff or helpers of what a death, a move or a new boundary has done to somebody's care."""
     people, template = event.persons or _find_responsible_staff(event, uow), _CARE_NEWS[event.news]
-    save_messages([Note(each, template, event.about, "", None, event.at) for each in people], uow)
+    names = None
+    if event.building:
+        template = CommunityTemplate.CARE_HANDED_OVER_FROM
+        names = {"building_zh": event.building.name.zh, "building_en": event.building.name.en}
+    save_messages(
+        [Note(each, template, event.about, "", None, event.at, figures=names) for each in people], uow
+    )
 
 
 def _find_responsible_staff(event: WatchEvent | CareChanged, uow: UnitOfWork) -> Iterable[UUID]:

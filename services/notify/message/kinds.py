@@ -193,6 +193,7 @@ STAYS: dict[AnyTemplate, str] = {
     Template.SUPPORTED_ENDED: _JOINED,
     Template.SUPPORTED_CLOSED: _JOINED,
     CommunityTemplate.CARE_HANDED_OVER: _AT_WORK,
+    CommunityTemplate.CARE_HANDED_OVER_FROM: _AT_WORK,
     CommunityTemplate.CARE_HOUSEHOLD_CHANGED: _AT_WORK,
     CommunityTemplate.CARE_VOLUNTEER_LEFT: _AT_WORK,
     CommunityTemplate.CARE_MEMBER_LEFT: _AT_WORK,

@@ -58,7 +58,7 @@ class MessageRow(NamedTuple):
     read_at: datetime | None
     position: int
     vote_id: UUID | None = None
-    figures: dict[str, int] | None = None
+    figures: dict[str, int | str] | None = None
 
 
 _IS_OF_CASE, _IS_UNREAD = messages.c.number != inline(""), messages.c.read_at.is_(None)

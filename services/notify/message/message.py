@@ -1,6 +1,6 @@
 """The messages that an event causes, and marking them as read. Pure."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
@@ -58,7 +58,7 @@ class Note(NamedTuple):
     category: str | None
     at: datetime
     vote_id: UUID | None = None
-    figures: dict[str, int] | None = None
+    figures: Mapping[str, int | str] | None = None
 
 
 class Received(msgspec.Struct, frozen=True):

@@ -30,6 +30,7 @@ class CommunityTemplate(StrEnum):
     WATCH_OVER = "watch.over"
     CARE_ARRIVED = "care.arrived"
     CARE_HANDED_OVER = "care.handed_over"
+    CARE_HANDED_OVER_FROM = "care.handed_over_from"
     CARE_HOUSEHOLD_CHANGED = "care.household_changed"
     CARE_ENDED = "care.ended"
     CARE_TO_DECIDE = "care.to_decide"
@@ -131,6 +132,10 @@ COMMUNITY_TEXTS: dict[CommunityTemplate, Text] = {
     CommunityTemplate.CARE_HANDED_OVER: Text(
         "A resident in your care now belongs to another grid. Its worker has been told, and takes over.",
         "您照看的一位居民已归其他网格，相关事项已转给那里的网格员。",
+    ),
+    CommunityTemplate.CARE_HANDED_OVER_FROM: Text(
+        "A resident of {building_en} in your care now belongs to another grid, whose worker takes over.",
+        "您在{building_zh}照看的居民已归其他网格，相关事项已转给那里的网格员。",
     ),
     CommunityTemplate.CARE_HOUSEHOLD_CHANGED: Text(
         "Somebody has left a household in your care. Please check whether what was agreed still fits.",

@@ -98,7 +98,7 @@ def _describe_matter(template: AnyTemplate, subject: CaseSubject, category: Cate
 
 
 def render_text(
-    template: AnyTemplate, *, number: str, name: Text | None, figures: Mapping[str, int] | None = None
+    template: AnyTemplate, *, number: str, name: Text | None, figures: Mapping[str, int | str] | None = None
 ) -> Text:
     """Render a message in both languages; a case without a `name` goes by its number."""
     if isinstance(template, CommunityTemplate):

@@ -85,7 +85,7 @@ def format_moment(at: datetime) -> Text:
 
 
 def render(
-    template: Template, subject: Text, figures: Mapping[str, int], *, is_confidential: bool = False
+    template: Template, subject: Text, figures: Mapping[str, int | str], *, is_confidential: bool = False
 ) -> Text:
     """Return a message's text in both languages."""
     variants = (VARIANTS[template, name] for name in figures if (template, name) in VARIANTS)

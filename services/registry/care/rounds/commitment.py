@@ -11,10 +11,11 @@ from msgspec import UNSET, UnsetType
 from chassis.local_time import to_local_day
 from chassis.refusal import Invalid
 from contracts.registry.commands.rounds import CorrectErrand, TakeErrand
+from contracts.registry.events import WatchRole
 from contracts.registry.views.rounds import CommitmentChange, Errand, Met
 from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentState as State
-from contracts.registry.views.watches import WatchEnding, WatchRole
+from contracts.registry.views.watches import WatchEnding
 from contracts.vocabulary import Role
 from services.registry.care.rounds.authority import Carer
 from services.registry.care.rounds.lifecycle import GuardInput, Row, Step, require_signature, transition

@@ -168,8 +168,10 @@ class _Follower:
         self._save_or_merge(moved)
         self.news.tell_owner(CareNews.ARRIVED, moved)
         if home.grid != commitment.grid:
-            news = CareNews.PAPERS_TO_HAND_OVER if commitment.holds_originals else CareNews.HANDED_OVER
-            self.news.tell_owner(news, commitment)
+            if commitment.holds_originals:
+                self.news.tell_owner(CareNews.PAPERS_TO_HAND_OVER, commitment)
+            else:
+                self.news.tell_former_owner(commitment)
         if not moved.helpers:
             self.news.tell_helpers(CareNews.TASK_OFF, commitment, commitment.helpers)
         elif home.household != commitment.household:

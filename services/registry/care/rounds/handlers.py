@@ -68,7 +68,8 @@ def plan_visits(command: PlanVisits, uow: UnitOfWork) -> CommitmentReceipt:
         by=by,
         now=uow.now,
     )
-    return save(decisions.amend_visits(agreed[0], planned) if agreed else planned, uow)
+    # Whoever plans the visits again has answered the question whether they still fit.
+    return save(replace(decisions.amend_visits(agreed[0], planned), change=None) if agreed else planned, uow)
 
 
 def take_errand(command: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:

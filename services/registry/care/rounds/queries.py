@@ -6,6 +6,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from msgspec import UNSET, UnsetType
+from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
@@ -160,9 +161,10 @@ def list_entries(database: Database, principal: Principal, query: ListEntries) -
     if not 1 <= query.limit <= MAX_PAGE_SIZE:
         raise Invalid(f"1 to {MAX_PAGE_SIZE}", field="limit")
     with database.reading() as connection:
+        reader = _load_reader(connection, principal)
         found = repository.list_entries(
             connection,
-            _load_reader(connection, principal),
+            reader,
             household=query.household,
             case_id=query.case_id,
             since=None if query.since is None else get_day_start(query.since),
@@ -171,9 +173,18 @@ def list_entries(database: Database, principal: Principal, query: ListEntries) -
             limit=query.limit + 1,
         )
         entries, further = CURSORS.page(found, query.limit, lambda last: Cursor(last.at, last.entry_id))
-        items = _build_entry_views(connection, principal, entries)
+        views = _build_entry_views(connection, principal, entries)
+    items = tuple(
+        view if each.grid in reader.grids else _limit_to_reading(view)
+        for each, view in zip(entries, views, strict=True)
+    )
     residents.log_note_access(database, principal, entries)
     return DiaryPage(items=items, next_cursor=further)
+
+
+def _limit_to_reading(view: DiaryEntryView) -> DiaryEntryView:
+    """Return an entry of another grid without what may concern other people there, and without actions."""
+    return replace(view, earlier=(), kept_promise=UNSET, case_id=None, correctable=False, withdrawable=False)
 
 
 def _build_entry_views(

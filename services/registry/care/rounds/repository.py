@@ -119,6 +119,10 @@ AND (valid_to IS NULL OR died_on <= valid_to)
 UNION SELECT paused_household, 'reported' FROM register_update WHERE paused_household = ANY(:households)
 ORDER BY death
 """)
+_MEMBERS = sa.text("""
+SELECT person_id FROM residence JOIN person USING (person_id)
+WHERE household = :household AND valid_to IS NULL AND died_on IS NULL
+""")
 _GRIDS_OF = sa.text("SELECT code FROM place WHERE parent = :community AND tier = 'grid'")
 _BY_ID = "WHERE commitment_id = ANY(%(ids)s::uuid[])"
 _VISITED = """
@@ -419,11 +423,18 @@ def list_entries(
     behind: tuple[datetime, UUID] | None,
     limit: int,
 ) -> list[Entry]:
-    """Return entries of the diary, newest first."""
+    """Return entries of the diary, newest first.
+
+    A household's diary includes the open entries that name its present members, wherever they lived then.
+    """
     row = entries.c
-    query = Entries.select().where(reader.can_read(entries, author=row.written_by))
+    wanted = reader.can_read(entries, author=row.written_by)
     if household is not None:
-        query = query.where(row.household == household)
+        wanted &= row.household == household
+        if (home := find_home(connection, household)) and home.grid in reader.grids:
+            members = connection.scalars(_MEMBERS, {"household": household}).all()
+            wanted |= equals_any(row.person_id, members) & ~row.confidential & row.withdrawn_at.is_(None)
+    query = Entries.select().where(wanted)
     if since is not None:
         query = query.where(row.at >= since)
     if case_id is not None:

@@ -6,8 +6,8 @@ import sqlalchemy as sa
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
+from contracts.registry.events import WatchRole
 from contracts.registry.views.rounds import Met
-from contracts.registry.views.watches import WatchRole
 from services.registry.care.counts import Count, Counts
 from services.registry.care.rounds import watch
 from services.registry.care.rounds.authority import find_carer

@@ -10,9 +10,10 @@ from chassis.lifecycle import Trigger
 from chassis.local_time import get_day_start, to_local_day
 from chassis.refusal import Invalid
 from contracts.registry.commands.watches import AgreeWatch
+from contracts.registry.events import WatchRole
 from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentState as State
-from contracts.registry.views.watches import WatchEnding, WatchRole
+from contracts.registry.views.watches import WatchEnding
 from contracts.vocabulary import Role
 from services.registry.care.rounds.authority import Carer
 from services.registry.care.rounds.commitment import (

@@ -15,10 +15,11 @@ from contracts.registry.events import (
     WatchEscalated,
     WatchEvent,
     WatchMissed,
+    WatchRole,
     WatchWorkerCalled,
 )
 from contracts.registry.views.rounds import CommitmentState as State
-from contracts.registry.views.watches import WatchEnding, WatchRole
+from contracts.registry.views.watches import WatchEnding
 from contracts.vocabulary import Role
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.repository import Commitments

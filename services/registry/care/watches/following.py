@@ -79,7 +79,7 @@ def follow_person(running: Commitment, news: Newsletter, uow: UnitOfWork) -> Com
     moved = _relocate(running, home, uow)
     news.tell_owner(CareNews.WATCH_ARRIVED if moved.state is State.OPEN else CareNews.ALARM_ARRIVED, moved)
     if home.grid != running.grid:
-        news.tell_owner(CareNews.HANDED_OVER, running)
+        news.tell_former_owner(running)
     before, after = (set(list_neighbours(uow.connection, each)) for each in (running, moved))
     if before - after:
         news.tell_owner(CareNews.NEIGHBOURS_NEEDED, moved)

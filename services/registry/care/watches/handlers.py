@@ -9,10 +9,9 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
-from contracts.registry.events import WatchChange
+from contracts.registry.events import WatchChange, WatchRole
 from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentReceipt
-from contracts.registry.views.watches import WatchRole
 from contracts.vocabulary import Role
 from services.registry.care.rounds import residents, watch
 from services.registry.care.rounds.authority import Carer, find_carer

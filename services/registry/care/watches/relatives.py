@@ -17,8 +17,9 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import Invalid
 from chassis.yielding import iter_yielding
 from contracts.registry.commands.watches import AgreeWatch
+from contracts.registry.events import WatchRole
 from contracts.registry.views.facts import MAX_CONTACT_NAME_LENGTH
-from contracts.registry.views.watches import WatchContact, WatchRole
+from contracts.registry.views.watches import WatchContact
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.repository import Commitments, commitments
 from services.registry.care.rounds.watch import get_terms

@@ -5,7 +5,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from contracts.registry.events import AccountOpened, CareChanged, CareNews, WatchChange, WatchChanged
-from contracts.vocabulary import Role
+from contracts.vocabulary import Building, Name, Role
 from tests.integration.notify.message.test_telling import messages
 from tests.integration.notify.message.test_votes_told import hear
 from tests.unit.notify.builders import AT
@@ -52,3 +52,10 @@ def test_an_alarm_that_changes_hands_always_reaches_somebody(database, grid, per
     hear(database, CareChanged(news=CareNews.ALARM_ARRIVED, about=uuid4(), at=AT, **place), source="registry")
     pages = {each: messages(database, each, everything=True).items for each in (WORKER, CLERK, NEIGHBOUR)}
     assert [(to, each.template) for to in pages for each in pages[to]] == [(told, "watch.worker_called")]
+
+
+def test_a_handover_names_the_building(database):
+    building = Building(code="c01-g01-s01", name=Name(zh="桥东3号楼", en="Building 3"))
+    place = {"community": "c01", "persons": (WORKER,), "building": building}
+    hear(database, CareChanged(news=CareNews.HANDED_OVER, about=uuid4(), at=AT, **place), source="registry")
+    assert "您在桥东3号楼照看的" in messages(database, WORKER, everything=True).items[0].text_zh

@@ -17,6 +17,8 @@ from contracts.registry.commands.reference import DefinePlace
 from contracts.registry.commands.rounds import CorrectEntry, PlanVisits, TakeErrand
 from contracts.registry.commands.volunteers import AskForHelp, FoundTeam, JoinTask, JoinTeam, OfferTask
 from contracts.registry.commands.watches import SeeWell
+from contracts.registry.queries.rounds import ListEntries
+from services.registry.care.rounds.queries import list_entries
 from services.registry.care.rounds.repository import Commitments
 from services.registry.care.watches.following import remove_deleted_helper
 from services.registry.care.watches.handlers import raise_alarms
@@ -205,6 +207,39 @@ def test_visits_do_not_follow_a_son_who_moves_out_and_the_worker_is_asked_until_
     assert (flags(town, WORKER), flags(town, NEIGHBOUR)) == ([("visit", HOME, "household_changed")], [])
     wrote(town, household=HOME, met="spoke", heard="一切都好。")
     assert flags(town, WORKER) == []
+
+
+def test_the_worker_keeps_the_visits_of_a_changed_household_by_planning_them_again(town):
+    add_son(town)
+    plan(town)
+    moves(town, SON, NEXT_GRID)
+    news(town)
+    assert step(town, PlanVisits, WORKER, household=HOME, every_days=7, about="血压高", amends=True) == "open"
+    assert flags(town, WORKER) == []
+
+
+def test_her_former_worker_gets_one_message_for_her_visits_and_her_watch(town):
+    agree(town, kin_phone=None)
+    plan(town)
+    moves(town, ELDER, NEXT_GRID)
+    news(town)
+    told = [data_of(each) for each in sent(town) if each.type == "registry.care.changed.v1"]
+    assert [each["building"]["code"] for each in told if each["news"] == "handed_over"] == [BUILDING]
+
+
+def test_her_new_worker_reads_the_open_entries_that_name_her(town):
+    add_son(town)
+    wrote(town, household=HOME, person_id=ELDER, heard="耳背，敲门多等。")
+    wrote(town, household=HOME, person_id=ELDER, heard="和儿子不和。", confidential=True)
+    wrote(town, household=HOME, person_id=SON, heard="在找工作。")
+    moves(town, ELDER, NEXT_GRID)
+
+    def read(worker, household):
+        page = list_entries(town, worker, ListEntries(household=household))
+        return [(each.heard, each.correctable) for each in page.items]
+
+    assert read(NEIGHBOUR, NEXT_GRID) == [("耳背，敲门多等。", False)]
+    assert read(NEIGHBOUR, HOME) == read(FAR_WORKER, NEXT_GRID) == read(WORKER, NEXT_GRID) == []
 
 
 def test_a_family_that_moves_one_by_one_has_one_plan_of_visits_in_the_end(town):

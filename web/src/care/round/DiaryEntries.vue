@@ -12,8 +12,9 @@ import { describeResident } from '../residents'
 import { buildDiaryReport } from './report'
 import { t } from './words'
 
-/** Diary entries with their authors, speakers and earlier versions. Confidential entries are collapsed. */
-defineProps<{ items: DiaryEntryView[]; showAddresses?: boolean }>()
+/** Diary entries with their authors, speakers and earlier versions. Confidential entries are collapsed.
+ * On the page of a `household`, entries from a resident's former home show that address. */
+defineProps<{ items: DiaryEntryView[]; showAddresses?: boolean; household?: string }>()
 const describeSpeaker = ({ speaker }: DiaryEntryView | EntryVersionView) =>
   speaker && t.saidBy(describeResident(speaker))
 const describePromise = ({ promise, promise_by: day }: DiaryEntryView | EntryVersionView) =>
@@ -59,7 +60,11 @@ async function reportAsCase({ entry_id: id, heard, household, address, confident
       <component :is="entry.confidential ? 'details' : 'div'" class="fold">
         <summary v-if="entry.confidential">{{ t.confidentialEntry }}</summary>
         <div class="said">
-          <p v-if="showAddresses && entry.address" class="label" :class="{ withdrawn: entry.withdrawn_at }">
+          <p
+            v-if="(showAddresses || (household && entry.household !== household)) && entry.address"
+            class="label"
+            :class="{ withdrawn: entry.withdrawn_at }"
+          >
             {{ localized(entry.address) }}
           </p>
           <p :class="{ withdrawn: entry.withdrawn_at }">{{ describeVisit(entry) }}</p>

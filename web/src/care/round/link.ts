@@ -6,3 +6,7 @@ export function commitmentLink({ kind, commitment_id: id, household }: Commitmen
   const diaryPage = `/diary/${household ?? 'new'}`
   return kind === 'promise' ? `${diaryPage}#${id}` : diaryPage
 }
+
+/** Return whether the worker has yet to say if these regular visits still fit their changed household. */
+export const awaitsAnswer = ({ kind, change }: CommitmentView): boolean =>
+  kind === 'visit' && change === 'household_changed'

@@ -13,6 +13,7 @@ import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
 import { readHomes } from '../../place/offlineLedger'
 import { id as renewedId, navigate } from '../../router/router'
+import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 import RegisteredRelative from './RegisteredRelative.vue'
 
@@ -60,7 +61,9 @@ async function createWatch() {
     ...(kin.trim() && { kin_phone: kin }),
     ...(kinName.trim() && { kin_name: kinName }),
   }
-  await form.enqueue({ kind: 'watch', path: '/watches', title: t.agree, body })
+  const home = homes.value?.items.find(({ code }) => code === elder.value.household)
+  const title = [t.agree, nameOf(home)].filter(Boolean).join(' · ')
+  await form.enqueue({ kind: 'watch', path: '/watches', title, body })
   navigate('/today')
 }
 </script>

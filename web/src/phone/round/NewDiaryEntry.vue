@@ -7,6 +7,7 @@ import type { DiaryEntryView, WriteEntry } from '../../api/types'
 import DiaryEntries from '../../care/round/DiaryEntries.vue'
 import EndCommitment from '../../care/round/EndCommitment.vue'
 import HouseholdPicker from '../../care/round/HouseholdPicker.vue'
+import { awaitsAnswer } from '../../care/round/link'
 import { buildDiaryReport } from '../../care/round/report'
 import { VISIT_OUTCOMES, t } from '../../care/round/words'
 import Watches from '../../care/Watches.vue'
@@ -28,6 +29,7 @@ import VisitLinks from '../residents/VisitLinks.vue'
 import ClearableChoice from './ClearableChoice.vue'
 import CorrectionForm from './CorrectionForm.vue'
 import SpeakerField from './SpeakerField.vue'
+import VisitsQuestion from './VisitsQuestion.vue'
 import WithdrawalForm from './WithdrawalForm.vue'
 
 // Writes a diary entry: a household visit, or something heard on the round.
@@ -71,6 +73,9 @@ const earlierEntriesQuery = useQuery(() => latestEntriesUrl(values.household || 
 const reload = () => [earlierEntriesQuery, roundQuery, homesQuery].forEach(each => void each.refresh())
 const home = computed(() => homesQuery.data.value?.items.find(({ code }) => code === values.household))
 const linkedPromise = computed(() => roundQuery.data.value?.items.find(item => item.commitment_id === promiseId))
+const changedVisits = computed(() =>
+  roundQuery.data.value?.items.find(each => each.household === values.household && awaitsAnswer(each)),
+)
 const unsentEntries = computed(() =>
   entries.value.filter(
     ({ kind, state, body }) => kind === 'diary' && state === 'waiting' && body.household === routeHousehold,
@@ -151,6 +156,12 @@ usePageClass('has-sticky-buttons')
           <a href="/diary">{{ t.unsentHere(unsentEntries.length) }}</a>
         </p>
       </header>
+      <VisitsQuestion
+        v-if="changedVisits"
+        :key="changedVisits.commitment_id"
+        :visits="changedVisits"
+        @answered="reload"
+      />
       <CheckboxField
         v-if="linkedPromise"
         class="card"
@@ -251,7 +262,7 @@ usePageClass('has-sticky-buttons')
     <p v-if="movedTo" class="card" role="status">{{ t.movedTo(movedTo) }}</p>
     <section v-if="values.household && earlierEntriesQuery.data.value?.items.length">
       <h2>{{ t.earlier }}</h2>
-      <DiaryEntries v-slot="{ entry }" :items="earlierEntriesQuery.data.value.items">
+      <DiaryEntries v-slot="{ entry }" :items="earlierEntriesQuery.data.value.items" :household="values.household">
         <CorrectionForm
           v-if="entry.correctable"
           :key="entry.corrected_at ?? ''"

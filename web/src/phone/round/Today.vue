@@ -4,7 +4,7 @@ import { loadCopy } from '../../api/copies'
 import { useQuery, useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CommitmentView, Doorsteps, UpdateDetails } from '../../api/types'
-import { commitmentLink } from '../../care/round/link'
+import { awaitsAnswer, commitmentLink } from '../../care/round/link'
 import { t } from '../../care/round/words'
 import Watches from '../../care/Watches.vue'
 import { t as care } from '../../care/words'
@@ -16,6 +16,7 @@ import { wideScreen } from '../../router/router'
 import Restored from '../../session/restore/Restored.vue'
 import { account, hasRole } from '../../session/session'
 import { daysBetween, localDay } from '../../time/calendar'
+import { MINUTE_MS } from '../../time/clock'
 import { formatFullDate } from '../../time/format'
 import ActionMenu from '../../ui/ActionMenu.vue'
 import LinkCard from '../../ui/LinkCard.vue'
@@ -29,6 +30,7 @@ import Frame from '../Frame.vue'
 import OutboxEntries from '../OutboxEntries.vue'
 import { prefetchCases, prefetchHouseholds } from '../prefetch'
 import { describeErrandState, lastUnsentStep } from './errand'
+import VisitsQuestion from './VisitsQuestion.vue'
 
 // What a grid worker has to do today: places to check, households to visit, promises to keep.
 
@@ -53,6 +55,13 @@ if (checksQuery && dangersQuery) {
 }
 
 const unsentEntries = computed(() => entries.value.filter(({ state }) => state !== 'arrived'))
+/** A new watch needs no attention and so has no card. Its arrival is confirmed for this long. */
+const RECEIPT_MS = 10 * MINUTE_MS
+const newWatches = computed(() =>
+  entries.value.filter(
+    ({ path, state, keptAt }) => path === '/watches' && state === 'arrived' && Date.now() - keptAt < RECEIPT_MS,
+  ),
+)
 /** More cards than these would push the day's list off the screen. */
 const MAX_EXPANDED_ENTRIES = 2
 const collapsedEntries = computed(() => (waiting.value.length > MAX_EXPANDED_ENTRIES ? waiting.value : []))
@@ -73,6 +82,7 @@ const commitments = computed(
   () => roundQuery.data.value?.items.filter(each => !isDoneOffline(each) && !isPausedOffline(each)) ?? [],
 )
 const visitsAndPromises = computed(() => commitments.value.filter(({ kind }) => kind !== 'errand'))
+const changedVisits = computed(() => commitments.value.filter(awaitsAnswer))
 const errands = computed(() =>
   commitments.value.flatMap(each => (each.errand ? [{ ...each, errand: each.errand }] : [])),
 )
@@ -145,6 +155,7 @@ function errandNote({ address, change, papers_elsewhere: isElsewhere, lacks_prin
     </section>
     <Restored />
     <p v-if="roundQuery.data.value?.written.entries" class="soft">{{ t.done(roundQuery.data.value.written) }}</p>
+    <p v-for="{ key, title } in newWatches" :key="key" class="card" role="status">{{ care.watchSaved(title) }}</p>
     <Watches />
     <div class="links first">
       <a class="button main" href="/diary/new">{{ t.write }}</a>
@@ -164,6 +175,14 @@ function errandNote({ address, change, papers_elsewhere: isElsewhere, lacks_prin
       <CheckRows :page="checksQuery.data.value" />
     </section>
     <CanvassCards />
+    <section v-if="changedVisits.length" class="stack">
+      <VisitsQuestion
+        v-for="each in changedVisits"
+        :key="each.commitment_id"
+        :visits="each"
+        @answered="roundQuery.refresh"
+      />
+    </section>
     <section>
       <h2>{{ t.due }}</h2>
       <ul v-if="unsentPromises.length" class="card-list">
