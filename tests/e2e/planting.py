@@ -26,6 +26,8 @@ HOME, NEXT_DOOR = (f"{GRID}-s60-d6-h{flat}" for flat in (502, 501))
 BUILDING, ADDRESS = (f"{GRID}-s60", "60号楼"), "60号楼6单元502"
 CHANGES = f"{API}/changes"
 
+# The other party of a mediation reads its agreement, which therefore has no planted words.
+AGREEMENT = "双方约定晚上十点后保持安静。"
 # What is planted. The neighbour's report is merged into the reporter's.
 REPORT, ANSWER, MERGED = "report", "answer", "merged report"
 DIARY, ERRAND, HELP = "diary entry", "errand", "request for help"
@@ -183,6 +185,8 @@ class Scene:
     def bodies(self) -> dict[str, dict[str, Any]]:
         """The body of each POST that only reads."""
         reason = {"reason": "本人到窗口申请, 已核对身份证"}
+        # That column is true or false, and needs a service to be named.
+        columns = [each for each in ListColumn if each is not ListColumn.APPROVED]
         return {
             f"{API}/cases/search": {"q": WORDS[REPORT].name},
             f"{API}/department/orders/search": {"q": WORDS[REPORT].name},
@@ -223,7 +227,7 @@ class Scene:
             f"{API}/rolls/<uuid:roll_id>/names": {},
             f"{API}/votes/<uuid:vote_id>/boxes/signing-list": {"box": 1},
             f"{API}/residents/counts": {"filter": {}},
-            f"{API}/residents/list": {"filter": {}, "columns": list(ListColumn), "purpose": "visits"},
+            f"{API}/residents/list": {"filter": {}, "columns": columns, "purpose": "visits"},
             f"{API}/people/names": {"person_ids": [self.id_of("reporter")]},
             f"{API}/people/search": {"name": WORDS[REPORT].name},
             f"{API}/people/<uuid:person_id>/facts/reveal": {},
@@ -320,7 +324,7 @@ class Scene:
         consents = [{"person_id": each, "agrees": True} for each in parties]
         posted(self.clerk, f"/cases/{case}/mediation", {"parties": consents, "violence": False})
         posted(self.clerk, f"/cases/{case}/mediation/meetings", {"on": self.today, "text": said})
-        posted(self.clerk, f"/cases/{case}/conclusion", {"finding": "agreed_orally", "text": said})
+        posted(self.clerk, f"/cases/{case}/conclusion", {"finding": "agreed_orally", "text": AGREEMENT})
         self.ids["case_id"] += [taken["case_id"], case]
 
     def _plant_facts(self) -> None:

@@ -29,6 +29,7 @@ from services.governance.ledger import repository as fund_tables
 from services.governance.meeting import models as meeting_tables
 from services.governance.meeting import queries
 from services.governance.meeting.meeting import derive_item_id
+from services.governance.reference import departures as departure_tables
 from services.governance.reference import reorganisations as reorganisation_tables
 from services.governance.reference import repository as reference_tables
 from services.governance.reference.queries import count_reference_data
@@ -105,6 +106,7 @@ def test_the_migration_makes_the_tables_that_the_code_speaks_of(database: Databa
         fund_tables,
         supervisor_tables,
         reorganisation_tables,
+        departure_tables,
     )
     for metadata in (chassis_tables, epoch_tables, settled_tables, *(room.metadata for room in rooms)):
         for table in metadata.tables.values():
