@@ -87,7 +87,7 @@ def find_visitor(households: Iterable[Place]) -> Resident:
     *_, place = (each for each in households if each.code.startswith(_VISITED))
     person_id = derive_account_id(RESIDENT)
     residence = Residence(
-        person_id=person_id, household=place.code, relation=Relation.OTHER, valid_from=place.valid_from
+        person_id=person_id, household=place.code, relation=Relation.SIBLING, valid_from=place.valid_from
     )
     first = f"{DEMO_PREFIX}0303{_VISITOR_BORN:%Y%m%d}001"
     person = Person(
@@ -111,7 +111,7 @@ def make_visitors_mother(visitor: Resident) -> Resident:
         person=replace(
             visitor.person, person_id=person_id, name="赵桂香", birthday=_MOTHER_BORN, id_number=number
         ),
-        residence=replace(visitor.residence, person_id=person_id),
+        residence=replace(visitor.residence, person_id=person_id, relation=Relation.PARENT),
     )
 
 

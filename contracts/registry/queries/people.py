@@ -246,7 +246,7 @@ class GetOwnHome(RegistryQuery[Homes]):
     """Your building and household on the register.
 
     If you signed in with a shared phone, the answer is empty until you prove who you are. With `members`,
-    it also names those who live in your household, for whom you may apply for a service.
+    it also names the relatives in your household, for whom you may apply for a service.
     """
 
     method: ClassVar[str] = "get_own_home"

@@ -295,3 +295,18 @@ def test_the_papers_go_when_the_applicant_is_deleted(home):
     assert len(photos) == len(PAPERS)
     assert photos <= unused
     assert home.get(CLERK, f"/cases/{case_id}")["evidence"] == []
+
+
+def test_a_lodger_and_the_family_do_not_see_each_other(home):
+    me, *family = home.members()
+
+    def relate(person_id, relation):
+        home.post(CLERK, f"/people/{person_id}/corrections", {"relation": relation, "reason": "与户口簿核对"})
+
+    flat = home.get(CLERK, f"/people/{me}")["household"]
+    lodger = {"name": "迟小满", "birthday": "1999-01-02", "relation": "other", "since": "2020-01-01"}
+    home.post(CLERK, "/people", {**lodger, "household": flat})
+    assert home.members() == [me, *family]
+    relate(me, "other")
+    assert home.members() == [me]
+    relate(me, "sibling")

@@ -38,10 +38,14 @@ WHERE p.tier IN ('building', 'doorway', 'household')
   AND (p.name_zh ~* :like OR p.name_en ~* :like)
 ORDER BY array_position(ARRAY['building', 'doorway', 'household'], p.tier), p.code LIMIT :limit
 """)
+# Lodgers and others who only share the flat have the relation `other`. They are nobody's family.
 _HOUSEMATES = sa.text("""
 SELECT person_id, name, household FROM residence JOIN person USING (person_id)
-WHERE valid_to IS NULL AND died_on IS NULL
-AND household IN (SELECT household FROM residence WHERE person_id = :person AND valid_to IS NULL)
+WHERE valid_to IS NULL AND died_on IS NULL AND (
+    person_id = :person OR relation <> 'other' AND household IN (
+        SELECT household FROM residence WHERE person_id = :person AND valid_to IS NULL AND relation <> 'other'
+    )
+)
 ORDER BY person_id <> :person, birthday, person_id
 """)
 _OWN_HOME = sa.text("""
@@ -81,7 +85,7 @@ def get_own_home(database: Database, principal: Principal, query: GetOwnHome) ->
 
 
 def _list_housemates(connection: sa.Connection, principal: Principal) -> tuple[Housemate, ...]:
-    """Return the living members of the caller's household, the caller first."""
+    """Return the caller, and then the living relatives in their household."""
     vault = get_person_settings().vault
     return tuple(
         Housemate(
