@@ -27,7 +27,7 @@ TYPES: Mapping[ReferenceKind, type[Definition]] = {
     ReferenceKind.WORKING_HOURS: WorkingHours,
 }
 KINDS = {type_: kind for kind, type_ in TYPES.items()}
-_SHOWN_ELSEWHERE = ("code", "parent", "valid_from")
+_SHOWN_ELSEWHERE = ("code", "valid_from")
 _OF_REORGANISATIONS = ("parent_since", "successors", "street_office")
 
 
@@ -141,7 +141,8 @@ def _get_display_names(value: Definition) -> tuple[str, str]:
 def _iter_changed_fields(before: Definition | None, after: Definition) -> Iterator[ChangedField]:
     for field in after.__struct_fields__:
         old, new = _format_value(getattr(before, field, None)), _format_value(getattr(after, field))
-        if old != new and field not in (*_SHOWN_ELSEWHERE, *_OF_REORGANISATIONS):
+        is_first_parent = field == "parent" and before is None
+        if old != new and not is_first_parent and field not in (*_SHOWN_ELSEWHERE, *_OF_REORGANISATIONS):
             yield ChangedField(field=field, before=old, after=new)
 
 

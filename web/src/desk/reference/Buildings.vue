@@ -3,28 +3,43 @@ import { computed, ref } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PlaceView } from '../../api/types'
+import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { nameOf } from '../../words/words'
 import BuildingForm from './BuildingForm.vue'
-import { itemName } from './data'
+import BuildingMoveForm from './BuildingMoveForm.vue'
+import { changes, fullGridName, loadReference } from './data'
+import { t as moving } from './moving/words'
 import { t } from './words'
 
-// Finds a building by its name or grid, renames it, or removes it if it is empty.
+// Finds a building by its name or grid, renames it, moves it to another grid, or removes it if it is empty.
 
 const MAX_SHOWN = 30
 const buildingsQuery = useQuery(() => url('/reference/places', { tier: 'building' }), { isPrivate: true })
 const search = ref('')
-const gridName = ({ parent }: PlaceView) => itemName('place', parent!)
+const gridName = ({ parent }: PlaceView) => fullGridName(parent!)
 const matches = computed(() =>
   (buildingsQuery.data.value?.items ?? []).filter(each =>
     `${nameOf(each)} ${gridName(each)}`.includes(search.value.trim()),
   ),
 )
 const editedCode = ref('')
+const isMoving = ref(false)
 const statusMessage = ref('')
 
-function startEditing({ code }: PlaceView) {
+/** Describe a building's moves that are not in force yet. */
+const listPlannedMoves = ({ code }: PlaceView) =>
+  changes.value
+    .filter(each => each.kind === 'place' && each.code === code && !each.version)
+    .flatMap(({ on, fields }) =>
+      fields
+        .filter(({ field }) => field === 'parent')
+        .map(({ after }) => moving.planned(formatFullDate(on), fullGridName(after!))),
+    )
+
+function startEditing({ code }: PlaceView, { moves = false } = {}) {
+  isMoving.value = moves
   editedCode.value = code
   statusMessage.value = ''
 }
@@ -40,6 +55,11 @@ function onRenamed(name: string) {
   if (search.value) search.value = name
   finishEditing(t.buildingRenamed(name))
 }
+
+function onMoved(message: string) {
+  finishEditing(message)
+  void loadReference()
+}
 </script>
 
 <template>
@@ -54,8 +74,14 @@ function onRenamed(name: string) {
       <Listing :query="buildingsQuery" :empty="!matches.length" :empty-text="t.nothingFound">
         <ul>
           <li v-for="building in matches.slice(0, MAX_SHOWN)" :key="building.code">
+            <BuildingMoveForm
+              v-if="building.code === editedCode && isMoving"
+              :building="building"
+              @moved="onMoved"
+              @cancel="editedCode = ''"
+            />
             <BuildingForm
-              v-if="building.code === editedCode"
+              v-else-if="building.code === editedCode"
               :building="building"
               @renamed="onRenamed"
               @removed="finishEditing(t.buildingRemoved(nameOf(building)))"
@@ -63,7 +89,10 @@ function onRenamed(name: string) {
             />
             <template v-else>
               <button type="button" class="button plain" @click="startEditing(building)">{{ nameOf(building) }}</button>
-              <span class="soft">{{ gridName(building) }}</span>
+              <span class="soft">{{ [gridName(building), ...listPlannedMoves(building)].join(' · ') }}</span>
+              <button type="button" class="button plain" @click="startEditing(building, { moves: true })">
+                {{ moving.move }}
+              </button>
             </template>
           </li>
         </ul>

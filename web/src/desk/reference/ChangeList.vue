@@ -1,15 +1,21 @@
 <script setup lang="ts">
-import type { ReferenceChange } from '../../api/types'
+import type { ChangedField, PlaceView, ReferenceChange } from '../../api/types'
 import { formatFullDate } from '../../time/format'
 import { nameOf } from '../../words/words'
 import { staff } from '../accounts/staff'
-import { itemName } from './data'
+import { findItem, fullGridName, itemName } from './data'
 import { t } from './words'
 
 /** Lists changes to reference data, with each field's old and new value. */
 defineProps<{ changes: ReferenceChange[]; showNames?: boolean }>()
 
 const isFlag = (field: string) => ['small', 'photos', 'fictional', 'removed', 'browser_only'].includes(field)
+
+/** A place that leaves a grid is a building. */
+const isMove = ({ kind }: ReferenceChange, { field, before }: ChangedField) =>
+  kind === 'place' &&
+  field === 'parent' &&
+  (findItem(kind, before ?? '')?.value as PlaceView | undefined)?.tier === 'grid'
 
 function formatRemit(value: string): string {
   const [supervisor = '', ...lists] = value.split(';')
@@ -52,8 +58,9 @@ const authorName = (id: string) =>
       </p>
       <dl>
         <div v-for="field in change.fields" :key="field.field">
-          <dt class="soft">{{ t.fields[field.field] ?? field.field }}</dt>
-          <dd>
+          <dt class="soft">{{ isMove(change, field) ? t.tiers.grid : (t.fields[field.field] ?? field.field) }}</dt>
+          <dd v-if="isMove(change, field)">{{ t.moves(fullGridName(field.before!), fullGridName(field.after!)) }}</dd>
+          <dd v-else>
             <del v-if="field.before">{{ formatValue(field.field, field.before) }}</del>
             {{ ' ' }}
             <span class="unseen">{{ t.to }}</span>

@@ -106,7 +106,13 @@ export function changeImpact(kind: string, code: string): Impact {
   return { cases: casesByKind[kind as Kind] ?? total, people }
 }
 
-function parentCode(code: string): string | null {
+/** Return a grid's name with its community's, unless it says that already. */
+export function fullGridName(code: string): string {
+  const [community, grid] = [itemName('place', parentCode(code) ?? ''), itemName('place', code)]
+  return grid.includes(community) ? grid : `${community} ${grid}`
+}
+
+export function parentCode(code: string): string | null {
   const value = (findItem('category', code) ?? findItem('place', code))?.value
   return value && 'parent' in value ? value.parent : null
 }

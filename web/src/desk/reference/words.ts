@@ -109,6 +109,7 @@ const zh = {
   notYet: '待生效',
   system: '本机命令',
   to: '改为',
+  moves: (from: string, to: string): string => `从${from}划入${to}`,
 
   // Working time
   hours: '工作时间',
@@ -287,6 +288,7 @@ const en: typeof zh = {
   notYet: 'planned',
   system: 'command line',
   to: 'now',
+  moves: (from, to) => `moves from ${from} to ${to}`,
 
   hours: 'Working hours',
   notHours: 'Write where each span begins and ends, on the 24-hour clock: 08:30-12:00,14:30-18:00.',
