@@ -43,3 +43,17 @@ test.each([
   button.click()
   await waitFor(() => expect(sent()).toEqual([body]))
 })
+
+test.each([
+  [true, '区内搬家'],
+  [false, '迁出'],
+])('a move that stays in the district (%s) is called %s', (stays_in_district, title) => {
+  const { page } = openPane({ details: { kind: 'move_out', household: 'h', on: '2026-03-01', stays_in_district } })
+  expect(page.querySelector('h2')!.textContent).toBe(title)
+})
+
+test('the sale of an empty flat does not say that its occupants stay', () => {
+  const { page } = openPane({ details: { kind: 'sale', household: 'h', on: '2026-03-01', occupants_leave: false } })
+  expect(page.textContent).toContain('房屋出售')
+  expect(page.textContent).not.toContain('继续住')
+})

@@ -94,7 +94,9 @@ export const toDetails = ({ owner_numbers, ...values }: UpdateValues, household:
 })
 
 export const joinParts = (...parts: (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' · ')
-export const updateTitle = ({ kind, name }: UpdateDetails): string => joinParts(t.kinds[kind], name)
+const describeKind = ({ kind, stays_in_district }: Pick<UpdateDetails, 'kind' | 'stays_in_district'>): string =>
+  kind === 'move_out' && stays_in_district ? t.moveInDistrict : t.kinds[kind]
+export const updateTitle = (details: UpdateDetails): string => joinParts(describeKind(details), details.name)
 export const describeNeeds = (needs: UpdateDetails['needs'] = []): string =>
   needs.map(need => facts.needs[need]).join(facts.separator)
 export const describeDetails = ({ on, needs, birthday, id_number, phone, note }: UpdateDetails): string =>
@@ -117,7 +119,8 @@ export function listHouseholdRows(update: RegisterUpdateView): [string, string][
   const rows: [string, string | false | null | undefined][] = [
     [t.owners, describeOwners(details)],
     [t.area, details.area_m2],
-    [t.occupants, details.kind === 'sale' && (details.occupants_leave ? t.occupantsLeave : t.occupantsStay)],
+    // A sale that moves nobody says nothing of occupants: the flat may be empty.
+    [t.occupants, details.kind === 'sale' && details.occupants_leave && t.occupantsLeave],
     [t.whoMoves, member_names.join(facts.separator)],
     [t.destination, isMove && joinParts(whereTo, details.joins_household && t.joins)],
     [t.doorNumber, details.door],
