@@ -9,9 +9,8 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 
-from contracts import reference_faults
+from contracts import reference_faults, row_faults
 from contracts.plan_faults import PLAN_FAULTS
-from contracts.row_faults import describe_row_faults
 from contracts.terms import TERMS
 from contracts.text import Text
 from contracts.translations import translate
@@ -187,6 +186,20 @@ REASONS = {
     "unknown": Text("not accepted here", "这里不能填写"),
     "unknown_column": Text("a column is not known", "有不认识的列"),
     "unsafe_character": Text("has a character that cannot be stored", "含有无法保存的字符"),
+    # A document's number has the same faults in a form as in a file.
+    **{
+        fault: row_faults.REASONS[fault]
+        for fault in (
+            "check_digit",
+            "demo_id_number",
+            "differs_from_id_number",
+            "no_such_birthday",
+            "not_a_hong_kong_macao_permit",
+            "not_a_passport",
+            "not_a_taiwan_permit",
+            "not_an_id_number",
+        )
+    },
 }
 _WRONG = Text("not right", "有误")
 _HEADINGS = Text("the file has these columns", "文件里的列是")
@@ -206,7 +219,9 @@ _HIDDEN_ROWS = Text(
 
 def format_detail(code: str, sentence: str, fields: Mapping[str, Field], *, chinese: bool) -> str:
     """Return a refusal's detail text; empty if its title and fields already say everything."""
-    if code in ("broken_rows", "unfit_reference") and (rows := describe_row_faults(fields, chinese=chinese)):
+    if code in ("broken_rows", "unfit_reference") and (
+        rows := row_faults.describe_row_faults(fields, chinese=chinese)
+    ):
         return rows
     if code == "unfit_reference" and chinese and (reason := reference_faults.format_in_chinese(fields)):
         return reason

@@ -151,6 +151,9 @@ class CorrectionView(msgspec.Struct, frozen=True, kw_only=True):
     corrected_by: str
     reason: str
     earlier: tuple[EarlierValue, ...]
+    stock_reason: (
+        Annotated[Name, described("`reason` in each language, unless a person typed it.")] | msgspec.UnsetType
+    ) = msgspec.UNSET
 
 
 class CorrectionPage(msgspec.Struct, frozen=True, kw_only=True):
@@ -178,6 +181,9 @@ class PersonView(msgspec.Struct, frozen=True, kw_only=True):
     died_on: date | None = None
     id_kind: IdKind | msgspec.UnsetType = msgspec.UNSET
     since_assumed: bool | msgspec.UnsetType = msgspec.UNSET
+    home: (
+        Annotated[Name, described("The name of `household`, in the results of a search.")] | msgspec.UnsetType
+    ) = msgspec.UNSET
 
 
 class PersonPage(msgspec.Struct, frozen=True, kw_only=True):
@@ -246,6 +252,9 @@ class RevealView(msgspec.Struct, frozen=True, kw_only=True):
     fields: tuple[str, ...]
     reason: str
     name: str | None = None
+    stock_reason: (
+        Annotated[Name, described("`reason` in each language, unless a person typed it.")] | msgspec.UnsetType
+    ) = msgspec.UNSET
 
 
 class RevealPage(msgspec.Struct, frozen=True, kw_only=True):

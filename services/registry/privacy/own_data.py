@@ -32,6 +32,7 @@ from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 from services.registry.residents.people.facts import FACTS, expand_facts
 from services.registry.residents.people.left_alone import load_current_facts
 from services.registry.residents.people.person import validate_reason
+from services.registry.residents.people.reasons import split_stock_reason
 from services.registry.residents.people.sealed import decrypt_person
 from services.registry.residents.people.settings import get_person_settings
 from services.registry.updates.repository import list_update_notes
@@ -129,6 +130,7 @@ def _load_person_record(connection: Connection, person_id: UUID, *, with_facts: 
                 at=each.at,
                 corrected_by=each.corrected_by,
                 reason=each.reason,
+                stock_reason=split_stock_reason(each.reason),
                 earlier=_list_earlier_values(earlier, with_facts=with_facts),
             )
             for each, earlier in repository.list_corrections(connection, person_id, limit=_MAX_ROWS)

@@ -27,6 +27,8 @@ from contracts.details import Field, format_detail
         ("too_many_requests", {"retry_after_s": 1}, "try again in 1 min", "请在1分钟后再试"),
         ("evidence_missing", {"missing": "point"}, None, "还缺：您的位置，请允许使用定位"),
         ("evidence_missing", {"missing": "photo"}, "still missing: photo", "还缺：照片"),
+        ("invalid", {"id_number": "check_digit"}, None, "身份证号：有一位输错了，请对照证件核对"),
+        ("invalid", {"id_number": "no_such_birthday"}, None, "身份证号：其中的出生日期不存在"),
         ("invalid", {"phone": "required"}, "phone number: missing", "手机号：没有填写"),
         (
             "invalid",

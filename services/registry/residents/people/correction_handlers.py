@@ -31,6 +31,7 @@ from services.registry.residents.people.errors import HeadKnown, MovedBefore, Pe
 from services.registry.residents.people.handlers import check_household, get_today
 from services.registry.residents.people.persistence import save_person
 from services.registry.residents.people.person import Person, Residence, check_person, validate_reason
+from services.registry.residents.people.reasons import split_stock_reason
 from services.registry.residents.people.repository import Corrections, PersonStore
 from services.registry.residents.people.sealed import compute_indexes
 from services.registry.residents.people.settings import get_person_settings
@@ -119,6 +120,7 @@ def list_corrections(database: Database, principal: Principal, query: ListCorrec
                 at=row.at,
                 corrected_by=row.corrected_by,
                 reason=row.reason,
+                stock_reason=split_stock_reason(row.reason),
                 earlier=tuple(
                     EarlierValue(
                         field=field,

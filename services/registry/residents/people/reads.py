@@ -14,6 +14,7 @@ from contracts.registry.views.people import RevealView
 from services.registry.places.organisation.models import places
 from services.registry.places.organisation.repository import select_subtree
 from services.registry.residents.people.models import persons, residences
+from services.registry.residents.people.reasons import split_stock_reason
 
 _person, _residence = persons.c, residences.c
 _PERSONS = sa.select(
@@ -130,7 +131,12 @@ def list_reveals(
     """Return a person's disclosure log, newest first; `confidential` includes confidential cases."""
     params = {"person_id": person_id, "limit": limit, "confidential": confidential}
     rows = connection.execute(_REVEALS, params).mappings()
-    return tuple(msgspec.convert(row, RevealView) for row in rows)
+    return tuple(
+        msgspec.structs.replace(
+            msgspec.convert(row, RevealView), stock_reason=split_stock_reason(row["reason"])
+        )
+        for row in rows
+    )
 
 
 def find_phone_holders(

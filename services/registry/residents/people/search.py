@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Iterator
 from uuid import UUID
 
+from msgspec import UNSET
+from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.data.engine import Database
@@ -13,6 +15,7 @@ from chassis.tables.errors import Unreadable
 from chassis.tables.values import normalise_name, normalise_phone
 from contracts.registry.queries.people import FindPersons
 from contracts.registry.views.people import PersonPage
+from services.registry.places.organisation.repository import PlaceStore
 from services.registry.residents.people import reads
 from services.registry.residents.people.authority import require_managed_community
 from services.registry.residents.people.documents import normalise_number
@@ -44,9 +47,11 @@ def find_persons(database: Database, principal: Principal, query: FindPersons) -
         rows = [
             reads.find_person(connection, each) for each in _filter_by_community(connection, found, community)
         ]
-    return PersonPage(
-        items=tuple(build_person_view(row) for row in rows if row is not None), next_cursor=None
-    )
+        people = [build_person_view(row) for row in rows if row is not None]
+        places = PlaceStore.find(connection, {each.household for each in people if each.household})
+    names = {code: each.value.name for code, each in places.items()}
+    items = tuple(replace(each, home=names.get(each.household or "", UNSET)) for each in people)
+    return PersonPage(items=items, next_cursor=None)
 
 
 def _find_household(connection: Connection, person_id: UUID) -> str | None:

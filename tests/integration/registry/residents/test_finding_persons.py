@@ -35,6 +35,7 @@ def test_a_person_is_found_by_name_phone_or_identity_number_as_people_write_them
     assert found(estate, id_number=f" {NUMBER[:6]} {NUMBER[6:].lower()}") == [person_id]
     (shown,) = find_persons(estate, CLERK, FindPersons(name=NAME)).items
     assert (shown.name, shown.phone) == ("欧*", "199****5678")
+    assert shown.home
 
 
 def test_who_has_died_is_found_and_can_be_put_right(estate: Database) -> None:

@@ -108,7 +108,7 @@ async function reveal() {
         </AppForm>
       </dd>
     </div>
-    <div>
+    <div v-if="person.household || !person.died_on">
       <dt class="soft">{{ t.fields.household }}</dt>
       <dd>
         <button v-if="person.household" type="button" class="button plain home" @click="emit('openHome')">

@@ -2,7 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import type { CorrectionPage, DataRequestItem, PersonView, RevealPage, SignOuts } from '../../api/types'
+import type { CorrectionPage, DataRequestItem, EarlierValue, PersonView, RevealPage, SignOuts } from '../../api/types'
 import { findBuilding } from '../../place/buildingOfHome'
 import { formatDateTime, formatFullDate } from '../../time/format'
 import ActionMenu from '../../ui/ActionMenu.vue'
@@ -47,9 +47,16 @@ const summary = computed(() => {
   return household ? [t.relations[relation ?? ''], t.born(born_in)].filter(Boolean).join(' · ') : t.away
 })
 
-function formatOldValue({ field, value, place }: CorrectionPage['items'][number]['earlier'][number]): string {
+function describeEarlier(earlier: EarlierValue): string {
+  if (earlier.field === 'facts') return t.factsChanged
+  const label = t.fields[earlier.field] ?? earlier.field
+  const value = formatOldValue(earlier)
+  return value ? t.was(label, value) : t.entered(label)
+}
+
+function formatOldValue({ field, value, place }: EarlierValue): string {
   if (place) return localized(place)
-  if (!value) return t.none
+  if (!value) return ''
   if (field === 'relation') return t.relations[value] ?? value
   return /^\d{4}-\d\d-\d\d$/.test(value) ? formatFullDate(value) : value
 }
@@ -155,13 +162,9 @@ function onDone(message: string, isDeleted = false) {
       <ol>
         <li v-for="each in corrections" :key="each.at">
           <p v-for="earlier in each.earlier" :key="earlier.field">
-            {{
-              earlier.field === 'facts'
-                ? t.factsChanged
-                : t.was(t.fields[earlier.field] ?? earlier.field, formatOldValue(earlier))
-            }}
+            {{ describeEarlier(earlier) }}
           </p>
-          <p class="soft">{{ formatDateTime(each.at) }} · {{ each.reason }}</p>
+          <p class="soft">{{ formatDateTime(each.at) }} · {{ localized(each.stock_reason) || each.reason }}</p>
         </li>
       </ol>
     </section>
@@ -182,7 +185,7 @@ function onDone(message: string, isDeleted = false) {
             <b v-if="each.name">{{ each.name }}</b>
             {{ formatFieldNames(each.fields) }}
           </p>
-          <p class="soft">{{ formatDateTime(each.at) }} · {{ each.reason }}</p>
+          <p class="soft">{{ formatDateTime(each.at) }} · {{ localized(each.stock_reason) || each.reason }}</p>
         </li>
       </ol>
     </section>

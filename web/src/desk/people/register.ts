@@ -2,7 +2,7 @@ import { api } from '../../api/client'
 import type { HomeView, PersonView } from '../../api/types'
 import { findBuilding } from '../../place/buildingOfHome'
 import { hasRole, places } from '../../session/session'
-import { nameOf } from '../../words/words'
+import { localized, nameOf } from '../../words/words'
 import type { Row } from '../Rows.vue'
 import { t } from './words'
 
@@ -40,10 +40,15 @@ function toHomeRow(home: HomeView): Row {
   return { key: home.code, name: nameOf(home), hint: home.residents === null ? t.tiers[home.tier]! : occupancy }
 }
 
-function toPersonRow({ person_id, name, born_in, relation, phone, household, died_on }: PersonView): Row {
+function toPersonRow({ person_id, name, born_in, relation, phone, household, home, died_on }: PersonView): Row {
   const hint = [t.born(born_in), relation && t.relations[relation], phone].filter(Boolean).join(' · ')
   const residence = household ? '' : t.away
-  return { key: person_id, name, hint, state: died_on ? t.died : residence }
+  return {
+    key: person_id,
+    name: [name, localized(home)].filter(Boolean).join(' · '),
+    hint,
+    state: died_on ? t.died : residence,
+  }
 }
 
 /** Trim a form's values and drop the empty ones. */

@@ -192,6 +192,7 @@ const zh = {
   // What was corrected
   history: '以前的内容',
   was: (what: string, value: string): string => `${what}原为${value}`,
+  entered: (what: string): string => `登记了${what}`,
 }
 
 const en: typeof zh = {
@@ -383,6 +384,7 @@ const en: typeof zh = {
 
   history: 'Earlier values',
   was: (what, value) => `${what} was ${value}`,
+  entered: what => `${what} was entered`,
 }
 
 /** The texts of the pages of residents. */

@@ -75,7 +75,7 @@ void loadData()
               <b v-if="access.name">{{ access.name }}</b>
               {{ formatFieldNames(access.fields) }}
             </p>
-            <p class="soft">{{ formatDateTime(access.at) }} · {{ access.reason }}</p>
+            <p class="soft">{{ formatDateTime(access.at) }} · {{ localized(access.stock_reason) || access.reason }}</p>
           </li>
         </ul>
         <p v-else class="nothing">{{ t.unseen }}</p>
