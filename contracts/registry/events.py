@@ -117,7 +117,7 @@ class PersonDeleted(msgspec.Struct, frozen=True, kw_only=True):
 class PersonChanged(msgspec.Struct, frozen=True, kw_only=True):
     """A person has died or moved, or their death was undone.
 
-    `status`, `community` and `grid` describe the person after the change; the places are empty unless they
+    `status` and the places describe the person after the change; the places are empty unless they
     live in the district. Somebody about whom no such event was sent has not died or left.
     """
 
@@ -127,6 +127,7 @@ class PersonChanged(msgspec.Struct, frozen=True, kw_only=True):
     status: PersonStatus
     community: str | None = None
     grid: str | None = None
+    building: str | None = None
 
 
 class CalendarPublished(msgspec.Struct, frozen=True, kw_only=True):

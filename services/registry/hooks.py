@@ -28,11 +28,12 @@ class EncryptedTable(msgspec.Struct, frozen=True):
 
 
 class Whereabouts(msgspec.Struct, frozen=True):
-    """A household, with the grid and the community to which it belongs today."""
+    """A household, with the grid and the community to which it belongs today, and its building."""
 
     household: str
     grid: str
     community: str
+    building: str | None = None
 
 
 class PersonChange(msgspec.Struct, frozen=True, kw_only=True):

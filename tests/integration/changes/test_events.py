@@ -26,11 +26,11 @@ def list_events(world):
         (Change.MOVE_AWAY, "moved_away", None),
     ],
 )
-def test_the_event_has_only_an_id_the_change_and_the_new_grid(world, cast, change, status, grid):
+def test_the_event_has_only_an_id_the_change_and_the_new_grid_and_building(world, cast, change, status, grid):
     person_id, community = cast.neighbours[0], grid and grid.partition("-")[0]
     world.apply(change, [Person(person_id, "", "")], cast.homes)
     said = {"person_id": person_id, "change": change, "status": status, "community": community, "grid": grid}
-    assert list_events(world) == [(1, said)]
+    assert list_events(world) == [(1, said | {"building": grid and world.find_home(person_id).building})]
 
 
 def test_an_undone_death_is_the_next_event_about_the_person(world, cast):

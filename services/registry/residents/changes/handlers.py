@@ -61,6 +61,7 @@ def _apply(situations: dict[UUID, tuple[Situation, Situation]], uow: UnitOfWork)
             status=situations[each.person_id][1].status,
             community=None if each.after is None else each.after.community,
             grid=None if each.after is None else each.after.grid,
+            building=None if each.after is None else each.after.building,
         )
         subject = f"person:{each.person_id}"
         uow.outbox.event(event, subject=subject, sequence=sequences[each.person_id], ordering_key=subject)

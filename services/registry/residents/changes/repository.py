@@ -28,7 +28,8 @@ FROM former f JOIN person p ON p.person_id = f.person_id
 LEFT JOIN residence r ON r.person_id = f.person_id AND r.valid_to IS NULL ORDER BY f.position
 """)
 _HOMES = sa.text("""
-SELECT code, place_above(code, 'grid'), place_above(code, 'community') FROM place WHERE code = ANY(:codes)
+SELECT code, place_above(code, 'grid'), place_above(code, 'community'), place_above(code, 'building')
+FROM place WHERE code = ANY(:codes)
 """)
 _NUMBER_EVENTS = sa.text("""
 INSERT INTO person_sequence (person_id, emitted) SELECT unnest(CAST(:ids AS uuid[])), 1
