@@ -24,6 +24,12 @@ SENTENCES = {
     "apply for yourself or your household; others apply at the service centre": (
         "只能为本人或同户的家人申请，其他人请到社区服务中心办理"
     ),
+    "the applicant has died; discontinue the application, or pass it on as it is": (
+        "申请人已去世，请终止办理，或按现有材料转交承办单位"
+    ),
+    "this service has just been approved for this person; open the decision in your records": (
+        "这项申请已经批准，不必再申请。请在“记录”中查看决定"
+    ),
     "this application is already under way; open it in your records": ("这项申请已在办理，请在“记录”中打开"),
     "to apply, sign in as a registered resident, or go to the service centre": (
         "请先以登记居民的身份登录再申请，或到社区服务中心办理"

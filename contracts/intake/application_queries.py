@@ -3,6 +3,8 @@
 from typing import ClassVar
 from uuid import UUID
 
+from msgspec import UNSET, UnsetType
+
 from contracts.intake.queries import IntakeQuery
 from contracts.intake.views.applications import ApplicationList, Catalogue
 
@@ -17,8 +19,10 @@ class ListApplications(IntakeQuery[ApplicationList]):
     """The open applications of your community or grids; with `errand`, all submitted through that errand.
 
     With `applicant`, a clerk gets all applications of that resident, wherever in the district they were made.
+    With `mine`, anybody gets only those that are in their own name or that they have submitted.
     """
 
     method: ClassVar[str] = "list_applications"
     errand: UUID | None = None
     applicant: UUID | None = None
+    mine: bool | UnsetType = UNSET

@@ -37,6 +37,11 @@ class CancelCause(StrEnum):
 
     WITHDRAWN = "withdrawn"  # 上报人撤回
     NO_ANSWER = "no_answer"  # 逾期未补充
+    APPLICANT_DIED = "applicant_died"  # 申请人去世，窗口终止办理
+    APPLICANT_LEFT = "applicant_left"  # 申请人迁出，窗口终止办理
+
+
+DISCONTINUATIONS = frozenset({CancelCause.APPLICANT_DIED, CancelCause.APPLICANT_LEFT})
 
 
 class ReopenCause(StrEnum):
@@ -171,16 +176,23 @@ class CaseDepartmentAsked(OpenCaseEvent, frozen=True, kw_only=True):
 PAPERS_MISSING, PAPERS_SENT = "papers_missing", "papers_sent"
 
 
+CONCLUSION_CORRECTED, CERTIFICATE_VOIDED = "conclusion_corrected", "certificate_voided"
+
+
 class CaseProceeded(OpenCaseEvent, frozen=True, kw_only=True):
     """办理进展: an application, a mediation or a petition has news for its reporter; `news` says what kind.
 
     Opening a mediation signs for the order. Then `department` is the lead, and `signed_by` the account.
+    After a correction, `new_finding` is the conclusion and `concluded_by` its department, unless the case is
+    confidential.
     """
 
     type: ClassVar[str] = "intake.case.proceeded.v1"
     news: str = ""
     department: str | UnsetType = UNSET
     signed_by: UUID | UnsetType = UNSET
+    new_finding: Finding | UnsetType = UNSET
+    concluded_by: str | UnsetType = UNSET
 
 
 class PartyNews(StrEnum):
@@ -271,7 +283,7 @@ class CaseRecordingUnheard(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseCancelled(OpenCaseEvent, frozen=True, kw_only=True):
-    """撤销: the reporter has withdrawn the case, or has not answered in time.
+    """撤销: the reporter has withdrawn the case, or has not answered in time, or the window has ended it.
 
     If `incident_id` is set, the case is the main case of that incident, which was called off.
     """

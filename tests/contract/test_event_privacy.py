@@ -22,6 +22,7 @@ CODES = {
     "community",
     "community_after",
     "community_before",
+    "concluded_by",
     "department",
     "founded",
     "from_community",

@@ -1,5 +1,6 @@
 """The commands of the catalogue of services, and of applications 申请办事."""
 
+from enum import StrEnum
 from typing import Annotated, ClassVar
 from uuid import UUID
 
@@ -69,11 +70,21 @@ class TakeApplication(CaseCommand):
     found_place: ChosenPlace | UnsetType = UNSET
 
 
+class OnAbsence(StrEnum):
+    """What the window does with an application whose applicant has died or left."""
+
+    DISCONTINUE = "discontinue"
+    PASS_ON = "pass_on"  # noqa: S105 - no password
+
+
 class SupplyPapers(CaseCommand):
     """补交材料: record papers that were missing. A complete application is passed on for a decision.
 
     The window also uses this to check what a resident has sent: it names the papers that it accepts. The
     applicant, and whoever applied for them, send `photos` in place of `received`.
+
+    If the applicant has died or left before the application was passed on, the window can `discontinue` it.
+    Nobody is asked for the papers of the dead: with `pass_on`, the department gets the application as it is.
     """
 
     method: ClassVar[str] = "supply_papers"
@@ -83,6 +94,7 @@ class SupplyPapers(CaseCommand):
     text: (
         Annotated[str, limited(maxLength=500), described("The window's note for the applicant.")] | UnsetType
     ) = UNSET
+    on_absence: OnAbsence | UnsetType = UNSET
     expected_version: Version | None = None
 
 

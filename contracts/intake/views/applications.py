@@ -56,7 +56,8 @@ class Application(msgspec.Struct, frozen=True, kw_only=True):
     `accepted_on` and `due_on` are set when the application is passed on for a decision. `voided` applies only
     to a certificate. `to_check` is true from when a resident sends it, or a paper for it, until the window
     has looked. Until then, a paper with one of the `photos` does not count as missing, and is
-    `unchecked` if its photo has come since the window last looked.
+    `unchecked` if its photo has come since the window last looked. The missing papers are
+    `waived` if the window passed the application on without them after the applicant's death.
     """
 
     item: CatalogueItem
@@ -69,13 +70,14 @@ class Application(msgspec.Struct, frozen=True, kw_only=True):
     to_check: bool = False
     photos: tuple[PaperPhoto, ...] = ()
     unchecked: tuple[str, ...] = ()
+    waived: bool | UnsetType = UNSET
 
 
 class ApplicationSummary(msgspec.Struct, frozen=True, kw_only=True):
     """An application in a list. Only the window gets the service's `name`, the `address` and the decision.
 
     `check_by` is the window's deadline for papers that it has `to_check`. An application of another community
-    is `elsewhere`, and cannot be opened.
+    is `elsewhere`, and cannot be opened. The list of one applicant has the code of the service in `item`.
     """
 
     case_id: UUID
@@ -90,6 +92,7 @@ class ApplicationSummary(msgspec.Struct, frozen=True, kw_only=True):
     finding: Finding | UnsetType = UNSET
     decided_on: date | UnsetType = UNSET
     elsewhere: bool | UnsetType = UNSET
+    item: str | UnsetType = UNSET
 
 
 class ApplicationList(msgspec.Struct, frozen=True, kw_only=True):

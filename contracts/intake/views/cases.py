@@ -578,6 +578,7 @@ class PersonsOfCase(msgspec.Struct, frozen=True, kw_only=True):
     with_contact: bool = False
     with_identity: bool = False
     confidential: bool = False
+    submitter_id: UUID | UnsetType = UNSET
 
 
 class JoinedReport(msgspec.Struct, frozen=True, kw_only=True):

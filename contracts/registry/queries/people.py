@@ -128,6 +128,7 @@ class RevealCasePersons(RegistryWritingQuery[CasePersonNames]):
     """The persons of the case with this `number`, as far as intake has allowed. The request is recorded.
 
     With `community`, residents of other communities are left out. `confidential` is as in `RevealPerson`.
+    Of whoever submitted an application for its applicant, only the name and the phone number are shown.
     """
 
     method: ClassVar[str] = "reveal_case_persons"
@@ -137,6 +138,7 @@ class RevealCasePersons(RegistryWritingQuery[CasePersonNames]):
     with_contact: bool = False
     with_identity: bool = False
     confidential: bool = False
+    submitter_id: UUID | UnsetType = UNSET
 
 
 class CheckCasePersons(RegistryQuery[bool]):

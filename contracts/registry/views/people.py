@@ -6,6 +6,7 @@ from typing import Annotated
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from contracts.limits import described
 from contracts.registry.events import Tier
@@ -215,9 +216,13 @@ class CasePersonName(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CasePersonNames(msgspec.Struct, frozen=True, kw_only=True):
-    """The persons of a case, except those whose data has been deleted. The disclosure is logged."""
+    """The persons of a case, except those whose data has been deleted. The disclosure is logged.
+
+    The window also gets the name and phone number of the `submitter`, who has applied for the applicant.
+    """
 
     items: tuple[CasePersonName, ...]
+    submitter: CasePersonName | UnsetType = UNSET
 
 
 class PhoneRevealed(msgspec.Struct, frozen=True, kw_only=True):

@@ -45,6 +45,12 @@ def _locate_applicant(application: Mapping[str, Any]) -> dict[str, Any]:
     return {"found_grid": found.grid, "found_place": found.place}
 
 
+def _check_applicant(query: Mapping[str, Any]) -> None:
+    """Check that staff may ask about the applicant; intake picks out a caller's own. Raises: Refusal."""
+    if query.get("applicant") and not query.get("mine"):
+        check_persons([query["applicant"]])
+
+
 routes.query("/catalogue", GetCatalogue, PUBLIC)
 routes.command(
     "/catalogue",
@@ -63,8 +69,8 @@ routes.command(
 routes.query(
     "/applications",
     ListApplications,
-    only(Role.CLERK, Role.GRID_WORKER),
-    check=lambda query: check_persons([query["applicant"]]) if query.get("applicant") else None,
+    only(Role.CLERK, Role.GRID_WORKER, Role.RESIDENT),
+    check=_check_applicant,
     problems=("not_found",),
 )
 routes.command(

@@ -39,6 +39,11 @@ def is_reporter_absent(case: Case) -> bool:
     return find_cause(case, case.reporter_id) is not None
 
 
+def has_reporter_died(case: Case) -> bool:
+    """Return whether the reporter, who in an application is the applicant, is on record as dead."""
+    return find_cause(case, case.reporter_id) is AbsenceCause.DECEASED
+
+
 def get_reporter_to_contact(case: Case) -> UUID:
     """Return the reporter's account. Whoever has only left can still be rung. Raises: ReporterUnknown."""
     if case.reporter_id is None or find_cause(case, case.reporter_id) in {

@@ -15,7 +15,7 @@ from services.intake.case.states import Step
 from services.refusals import EvidenceMissing, OccurredInFuture, TextTooShort, UnknownCategory
 
 # These are listed in the view of the procedure, not in that of the case.
-_OF_PROCEDURES = frozenset(row.step for row in PROCEDURES)
+_OF_PROCEDURES = frozenset(row.step for row in PROCEDURES) | {Step.DISCONTINUE}
 # The input that a form has to ask for, by the refusal that an empty form would get.
 _NEEDS: dict[type[Refusal], str] = {
     TextTooShort: "text",

@@ -113,7 +113,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     that the report joined. The value is kept when the report leaves the incident, so that no rule attaches
     the report again.
 
-    `absent` are its persons who have died or left. `watch_building` is the building of a missed check-in.
+    `absent` are its persons who have died or left. `watch_building` is the building that a case
+    without an address follows: that of a missed check-in, or of an applicant who has moved.
     `submitter_id` is the resident who sent an application from home. The reporter is then the applicant, and
     both have a reporter's rights.
     """

@@ -112,6 +112,10 @@ LOOP: tuple[Row, ...] = (
             when=guards.is_implied),
     command(State.AWAITING_REPORTER, Step.SEND_PAPERS, State.REPORTED, _REPORTER,
             when=procedure_guards.takes_papers, guard=(guards.check_file_limit,), emits=events.CaseProceeded),
+    timer(State.AWAITING_REPORTER, Step.RETURN_TO_WINDOW, State.REPORTED, _SYSTEM,
+          when=procedure_guards.awaits_papers_of_the_dead),
+    *(command(state, Step.DISCONTINUE, State.CANCELLED, _WINDOW, when=procedure_guards.has_lost_its_applicant,
+              emits=events.CaseCancelled) for state in ON_THE_WAY[:2]),
     command(State.REPORTED, Step.ISSUE_CERTIFICATE, State.CLOSED, _WINDOW, when=guards.is_implied,
             emits=events.CaseClosed),
     # 2 分类 classify, 并案 merge, 分件 split, 不予受理 refuse

@@ -4,6 +4,7 @@ from chassis.refusal import Invalid
 from contracts.intake.events import Closure
 from contracts.intake.views.petitions import PetitionStage
 from contracts.procedures import Procedure
+from services.intake.case.absences import has_reporter_died, is_reporter_absent, is_secret
 from services.intake.case.case import Case
 from services.intake.case.guard_input import GuardInput, Meeting
 from services.intake.case.guards import is_unsigned
@@ -25,8 +26,22 @@ def has_papers_to_check(facts: GuardInput) -> bool:
 
 
 def takes_papers(facts: GuardInput) -> bool:
-    """A paper is missing, or the window has not checked the papers yet."""
-    return lacks_papers(facts) or has_papers_to_check(facts)
+    """The applicant is alive, and a paper is missing or the window has not checked the papers yet."""
+    return not has_reporter_died(facts.case) and (lacks_papers(facts) or has_papers_to_check(facts))
+
+
+def awaits_papers_of_the_dead(facts: GuardInput) -> bool:
+    """The window waits for the papers of an applicant who has died, and may know of the death."""
+    case = facts.case
+    is_waiting = case.awaits_papers and get_application(case) is not None
+    return is_waiting and has_reporter_died(case) and not is_secret(case)
+
+
+def has_lost_its_applicant(facts: GuardInput) -> bool:
+    """The case is an application and no danger, and the window may know that its applicant is gone."""
+    case = facts.case
+    is_plain = get_application(case) is not None and not (is_secret(case) or case.danger.is_active)
+    return is_plain and is_reporter_absent(case)
 
 
 def is_undecided_application(facts: GuardInput) -> bool:

@@ -1,7 +1,5 @@
 """Applies a resident's death, move or deletion to the cases that name them."""
 
-from uuid import UUID
-
 import msgspec
 import sqlalchemy as sa
 from msgspec.structs import replace
@@ -19,6 +17,7 @@ from services.intake.case.absence_disclosure import may_tell_department
 from services.intake.case.absence_repository import AbsenceStore
 from services.intake.case.absence_state import Absence
 from services.intake.case.absences import is_secret
+from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
 from services.intake.case.persistence import save
 from services.intake.case.records import get_application, get_record
@@ -47,9 +46,9 @@ AND NOT absent @> jsonb_build_array(jsonb_build_object('person_id', person_id))
 def apply_person_change(event: PersonChanged, uow: UnitOfWork) -> None:
     """Record that somebody has died, left or returned; their applications go with them in the district."""
     cases = _record(Absence(person_id=event.person_id, cause=_CAUSES.get(event.status)), uow)
-    if event.change in LOCAL_MOVES and event.grid is not None:
+    if event.status is PersonStatus.RESIDENT:
         for case in cases:
-            _follow_applicant(case, event.person_id, event.grid, uow)
+            _follow_applicant(case, event, uow)
 
 
 def apply_deletion(event: PersonDeleted, uow: UnitOfWork) -> None:
@@ -76,7 +75,10 @@ def note_absence(case: Case, absence: Absence, uow: UnitOfWork) -> Case:
     save(outcome, uow)
     case = outcome.case
     wait = uow.store(WaitStore).get(case.case_id) if case.state is State.AWAITING_REPORTER else None
-    if wait and (resumed := triage.resume_unanswered(case, wait, now=uow.now)):
+    resumed = wait and (
+        steps.return_to_window(case, now=uow.now) or triage.resume_unanswered(case, wait, now=uow.now)
+    )
+    if resumed:
         save(resumed, uow)
     return uow.store(CaseStore).get(case.case_id) or case
 
@@ -93,16 +95,28 @@ def _record(absence: Absence, uow: UnitOfWork) -> list[Case]:
     return [note_absence(case, absence, uow) for case in map(store.get, ids) if case is not None]
 
 
-def _follow_applicant(case: Case, person_id: UUID, grid_code: str, uow: UnitOfWork) -> None:
-    """Give an open application to the window of its applicant's new home; the register has the address."""
-    is_applicant = CasePerson(person_id=person_id, part=PersonPart.APPLICANT) in get_record(case).persons
-    if not (is_applicant and get_application(case) and case.state in STILL_OPEN):
+def _follow_applicant(case: Case, event: PersonChanged, uow: UnitOfWork) -> None:
+    """Give an application to the window of its applicant's new home; the register has the address.
+
+    The case keeps the code of the new building, so that it follows that. One that has been set aside follows
+    it when it is restored.
+    """
+    applicant = CasePerson(person_id=event.person_id, part=PersonPart.APPLICANT)
+    if not (applicant in get_record(case).persons and get_application(case)):
         return
     # A rescuer needs the place of the danger, and a move would reveal a secret applicant.
-    if is_secret(case) or case.danger.is_active or (grid := find_grid(uow, grid_code)) is None:
+    if is_secret(case) or case.danger.is_active or (grid := find_grid(uow, event.grid or "")) is None:
         return
-    unplaced = replace(case, address="", point=None, building=None, household=None)
-    transfer(unplaced, grid, MovedWith.APPLICANT, uow)
+    building = case.building.code if case.building else case.watch_building
+    if event.change not in LOCAL_MOVES and building == event.building:
+        return
+    moved = replace(
+        case, address="", point=None, building=None, household=None, watch_building=event.building
+    )
+    if case.state in STILL_OPEN:
+        transfer(moved, grid, MovedWith.APPLICANT, uow)
+    elif case.state in {State.CANCELLED, State.REFUSED}:
+        save(Outcome(moved, (), ()), uow)
 
 
 EVENTS = (on(PersonChanged, apply_person_change), on(PersonDeleted, apply_deletion))

@@ -18,8 +18,8 @@ from services.intake.case.absences import (
 )
 from services.intake.case.advancing import Actor, Outcome, Values, advance, build_event
 from services.intake.case.case import Case
-from services.intake.case.permissions import check_timer_step
-from services.intake.case.records import get_mediation, get_record
+from services.intake.case.permissions import check_timer_step, find_timer_row
+from services.intake.case.records import get_application, get_mediation, get_record
 from services.intake.case.states import STILL_OPEN, UNRESOLVED, By, State, Step
 
 _NEWS = {AbsenceCause.DECEASED: AbsenceNews.DIED, None: AbsenceNews.RETURNED}
@@ -65,6 +65,15 @@ def note_alarm_news(case: Case, event: WatchAlarmUpdated, *, now: datetime) -> O
             "lead": None if case.returned else case.lead,
         },
     )
+
+
+def return_to_window(case: Case, *, now: datetime) -> Outcome | None:
+    """Stop waiting for a dead applicant's papers, and let the window decide; None for any other case."""
+    row, application = find_timer_row(case, Step.RETURN_TO_WINDOW, now), get_application(case)
+    if row is None or application is None:
+        return None
+    record = replace(get_record(case), application=replace(application, to_check=True), waits_until=None)
+    return advance(case, row, Actor(By.SYSTEM, now), changes={"proceeding": record})
 
 
 def release_mediator(case: Case, *, now: datetime) -> Outcome:

@@ -14,8 +14,9 @@ MATTERS = (
         stays=(Change.DELETION, Change.STAFF_DEPARTURE),
         note=(
             "It goes to the window of the applicant's new home, unless it is confidential or a danger. After "
-            "a death or a departure the department can discontinue it, and approves only by confirming that "
-            "it knows. Nobody can apply in the name of a dead person. A deletion waits until the case ends."
+            "a death or a departure the window or the department, whichever has it, can discontinue it. The "
+            "department approves only by confirming that it knows. Nobody can apply in the name of a dead "
+            "person, or is asked for their papers. A deletion waits until the case ends."
         ),
     ),
     Matter(

@@ -110,7 +110,7 @@ def _list_recipients(rule: Rule, event: NotifiedEvent, people: People, followers
     to = resolve_recipient(rule.to, event)
     if to is To.REPORTER:
         reporter = event.reporter_id if isinstance(event, CaseEvent) else followers.reporter
-        submitter = event.submitter_id if isinstance(event, CaseEvent) else None
+        submitter = event.submitter_id if isinstance(event, CaseEvent) else followers.submitter
         return {each for each in (reporter, submitter) if each}
     if to is To.COLLEAGUE:
         return {event.to} if isinstance(event, CaseHandedOver | WorkOrderAssigned) and event.to else set()

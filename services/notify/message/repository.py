@@ -51,6 +51,7 @@ circles = sa.Table(
     sa.Column("reporter", sa.UUID),
     sa.Column("supporters", JSONB, nullable=False),
     sa.Column("asked", JSONB, nullable=False, server_default="[]"),
+    sa.Column("submitter", sa.UUID),
 )
 
 # Read when a message is shown, so that marking a case confidential also covers its earlier messages.

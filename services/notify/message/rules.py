@@ -156,6 +156,10 @@ def _is_cancelled_for_no_answer(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseCancelled) and event.cause is intake.CancelCause.NO_ANSWER
 
 
+def _is_discontinued(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseCancelled) and event.cause in intake.DISCONTINUATIONS
+
+
 def _needs_redirect(event: NotifiedEvent) -> bool:
     return isinstance(event, dispatch.WorkOrderReturned) and not event.passed_on
 
@@ -250,7 +254,7 @@ def _is_submitted(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseReported) and bool(event.submitter_id)
 
 
-def _is_about_papers(news: str) -> Callable[[NotifiedEvent], bool]:
+def _has_news(news: str) -> Callable[[NotifiedEvent], bool]:
     return lambda event: isinstance(event, intake.CaseProceeded) and event.news == news
 
 
@@ -320,8 +324,9 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.REPORTER, Template.ASKED_BY_DEPARTMENT),
     ),
     intake.CaseProceeded: (
-        Rule(To.REPORTER, Template.PAPERS_MISSING, _is_about_papers(intake.PAPERS_MISSING)),
-        Rule(To.CLERK, Template.PAPERS_TO_CHECK, _is_about_papers(intake.PAPERS_SENT)),
+        Rule(To.REPORTER, Template.PAPERS_MISSING, _has_news(intake.PAPERS_MISSING)),
+        Rule(To.CLERK, Template.PAPERS_TO_CHECK, _has_news(intake.PAPERS_SENT)),
+        Rule(To.REPORTER, Template.ANSWERED, _has_news(intake.CONCLUSION_CORRECTED)),
         Rule(To.REPORTER, Template.PROCEEDED),
     ),
     intake.CaseTriageResumed: (Rule(To.DISPATCHER, Template.BACK_IN_TRIAGE),),
@@ -370,6 +375,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseCancelled: (
         Rule(To.REPORTER, Template.WITHDRAWN, _is_withdrawal),
         Rule(To.REPORTER, Template.NOT_ANSWERED, _is_cancelled_for_no_answer),
+        Rule(To.REPORTER, Template.ANSWERED, _is_discontinued),
         Rule(To.SUPPORTERS, Template.SUPPORTED_ENDED),
     ),
     intake.CaseMerged: (Rule(To.REPORTER, Template.MERGED), Rule(To.SUPPORTERS, Template.SUPPORTED_MERGED)),

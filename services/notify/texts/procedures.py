@@ -6,6 +6,7 @@ occasion "" is the template's usual text.
 
 from collections.abc import Iterable
 
+from contracts.intake.events import CERTIFICATE_VOIDED, CONCLUSION_CORRECTED
 from contracts.procedures import Finding, Procedure
 from contracts.text import Text
 from contracts.vocabulary import DeadlineReason
@@ -24,6 +25,7 @@ NAMES = {
     Procedure.PETITION: Text("petition", "您的信访事项"),
 }
 _NEUTRAL_NAME = Text("case", "您的事项")
+_CORRECTION = Text("This corrects our earlier message. ", "此前的结论已更正。")
 
 # These name no procedure, so a confidential case has only these.
 _SHARED: Texts = {
@@ -110,6 +112,10 @@ _APPLICATION: Texts = {
         "You can object to the residents' committee or the guidance centre, or apply again.",
         "您的申请{subject}未获批准，理由请打开查看。如有异议，可向居委会或区指导中心反映，也可以重新申请。",
     ),
+    (Template.PROCEEDED, CERTIFICATE_VOIDED): Text(
+        "The certificate from your application {subject} is no longer valid. Open it to read why.",
+        "您的申请{subject}开具的证明已作废，不能再使用。请打开查看原因。",
+    ),
     (Template.REWORKED, ""): Text(
         "The decision on your application {subject} had a mistake, and will be made again.",
         "您的申请{subject}的决定有差错，将重新作出。",
@@ -179,4 +185,6 @@ def reword(usual: Text, template: Template, figures: Iterable[str], *, is_confid
     tables = (_SHARED,) if is_confidential else (_OWN[procedure], _SHARED)
     found = (table[template, each] for table in tables for each in occasions if (template, each) in table)
     text, name = next(found, usual), _NEUTRAL_NAME if is_confidential else NAMES[procedure]
+    if CONCLUSION_CORRECTED in occasions and template is Template.ANSWERED:
+        text = Text(_CORRECTION.en + text.en, _CORRECTION.zh + text.zh)
     return Text(text.en.replace("our case", f"our {name.en}"), text.zh.replace("您反映的问题", name.zh))

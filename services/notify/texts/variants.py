@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from chassis.local_time import SHANGHAI
 from chassis.principal import COMMUNITY_WORK
 from contracts.dispatch import events as dispatch
-from contracts.intake.events import CaseAnswered
+from contracts.intake import events as intake
 from contracts.procedures import UNRESTRICTED, Finding
 from contracts.text import Text
 from contracts.vocabulary import DeadlineReason
@@ -17,6 +17,7 @@ from services.notify.texts import procedures
 from services.notify.texts.templates import CATALOGUE, Template
 
 _DUE = "due_at_s"
+_REVERSALS = (intake.CONCLUSION_CORRECTED, intake.CERTIFICATE_VOIDED)
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 
 # By the template and the name of a figure that the message has.
@@ -64,9 +65,12 @@ def extract_figures(event: object) -> dict[str, int] | None:
 
 
 def _extract_details(event: object) -> dict[str, int] | None:
-    if isinstance(event, CaseAnswered) and event.finding:
-        is_local = event.finding is Finding.REFUSED and event.department == COMMUNITY_WORK
-        return {procedures.REFUSED_LOCALLY if is_local else event.finding.value: 1}
+    if isinstance(event, intake.CaseAnswered):
+        return _name_finding(event.finding or None, event.department) or None
+    if isinstance(event, intake.CaseProceeded) and event.news in _REVERSALS:
+        return {event.news: 1, **_name_finding(event.new_finding or None, event.concluded_by or "")}
+    if isinstance(event, intake.CaseCancelled) and event.cause in intake.DISCONTINUATIONS:
+        return {Finding.DISCONTINUED.value: 1}
     if isinstance(event, dispatch.WorkOrderOffered) and (Template.ORDER_OFFERED, event.reason) in VARIANTS:
         return {event.reason.value: event.cycle}
     if isinstance(
@@ -74,6 +78,12 @@ def _extract_details(event: object) -> dict[str, int] | None:
     ):
         return {_DUE: int(event.due_at.timestamp())}
     return None
+
+
+def _name_finding(finding: Finding | None, department: str) -> dict[str, int]:
+    if finding is Finding.REFUSED and department == COMMUNITY_WORK:
+        return {procedures.REFUSED_LOCALLY: 1}
+    return {} if finding is None else {finding.value: 1}
 
 
 def format_moment(at: datetime) -> Text:

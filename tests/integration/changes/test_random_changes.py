@@ -13,7 +13,7 @@ from tests.integration.changes.world import COMMUNITY, FAR_GRID, HOME_GRID, NEXT
 from tests.support.examples import examples
 
 PROBES = load_probes()
-WATCH, DAYS = "neighbour watch", 7
+WATCH, APPLICATION, DAYS = "neighbour watch", "application", 7
 GO_WITH_THE_PERSON = {
     each.name for each in list_matters() if {*LOCAL_MOVES, *BOUNDARY_CHANGES} <= set(each.follows)
 }
@@ -31,7 +31,6 @@ class Story:
         self.persons = {name: cast.persons[name] for name in matters}
         self.handles = {name: PROBES[name].open(world, self.persons[name]) for name in matters}
         self.everybody = [*(each.id for each in self.persons.values()), *cast.neighbours]
-        self.building = world.find_home(cast.neighbours[0]).building
         self.is_merged = False
         world.advance(timedelta(days=1))
 
@@ -39,9 +38,11 @@ class Story:
         """Apply one change; if it is about persons, to some of those to whom it can happen."""
         world, change = self.world, random.choice(list(Change))
         if change is Change.BUILDING_TRANSFER:
-            parent = world.row("registry", "SELECT parent FROM place WHERE code = :code", code=self.building)
-            others = sorted({HOME_GRID, NEXT_GRID, FAR_GRID} - set(parent))
-            world.transfer_building(self.building, random.choice(others))
+            # Those that people have moved to as well.
+            for building in sorted({home.building for home in map(world.find_home, self.everybody) if home}):
+                parent = world.row("registry", "SELECT parent FROM place WHERE code = :code", code=building)
+                others = sorted({HOME_GRID, NEXT_GRID, FAR_GRID} - set(parent))
+                world.transfer_building(building, random.choice(others))
         elif change is Change.REORGANISATION and not self.is_merged:
             world.merge(COMMUNITY, OTHER_COMMUNITY)
             self.is_merged = True
@@ -128,7 +129,7 @@ class Story:
 @given(random=st.randoms(use_true_random=True))
 def test_no_open_matter_loses_its_owner_and_no_alarm_goes_to_a_former_grid(open_world, cast, random):
     with open_world() as world:
-        story = Story(world, cast, dict.fromkeys([WATCH, *random.sample(sorted(PROBES), 8)]))
+        story = Story(world, cast, dict.fromkeys([WATCH, APPLICATION, *random.sample(sorted(PROBES), 8)]))
         for _ in range(DAYS):
             was_gone = cast.persons[WATCH].id in world.gone
             story.change(random)

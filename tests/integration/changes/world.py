@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 from typing import NamedTuple
+from uuid import UUID
 
 import sqlalchemy as sa
 
@@ -14,7 +15,8 @@ from demo.district.accounts import make_demo_account
 from demo.district.seed import define_accounts
 from demo.http_client import RefusedError
 from gateway.background.eraser import Eraser
-from services.registry.accounts.repository import AccountStore
+from services.registry.accounts.passwords import get_password_hasher
+from services.registry.accounts.repository import AccountStore, Credential, CredentialStore
 from services.registry.demo import OPERATOR, PASSWORD, derive_account_id
 from tests.integration.loop.inline_cell import SERVICES, InlineClient
 from tests.support.features import list_features
@@ -77,6 +79,16 @@ class World:
                 session = self.client.post(f"{API}/sessions/window", {"code": code})
             self._tokens[who] = session["token"]
         return self._tokens[who]
+
+    def give_password(self, person_id):
+        """Let a resident sign in as herself, which a code from the window does not prove."""
+        # The first sign-in opens the account.
+        self.token(person_id)
+        del self._tokens[person_id]
+        with self.cell.databases["registry"].writing(Context.for_system()) as uow:
+            store, password = uow.store(CredentialStore), get_password_hasher().hash(PASSWORD)
+            store.prefetch([person_id])
+            store.put(person_id, Credential(UUID(person_id), password))
 
     def rows(self, service, query, **params):
         with self.cell.databases[service].engine.connect() as connection:

@@ -278,6 +278,7 @@ def test_the_approval_of_a_confidential_application_is_in_no_list(home):
     assert list(list_approved(home, approved=True)) == [home.members()[1]]
     home.post(RESIDENT, f"/cases/{case_id}/confidentiality", {})
     assert list_approved(home, approved=True) == {}
+    overturn(home, case_id)
 
 
 def test_the_papers_go_when_the_applicant_is_deleted(home):

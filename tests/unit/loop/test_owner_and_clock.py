@@ -135,6 +135,7 @@ CORRECTED_BY: dict[str, tuple[str, ...] | str] = {
     "supply_papers": ("supply_papers",),
     "send_papers": ("send_papers",),
     "check_papers": ("supply_papers", "send_papers"),
+    "discontinue": ("restore",),
     "void_certificate": "The clerk issues another certificate on a new application.",
     "open_mediation": ("open_mediation",),
     "record_mediation_meeting": ("add_text",),

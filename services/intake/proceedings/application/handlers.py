@@ -17,6 +17,7 @@ from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.application_queries import GetCatalogue, ListApplications
 from contracts.intake.commands.applications import (
+    OnAbsence,
     SaveCatalogueItem,
     SupplyPapers,
     TakeApplication,
@@ -24,9 +25,11 @@ from contracts.intake.commands.applications import (
 )
 from contracts.intake.views.applications import Application, ApplicationList, ApplicationSummary
 from contracts.intake.views.cases import CaseReceipt
-from contracts.vocabulary import Role
+from contracts.procedures import Finding
+from contracts.vocabulary import Role, Urgency
 from services.intake.case import models
 from services.intake.case.case import Case
+from services.intake.case.disclosure import is_kept_from_session
 from services.intake.case.handlers import check_id_unused, load_report_context
 from services.intake.case.lists.expressions import IS_OPEN
 from services.intake.case.permissions import is_window
@@ -54,7 +57,8 @@ def take(command: TakeApplication, uow: UnitOfWork) -> CaseReceipt:
     context = context._replace(recognised=get_recogniser(uow).recognise(command.text))
     create = steps.take
     if sending.is_from_home(command, uow.principal):
-        _check_not_repeated(command, uow)
+        if context.recognised is None:
+            _check_not_repeated(command, uow)
         create = sending.submit
     outcome = create(command, uow.principal, item, context, uow.store(WorkingYears).calendar, now=uow.now)
     save(outcome, uow)
@@ -62,12 +66,25 @@ def take(command: TakeApplication, uow: UnitOfWork) -> CaseReceipt:
 
 
 def _check_not_repeated(command: TakeApplication, uow: UnitOfWork) -> None:
-    """Refuse a second application while the first is undecided, if the caller may know of the first."""
+    """Refuse a second application while the first is open, if the caller may know of the first.
+
+    Somebody who was refused may apply again at once, and so may somebody who needs urgent relief again.
+    """
     for case in CaseStore.fetch(uow.connection, _LISTED.where(IS_OPEN, c.reporter_id == command.applicant)):
-        application = get_application(case)
-        is_same = application is not None and application.item.code == command.item
-        if is_same and case.state in UNRESOLVED and case.is_reported_by(uow.principal.account):
+        application, decision = get_application(case), get_decision(case)
+        if application is None or application.item.code != command.item or not _is_own(case, uow.principal):
+            continue
+        if case.state in UNRESOLVED:
             raise Invalid("this application is already under way; open it in your records", field="item")
+        if decision and decision.finding is Finding.APPROVED and case.urgency is not Urgency.URGENT:
+            raise Invalid(
+                "this service has just been approved for this person; open the decision in your records",
+                field="item",
+            )
+
+
+def _is_own(case: Case, principal: Principal) -> bool:
+    return case.is_reported_by(principal.account) and not is_kept_from_session(principal, case)
 
 
 def supply(command: SupplyPapers, uow: UnitOfWork) -> CaseReceipt:
@@ -76,6 +93,8 @@ def supply(command: SupplyPapers, uow: UnitOfWork) -> CaseReceipt:
     If the service's department no longer exists, a dispatcher chooses another department.
     """
     case = load_for_command(uow, command.case_id)
+    if command.on_absence is OnAbsence.DISCONTINUE:
+        return save(steps.discontinue(case, command, uow.principal, now=uow.now), uow)
     if case.is_reported_by(uow.principal.account) and (command.photos or not is_window(case, uow.principal)):
         return save(sending.send_papers(case, command, uow.principal, now=uow.now), uow)
     application = get_application(case)
@@ -95,6 +114,10 @@ def list_applications(database: Database, principal: Principal, query: ListAppli
 
     The gateway has checked that an `applicant` lives in the clerk's community. Raises: Forbidden.
     """
+    if query.mine:
+        return _list_own(database, principal, query)
+    if not principal.has(Role.CLERK, Role.GRID_WORKER):
+        raise Forbidden
     listed = _LISTED.where(
         sa.or_(equals(c.community, principal.working_community), equals_any(c.grid, principal.grids))
     )
@@ -120,6 +143,20 @@ def list_applications(database: Database, principal: Principal, query: ListAppli
     )
 
 
+def _list_own(database: Database, principal: Principal, query: ListApplications) -> ApplicationList:
+    """Return those applications of the `applicant`, or else the caller, that are the caller's own."""
+    with database.reading() as connection:
+        cases = CaseStore.fetch(
+            connection, _LISTED.where(equals(c.reporter_id, query.applicant or principal.account))
+        )
+    summaries = (
+        _build_summary(case, application, None, in_full=True, principal=principal)
+        for case in cases
+        if (application := get_application(case)) and _is_own(case, principal)
+    )
+    return ApplicationList(items=tuple(replace(each, elsewhere=UNSET) for each in summaries))
+
+
 def _build_summary(
     case: Case, application: Application, wait: Wait | None, *, in_full: bool, principal: Principal
 ) -> ApplicationSummary:
@@ -140,6 +177,7 @@ def _build_summary(
     summary = replace(
         progress,
         name=application.item.name,
+        item=application.item.code if in_full else UNSET,
         check_by=wait.due_at if wait else UNSET,
         finding=decision.finding if decision else UNSET,
         decided_on=decision.on if decision else UNSET,

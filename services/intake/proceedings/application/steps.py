@@ -10,16 +10,17 @@ from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.refusal import Forbidden, Invalid
 from chassis.working_calendar import Calendar
 from chassis.working_time import Limit, Unit, compute_due
-from contracts.intake.commands.applications import SupplyPapers, TakeApplication, VoidCertificate
+from contracts.intake.commands.applications import OnAbsence, SupplyPapers, TakeApplication, VoidCertificate
 from contracts.intake.commands.cases import ReportCase
-from contracts.intake.events import PAPERS_MISSING, Closure
+from contracts.intake.events import CERTIFICATE_VOIDED, PAPERS_MISSING, CancelCause, Closure
 from contracts.intake.views.applications import Application, CatalogueItem
 from contracts.intake.views.cases import Channel
 from contracts.intake.views.proceedings import CasePerson, CaseProceeding, Conclusion, PersonPart
 from contracts.procedures import Finding
 from contracts.vocabulary import Role, Urgency
 from services.intake.case import validation
-from services.intake.case.advancing import Actor, Outcome, advance, chain_step
+from services.intake.case.absences import has_reporter_died, is_reporter_absent
+from services.intake.case.advancing import Actor, Outcome, advance, chain_step, describe_limit_end
 from services.intake.case.case import Case, Stage, add_documents
 from services.intake.case.guard_input import Implied
 from services.intake.case.lifecycle import Row
@@ -114,6 +115,10 @@ def supply(
     application = replace(
         before, missing=_list_missing(before.item, command.received), to_check=False, unchecked=()
     )
+    if application.missing and case.state is State.REPORTED and has_reporter_died(case):
+        if command.on_absence is not OnAbsence.PASS_ON:
+            raise Invalid("the applicant has died; discontinue the application, or pass it on as it is")
+        application = replace(application, waived=True)
     documents = add_documents(case, evidence, Stage.REPORT)
     if (application, documents) == (before, case.documents):
         raise Invalid("tick the papers that have been brought", field="received")
@@ -125,8 +130,25 @@ def supply(
     )
     if case.awaits_papers and not application.missing:
         row, actor = _check_implied_step(case, Step.COMPLETE_PAPERS, principal, now)
-    recorded = advance(case, row, actor, detail={"text": text} if text else {})
+    detail = {"text": text} if text else {}
+    detail |= {"absence_noted": "true"} if command.on_absence and is_reporter_absent(case) else {}
+    recorded = advance(case, row, actor, detail=detail)
     return chain_step(recorded, lambda case: pass_on(case, application, principal, now, destination))
+
+
+def discontinue(case: Case, command: SupplyPapers, principal: Principal, *, now: datetime) -> Outcome:
+    """终止办理: the window ends an application that it still holds, whose applicant has died or left."""
+    actor = authorize_actor(case, Step.DISCONTINUE, principal, command.expected_version, now=now)
+    note = validation.clean_text(command.text or "", "text")
+    cause = CancelCause.APPLICANT_DIED if has_reporter_died(case) else CancelCause.APPLICANT_LEFT
+    return advance(
+        case,
+        check_step(case, Step.DISCONTINUE, actor),
+        actor,
+        changes={"cancelled_for": cause, "aside_at": now},
+        detail={"cause": cause} | ({"text": note} if note else {}) | describe_limit_end(case, now),
+        event_fields={"cause": cause},
+    )
 
 
 def void(case: Case, command: VoidCertificate, principal: Principal, *, now: datetime) -> Outcome:
@@ -142,7 +164,7 @@ def void(case: Case, command: VoidCertificate, principal: Principal, *, now: dat
         actor,
         changes={"proceeding": record},
         detail={"reason": reason},
-        event_fields={"news": "certificate_voided"},
+        event_fields={"news": CERTIFICATE_VOIDED},
     )
 
 
@@ -153,15 +175,15 @@ def pass_on(
     if case.state is not State.REPORTED or destination.category is None or waits_for_dispatcher(case):
         return Outcome(case, (), ())
     item, is_urgent = application.item, case.urgency is Urgency.URGENT
-    if application.missing and not is_urgent:
+    if application.missing and not (is_urgent or has_reporter_died(case)):
         return _notify_missing(case, application, principal, now)
     application = replace(application, accepted_on=to_local_day(now))
-    # The community has to look into somebody who is not on its register.
+    # The community has to look into somebody who is not, or no longer, on its register.
     if (
         item.certificate_text
         and item.department == COMMUNITY_WORK
         and case.household
-        and not application.missing
+        and not (application.missing or is_reporter_absent(case))
     ):
         return _issue(set_application(case, application), item, principal, now)
     limit = Limit(item.working_days, Unit.WORKING_DAYS)

@@ -9,6 +9,7 @@ from chassis.principal import Principal
 from chassis.refusal import IllegalTransition, Invalid, Refusal
 from contracts.intake.commands.cases import FailCheck, PassCheck, RecordSatisfied
 from contracts.intake.commands.proceedings import MAX_REFERENCE_LENGTH, ConcludeCase, FollowUpCase
+from contracts.intake.events import CONCLUSION_CORRECTED
 from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.proceedings import Conclusion
 from contracts.procedures import AGREEMENTS, Finding
@@ -72,9 +73,10 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
     # Before the answer, the files arrive with the order's result.
     documents = add_documents(case, evidence if case.state is State.ANSWERED else (), Stage.RESULT)
     changes = {"proceeding": record, "documents": documents}
-    return advance(
-        case, row, actor, changes=changes, detail=detail, event_fields={"news": "conclusion_corrected"}
-    )
+    news = {"news": CONCLUSION_CORRECTED}
+    if not case.confidential:
+        news |= {"new_finding": command.finding, "concluded_by": conclusion.department}
+    return advance(case, row, actor, changes=changes, detail=detail, event_fields=news)
 
 
 def _compute_follow_up_day(case: Case, command: ConcludeCase, today: date) -> date | None:

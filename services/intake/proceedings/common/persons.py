@@ -16,6 +16,7 @@ from contracts.vocabulary import Role
 from services.intake.case import reads
 from services.intake.case.case import Case
 from services.intake.case.disclosure import Access, find_department_disclosure, find_disclosure
+from services.intake.case.permissions import is_window
 from services.intake.case.states import STILL_OPEN
 from services.intake.case.steps.reaching import is_kept_from_department
 from services.intake.reference.repository import CategoryStore
@@ -47,6 +48,8 @@ def list_visible_parties(
         and case.category != ENQUIRY
         and principal.has(Role.CLERK, Role.DEPARTMENT),
     )
+    if case.submitter_id not in {None, case.reporter_id} and is_window(case, principal):
+        everybody = replace(everybody, submitter_id=case.submitter_id)
     if principal.has(*CENTRE):
         return everybody
     if principal.has(Role.DEPARTMENT):

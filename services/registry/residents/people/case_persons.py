@@ -4,6 +4,8 @@ from typing import Any
 from uuid import UUID
 
 import sqlalchemy as sa
+from msgspec import UNSET
+from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -52,10 +54,19 @@ def reveal_case_persons(database: Database, context: Context, query: RevealCaseP
     """
     with database.writing(context) as uow:
         found = [_reveal_person(uow, each, query) for each in query.person_ids]
-    return CasePersonNames(items=tuple(filter(None, found)))
+        submitter = _reveal_submitter(uow, query.submitter_id, query) if query.submitter_id else None
+    return CasePersonNames(items=tuple(filter(None, found)), submitter=submitter or UNSET)
 
 
-def _reveal_person(uow: UnitOfWork, person_id: UUID, query: RevealCasePersons) -> CasePersonName | None:
+def _reveal_submitter(uow: UnitOfWork, person_id: UUID, query: RevealCasePersons) -> CasePersonName | None:
+    """Return the name and phone number of whoever has applied for somebody, wherever they live now."""
+    wanted = replace(query, community=None, with_identity=False)
+    return _reveal_person(uow, person_id, wanted, with_address=False)
+
+
+def _reveal_person(
+    uow: UnitOfWork, person_id: UUID, query: RevealCasePersons, *, with_address: bool = True
+) -> CasePersonName | None:
     """Return a resident's or a caller's name and log the disclosure; None if unknown or not visible."""
     connection, principal = uow.connection, uow.principal
     row = reads.find_person(connection, person_id)
@@ -67,8 +78,10 @@ def _reveal_person(uow: UnitOfWork, person_id: UUID, query: RevealCasePersons) -
         return None
     shown: dict[str, Any] = {"name": known.name or ""}
     if query.with_contact:
+        shown["phone"] = known.phone or None
+    if query.with_contact and with_address:
         home = row and join_names(connection.execute(_HOME, {"home": row["household"]}).scalars())
-        shown |= {"phone": known.phone or None, "address": home or (person and person.address)}
+        shown["address"] = home or (person and person.address)
     if query.with_identity and person is not None:
         shown["id_number"] = person.id_number
     if person_id != principal.account:

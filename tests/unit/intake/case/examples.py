@@ -15,6 +15,7 @@ from contracts.intake.commands.danger import StateDanger
 from contracts.intake.commands.outcomes import AnswerOutcome
 from contracts.intake.commands.proceedings import ConcludeCase
 from contracts.intake.events import Closure
+from contracts.intake.views.absences import AbsenceCause
 from contracts.intake.views.applications import Application, CatalogueItem
 from contracts.intake.views.cases import Channel, TimeClaim
 from contracts.intake.views.danger import DangerStatus
@@ -23,6 +24,7 @@ from contracts.intake.views.proceedings import CaseProceeding, Conclusion
 from contracts.procedures import APPLICATIONS, Finding
 from contracts.vocabulary import EMERGENCY, Evidence, Kind, MediaKind, Urgency
 from services.intake.case import procedure_guards
+from services.intake.case.absence_state import Absence
 from services.intake.case.advancing import Actor
 from services.intake.case.case import Accusation, Case
 from services.intake.case.danger_state import Danger
@@ -72,6 +74,7 @@ _APPLICATION = {
         application=Application(item=ITEM, taken_on=NOW.date(), missing=ITEM.papers)
     ),
 }
+_DEAD = {"absent": (Absence(person_id=RESIDENT.account, cause=AbsenceCause.DECEASED),)}
 _DISPUTE = {"kind": Kind.DISPUTE, "proceeding": CaseProceeding(mediation=Mediation(consents=PARTIES))}
 _PETITION = {"urgency": Urgency.PETITION}
 _ASKED = {"danger": Danger(is_active=True, status=DangerStatus.CONFIRMED), "question": "哪一栋?"}
@@ -94,6 +97,10 @@ _FIELDS: dict[Step, dict[str, Any]] = {
     Step.SEND_PAPERS: _APPLICATION,
     Step.CHECK_PAPERS: _APPLICATION
     | {"proceeding": CaseProceeding(application=Application(item=ITEM, taken_on=NOW.date(), to_check=True))},
+    Step.DISCONTINUE: _APPLICATION | _DEAD,
+    Step.RETURN_TO_WINDOW: _APPLICATION
+    | _DEAD
+    | {"proceeding": replace(_APPLICATION["proceeding"], waits_until=NOW.date())},
     Step.VOID_CERTIFICATE: _APPLICATION,
     Step.OPEN_MEDIATION: _DISPUTE,
     Step.RECORD_MEDIATION_MEETING: _DISPUTE,
@@ -217,6 +224,7 @@ SIDE_COMMANDS: dict[Step, tuple[Principal, Move]] = {
             received=("甲",),
         ),
     ),
+    Step.DISCONTINUE: (CLERK, asking(applications.SupplyPapers, application_steps.discontinue)),
     Step.VOID_CERTIFICATE: (
         CLERK,
         asking(applications.VoidCertificate, application_steps.void, reason="姓名有误"),

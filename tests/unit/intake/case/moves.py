@@ -26,7 +26,8 @@ from services.intake.case.steps import (
 )
 from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.time_limits import Wait
-from services.intake.proceedings.application.steps import Destination, supply
+from services.intake.changes.steps import return_to_window
+from services.intake.proceedings.application.steps import Destination, discontinue, supply
 from services.intake.proceedings.mediation.steps import mediate_at_door
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import (
@@ -226,6 +227,10 @@ MOVES: dict[Step, Move] = {
         life.case, a_dismissal(), DISPATCHER, None, now=life.clock
     ),
     Step.GIVE_UP: gave_up,
+    Step.RETURN_TO_WINDOW: lambda life: return_to_window(life.case, now=life.clock),
+    Step.DISCONTINUE: lambda life: discontinue(
+        life.case, SupplyPapers(command_id=an_id("papers"), case_id=life.case.case_id), CLERK, now=life.clock
+    ),
     Step.MERGE: merged,
     Step.SPLIT: split_off,
     Step.REFUSE: lambda life: triage.refuse(life.case, a_refusal(), DISPATCHER, now=life.clock),

@@ -33,6 +33,7 @@ from services.intake.case.steps.merging import SupportedCase, merge, support
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.case.steps.splitting import split
 from services.intake.case.time_limits import start_wait
+from services.intake.changes.steps import return_to_window
 from services.intake.proceedings.application.steps import Destination, supply
 from services.intake.proceedings.mediation.steps import mediate_at_door, record_dispute
 from tests.support.roles import check_roles_count, check_row_decides
@@ -102,6 +103,7 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
     Step.MEDIATE_AT_DOOR: (WORKER, lambda case, who: mediate_at_door(case, who, now=NOW)),
     Step.NOTIFY_MISSING: (CLERK, bringing("甲")),
     Step.COMPLETE_PAPERS: (CLERK, bringing("甲", "乙")),
+    Step.DISCONTINUE: SIDE_COMMANDS[Step.DISCONTINUE],
     Step.SEND_PAPERS: SIDE_COMMANDS[Step.SEND_PAPERS],
     Step.ISSUE_CERTIFICATE: (CLERK, bringing("甲", "乙")),
     Step.ASK_BY_DEPARTMENT: (
@@ -212,6 +214,8 @@ def a_limit_passes(case: Case, step: Step) -> None:
     """Let the timer take a step."""
     if step is Step.ARCHIVE:
         archiving.archive_if_due(case, (), salt=bytes(32), now=LATER)
+    elif step is Step.RETURN_TO_WINDOW:
+        return_to_window(case, now=LATER)
     elif step is Step.CONFIRM_DANGER:
         danger.time_out(case, now=LATER)
     else:
