@@ -56,6 +56,8 @@ const zh = {
     supply_papers: '补交材料',
     send_papers: '上传材料',
     check_papers: '窗口核对材料',
+    return_to_window: '不再等待材料',
+    discontinue: '窗口终止办理',
     complete_papers: '材料补齐',
     issue_certificate: '出具证明',
     void_certificate: '作废证明',
@@ -199,10 +201,12 @@ const zh = {
   alsoReported: (n: number): string => `另有${n}件上报反映同一件事。`,
   merged: '同一件事已经有人上报，两件合在一起办理。进展请看主案。',
   openMaster: '查看主案',
-  cancelled: { withdrawn: '上报人撤回了这件事。', no_answer: '没有按时收到补充，办理已结束。' } as Record<
-    string,
-    string
-  >,
+  cancelled: {
+    withdrawn: '上报人撤回了这件事。',
+    no_answer: '没有按时收到补充，办理已结束。',
+    applicant_died: '因申请人去世，这项申请已终止办理，不必再交材料。请节哀。如需帮助，请联系社区服务中心。',
+    applicant_left: '因申请人已迁出本区，这项申请已终止办理。可以在新的居住地申请。',
+  } as Record<string, string>,
   closures: {
     satisfied: '上报人已评价。',
     anonymous: '上报人未留联系方式，核查通过后结案。',
@@ -424,6 +428,8 @@ const en: typeof zh = {
     supply_papers: 'Papers supplied',
     send_papers: 'Papers sent',
     check_papers: 'Papers checked at the window',
+    return_to_window: 'No longer waiting for papers',
+    discontinue: 'Discontinued at the window',
     complete_papers: 'Papers complete',
     issue_certificate: 'Certificate issued',
     void_certificate: 'Certificate voided',
@@ -567,7 +573,14 @@ const en: typeof zh = {
   alsoReported: n => `Other reports of the same matter: ${n}.`,
   merged: 'Somebody has reported the same matter, and both are handled together. The main case shows the progress.',
   openMaster: 'Open the main case',
-  cancelled: { withdrawn: 'The reporter withdrew it.', no_answer: 'No answer came in time, so the case has ended.' },
+  cancelled: {
+    withdrawn: 'The reporter withdrew it.',
+    no_answer: 'No answer came in time, so the case has ended.',
+    applicant_died:
+      'This application has ended because the applicant has died. No more papers are needed. We are sorry for your loss; the service centre is there to help.',
+    applicant_left:
+      'This application has ended because the applicant has left the district. They can apply where they live now.',
+  },
   closures: {
     satisfied: 'The reporter has rated it.',
     anonymous: 'Closed after the check, as the reporter left no contact details.',

@@ -16,6 +16,7 @@ const isOfRegister = computed(() =>
 
 function adviceFor({ part, cause }: CaseAbsence): string {
   if (!isUndecided.value) return allows(props.view, 'record_unreachable') ? adviceWords.closeUnrated : ''
+  if (part === 'applicant' && !props.view.lead && !props.view.confidential) return adviceWords.atWindow
   return part === 'party' && cause === 'deceased' ? adviceWords.deadParty : adviceWords.byPart[part]!
 }
 </script>

@@ -50,7 +50,12 @@ const request = computed(() => openRequest(props.caseView))
 const advice = computed(
   () => describeProgress(props.view.proceeding, props.caseView) || describeRemedy(props.view.proceeding.conclusion),
 )
-const step = ref<'' | 'supply' | 'check' | 'send' | 'ask' | 'answer' | 'void' | 'withdraw' | 'takeBack'>('')
+const step = ref<
+  '' | 'supply' | 'check' | 'discontinue' | 'passOn' | 'send' | 'ask' | 'answer' | 'void' | 'withdraw' | 'takeBack'
+>('')
+const isLeftWithWindow = computed(
+  () => allows(props.view, 'discontinue') && props.caseView.absences?.some(({ cause }) => cause === 'deceased'),
+)
 const takeBackStep = computed(() => {
   if (!hasRole('clerk')) return ''
   if (allows(props.caseView, 'withdraw')) return 'withdraw'
@@ -79,8 +84,14 @@ function onDone() {
   <PersonList
     v-if="isHandler && !caseView.withheld && !caseView.anonymous"
     :persons="persons"
-    :label="t.showApplicant"
+    :label="isAtWindow && caseView.channel === 'app' ? sending.showBoth : t.showApplicant"
   />
+  <p v-if="persons.submitter">
+    {{ sending.submitter }}
+    <strong>{{ persons.submitter.name }}</strong>
+    {{ ' ' }}
+    <a v-if="persons.submitter.phone" :href="`tel:${persons.submitter.phone}`">{{ persons.submitter.phone }}</a>
+  </p>
   <template v-if="application">
     <p v-if="advice">{{ advice }}</p>
     <p v-if="request">
@@ -88,7 +99,12 @@ function onDone() {
     </p>
     <p v-if="application.voided" class="missing">{{ t.voided }}</p>
     <PaperList :case-view="caseView" :application="application" @done="emit('done')" />
-    <EarlierDecisions v-if="isAtWindow && applicant" :applicant="applicant" :except="view.case_id" />
+    <EarlierDecisions
+      v-if="isAtWindow && applicant"
+      :applicant="applicant"
+      :except="view.case_id"
+      :service="application.item.code"
+    />
     <p v-if="order?.state === 'offered'" class="soft">{{ t.signFirst }}</p>
     <ActionForm v-if="step === 'answer'" :view="caseView" step="answer_question" @done="onDone" @cancel="step = ''" />
     <ActionForm v-else-if="step === 'withdraw'" :view="caseView" step="withdraw" @done="onDone" @cancel="step = ''" />
@@ -121,10 +137,24 @@ function onDone() {
     </button>
     <div v-else-if="isHandler" class="wrap unprinted">
       <Sheet :view="view" :case-view="caseView" :application="application" />
-      <NextStep v-if="allows(view, 'check_papers')">
+      <NextStep v-if="isLeftWithWindow">
+        <button type="button" class="button main" @click="step = 'discontinue'">{{ sending.discontinue }}</button>
+      </NextStep>
+      <button v-else-if="allows(view, 'discontinue')" type="button" class="button" @click="step = 'discontinue'">
+        {{ sending.discontinue }}
+      </button>
+      <button
+        v-if="isLeftWithWindow && (allows(view, 'check_papers') || allows(view, 'supply_papers'))"
+        type="button"
+        class="button"
+        @click="step = 'passOn'"
+      >
+        {{ sending.passOn }}
+      </button>
+      <NextStep v-else-if="allows(view, 'check_papers')">
         <button type="button" class="button main" @click="step = 'check'">{{ sending.check }}</button>
       </NextStep>
-      <NextStep v-if="allows(view, 'supply_papers')">
+      <NextStep v-else-if="allows(view, 'supply_papers')">
         <button type="button" class="button main" @click="step = 'supply'">
           {{ t.supply }}
         </button>

@@ -10,11 +10,11 @@ import PaperFields from './PaperFields.vue'
 import { t as sending } from './sending/words'
 import { t } from './words'
 
-/** The form for supplying or checking papers, asking for more, taking an application back, or voiding a certificate. */
+/** The form for papers, for discontinuing an application or taking it back, or for voiding a certificate. */
 const props = defineProps<{
   caseId: string
   application: Application
-  step: 'supply' | 'check' | 'ask' | 'void' | 'takeBack'
+  step: 'supply' | 'check' | 'discontinue' | 'passOn' | 'ask' | 'void' | 'takeBack'
 }>()
 const emit = defineEmits<{ done: []; cancel: [] }>()
 
@@ -35,7 +35,13 @@ async function supply() {
     received: values.received,
     evidence,
     text: values.text,
+    ...(props.step === 'passOn' && { on_absence: 'pass_on' as const }),
   })
+  emit('done')
+}
+
+async function discontinue() {
+  await form.post(url('/applications/{case_id}/papers', ofCase), { on_absence: 'discontinue', text: values.text })
   emit('done')
 }
 
@@ -77,6 +83,38 @@ async function voidCertificate() {
       name="text"
       :label="sending.note"
       :hint="sending.noteHint"
+      rows="2"
+      v-bind="SupplyPapersLimits.text"
+      optional
+    />
+  </AppForm>
+  <AppForm
+    v-else-if="step === 'passOn'"
+    :form="form"
+    :action="supply"
+    :submit-label="sending.passOn"
+    @cancel="emit('cancel')"
+  >
+    <p>{{ sending.passOnHint }}</p>
+    <PaperFields
+      v-model="values.received"
+      v-model:files="files.evidence"
+      :papers="application.item.papers"
+      :label="sending.accepted"
+    />
+  </AppForm>
+  <AppForm
+    v-else-if="step === 'discontinue'"
+    :form="form"
+    :action="discontinue"
+    :submit-label="sending.discontinue"
+    @cancel="emit('cancel')"
+  >
+    <p>{{ sending.discontinueHint }}</p>
+    <TextField
+      v-model="values.text"
+      name="text"
+      :label="sending.noteForFamily"
       rows="2"
       v-bind="SupplyPapersLimits.text"
       optional

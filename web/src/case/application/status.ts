@@ -5,6 +5,7 @@ import { formatDateTime, formatFullDate } from '../../time/format'
 import { t } from './words'
 
 export const COMMUNITY = 'COM'
+const UNDECIDED = ['reported', 'awaiting_reporter', 'classified', 'in_progress', 'suspended']
 
 /** Return whether an application is with those who decide. */
 export const isBeingDecided = ({ state }: CaseView): boolean =>
@@ -22,7 +23,7 @@ export function describeProgress({ application, waits_until }: ProceedingView['p
   return [
     t.acceptedOn(formatFullDate(application.accepted_on ?? application.taken_on), nameOfCode(view.lead)),
     application.due_on && view.cycle === 1 ? t.answerBy(formatFullDate(application.due_on)) : '',
-    application.missing?.length ? t.bringSoon : '',
+    application.missing?.length && !application.waived ? t.bringSoon : '',
   ].join('')
 }
 
@@ -30,6 +31,12 @@ export function describeProgress({ application, waits_until }: ProceedingView['p
 export function describeRemedy(conclusion: Conclusion | null | undefined): string {
   if (conclusion?.finding !== 'refused') return ''
   return conclusion.department === COMMUNITY ? t.localRemedy : t.remedy
+}
+
+/** Return the application that another one for a service would repeat: an undecided one, or else an approved one. */
+export function findSame(items: ApplicationSummary[], service: string): ApplicationSummary | undefined {
+  const same = items.filter(({ item }) => item === service)
+  return same.find(({ state }) => UNDECIDED.includes(state)) ?? same.find(({ finding }) => finding === 'approved')
 }
 
 export function describeState({ state, needs_papers, to_check, check_by }: ApplicationSummary): string {

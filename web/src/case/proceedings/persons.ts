@@ -6,6 +6,8 @@ import type { CasePersonName } from '../../api/types'
 export interface CasePersons {
   /** Null until they have been loaded. */
   items: CasePersonName[] | null
+  /** Who has applied for the applicant. Only the window is told. */
+  submitter?: CasePersonName | undefined
   /** Each call is logged, so call it when the user asks, or as the `prepare` of a sheet. */
   load: () => Promise<void>
   nameOf: (personId: string | null | undefined) => string
@@ -16,7 +18,8 @@ export function useCasePersons(caseId: string): CasePersons {
   const persons: CasePersons = shallowReactive<CasePersons>({
     items: null,
     async load() {
-      persons.items = (await api.post(url('/cases/{case_id}/persons', { case_id: caseId }))).items
+      const { items, submitter } = await api.post(url('/cases/{case_id}/persons', { case_id: caseId }))
+      Object.assign(persons, { items, submitter })
     },
     nameOf: personId => persons.items?.find(each => each.person_id === personId)?.name ?? '',
   })

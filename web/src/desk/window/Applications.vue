@@ -113,7 +113,11 @@ async function take() {
       </header>
       <AppForm :form="form" :action="take" :submit-label="isIncomplete ? t.takeIncomplete : t.take">
         <CasePersonField v-model="values.applicant" :label="t.applicant" />
-        <EarlierDecisions v-if="household && values.applicant.person" :applicant="values.applicant.person" />
+        <EarlierDecisions
+          v-if="household && values.applicant.person"
+          :applicant="values.applicant.person"
+          :service="values.item"
+        />
         <SelectField
           v-if="values.applicant.isUnregistered"
           v-model="values.grid"

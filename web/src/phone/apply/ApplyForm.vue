@@ -14,6 +14,7 @@ import { FieldErrors, useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { consumePrefill } from '../../place/prefill'
 import { navigate } from '../../router/router'
+import EarlierApplication from './EarlierApplication.vue'
 
 /** The application for one service. The first of `members` is the user. */
 const props = defineProps<{ service: CatalogueItem; members: Housemate[] }>()
@@ -56,6 +57,12 @@ async function apply() {
       :label="t.forWhom"
       :hint="t.otherHousehold"
       :options="applicants"
+    />
+    <EarlierApplication
+      v-if="values.applicant"
+      :key="values.applicant"
+      :applicant="values.applicant"
+      :service="service.code"
     />
     <PaperCameras :papers="service.papers" :files="files" @change="(field, photos) => (files[field] = photos)" />
     <TextField
