@@ -146,4 +146,5 @@ def test_only_the_window_learns_who_applied_and_that_is_logged(world, daughter, 
     }
     assert (shown[WORKER], shown[BUREAU]) == (None, None)
     assert (shown[CLERK]["name"], shown[CLERK].get("address")) == ("池巧云", None)
-    assert len(world.rows("registry", "SELECT FROM reveal WHERE person_id = :id", id=daughter)) == 1
+    logged = "SELECT FROM reveal WHERE person_id = :id AND starts_with(reason, '办理事项')"
+    assert len(world.rows("registry", logged, id=daughter)) == 1
