@@ -143,6 +143,18 @@ def photograph(page: Page, paper: str) -> None:
     expect(field.get_by_role("img")).to_be_visible()
 
 
+def refuse_and_read(district, page: Page, mother: str) -> None:
+    case = page.url.removeprefix(district.base)
+    (order,) = eventually(lambda: district.person(CLERK).get(f"{case}/orders").json()["items"], bool)
+    posted(district.person(OFFICER), f"/department/orders/{order['order_id']}/signature", {})
+    posted(district.person(OFFICER), f"{case}/conclusion", {"finding": "refused", "text": "户籍不在本区。"})
+    expect(page.get_by_role("heading", name="不予批准", exact=True)).to_be_visible()
+    page.reload()
+    expect(page.get_by_text("户籍不在本区。").first).to_be_in_viewport()
+    page.goto(f"{district.base}/records")
+    expect(page.get_by_role("link", name=f"{mother} · 申请高龄津贴")).to_contain_text("不予批准")
+
+
 def test_a_daughter_applies_by_phone_with_a_paper_missing(district, sit_down, phone) -> None:
     mother = district.person("resident").get("/me/home?members=true").json()["members"][1]["name"]
     phone.use_session(new_session(district.base, "resident"))
@@ -181,15 +193,7 @@ def test_a_daughter_applies_by_phone_with_a_paper_missing(district, sit_down, ph
     expect(page.get_by_text("承诺在")).to_be_visible()
     expect(page.get_by_text("上报时", exact=True)).to_have_count(0)
     check(page)
-    case = page.url.removeprefix(district.base)
-    (order,) = eventually(lambda: district.person(CLERK).get(f"{case}/orders").json()["items"], bool)
-    posted(district.person(OFFICER), f"/department/orders/{order['order_id']}/signature", {})
-    posted(district.person(OFFICER), f"{case}/conclusion", {"finding": "refused", "text": "户籍不在本区。"})
-    expect(page.get_by_role("heading", name="不予批准", exact=True)).to_be_visible()
-    page.reload()
-    expect(page.get_by_text("户籍不在本区。").first).to_be_in_viewport()
-    page.goto(f"{district.base}/records")
-    expect(page.get_by_role("link", name=f"{mother} · 申请高龄津贴")).to_contain_text("不予批准")
+    refuse_and_read(district, page, mother)
 
     desk.goto(f"{district.base}/people")
     desk.get_by_label("办事事项").select_option(label="高龄津贴")
