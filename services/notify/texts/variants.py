@@ -101,7 +101,7 @@ def render(
     variants = (VARIANTS[template, name] for name in figures if (template, name) in VARIANTS)
     usual = next(variants, CATALOGUE[template])
     text = procedures.reword(usual, template, figures, is_confidential=is_confidential)
-    due = format_moment(datetime.fromtimestamp(int(figures.get(_DUE), 0), UTC))
+    due = format_moment(datetime.fromtimestamp(int(figures.get(_DUE, 0)), UTC))
     return Text(
         text.en.format(subject=subject.en, due=due.en), text.zh.format(subject=subject.zh, due=due.zh)
     )
