@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { ApplicationSummary } from '../src/api/types'
 import Panel from '../src/case/application/Panel.vue'
 import { t } from '../src/case/application/sending/words'
@@ -6,6 +6,11 @@ import { findSame } from '../src/case/application/status'
 import { account } from '../src/session/session'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
+
+// The case's page, which has the place for the next step, is not mounted.
+vi.mock('../src/case/proceedings/NextStep.vue', () => ({
+  default: (_: object, { slots }: { slots: { default: () => unknown } }) => slots.default(),
+}))
 
 /** Show a clerk an application whose applicant is absent, and return the labels of its buttons. */
 function listButtons(cause: string) {
