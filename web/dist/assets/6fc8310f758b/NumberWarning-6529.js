@@ -1,2 +1,0 @@
-import{Do as e,Jo as t,Zo as n,ho as r,hr as i,lo as a,oo as o,uo as s,yr as c}from"./common-5302.js";var l=/\b(?:\d{17}[\dx]|(?:86)?1[3-9]\d(?:[ -]?\d{4}){2}|0\d{2,3}[ -]?\d{7,8})\b/gi,u=e=>[...new Set(e.normalize(`NFKC`).match(l))],d={key:0,role:`status`},f=c(r({__name:`NumberWarning`,props:{texts:{}},setup(r){let c=r,l=o(()=>u(c.texts.join(`
-`)));return(r,o)=>l.value.length?(e(),s(`p`,d,n(t(i).hasNumber(l.value)),1)):a(``,!0)}}),[[`__scopeId`,`data-v-6529220c`]]);export{f as t};

@@ -1,1 +1,0 @@
-import{Do as e,Ji as t,ho as n,qi as r,uo as i}from"./common-5302.js";import{t as a}from"./desks-a000.js";var o=n({__name:`RedirectToTable`,setup(n){return r(a(t.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(t,n)=>(e(),i(`div`))}});export{o as default};

@@ -1,1 +1,0 @@
-import{Do as e,ho as t,qi as n,uo as r}from"./common-5302.js";var i=t({__name:`RedirectToWindow`,setup(t){return n(`/desk/window`,`replaceState`),(t,n)=>(e(),r(`div`))}});export{i as default};

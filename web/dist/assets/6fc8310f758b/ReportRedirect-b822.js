@@ -1,1 +1,0 @@
-import{Do as e,ho as t,qi as n,uo as r}from"./common-5302.js";var i=t({__name:`ReportRedirect`,setup(t){return n(`/cockpit/review`,`replaceState`),(t,n)=>(e(),r(`div`))}});export{i as default};

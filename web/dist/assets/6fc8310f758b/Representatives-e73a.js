@@ -1,1 +1,0 @@
-import{Do as e,Jo as t,Zo as n,ho as r,po as i,so as a,uo as o}from"./common-5302.js";import{t as s}from"./words-1c32.js";import{t as c}from"./RepresentativeList-7c50.js";var l={class:`stack`},u={class:`soft`},d=r({__name:`Representatives`,setup(r){return(r,d)=>(e(),o(`article`,l,[a(`h2`,null,n(t(s).register),1),a(`p`,u,n(t(s).registerHow),1),i(c)]))}});export{d as default};

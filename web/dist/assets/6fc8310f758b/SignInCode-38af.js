@@ -1,1 +1,0 @@
-import{Do as e,Jo as t,Zo as n,ho as r,so as i,uo as a}from"./common-5302.js";import{t as o}from"./words-fd75.js";var s={role:`status`},c=r({__name:`SignInCode`,props:{code:{}},setup(r){return(c,l)=>(e(),a(`p`,s,[i(`strong`,null,n(r.code?t(o).code(r.code):t(o).noCodes),1)]))}});export{c as default};

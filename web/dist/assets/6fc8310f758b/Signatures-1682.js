@@ -1,1 +1,0 @@
-import{Do as e,Zo as t,ho as n,ko as r,ro as i,uo as a,yr as o}from"./common-5302.js";var s=o(n({__name:`Signatures`,props:{lines:{}},setup(n){return(o,s)=>(e(),a(`ul`,null,[(e(!0),a(i,null,r(n.lines,(n,r)=>(e(),a(`li`,{key:r},t(n),1))),128))]))}}),[[`__scopeId`,`data-v-16827c92`]]);export{s as t};

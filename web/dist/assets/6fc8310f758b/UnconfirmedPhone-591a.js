@@ -1,1 +1,0 @@
-import{n as e}from"./rolldown-runtime-96b8.js";import{Do as t,Jo as n,Zo as r,ho as i,uo as a}from"./common-5302.js";import{t as o}from"./words-fca1.js";var s={class:`card`},c=i({__name:`UnconfirmedPhone`,props:{inVote:{type:Boolean}},setup(e){return(i,c)=>(t(),a(`p`,s,r(e.inVote?n(o).paperOnly:n(o).unconfirmed),1))}}),l=e({default:()=>u}),u=c;export{l as n,u as t};

@@ -1,1 +1,0 @@
-import{Do as e,Fa as t,Jo as n,Zo as r,ho as i,lo as a,uo as o}from"./common-5302.js";import{t as s}from"./words-fb8a.js";var c={key:0},l=i({__name:`VoteScope`,props:{vote:{}},setup(i){return(l,u)=>{var d;return(d=i.vote.concerned)!=null&&d.length?(e(),o(`p`,c,r(n(s).concerned(i.vote.concerned.map(n(t)))),1)):a(``,!0)}}});export{l as t};

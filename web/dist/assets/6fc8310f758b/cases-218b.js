@@ -1,1 +1,0 @@
-import{n as e}from"./deadlines-8e9c.js";import{Ar as t,C as n,D as r,Ia as i}from"./common-5302.js";function a(a,o=()=>``){return((a==null?void 0:a.items)??[]).map(s=>({key:s.case_id,title:n(s.excerpt,s.category),note:[i(a==null?void 0:a.names,s.grid),t(Date.parse(s.reported_at))].join(` · `),due:e(s.due_at),certainty:r(s),status:o(s)}))}export{a as t};

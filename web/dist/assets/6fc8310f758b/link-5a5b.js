@@ -1,1 +1,0 @@
-function e({kind:e,commitment_id:t,household:n}){if(e===`errand`)return`/errands/${t}`;let r=`/diary/${n??`new`}`;return e===`promise`?`${r}#${t}`:r}export{e as t};

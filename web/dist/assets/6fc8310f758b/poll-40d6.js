@@ -1,1 +1,0 @@
-import{Da as e,Ea as t,ka as n,xa as r}from"./common-5302.js";async function i(i,a,o){let{isRunning:s,signal:c,everyMs:l=400}=o;for(;!(c!=null&&c.aborted)&&s(i);){await r(l);try{e.value||(i=await a(i))}catch(e){if(t(e)||n.value)throw e}}return i}export{i as t};
