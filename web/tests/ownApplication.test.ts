@@ -130,3 +130,24 @@ test('the stage of handing over has a time only once the decision has been hande
 test('the form says how to apply for somebody of another household', () => {
   expect(show(ApplyForm, { service: SERVICE, members: [] }).textContent).toContain('不在同一户')
 })
+
+test.each(['answered', 'checked', 'closed'])('an officer has one correction of a decision that is %s', async state => {
+  fakeServer(() => json({ ...RECORD, actions: [{ step: 'conclude' }], items: [] }))
+  const page = document.createElement('div')
+  let replaced: string[] = []
+  mount(page, Proceeding, {
+    caseView: { ...CASE, mine: false, state },
+    order: { state: 'completed' },
+    nextSteps: null,
+    onReplaces: (steps: string[]) => (replaced = steps),
+  })
+  await waitFor(() => expect(page.textContent).toContain('更正结论'))
+  expect(replaced).toContain('correct_result')
+})
+
+test('an officer can see the applicant on the page of the case, without its order', async () => {
+  await import('../src/case/application/Panel.vue')
+  const page = show(Proceeding, { caseView: { ...CASE, mine: false }, order: undefined, nextSteps: null })
+  account.value = { account_id: 'officer', roles: ['department'] } as typeof account.value
+  await waitFor(() => expect(page.textContent).toContain('查看申请人'))
+})

@@ -92,7 +92,8 @@ class CorrectResult(CaseCommand):
 
     The departments that handle the case may send this command. The result's text is not changed; the
     correction is added to the timeline. The lead may remove a wrong file, but must replace the last photo or
-    document with another.
+    document with another. If the case has a conclusion and no file is removed, the lead's text replaces the
+    conclusion's, so give it in full; the reporter is told.
     """
 
     method: ClassVar[str] = "correct_result"

@@ -19,8 +19,8 @@ class ConcludeCase(CaseCommand):
     """作出结论: conclude an application, a mediation or a petition, and thereby complete its order.
 
     The lead department may send this command. Until the result is checked, the lead can correct its
-    conclusion. If the order was completed without a conclusion, whoever checks the result copies the finding
-    from the result.
+    conclusion, and an application's decision until the case is archived. If the order was completed without
+    a conclusion, whoever checks the result copies the finding from the result.
     """
 
     method: ClassVar[str] = "conclude_case"

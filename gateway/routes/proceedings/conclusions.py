@@ -71,8 +71,9 @@ routes.command(
 def conclude_case(body: dict[str, Any], case_id: UUID) -> Response:
     """作出结论: end an application, a mediation or a petition as its lead, which completes the order.
 
-    Until the result is checked, the lead can correct the conclusion. If the order was completed without a
-    conclusion, the person who checks the result copies the finding from that result.
+    Until the result is checked, the lead can correct the conclusion, and an application's decision until the
+    case is archived. If the order was completed without a conclusion, the person who checks the result copies
+    the finding from that result.
     """
     command = ConcludeCase(
         command_id=command_id(principal().subject),

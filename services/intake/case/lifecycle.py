@@ -197,8 +197,11 @@ LOOP: tuple[Row, ...] = (
               evidence=(guards.require_report_file, guards.require_reason_of_staff))
       for state in (*_AMENDABLE, State.CANCELLED)),
     # 更正答复 say what is wrong in a result, and replace a wrong file
-    *(command(state, Step.CORRECT_RESULT, state, _DEPARTMENT,
+    *(command(state, Step.CORRECT_RESULT, state, _DEPARTMENT, when=procedure_guards.has_plain_result,
               guard=(guards.check_file_limit,), evidence=(guards.require_text,))
+      for state in (State.ANSWERED, State.CHECKED)),
+    *(command(state, Step.CORRECT_RESULT, state, _DEPARTMENT, when=procedure_guards.has_conclusion,
+              guard=(guards.check_file_limit,), evidence=(guards.require_text,), emits=events.CaseProceeded)
       for state in (State.ANSWERED, State.CHECKED)),
     # 更正类别 correct the category; dispatch then corrects the order or replaces it
     *(command(state, Step.CORRECT_CATEGORY, state, _CLASSIFIERS,
@@ -313,6 +316,9 @@ PROCEDURES: tuple[Row, ...] = (
              evidence=(guards.require_text,)),
     *in_each([State.ANSWERED], Step.CONCLUDE, _DEPARTMENT | VERIFIERS,
              when=procedure_guards.has_conclusion, guard=(guards.check_file_limit,),
+             evidence=(guards.require_text,), emits=events.CaseProceeded),
+    *in_each([State.CHECKED, State.AWAITING_CONFERENCE, State.CLOSED], Step.CONCLUDE, _DEPARTMENT,
+             when=procedure_guards.has_correctable_decision, guard=(guards.check_file_limit,),
              evidence=(guards.require_text,), emits=events.CaseProceeded),
 )
 # fmt: on

@@ -139,3 +139,15 @@ def lacks_conclusion(facts: GuardInput) -> bool:
 def has_conclusion(facts: GuardInput) -> bool:
     """The case has a conclusion, which the step corrects."""
     return bool(facts.case.restriction.rules.findings) and facts.case.conclusion is not None
+
+
+def has_plain_result(facts: GuardInput) -> bool:
+    """The case has no conclusion."""
+    return not has_conclusion(facts)
+
+
+def has_correctable_decision(facts: GuardInput) -> bool:
+    """The case is a decided application, but not a certificate that the window issued on the spot."""
+    case = facts.case
+    is_on_the_spot = case.closure is Closure.SELF
+    return case.procedure is Procedure.APPLICATION and has_conclusion(facts) and not is_on_the_spot

@@ -2,11 +2,13 @@
 
 from msgspec.structs import replace
 
+from chassis.principal import Principal
+from contracts.intake.events import CONCLUSION_CORRECTED
 from contracts.intake.views.applications import Application
 from contracts.intake.views.mediation import Mediation
 from contracts.intake.views.petitions import Petition
 from contracts.intake.views.proceedings import CaseProceeding, Conclusion
-from contracts.procedures import AGREEMENTS, Procedure
+from contracts.procedures import AGREEMENTS, STAFF, Procedure
 from services.intake.case.case import Case
 from services.intake.case.states import SIX_STEPS, State
 
@@ -35,6 +37,22 @@ def get_mediation(case: Case) -> Mediation:
 def get_petition(case: Case) -> Petition:
     """Return a case's petition, or an empty one."""
     return get_record(case).petition or Petition()
+
+
+def add_worker(case: Case, principal: Principal) -> Case:
+    """Record the caller as having worked on a case. Such a person may not approve the case's result."""
+    workers = {*case.interests.workers, *filter(None, [principal.account])}
+    roles = {*case.interests.worker_roles, *(each for each in STAFF if principal.has(each))}
+    interests = replace(case.interests, workers=tuple(sorted(workers)), worker_roles=tuple(sorted(roles)))
+    return replace(case, interests=interests)
+
+
+def describe_correction(case: Case, conclusion: Conclusion) -> dict[str, object]:
+    """Return the fields of the event that tells the reporter of a corrected conclusion."""
+    fields: dict[str, object] = {"news": CONCLUSION_CORRECTED}
+    if not case.confidential:
+        fields |= {"new_finding": conclusion.finding, "concluded_by": conclusion.department}
+    return fields
 
 
 def clear_outdated(before: Case, after: Case) -> Case:

@@ -3,6 +3,7 @@
 import pytest
 
 from contracts.changes import Change
+from services.intake.case.approvals import publish_approvals
 from tests.integration.changes.probes.cases import PAPERS, list_told
 from tests.integration.changes.test_cases import APPROVAL, BUREAU, FAR_CLERK, die, refusal_of
 from tests.integration.changes.world import CLERK, DISPATCHER, FAR_GRID, NEXT_GRID, WORKER
@@ -148,3 +149,39 @@ def test_only_the_window_learns_who_applied_and_that_is_logged(world, daughter, 
     assert (shown[CLERK]["name"], shown[CLERK].get("address")) == ("池巧云", None)
     logged = "SELECT FROM reveal WHERE person_id = :id AND starts_with(reason, '办理事项')"
     assert len(world.rows("registry", logged, id=daughter)) == 1
+
+
+def read_decision(world, who, case_id):
+    view = world.get(who, f"/cases/{case_id}/proceeding")
+    return view["proceeding"]["conclusion"]["finding"], view["conclusion_text"]
+
+
+def test_a_corrected_result_is_the_decision_that_she_reads_and_is_told_of(world, daughter, case_id):
+    check(world, case_id, {"received": PAPERS})
+    conclude(world, case_id, {"finding": "approved", "text": "每月500元。"})
+    world.post(BUREAU, f"/cases/{case_id}/result-correction", {"text": "每月50元。"})
+    world.settle()
+    assert read_decision(world, daughter, case_id) == ("approved", "每月50元。")
+    assert "已更正" in read_messages(world, daughter)[0]
+
+
+@pytest.mark.parametrize("score", [None, 5])
+def test_only_the_bureau_corrects_a_decision_after_its_handover(world, mother, daughter, case_id, score):
+    def list_approvals():
+        publish_approvals(world.cell.databases["intake"])
+        world.settle()
+        return world.rows("registry", "SELECT FROM service_approval WHERE person_id = :id", id=mother.id)
+
+    check(world, case_id, {"received": PAPERS})
+    conclude(world, case_id, APPROVAL)
+    world.post(CLERK, f"/cases/{case_id}/follow-up", {"holds": True, "score": score})
+    assert len(list_approvals()) == 1
+    refusal = {"finding": "refused", "text": "户籍不在本区。"}
+    assert refusal_of(world.post, CLERK, f"/cases/{case_id}/conclusion", refusal).status == 403
+    assert world.get(BUREAU, f"/cases/{case_id}/proceeding")["actions"][0]["step"] == "conclude"
+    conclude(world, case_id, refusal)
+    assert read_decision(world, daughter, case_id) == ("refused", "户籍不在本区。")
+    assert "已更正" in read_messages(world, daughter)[0]
+    assert list_approvals() == []
+    die(world, mother)
+    assert refusal_of(conclude, world, case_id, APPROVAL).code == "invalid"

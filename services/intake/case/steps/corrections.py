@@ -3,6 +3,9 @@
 from datetime import datetime
 from uuid import UUID
 
+from msgspec.structs import replace
+
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.commands.cases import AddEvidence, CorrectPlace
@@ -15,7 +18,8 @@ from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case, Document, Stage, add_documents, filter_new_evidence
 from services.intake.case.guard_input import NewPlace
 from services.intake.case.guards import VISIBLE_KINDS
-from services.intake.case.permissions import authorize_actor, check_step
+from services.intake.case.permissions import authorize_actor, check_step, is_lead
+from services.intake.case.records import add_worker, describe_correction, get_record
 from services.intake.case.states import By, Step
 from services.intake.case.steps import danger
 from services.intake.case.steps.placing import add_stated_place, compute_place
@@ -143,9 +147,10 @@ def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Re
 
 
 def correct_result(case: Case, command: CorrectResult, principal: Principal, *, now: datetime) -> Outcome:
-    """更正答复: record a department's correction of its result, without a change of state or an event.
+    """更正答复: record a department's correction of its result, without a change of state.
 
-    The timeline keeps the id, kind and hash of a file that is removed.
+    The lead's text replaces that of a conclusion, unless it is about a wrong file. The timeline keeps
+    the id, kind and hash of a file that is removed.
     """
     actor = authorize_actor(case, Step.CORRECT_RESULT, principal, command.expected_version, now=now)
     text = validation.clean_text(command.text, "text")
@@ -159,6 +164,19 @@ def correct_result(case: Case, command: CorrectResult, principal: Principal, *, 
         wrong = _find_removable(case, documents, command.media)
         documents = tuple(each for each in documents if each != wrong)
         detail |= {"removed": str(wrong.media_id), "kind": wrong.kind, "sha256": wrong.sha256}
+    elif row.emits and case.conclusion is not None and is_lead(case, principal):
+        conclusion = replace(
+            case.conclusion, position=case.version + 1, on=to_local_day(actor.now), copied=False
+        )
+        outcome = advance(
+            add_worker(case, principal),
+            row,
+            actor,
+            changes={"documents": documents, "proceeding": replace(get_record(case), conclusion=conclusion)},
+            detail=detail | {"finding": conclusion.finding.value},
+            event_fields=describe_correction(case, conclusion),
+        )
+        return outcome._replace(entries=(replace(outcome.entries[0], step=Step.CONCLUDE),))
     return advance(case, row, actor, changes={"documents": documents}, detail=detail)
 
 

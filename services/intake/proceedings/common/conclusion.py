@@ -9,7 +9,6 @@ from chassis.principal import Principal
 from chassis.refusal import IllegalTransition, Invalid, Refusal
 from contracts.intake.commands.cases import FailCheck, PassCheck, RecordSatisfied
 from contracts.intake.commands.proceedings import MAX_REFERENCE_LENGTH, ConcludeCase, FollowUpCase
-from contracts.intake.events import CONCLUSION_CORRECTED
 from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.proceedings import Conclusion
 from contracts.procedures import AGREEMENTS, Finding
@@ -18,10 +17,9 @@ from services.intake.case.absences import is_reporter_absent
 from services.intake.case.advancing import Actor, Outcome, advance, chain_step
 from services.intake.case.case import Case, Stage, add_documents
 from services.intake.case.permissions import authorize_actor, check_step, find_role, find_verifier_role
-from services.intake.case.records import get_record
-from services.intake.case.states import By, State, Step
+from services.intake.case.records import add_worker, describe_correction, get_record
+from services.intake.case.states import SIX_STEPS, By, State, Step
 from services.intake.case.steps import checking, return_visit
-from services.intake.proceedings.common.workers import add_worker
 
 FOLLOW_UP = "follow_up"
 _UNSETTLED = "纠纷尚未解决。 The dispute is not settled."
@@ -71,11 +69,10 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
     detail |= {"reference": reference} if reference else {}
     detail |= {"follow_up_on": record.waits_until.isoformat()} if record.waits_until else {}
     # Before the answer, the files arrive with the order's result.
-    documents = add_documents(case, evidence if case.state is State.ANSWERED else (), Stage.RESULT)
+    is_answered = SIX_STEPS[case.state] >= SIX_STEPS[State.ANSWERED]
+    documents = add_documents(case, evidence if is_answered else (), Stage.RESULT)
     changes = {"proceeding": record, "documents": documents}
-    news = {"news": CONCLUSION_CORRECTED}
-    if not case.confidential:
-        news |= {"new_finding": command.finding, "concluded_by": conclusion.department}
+    news = describe_correction(case, conclusion)
     return advance(case, row, actor, changes=changes, detail=detail, event_fields=news)
 
 

@@ -27,13 +27,12 @@ from services.intake.case.advancing import Actor, Outcome, advance, chain_step
 from services.intake.case.case import Case
 from services.intake.case.guard_input import Implied, Meeting
 from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.records import get_mediation, get_record
+from services.intake.case.records import add_worker, get_mediation, get_record
 from services.intake.case.states import Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.proceedings.common.conclusion import record_conclusion
-from services.intake.proceedings.common.workers import add_worker
 from services.refusals import OccurredInFuture
 
 

@@ -130,7 +130,11 @@ def a_case_for(row: Row) -> Case:
         case = replace(case, reporter_id=None)
     if (row.step, row.kind) == (Step.WITHDRAW, Trigger.TIMER):
         case = replace(case, incident_id=case.case_id)
-    if row.step is Step.CONCLUDE and row.emits:
+    if row.step is Step.CORRECT_RESULT and row.emits:
+        case = replace(case, **_DISPUTE)
+    if row.when is procedure_guards.has_correctable_decision:
+        case = replace(case, **_APPLICATION | {"closure": Closure.SATISFIED}, kind=Kind.SERVICE)
+    if row.step in {Step.CONCLUDE, Step.CORRECT_RESULT} and row.emits:
         case = replace(case, proceeding=replace(case.proceeding, conclusion=AGREED))
     return case
 

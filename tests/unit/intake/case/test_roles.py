@@ -10,8 +10,10 @@ from chassis.principal import Principal
 from contracts.intake.commands.applications import SupplyPapers
 from contracts.intake.commands.corrections import RestoreCase, ResumeTriage, UnmergeCase
 from contracts.intake.commands.mediation import RecordDispute
+from contracts.intake.commands.proceedings import ConcludeCase
 from contracts.intake.views.applications import Application
 from contracts.intake.views.proceedings import CaseProceeding
+from contracts.procedures import Finding, Procedure
 from contracts.vocabulary import Kind
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import CASE, LOOP, PROCEDURES, SIDE
@@ -35,6 +37,7 @@ from services.intake.case.steps.splitting import split
 from services.intake.case.time_limits import start_wait
 from services.intake.changes.steps import return_to_window
 from services.intake.proceedings.application.steps import Destination, supply
+from services.intake.proceedings.common.conclusion import conclude
 from services.intake.proceedings.mediation.steps import mediate_at_door, record_dispute
 from tests.support.roles import check_roles_count, check_row_decides
 from tests.unit.chassis.calendars import CHINA
@@ -62,7 +65,16 @@ from tests.unit.intake.builders import (
     a_report,
     an_adoption,
 )
-from tests.unit.intake.case.examples import ITEM, LATER, SIDE_COMMANDS, Move, a_case_for, meeting, name_row
+from tests.unit.intake.case.examples import (
+    ITEM,
+    LATER,
+    SIDE_COMMANDS,
+    Move,
+    a_case_for,
+    asking,
+    meeting,
+    name_row,
+)
 from tests.unit.intake.case.test_reporting import classify
 
 ARCHIVING: dict[str, Any] = {"expected_version": None, "salt": bytes(32), "now": NOW}
@@ -280,4 +292,6 @@ def test_the_table_says_who_takes_a_step_beside_the_loop(row: Any, monkeypatch: 
     if row.step is Step.RECORD_MEDIATION_MEETING:
         is_talk = row.source is State.REPORTED
         usual, move = (WORKER, talk_at_the_door) if is_talk else (usual, meeting(violence=row.emits is None))
+    if row.step is Step.CONCLUDE and a_case_for(row).procedure is Procedure.APPLICATION:
+        move = asking(ConcludeCase, conclude, finding=Finding.APPROVED, text="每月50元")
     check_row_decides(monkeypatch, CASE, row, lambda who: move(a_case_for(row), who), usual)

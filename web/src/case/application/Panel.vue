@@ -26,7 +26,7 @@ const StepForm = defineAsyncComponent(() => import('./StepForm.vue'))
 
 void readNames()
 const persons = useCasePersons(props.view.case_id)
-const isHandler = hasRole('clerk') || hasRole('dispatcher') || !!props.order
+const isHandler = hasRole('clerk') || hasRole('dispatcher') || hasRole('department') || !!props.order
 const application = computed(() => props.view.proceeding.application)
 const applicant = computed(() => props.view.proceeding.persons?.find(({ part }) => part === 'applicant')?.person_id)
 const nameOfApplicant = useApplicantNames()

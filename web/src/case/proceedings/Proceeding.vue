@@ -35,20 +35,25 @@ watch(() => props.caseView.version, refresh)
 const openForm = ref<'' | 'conclusion' | 'followUp'>('')
 const conclusion = computed(() => view.value?.proceeding.conclusion)
 const isAnswered = computed(() => props.caseView.state === 'answered')
+/** An application's decision can be corrected after its handover too. */
+const hasResult = computed(() =>
+  ['answered', 'checked', 'awaiting_conference', 'closed'].includes(props.caseView.state),
+)
 /** Enquiries and rescues can end as a repair does. A dispute would skip consent, and a petition its notice. */
 const needsOwnForms = computed(() => !props.caseView.danger && (part === 'mediation' || props.caseView.urgency === 'P'))
 const usesOwnForms = computed(() => needsOwnForms.value || !!view.value?.proceeding[part] || !!conclusion.value)
 /** The case's state lags slightly behind the order's. */
-const isCatchingUp = computed(() => props.order?.state === 'completed' && !isAnswered.value)
+const isCatchingUp = computed(() => props.order?.state === 'completed' && !hasResult.value)
 const canConclude = computed(() => !!view.value && !isCatchingUp.value && allows(view.value, 'conclude'))
 const canFollowUp = computed(() => !!view.value && usesOwnForms.value && allows(view.value, 'follow_up'))
 const concludeLabel = computed(() => {
-  if (conclusion.value) return isAnswered.value ? t.correct : t.finish
+  if (conclusion.value) return hasResult.value ? t.correct : t.finish
   return isAnswered.value ? t.copy : t.parts[part].conclude
 })
 watchEffect(() =>
   emit('replaces', [
     ...(canConclude.value && usesOwnForms.value ? ['complete'] : []),
+    ...(canConclude.value && conclusion.value ? ['correct_result'] : []),
     ...(canFollowUp.value ? ['pass_check', 'fail_check'] : []),
     // A paper that is added as an ordinary photo would not reach the window.
     ...(view.value && allows(view.value, 'send_papers') ? ['add_evidence'] : []),
@@ -101,7 +106,7 @@ function onDone() {
           v-if="canConclude"
           type="button"
           class="button"
-          :class="{ main: usesOwnForms && !isAnswered }"
+          :class="{ main: usesOwnForms && !hasResult }"
           @click="openForm = 'conclusion'"
         >
           {{ concludeLabel }}
