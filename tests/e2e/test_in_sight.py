@@ -48,7 +48,7 @@ def test_the_emergency_numbers_open_where_they_can_be_tapped(phone: Handset) -> 
     tick.check()
     fire = page.locator("a[href='tel:119']").element_handle()
     page.wait_for_function(IS_ON_TOP, arg=fire, timeout=10_000)
-    expect(page.locator(".emergency > :first-child")).to_contain_text("先到室外再打119")
+    expect(page.locator(".emergency > :first-child")).to_contain_text("不要坐电梯")
 
 
 def test_a_finished_recording_is_not_hidden_behind_the_button(phone: Handset) -> None:

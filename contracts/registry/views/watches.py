@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.registry.events import WatchRole
-from contracts.registry.views.rounds import CommitmentState
+from contracts.registry.views.rounds import CommitmentState, Dweller
 from contracts.vocabulary import Name
 
 
@@ -35,7 +35,7 @@ class WatchView(msgspec.Struct, frozen=True, kw_only=True):
     `expected_at` is when the next sign of life, or the missed one, is due. `neighbours` counts the neighbours
     who still take part. `role` is the caller's role in the watch. Reporting an absence beyond
     `short_absence_until` needs proof of the caller's identity. `has_arrived` is true from a move until the
-    next sign of life. Only those who look after the household get `renewal`.
+    next sign of life. Only those who look after the household get `renewal`, and the watched `person`.
     """
 
     commitment_id: UUID
@@ -52,6 +52,7 @@ class WatchView(msgspec.Struct, frozen=True, kw_only=True):
     grid: str | msgspec.UnsetType = msgspec.UNSET
     has_arrived: bool | msgspec.UnsetType = msgspec.UNSET
     renewal: WatchRenewal | msgspec.UnsetType | None = msgspec.UNSET
+    person: Dweller | msgspec.UnsetType | None = msgspec.UNSET
 
 
 class EndedWatch(msgspec.Struct, frozen=True, kw_only=True):

@@ -33,6 +33,9 @@ const isWatchedPerson = agreement.role === 'person'
 const isLongAbsence = computed(() => absenceForm.values.until > (agreement.short_absence_until ?? localDay()))
 const mayReport = !isWatchedPerson && (hasRole('grid_worker') || hasRole('resident'))
 const isSharedPhone = computed(() => !!account.value?.shared_phone)
+const stateLabel = computed(() =>
+  agreement.state === 'missed' && !agreement.neighbours ? '' : t.states[agreement.state],
+)
 const statusText = computed(() => {
   if (hasEnded.value) return t.endedBeforeCase
   if (caseId && !isMissed.value) return isAway.value ? t.awayBeforeCase : t.wellBeforeCase
@@ -84,8 +87,9 @@ async function leave() {
 <template>
   <li class="card" :class="{ missed: isMissed }">
     <div>
-      <p class="soft">{{ [t.watch, t.states[agreement.state]].filter(Boolean).join(' · ') }}</p>
+      <p class="soft">{{ [t.watch, stateLabel].filter(Boolean).join(' · ') }}</p>
       <p class="address">{{ localized(agreement.address) }}</p>
+      <p v-if="agreement.person">{{ t.person(agreement.person.name, agreement.person.age) }}</p>
       <p v-if="isCareStaff && agreement.has_arrived" class="soft">{{ t.arrived }}</p>
       <p class="when" role="status">{{ statusText }}</p>
       <p v-if="isAway && agreement.away_reported_by" class="soft">{{ t.awayBy[agreement.away_reported_by] }}</p>

@@ -38,8 +38,8 @@ const zh = {
   awayLonger: '外出到哪天',
   more: '其他情况',
   dangers: [
-    { label: '敲门没人应，马上求援', text: '受守望的居民没有报平安，敲门无人应答，可能有生命危险，请立即救援。' },
-    { label: '病了或受伤，马上求援', text: '受守望的居民在家中发病或受伤，可能有生命危险，请立即救援。' },
+    { label: '敲门没人应，去上报', text: '受守望的居民没有报平安，敲门无人应答，可能有生命危险，请立即救援。' },
+    { label: '病了或受伤，去上报', text: '受守望的居民在家中发病或受伤，可能有生命危险，请立即救援。' },
   ],
   watchSaved: (title: string): string => `已保存：${title}。到时没有报平安，会提醒邻居和您。`,
   endWatch: '结束这户的守望，以后不再提醒',
@@ -209,8 +209,8 @@ const en: typeof zh = {
   awayLonger: 'Away until',
   more: 'Something else',
   dangers: [
-    { label: 'No answer: get help now', text: 'A watched resident does not answer the door. A life may be in danger.' },
-    { label: 'Ill or hurt: get help now', text: 'A watched resident is ill or hurt at home. A life may be in danger.' },
+    { label: 'No answer: report it', text: 'A watched resident does not answer the door. A life may be in danger.' },
+    { label: 'Ill or hurt: report it', text: 'A watched resident is ill or hurt at home. A life may be in danger.' },
   ],
   watchSaved: title => `Saved: ${title}. If a sign of life is missed, the neighbours and you are told.`,
   endWatch: 'End this watch and its alarms for good',

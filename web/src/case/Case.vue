@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, provide, ref } from 'vue'
+import { computed, defineAsyncComponent, provide, ref, watchEffect } from 'vue'
 import { refreshAll } from '../api/query'
 import { allows } from '../api/steps'
 import type { CaseView, DepartmentOrder, OrderView } from '../api/types'
@@ -137,10 +137,12 @@ const timelineLines = computed(() =>
   ),
 )
 const nextStep = computed(() => (props.view ? nextStepMessage(props.view, props.order, timelineLines.value) : ''))
+/** What to do about the dangers that the user's own report names. */
+const advice = ref('')
 const readAloudText = computed(() => {
   const { view } = props
   const quotes = findExplainingEvent(timelineLines.value, view?.state ?? '')?.quotes ?? []
-  const help = view && needsAdvice(view) ? [words.gas, t.dangerSpoken] : []
+  const help = view && needsAdvice(view) ? [advice.value, t.dangerSpoken] : []
   const question = view?.mine && allows(view, 'answer_question') ? [words.question, view.question] : []
   return [...help, text.value, stateLabel.value, nextStep.value, ...question, ...quotes.map(quote => quote.text)]
     .filter(Boolean)
@@ -164,6 +166,12 @@ const laterDanger = computed(() => {
   if (!props.view?.mine) return undefined
   const recent = entries.value.filter(({ at }) => now() - Date.parse(at) < DAY_MS)
   return recent.filter(({ detail, step }) => detail.danger_id && !RESCUE_DISPATCH_STEPS.includes(step)).pop()?.detail
+})
+watchEffect(async () => {
+  const added = laterDanger.value ? timelineLines.value.flatMap(line => line.quotes).map(quote => quote.text) : []
+  const reported = props.view?.mine && (props.view.danger || laterDanger.value) ? [text.value, ...added].join('。') : ''
+  const rules = reported ? await import('../danger/advice').catch(() => null) : null
+  advice.value = rules?.adviceFor(reported) ?? ''
 })
 /** The full desk page lists all other orders. Smaller layouts list only those with actions. */
 const otherOrders = computed(() =>
@@ -330,10 +338,12 @@ provide(
         v-if="showsDangerQuestion"
         :of="caseId"
         :denied="!!view?.danger_denied"
+        :advice="advice"
         :for-caller="!hasRole('resident') && !isPhone"
       />
       <Emergency
         v-else-if="view && (needsAdvice(view) || laterDanger)"
+        :advice="advice"
         :reason="isDanger || laterDanger ? words.dangerHeard : words.dangerOpen"
       />
       <AskPlace

@@ -2,11 +2,12 @@ import { bilingual } from '../words/words'
 
 const zh = {
   advice: {
+    gas: '如果闻到燃气味：不要开关电器，不要用火，先到室外再打119。',
     fire: '如果着火了：马上离开，不要坐电梯，不要回去拿东西。',
     trapped: '如果有人被困：不要强行扒门或自行施救。困在电梯里的，按警铃等待救援。',
     collapse: '如果有人晕倒：先打120，照接线员说的做。',
   },
-  callFirst: '情况紧急的，请先到安全的地方打电话，再上报：',
+  callFirst: '情况紧急的，请先打电话，再上报：',
   waiting: {
     certain: (n: number): string => `${n}件生命危险待确认`,
     possible: (n: number): string => `${n}件险情待核实`,
@@ -16,11 +17,12 @@ const zh = {
 
 const en: typeof zh = {
   advice: {
+    gas: 'If you smell gas: touch no switch, light no flame, and go outside before you call 119.',
     fire: 'If there is a fire: leave at once, do not take the lift, and do not go back for anything.',
     trapped: 'If somebody is trapped: do not force a door or attempt a rescue. In a lift, press the alarm and wait.',
     collapse: 'If somebody has collapsed: ring 120 first, and do as they tell you.',
   },
-  callFirst: 'In an emergency, get to safety and call before you report:',
+  callFirst: 'In an emergency, call before you report:',
   waiting: {
     certain: n => (n === 1 ? 'A danger to life is waiting' : `${n} dangers to life are waiting`),
     possible: n => (n === 1 ? 'A possible danger is waiting' : `${n} possible dangers are waiting`),

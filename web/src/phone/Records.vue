@@ -3,6 +3,7 @@ import { computed, defineAsyncComponent } from 'vue'
 import { useListQuery } from '../api/query'
 import { url } from '../api/routes'
 import { useApplicationRows } from '../case/application/ownRows'
+import { adviceFor } from '../danger/advice'
 import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../danger/state'
 import { connection, entries } from '../outbox/outbox'
 import { account, hasRole } from '../session/session'
@@ -58,6 +59,11 @@ const needsUnsentWarning = computed(() =>
 const entryOverGuestLimit = computed(() => localEntries.value.find(({ problem }) => problem?.code === 'guest_limit'))
 const hasUnsentDanger = computed(() => localEntries.value.some(({ state, body }) => state !== 'arrived' && body.danger))
 const unsentText = computed(() => unsentReports.value.flatMap(({ body }) => body.text || []).join('。'))
+const advice = computed(() => {
+  const listed = casesQuery.data.value?.items.filter(needsAdvice).map(({ excerpt }) => excerpt) ?? []
+  const local = localEntries.value.filter(({ isDanger }) => isDanger).map(({ title, body }) => body.text ?? title)
+  return adviceFor([...listed, ...local, unsentText.value].join('。'))
+})
 </script>
 
 <template>
@@ -68,13 +74,15 @@ const unsentText = computed(() => unsentReports.value.flatMap(({ body }) => body
       :key="`question ${latestCase.case_id}`"
       :of="latestCase.case_id"
       :denied="!!latestCase.danger_denied"
+      :advice="advice"
     />
     <Emergency
       v-else-if="hasDanger || needsUnsentWarning"
+      :advice="advice"
       :calm="!hasDanger && !hasEarlierDanger && !hasUnsentDanger"
       :reason="needsUnsentWarning ? words.dangerUnsent : words.dangerHeard"
     />
-    <Emergency v-else-if="hasEarlierDanger" :reason="words.dangerOpen" />
+    <Emergency v-else-if="hasEarlierDanger" :advice="advice" :reason="words.dangerOpen" />
     <DangerWarning v-else-if="unsentText" :text="unsentText" />
     <AskPlace
       v-if="latestCase?.mine && isLiveDanger(latestCase) && !latestCase.danger_denied"

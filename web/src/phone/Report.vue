@@ -101,8 +101,9 @@ if (!account.value) Promise.all([refreshReferenceData(), import('../signin/guest
 
 const recorder = ref<{ pickFile(): void; attachLabel: string }>()
 const isContactStepOpen = ref(false)
-const textNamesDanger = ref(false)
-const isDanger = computed(() => values.danger || textNamesDanger.value)
+/** What to do about the dangers that the text names. */
+const advice = ref('')
+const isDanger = computed(() => values.danger || !!advice.value)
 const hasPhoto = computed(() => files.evidence.length > 0)
 const hasRecording = computed(() => files.sounds.length > 0)
 const hasContent = computed(() => !!values.text || hasPhoto.value || hasRecording.value)
@@ -265,7 +266,7 @@ usePageClass('has-sticky-buttons')
         @click="scrollToField"
         @input="scrollToField"
       />
-      <DangerWarning v-if="!values.danger" :text="values.text" @warns="textNamesDanger = $event" />
+      <DangerWarning :quiet="values.danger" :text="values.text" @warns="advice = $event" />
       <p v-if="textAsksForSecrecy && values.confidential && !isSettled" class="soft" role="status">
         {{ words.keptSecret }}
       </p>
@@ -313,7 +314,7 @@ usePageClass('has-sticky-buttons')
             :text="values.text"
           />
         </div>
-        <Emergency v-if="values.danger" :reason="words.dangerFirst" />
+        <Emergency v-if="values.danger" :advice="advice" :reason="words.dangerFirst" />
       </div>
 
       <template v-if="!isElder && !values.complaint">

@@ -2,14 +2,14 @@
 import { words } from '../words/words'
 
 /** The emergency numbers, each of which dials with one tap. `reason` says why they are shown; `calm`, that no danger is known. */
-defineProps<{ reason: string; advice?: string; calm?: boolean }>()
+defineProps<{ reason: string; advice?: string | undefined; calm?: boolean }>()
 
 const NUMBERS = [119, 120, 110] as const
 </script>
 
 <template>
   <div class="emergency" :class="{ calm }" role="status">
-    <p v-if="!calm" class="advice">{{ advice ?? words.gas }}</p>
+    <p v-if="advice" class="advice">{{ advice }}</p>
     <p>{{ reason }}</p>
     <a v-for="number in NUMBERS" :key="number" class="button" :href="`tel:${number}`">
       <b>{{ number }}</b>

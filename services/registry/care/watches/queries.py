@@ -177,6 +177,8 @@ def _build_watch_view(
     is_carer: bool,
 ) -> WatchView:
     near = len(list_neighbours(connection, commitment))
+    named = [commitment.person_id] if is_carer and commitment.person_id else []
+    watched = residents.list_dwellers(connection, named, today=to_local_day(now)) if named else ()
     return WatchView(
         commitment_id=commitment.commitment_id,
         state=commitment.state,
@@ -192,6 +194,7 @@ def _build_watch_view(
         grid=commitment.grid,
         has_arrived=commitment.change is not None,
         renewal=_build_renewal(commitment) if is_carer and near < _PAIR else None,
+        person=watched[0] if watched else None,
     )
 
 

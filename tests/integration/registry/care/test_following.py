@@ -108,6 +108,8 @@ def test_a_watch_moves_with_her_and_her_former_neighbours_see_and_hear_no_more(t
     }
     (shown,) = seen_by(town, NEIGHBOUR)
     assert (shown.neighbours, shown.renewal.household, shown.renewal.hour) == (0, NEXT_GRID, 9)
+    assert (shown.person.person_id, "*" in shown.person.name) == (shown.renewal.person_id, True)
+    assert seen_by(town, resident(ELDER))[0].person is None
     assert seen_by(town, WORKER) == seen_by(town, resident(LEFT)) == ()
     assert (seen_by(town, resident(ELDER))[0].renewal, step(town, SeeWell, resident(LEFT))) == (
         None,

@@ -9,7 +9,7 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** Asks the reporter whether somebody is in danger. With `forCaller`, a clerk relays the question. */
-const props = defineProps<{ of: string; denied?: boolean; forCaller?: boolean }>()
+const props = defineProps<{ of: string; denied?: boolean; forCaller?: boolean; advice?: string }>()
 
 const inDanger = ref<boolean>()
 watch(
@@ -27,7 +27,7 @@ const sendAnswer = (value: boolean) =>
 </script>
 
 <template>
-  <Emergency v-if="inDanger" :reason="t.affirmed" />
+  <Emergency v-if="inDanger" :advice="advice" :reason="t.affirmed" />
   <section v-else class="card unprinted" :aria-label="t.question">
     <template v-if="inDanger === false">
       <p role="status">{{ t.denied }}</p>

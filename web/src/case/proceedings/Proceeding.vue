@@ -63,8 +63,22 @@ watchEffect(() =>
 watchEffect(() => emit('wording', view.value && usesOwnForms.value ? wordingOf(view.value, props.caseView) : null))
 provide(NEXT_STEPS, () => props.nextSteps)
 const panel = ref<HTMLElement>()
-// The buttons stand apart from the panel, in which their forms open.
-watchEffect(() => props.nextSteps?.addEventListener('click', () => panel.value?.focus()))
+/** The buttons stand apart from the panel, in which their forms open once they have loaded. */
+function showNextForm() {
+  const section = panel.value
+  if (!section) return
+  const earlier = [...section.querySelectorAll('form')]
+  const observer = new MutationObserver(() => {
+    const form = [...section.querySelectorAll('form')].find(each => !earlier.includes(each))
+    if (!form) return
+    observer.disconnect()
+    form.tabIndex = -1
+    form.focus({ preventScroll: true })
+    form.scrollIntoView()
+  })
+  observer.observe(section, { childList: true, subtree: true })
+}
+watchEffect(() => props.nextSteps?.addEventListener('click', showNextForm, { capture: true }))
 // A colleague may take the step first. What was typed stays in the form's draft.
 watch([isAnswered, () => props.caseView.cycle], () => (openForm.value = ''))
 
@@ -75,7 +89,7 @@ function onDone() {
 </script>
 
 <template>
-  <section v-if="view" ref="panel" tabindex="-1" class="proceeding stack">
+  <section v-if="view" ref="panel" class="proceeding stack">
     <div v-if="conclusion">
       <h2>{{ t.found(t.findings[conclusion.finding]) }}</h2>
       <p class="soft">{{ formatFullDate(conclusion.on) }} {{ conclusion.reference }}</p>

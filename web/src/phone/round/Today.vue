@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, shallowRef, watch } from 'vue'
+import { computed, shallowRef, watch, watchEffect } from 'vue'
 import { loadCopy } from '../../api/copies'
 import { useQuery, useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
@@ -55,13 +55,18 @@ if (checksQuery && dangersQuery) {
 }
 
 const unsentEntries = computed(() => entries.value.filter(({ state }) => state !== 'arrived'))
-/** A new watch needs no attention and so has no card. Its arrival is confirmed for this long. */
+/** A new watch needs no attention and so has no card. Its arrival is confirmed once, within this time. */
 const RECEIPT_MS = 10 * MINUTE_MS
+const lastConfirmedAt = Number(localStorage.watchConfirmedAt ?? 0)
 const newWatches = computed(() =>
   entries.value.filter(
-    ({ path, state, keptAt }) => path === '/watches' && state === 'arrived' && Date.now() - keptAt < RECEIPT_MS,
+    ({ path, state, keptAt }) =>
+      path === '/watches' && state === 'arrived' && keptAt > Math.max(lastConfirmedAt, Date.now() - RECEIPT_MS),
   ),
 )
+watchEffect(() => {
+  if (newWatches.value.length) localStorage.watchConfirmedAt = Math.max(...newWatches.value.map(({ keptAt }) => keptAt))
+})
 /** More cards than these would push the day's list off the screen. */
 const MAX_EXPANDED_ENTRIES = 2
 const collapsedEntries = computed(() => (waiting.value.length > MAX_EXPANDED_ENTRIES ? waiting.value : []))

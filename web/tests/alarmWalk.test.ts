@@ -1,0 +1,91 @@
+import { expect, onTestFinished, test, vi } from 'vitest'
+import type { PlaceView } from '../src/api/types'
+import WatchCard from '../src/care/WatchCard.vue'
+import Proceeding from '../src/case/proceedings/Proceeding.vue'
+import { entries } from '../src/outbox/outbox'
+import PendingReplies from '../src/phone/home/PendingReplies.vue'
+import Records from '../src/phone/Records.vue'
+import Today from '../src/phone/round/Today.vue'
+import { emptyPlace } from '../src/place/place'
+import PlaceSuggestions from '../src/place/PlaceSuggestions.vue'
+import { account, places } from '../src/session/session'
+import type { Entry } from '../src/storage/store'
+import { mount } from './pages'
+import { fakeServer, json } from './server'
+import { waitFor } from './waiting'
+
+function show(component: Parameters<typeof mount>[1], props: Record<string, unknown> = {}) {
+  const page = document.createElement('div')
+  return { page, leave: mount(page, component, props) }
+}
+
+function signInAsWorker() {
+  account.value = { account_id: 'w', roles: ['grid_worker'], grid: 'g2' } as typeof account.value
+  onTestFinished(() => void (account.value = null))
+}
+
+test('a building that has just come to her grid is offered, and not called foreign', async () => {
+  signInAsWorker()
+  const grid = { code: 'g2', tier: 'grid', parent: 'c2' }
+  const building = { code: 'b21', tier: 'building', parent: 'g2', name_zh: '21号楼', name_en: '21' }
+  places.value = [grid, { ...building, parent: 'g1' }] as PlaceView[]
+  fakeServer(({ path }) => (path.endsWith('/search') ? json({ items: [building] }) : json({}, 404)))
+  const { page } = show(PlaceSuggestions, { text: '21号楼', near: 'g2', modelValue: emptyPlace() })
+  await waitFor(() => expect(page.textContent).toContain('21号楼'))
+  expect(page.textContent).not.toContain('不在您负责的范围内')
+})
+
+test.each([
+  ['敲门无人应答', false],
+  ['楼道里闻到煤气', true],
+])('a danger reported as “%s” gets gas advice: %s', async (excerpt, isGas) => {
+  const times = { reported_at: '2026-03-02T10:00:00Z', updated_at: '2026-03-02T10:00:00Z' }
+  const summary = { case_id: 'c1', mine: true, danger: true, certain: true, step: 1, state: 'reported', excerpt }
+  fakeServer(({ path }) => json({ items: path.startsWith('/cases?') ? [{ ...summary, ...times }] : [], entries: [] }))
+  const { page } = show(Records)
+  await waitFor(() => expect(page.textContent).toContain(excerpt))
+  const advice = page.querySelector('.emergency')!.textContent
+  expect(advice.includes('燃气')).toBe(isGas)
+  expect(advice).not.toContain('安全的地方')
+})
+
+test('an alarm names who is watched, and claims no neighbours when there are none', () => {
+  signInAsWorker()
+  const person = { person_id: 'p1', name: '王**', age: 85 }
+  const address = { zh: '401', en: '401' }
+  const agreement = { commitment_id: 'w1', state: 'missed', address, expected_at: '2026-03-02T10:00:00Z', person }
+  const alone = show(WatchCard, { agreement: { ...agreement, neighbours: 0 } }).page.textContent
+  expect(alone).toContain('王** 85岁')
+  expect(alone).not.toContain('已提醒邻居')
+  expect(show(WatchCard, { agreement: { ...agreement, neighbours: 2 } }).page.textContent).toContain('已提醒邻居')
+})
+
+test('a saved watch is confirmed once', () => {
+  fakeServer(() => json({ items: [], teams: [], tasks: [], written: {} }))
+  entries.value = [{ key: 'k', path: '/watches', state: 'arrived', title: '401', keptAt: Date.now() } as Entry]
+  onTestFinished(() => void (entries.value = []))
+  const first = show(Today)
+  expect(first.page.textContent).toContain('已保存')
+  first.leave()
+  expect(show(Today).page.textContent).not.toContain('已保存')
+})
+
+test('an application that lacks a paper waits for the resident on her home page', async () => {
+  fakeServer(() => json({ items: [{ case_id: 'a1', mine: true, state: 'awaiting_reporter', excerpt: '高龄津贴' }] }))
+  const { page } = show(PendingReplies)
+  await waitFor(() => expect(page.textContent).toMatch(/还缺材料.*高龄津贴/s))
+})
+
+test('the form that a next step opens is scrolled into view', async () => {
+  const scrolled = vi.spyOn(Element.prototype, 'scrollIntoView').mockImplementation(() => {})
+  onTestFinished(() => scrolled.mockRestore())
+  const view = { case_id: 'c1', proceeding: {}, findings: ['approved'], actions: [{ step: 'conclude' }] }
+  fakeServer(({ path }) => json(path.endsWith('/proceeding') ? view : { items: [] }))
+  const nextSteps = document.createElement('div')
+  const caseView = { case_id: 'c1', state: 'in_progress', restriction: { procedure: 'application' }, actions: [] }
+  const { page } = show(Proceeding, { caseView, order: undefined, nextSteps })
+  await waitFor(() => expect(nextSteps.querySelector('button')).not.toBeNull())
+  nextSteps.querySelector('button')!.click()
+  await waitFor(() => expect(page.querySelector('form')).not.toBeNull())
+  expect(scrolled.mock.contexts.map(each => (each as Element).tagName)).toEqual(['FORM'])
+})
