@@ -1,1 +1,0 @@
-import{Ha as e}from"./common-5302.js";import{a as t,i as n}from"./dangers-69b9.js";var r=r=>Object.keys(n).filter(e=>n[e].test(r)).map(n=>n===`gas`?e.gas:t.advice[n]).join(` `);export{r as t};
