@@ -46,8 +46,8 @@ function setAnswer(question: number, answer: string) {
 }
 
 /** Somebody whose note names a danger is recorded as safe only if the worker chooses that again. */
-function onWarning(isShown: boolean) {
-  if (isShown && props.canvass.is_roll_call) setAnswer(0, 'no')
+function onWarning(advice: string) {
+  if (advice && props.canvass.is_roll_call) setAnswer(0, 'no')
 }
 
 async function save() {
