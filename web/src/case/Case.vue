@@ -29,7 +29,6 @@ import { isAnswered } from './incident/state'
 import { useNames } from './names'
 import { nextStepMessage } from './nextStep'
 import { optimisticState } from './order'
-import PhoneHeader from './PhoneHeader.vue'
 import { isFromMergedReport } from './pictures'
 import type { Wording } from './proceedings/wording'
 import { useCaseRecord } from './record'
@@ -101,6 +100,7 @@ const CheckForm = defineAsyncComponent(() => import('./steps/CheckForm.vue'))
 const AskPlace = defineAsyncComponent(() => import('./steps/AskPlace.vue'))
 const Offices = defineAsyncComponent(() => import('../district/offices/Offices.vue'))
 const ReadAloud = defineAsyncComponent(() => import('../ui/ReadAloud.vue'))
+const PhoneHeader = defineAsyncComponent(() => import('./PhoneHeader.vue'))
 const PhoneSteps = defineAsyncComponent(() => import('./steps/PhoneSteps.vue'))
 const ReporterForm = defineAsyncComponent(() => import('./steps/ReporterForm.vue'))
 const isPhone = props.layout === 'phone'
