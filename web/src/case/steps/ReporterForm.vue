@@ -37,7 +37,7 @@ const attachments = computed(() => [...files.evidence, ...files.sounds])
 watch([() => values.text, () => attachments.value.length], () => (form.error = ''))
 /** A procedure with its own words asks only for a rating of the service. */
 const own = computed(() => stepWordsOf(props.case))
-const isObjecting = computed(() => values.solved === false && allows(props.case, 'record_dissatisfied'))
+const isObjecting = computed(() => values.solved === false && (!own.value || allows(props.case, 'record_dissatisfied')))
 const isReopening = ref(false)
 const hasUnsentStep = computed(() =>
   entries.value.some(
