@@ -131,6 +131,29 @@ def applied_from_home_and_withdrawn(trail: Trail) -> None:
         trail.take(RESIDENT, case_id, "withdrawal")
 
 
+@walks(
+    cases="""
+        awaiting_reporter timer return_to_window reported
+        reported command discontinue cancelled
+        awaiting_reporter command discontinue cancelled
+    """
+)
+def discontinued_after_a_death_and_a_departure(trail: Trail) -> None:
+    clerk, home, today = trail.person("clerk-c02"), get_home_code("1-301"), str(trail.day(0))
+    lodger = {"birthday": "1941-03-02", "relation": "other", "since": "2020-01-01", "household": home}
+    for name, route, change in (
+        ("安润莲", "corrections", {"died_on": today, "reason": "家属持证明来登记"}),
+        ("池巧云", "residence", {"on": today}),
+    ):
+        person_id = clerk.post("/people", {**lodger, "name": name}).json()["person_id"]
+        taken = clerk.post("/applications", {"item": "old-age", "applicant": person_id, "household": home})
+        case_id = trail.follow(taken.json()["case_id"])
+        assert clerk.post(f"/people/{person_id}/{route}", change).ok
+        eventually(partial(trail.case, case_id), lambda case: bool(case.get("absences")))
+        ended = clerk.post(f"/applications/{case_id}/papers", {"on_absence": "discontinue"})
+        assert ended.ok, ended.text
+
+
 @walks(cases="- command settle_on_spot closed")
 def settled_on_the_spot(trail: Trail) -> None:
     worker = trail.person(WORKER)
