@@ -74,24 +74,22 @@ def watch_contacts(body: dict[str, Any], commitment_id: UUID) -> Response:
 
 
 def _look_up_case(case_id: UUID | None) -> dict[str, Any]:
-    """Return whether the caller has a case's order, or else may read the case and finds it open."""
+    """Return whether a department has a case's order, or whether other staff find the case open."""
     if case_id is None or principal().has(Role.RESIDENT):
         return {}
-    if _has_order(case_id):
-        return {"has_order": True}
+    if principal().has(Role.DEPARTMENT):
+        return {"has_order": _has_order(case_id)}
     try:
         return {"is_case_open": send_query(GetCase(case_id=case_id)).state not in SETTLED_CASE_STATES}
     except (RemoteRefusal, ServiceUnavailable, NoAnswer):
         return {}
 
 
-def _has_order(case_id: UUID | None) -> bool:
+def _has_order(case_id: UUID) -> bool:
     """Return whether the caller's department has an open part in a case's order.
 
     An order that is offered but not signed counts too, so that a rescuer need not sign first.
     """
-    if case_id is None or not principal().has(Role.DEPARTMENT):
-        return False
     return any(
         part.department == principal().department and part.state == PartState.OPEN
         for order in send_query(ListOrdersOfCase(case_id=case_id)).items
