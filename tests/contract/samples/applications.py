@@ -37,7 +37,7 @@ COMMANDS = (
     SupplyPapers(command_id=COMMAND, case_id=CASE, received=("身份证",)),
     VoidCertificate(command_id=COMMAND, case_id=CASE, reason="选错了申请人。"),
 )
-QUERIES = (GetCatalogue(), ListApplications(errand=_ERRAND, applicant=UUID(int=7)))
+QUERIES = (GetCatalogue(), ListApplications(errand=_ERRAND, applicant=UUID(int=7), mine=True))
 ANSWERS = (
     Catalogue(items=(CatalogueItem(**_SERVICE),), categories=("0804",)),
     CatalogueReceipt(code="old-age"),

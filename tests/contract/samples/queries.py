@@ -283,6 +283,7 @@ QUERIES = (
     registry.CheckCasePersons(person_ids=(CASE,)),
     registry.RevealCasePersons(
         person_ids=(CASE,),
+        submitter_id=CASE,
         number="140303-20260302-000001",
         community="c01",
         with_contact=True,

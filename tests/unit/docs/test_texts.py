@@ -95,8 +95,12 @@ def test_every_text_is_there_in_both_languages_with_the_same_placeholders(texts:
     assert texts
     assert [each for each in texts if not re.search(CHINESE, each.zh)] == []
     assert [each for each in texts if not each.en.strip() or re.search(CHINESE, each.en)] == []
+    # A name that exists in both languages is `{building_en}` in one text and `{building_zh}` in the other.
     assert [
-        each for each in texts if set(PLACEHOLDER.findall(each.en)) != set(PLACEHOLDER.findall(each.zh))
+        each
+        for each in texts
+        if set(PLACEHOLDER.findall(each.en.replace("_en}", "}")))
+        != set(PLACEHOLDER.findall(each.zh.replace("_zh}", "}")))
     ] == []
 
 

@@ -27,6 +27,7 @@ MADE_BY_HAND = {
     Step.NOTIFY_MISSING: "desk/window/Applications.vue: a paper is left unticked",
     Step.ISSUE_CERTIFICATE: "desk/window/Applications.vue: all papers are ticked",
     Step.COMPLETE_PAPERS: "case/application/StepForm.vue: the last missing paper",
+    Step.DISCONTINUE: "case/application/StepForm.vue: the applicant has died or left",
     Step.SEND_PAPERS: "case/application/SendPapers.vue: a photo for each missing paper",
     Step.REPORT: "phone/Report.vue: there is no case yet that could offer it",
     Step.SETTLE_ON_SPOT: "phone/Report.vue: a report that is settled at once",

@@ -12,7 +12,6 @@ from tests.unit.web.test_texts import COMMENT, COMPONENTS, MODULES
 FOR_PROGRAMS = {
     "hand_in_result": "a department's software; an officer's completion carries its result",
     "hand_in_statement": "a department's software; an officer's request carries its reasons",
-    "plan_visits": "programs; on the phone, the diary entry that agrees regular visits carries them",
     "draft_hearing": "programs; the desk drafts and announces a hearing at once",
     "make_sandbox_order": "whoever tests a department's software",
     "import_rows": "scripts; the page imports through a job, which takes files of any length",
