@@ -12,7 +12,9 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.categories import Traits
 from contracts.changes import Change, PersonStatus
+from contracts.legacy_categories import infer_traits
 from contracts.registry.remits import Remit
 from contracts.vocabulary import Building, CourtyardNews, DeliveryChannel, Kind, Role, Urgency
 
@@ -64,10 +66,12 @@ class DepartmentDefined(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CategoryDefined(msgspec.Struct, frozen=True, kw_only=True):
-    """A second-level category with its default department and limit (`2h`, `3wd`, `30d`).
+    """A category that cases can have, with its default department and limit (`2h`, `3wd`, `30d`).
 
     If `small` is true, its cases may be settled on the spot. If `photos` is true, photos from before and
-    after are required. No new cases can use the category from `valid_to` on.
+    after are required. No new cases can use the category from `valid_to` on. `groups` are the codes above it,
+    from the first level down. If `street_leads` is true, the street office of a case's place leads it, and
+    `department` only where there is none.
     """
 
     type: ClassVar[str] = "registry.category.defined.v1"
@@ -83,6 +87,15 @@ class CategoryDefined(msgspec.Struct, frozen=True, kw_only=True):
     valid_from: date
     photos: bool = False
     valid_to: date | None = None
+    traits: Traits | msgspec.UnsetType = msgspec.UNSET
+    groups: tuple[str, ...] | msgspec.UnsetType = msgspec.UNSET
+    street_leads: bool | msgspec.UnsetType = msgspec.UNSET
+
+    def get_traits(self) -> Traits:
+        """Return the traits, also if an earlier release sent the event without them."""
+        if self.traits is msgspec.UNSET:
+            return infer_traits(self.code, self.kind, self.urgency, self.name_zh)
+        return self.traits
 
 
 class AccountOpened(msgspec.Struct, frozen=True, kw_only=True):

@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from contracts.categories import Traits
 from contracts.procedures import Procedure
 from contracts.registry.views.imports import ImportState
 from contracts.vocabulary import ChosenPlace
@@ -72,6 +73,8 @@ class CategoryView(msgspec.Struct, frozen=True, kw_only=True):
     valid_to: date | None = None
     earlier_names: tuple[EarlierName, ...] = ()
     procedure: Procedure | msgspec.UnsetType = msgspec.UNSET
+    traits: Traits | UnsetType = UNSET
+    street_leads: bool | UnsetType = UNSET
 
 
 class DepartmentView(msgspec.Struct, frozen=True, kw_only=True):

@@ -51,6 +51,9 @@ def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
         photos=event.photos,
         name=event.name_zh,
         valid_to=event.valid_to,
+        stated_traits=event.get_traits(),
+        groups=event.groups or (event.parent,),
+        street_leads=event.street_leads is True,
     )
     uow.store(CategoryStore).put(category.code, category)
 

@@ -12,6 +12,7 @@ from chassis.data import direct
 from chassis.data.table_store import TableStore, list_columns
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
+from contracts.categories import Purpose
 from services.intake.reference.changes import GridChange
 from services.intake.reference.values import Category, Department, Grid, Place, is_code
 
@@ -40,6 +41,9 @@ categories = sa.Table(
     sa.Column("photos", sa.Boolean, nullable=False),
     sa.Column("name", sa.Text, nullable=False),
     sa.Column("valid_to", sa.Date),
+    sa.Column("stated_traits", JSONB(none_as_null=True)),
+    sa.Column("groups", JSONB, nullable=False, server_default="[]"),
+    sa.Column("street_leads", sa.Boolean, nullable=False, server_default="false"),
 )
 
 departments = sa.Table(
@@ -172,6 +176,17 @@ def find_category(uow: UnitOfWork, code: str | None) -> Category | None:
     """Return a category that is in force today."""
     category = uow.store(CategoryStore).get(code) if code is not None and is_code(code) else None
     return category if category is not None and category.in_force(to_local_day(uow.now)) else None
+
+
+def find_category_serving(uow: UnitOfWork, purpose: Purpose) -> Category | None:
+    """Return the category in force that has a purpose.
+
+    While a purpose passes from one category to another, both may have it for a moment; the newer one counts.
+    """
+    today = to_local_day(uow.now)
+    known = CategoryStore.read(uow.connection, "ORDER BY valid_from DESC, code", {})
+    code = next((each.code for each in known if each.traits.serves(purpose) and each.in_force(today)), None)
+    return find_category(uow, code)
 
 
 def find_unknown_departments(uow: UnitOfWork, codes: Iterable[str]) -> tuple[str, ...]:

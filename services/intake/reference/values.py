@@ -5,16 +5,13 @@ from re import compile as pattern
 
 import msgspec
 
-from contracts.procedures import Procedure, procedure_of
+from contracts.categories import Flag, Traits
+from contracts.legacy_categories import infer_traits
 from contracts.registry.events import Tier
 from contracts.registry.remits import Remit
 from contracts.vocabulary import Kind, Urgency
 
 _CODE = pattern(r"[A-Za-z0-9-]{1,32}")
-# Disputes, petitions and care; illegal structures; rescues, violence and infections.
-_NEVER_PUBLIC = ("06", "07", "08", "0104", "0490", "0590", "0903")
-# For a district whose categories have other codes.
-_PRIVATE_NAME = pattern("私搭|乱建|违建|违法建|违章建|纠纷|信访|检举|关爱|救助")
 
 
 def is_code(value: str) -> bool:
@@ -58,11 +55,12 @@ class LocalLead(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Category(msgspec.Struct, frozen=True, kw_only=True):
-    """A second-level category.
+    """A category that cases can have.
 
     `department` is the default lead. `small` is true if the category's cases may be settled on the spot.
     `photos` is true if settling on the spot requires pictures from before and after the work. `local_leads`
     are the property companies and street offices that lead instead of `department` in their own areas.
+    `stated_traits` is None if an earlier release defined the category.
     """
 
     code: str
@@ -74,25 +72,25 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     photos: bool = False
     name: str = ""
     valid_to: date | None = None
+    stated_traits: Traits | None = None
+    groups: tuple[str, ...] = ()
+    street_leads: bool = False
     local_leads: tuple[LocalLead, ...] = ()
+
+    @property
+    def traits(self) -> Traits:
+        """What the category is."""
+        return self.stated_traits or infer_traits(self.code, self.kind, self.urgency, self.name)
 
     @property
     def may_be_public(self) -> bool:
         """Whether its cases are about things in public places, rather than about particular people."""
-        return self.kind in {Kind.EVENT, Kind.COMPONENT} and self._is_impersonal
+        return self.traits.has(Flag.PUBLISHABLE)
 
     @property
     def may_be_incident(self) -> bool:
         """Whether its cases may be combined into an announced incident, such as a heating failure."""
-        return procedure_of(self.code, self.kind, self.urgency) is Procedure.REPAIR and self._is_impersonal
-
-    @property
-    def _is_impersonal(self) -> bool:
-        return (
-            self.urgency not in {Urgency.MEDIATION, Urgency.PETITION}
-            and not self.code.startswith(_NEVER_PUBLIC)
-            and _PRIVATE_NAME.search(self.name) is None
-        )
+        return self.traits.has(Flag.OUTAGE)
 
     def in_force(self, day: date) -> bool:
         """Return whether new cases may use this category on `day`."""

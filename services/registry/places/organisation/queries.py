@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid, NotFound
-from contracts.procedures import procedure_of
+from contracts.legacy_categories import infer_traits
 from contracts.registry.queries.organisation import GetPlaceHistory
 from contracts.registry.queries.people import GetCommunity
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
@@ -97,7 +97,8 @@ def list_categories(database: Database, _query: ListCategories) -> tuple[Categor
         found = repository.list_all_categories(connection)
         names = list_earlier_names(list_versions(connection))
     views = _build_views_with_earlier_names(found, CategoryView, names, ReferenceKind.CATEGORY)
-    return tuple(replace(each, procedure=procedure_of(each.code, each.kind, each.urgency)) for each in views)
+    inferred = ((each, infer_traits(each.code, each.kind, each.urgency, each.name_zh)) for each in views)
+    return tuple(replace(each, procedure=traits.procedure, traits=traits) for each, traits in inferred)
 
 
 def list_departments(database: Database, _query: ListDepartments) -> tuple[DepartmentView, ...]:
