@@ -33,7 +33,8 @@ class Tier(StrEnum):
 class PlaceDefined(msgspec.Struct, frozen=True, kw_only=True):
     """A place was added or changed; it exists from `valid_from` up to, not including, `valid_to`.
 
-    `street` is the name of the street office to which a community belongs, if it does.
+    `street` is the name of the street office to which a community belongs, if it does. `number` is the
+    district's own code for the place.
     """
 
     type: ClassVar[str] = "registry.place.defined.v1"
@@ -46,13 +47,14 @@ class PlaceDefined(msgspec.Struct, frozen=True, kw_only=True):
     valid_from: date
     valid_to: date | None = None
     street: str | msgspec.UnsetType = msgspec.UNSET
+    number: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class DepartmentDefined(msgspec.Struct, frozen=True, kw_only=True):
     """A department of the district; `former` names its predecessors.
 
     A `removed` department gets no new orders. A `browser_only` department has no queue, and is sent no
-    messages. A department with a `remit` works in some places only.
+    messages. A department with a `remit` works in some places only. `number` is the district's own for it.
     """
 
     type: ClassVar[str] = "registry.department.defined.v1"
@@ -63,6 +65,7 @@ class DepartmentDefined(msgspec.Struct, frozen=True, kw_only=True):
     removed: bool | msgspec.UnsetType = msgspec.UNSET
     browser_only: bool | msgspec.UnsetType = msgspec.UNSET
     remit: Remit | msgspec.UnsetType = msgspec.UNSET
+    number: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class CategoryDefined(msgspec.Struct, frozen=True, kw_only=True):

@@ -26,7 +26,8 @@ class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
 
     `street_office` marks a street office, which has the tier of a community but no grids. For a place that
     has ended, `successors` lists the places that took over its grids or buildings, the main heir first.
-    `street` is the name of the street office to which a community belongs, if it does.
+    `street` is the name of the street office to which a community belongs, if it does. `number` is the
+    district's own code for the place.
     """
 
     code: str
@@ -43,6 +44,7 @@ class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
     street_office: bool = False
     successors: tuple[str, ...] = ()
     street: str | UnsetType = UNSET
+    number: str | UnsetType = UNSET
 
 
 class GridFound(msgspec.Struct, frozen=True, kw_only=True):
@@ -81,7 +83,7 @@ class DepartmentView(msgspec.Struct, frozen=True, kw_only=True):
     """A department.
 
     A `removed` department gets no new orders. A `browser_only` department has no queue. A department with
-    `is_local`, such as a property company, works in some places only.
+    `is_local`, such as a property company, works in some places only. `number` is the district's own for it.
     """
 
     code: str
@@ -92,6 +94,7 @@ class DepartmentView(msgspec.Struct, frozen=True, kw_only=True):
     removed: bool | UnsetType = UNSET
     browser_only: bool | UnsetType = UNSET
     is_local: bool | UnsetType = UNSET
+    number: str | UnsetType = UNSET
 
 
 class ChangedDay(msgspec.Struct, frozen=True, kw_only=True):

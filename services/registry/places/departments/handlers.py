@@ -236,7 +236,8 @@ def _load(code: str, uow: UnitOfWork) -> Department:
 
 
 def _build_view(department: Department) -> DepartmentView:
-    return msgspec.convert(department, DepartmentView, from_attributes=True)
+    fields = {name: value for name, value in asdict(department).items() if value is not None}
+    return msgspec.convert(fields | {"is_local": department.is_local}, DepartmentView)
 
 
 def _authorize(uow: UnitOfWork) -> None:

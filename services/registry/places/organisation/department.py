@@ -19,7 +19,7 @@ class Department(msgspec.Struct, frozen=True, kw_only=True):
     """A department; `former` names its predecessors.
 
     A department that is `removed` stays defined, because cases refer to it. A department that is
-    `browser_only` has no message queue.
+    `browser_only` has no message queue. `number` is the district's own number for it.
     """
 
     code: str
@@ -29,6 +29,7 @@ class Department(msgspec.Struct, frozen=True, kw_only=True):
     removed: bool = False
     browser_only: bool = False
     remit: Remit | None = None
+    number: str | None = None
 
     @property
     def is_local(self) -> bool:
@@ -45,6 +46,7 @@ class Department(msgspec.Struct, frozen=True, kw_only=True):
             removed=self.removed or msgspec.UNSET,
             browser_only=self.browser_only or msgspec.UNSET,
             remit=self.remit or msgspec.UNSET,
+            number=self.number or msgspec.UNSET,
         )
 
 

@@ -23,6 +23,7 @@ places = sa.Table(
     sa.Column("successors", JSONB, nullable=False),
     sa.Column("street_office", sa.Boolean, nullable=False),
     sa.Column("street", sa.Text),
+    sa.Column("number", sa.Text),
     sa.Column("emitted", sa.Integer, nullable=False),
 )
 
@@ -36,6 +37,7 @@ departments = sa.Table(
     sa.Column("removed", sa.Boolean, nullable=False, server_default="false"),
     sa.Column("browser_only", sa.Boolean, nullable=False, server_default="false"),
     sa.Column("remit", JSONB),
+    sa.Column("number", sa.Text),
     sa.Column("emitted", sa.Integer, nullable=False),
 )
 

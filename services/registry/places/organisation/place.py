@@ -37,7 +37,8 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     marks a street office 街道办事处, which has the tier of a community but no grids.
 
     `street` is the name of the street office to which a community belongs. It serves filters and figures
-    only. A place that is removed on its first day has an empty period.
+    only. A place that is removed on its first day has an empty period. `number` is the district's own code
+    for a community or a grid.
     """
 
     code: str
@@ -55,6 +56,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     successors: tuple[str, ...] = ()
     street_office: bool = False
     street: str | None = None
+    number: str | None = None
 
     @property
     def name(self) -> Name:
@@ -79,6 +81,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
             valid_from=self.valid_from,
             valid_to=self.valid_to,
             street=self.street or msgspec.UNSET,
+            number=self.number or msgspec.UNSET,
         )
 
 

@@ -137,8 +137,9 @@ def _build_views_with_earlier_names(
 
 def _build_view(item: Place | Category | Department, view: type[V]) -> V:
     fields = msgspec.structs.asdict(item)
-    if fields.get("street") is None:
-        fields.pop("street", None)
+    for optional in ("street", "number"):
+        if fields.get(optional) is None:
+            fields.pop(optional, None)
     return msgspec.convert(fields, view)
 
 

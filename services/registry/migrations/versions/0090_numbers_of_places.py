@@ -1,0 +1,16 @@
+"""The district's own code for a community or a grid."""
+
+from alembic import op
+
+revision = "0090"
+down_revision = "0089"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    op.execute("ALTER TABLE place ADD IF NOT EXISTS number text")
+
+
+def downgrade() -> None:
+    op.execute("ALTER TABLE place DROP number")
