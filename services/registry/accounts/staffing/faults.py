@@ -98,6 +98,15 @@ REASONS = {
         "Row {first} has the same name, so both count as one person. Check that they are.",
         "与第{first}行同名，请核对是不是同一个人。",
     ),
+    "other_id_number": Text(
+        "Row {first} has the same name and another identity number, so each gets an account. "
+        "If they are one person, correct the number.",
+        "与第{first}行同名，但身份证号不同，将各开一个账号。如果是同一个人，请改正身份证号。",
+    ),
+    "login_shared": Text(
+        "Rows with different identity numbers have the login {login}; give each person a login of their own.",
+        "登录名 {login} 的几行，身份证号却不同；请给每个人各填一个登录名。",
+    ),
     "which_namesake": Text(
         "The file has several people of this name; give this row the phone or the login of one of them. "
         "Add a column 手机号 or 登录名 if there is none.",

@@ -1,7 +1,7 @@
 """Works out who the rows of a list of staff are, and which of them have an account. Pure.
 
-Rows of one name are one person, unless login, phone or e-mail address tell them apart. Without a login, a
-person is the account of that name which holds one of their appointments.
+Rows of one name are one person, unless login, identity number, phone or e-mail address tell them apart.
+Without a login, a person is the account of that name which holds one of their appointments.
 """
 
 from collections import defaultdict
@@ -22,7 +22,7 @@ from services.registry.accounts.staffing.rows import StaffRow, parse_row, read_n
 from services.registry.residents.imports.presence import STAFF, PresenceReader
 
 MAX_APPOINTMENTS = 20
-_MARKS = ("login", "phone", "email")
+_MARKS = ("login", "id_number", "phone", "email")
 Rows = list[StaffRow]
 
 
@@ -71,7 +71,7 @@ class Plan(NamedTuple):
 
     @property
     def warnings(self) -> tuple[FaultyStaffRow, ...]:
-        """The warnings about ignored cells, and about rows taken for one person only by their name."""
+        """The warnings about ignored cells, and about namesakes who were joined or kept apart."""
         rows = (row for each in self.people for row in each.rows if row.has_unfit_email)
         joined = (
             RowError("same_name", first=str(each.rows[0].number)).to_view(row.number, row.name)
@@ -79,7 +79,16 @@ class Plan(NamedTuple):
             if each.outcome is not StaffOutcome.KNOWN
             for row in _find_rows_joined_by_name(each.rows)
         )
-        return (*(RowError("unfit_email").to_view(row.number, row.name) for row in rows), *joined)
+        unfit = (RowError("unfit_email").to_view(row.number, row.name) for row in rows)
+        return (*unfit, *joined, *self._iter_namesakes())
+
+    def _iter_namesakes(self) -> Iterator[FaultyStaffRow]:
+        """Yield a warning for each new person who has an earlier one's name, but another identity number."""
+        first: dict[str, Person] = {}
+        for each in (each for each in self.people if _find_identifier(each.rows, "id_number")):
+            if (other := first.setdefault(each.name, each)) is not each and each.member is None:
+                reason = RowError("other_id_number", first=str(other.rows[0].number))
+                yield reason.to_view(each.rows[0].number, each.name)
 
 
 def build_plan(
@@ -160,6 +169,8 @@ class _Accounts:
     def identify_person(self, rows: Rows) -> Person:
         """Return the person that these rows describe, with their account or a new login. Raises: RowError."""
         login, name = _find_identifier(rows, "login"), rows[0].name
+        if len({row.id_number for row in rows} - {""}) > 1:
+            raise RowError("login_shared", login=login)
         if login and self._names.setdefault(login, name) != name:
             raise RowError("login_taken", login=login, name=self._names[login])
         member = (
@@ -213,12 +224,12 @@ def _group_by_person(rows: Iterable[StaffRow], faults: list[FaultyStaffRow]) -> 
 
 
 def _find_rows_joined_by_name(rows: Rows) -> Rows:
-    """Return a person's later rows that share no login, phone or e-mail address with an earlier one."""
+    """Return a person's later rows that share no identifier with an earlier one."""
     return [row for at, row in enumerate(rows) if at and not _is_same_person(row, rows[:at])]
 
 
 def _is_same_person(row: StaffRow, rows: Rows) -> bool | None:
-    """Compare a row with a person's rows by the first identifier (login, phone, e-mail) that both have.
+    """Compare a row with a person's rows by the first identifier of `_MARKS` that both have.
 
     Return None if they have no identifier in common.
     """

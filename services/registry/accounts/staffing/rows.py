@@ -42,6 +42,7 @@ LAYOUT = Layout(
             "社区/网格",
         ),
         "phone": ("手机号", "手机", "手机号码", "电话", "联系电话", "联系方式"),
+        "id_number": ("身份证号", "身份证号码", "身份证", "公民身份号码", "证件号码", "身份证件号码"),
         "login": ("登录名", "用户名", "账号", "登录账号"),
         "email": ("邮箱", "电子邮箱", "电子邮件", "e-mail"),
     },
@@ -54,10 +55,14 @@ _MAX_CELL_LENGTH = 200
 _BETWEEN = re.compile(r"[、,;]")
 _LOST = re.compile("[?\ufffd]")
 _MOBILE_DIGITS = 11
+# Anything shorter is a stand-in such as 0, which two people may well share.
+_MIN_PHONE_DIGITS = 7
+# Lists often hide the middle of the number; what is left still tells namesakes apart.
+_ID_NUMBER = re.compile(r"[0-9*]{14,17}[0-9X*]")
 
 
 class StaffRow(NamedTuple):
-    """A row without a fault. Login, phone and e-mail address are empty if it has none."""
+    """A row without a fault. Login, phone, e-mail address and identity number may be empty."""
 
     number: int
     name: str
@@ -66,6 +71,7 @@ class StaffRow(NamedTuple):
     phone: str
     email: str
     has_unfit_email: bool = False
+    id_number: str = ""
 
 
 def read_name(line: Line) -> str:
@@ -88,8 +94,26 @@ def parse_row(line: Line, directory: Directory) -> StaffRow:
     if login and not is_login(login):
         raise RowError("unfit_login")
     is_unfit = bool(email) and not is_address(email)
-    phone = re.sub(r"\D", "", _restore_digits(_read_cell(line, "phone")))[-_MOBILE_DIGITS:]
-    return StaffRow(line.number, name, appointments, login, phone, "" if is_unfit else email, is_unfit)
+    return StaffRow(
+        line.number,
+        name,
+        appointments,
+        login,
+        _read_phone(line),
+        "" if is_unfit else email,
+        is_unfit,
+        _read_id_number(line),
+    )
+
+
+def _read_phone(line: Line) -> str:
+    digits = re.sub(r"\D", "", _restore_digits(_read_cell(line, "phone")))[-_MOBILE_DIGITS:]
+    return digits if len(digits) >= _MIN_PHONE_DIGITS else ""
+
+
+def _read_id_number(line: Line) -> str:
+    text = compact(_read_cell(line, "id_number")).lstrip("'").upper()
+    return text if _ID_NUMBER.fullmatch(text) and text.strip("0*") else ""
 
 
 def _read_cell(line: Line, column: str) -> str:

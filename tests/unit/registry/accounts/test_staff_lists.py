@@ -54,6 +54,7 @@ DIRECTORY = Directory(
     [place(code, name) for code, name in NAMES.items()],
     [Department(code="CGJ", name_zh="城市管理局", name_en="Urban management")],
 )
+ONE_ID, OTHER_ID = "990909197203040011", "99090919940506002X"
 HEADING = "姓名,岗位,社区,网格,部门,手机号,登录名,邮箱\n"
 CLEAN = HEADING + (
     "张三,网格员,东风社区,第一网格,,13800000001,,\n"
@@ -151,6 +152,8 @@ FAULTS = {
     "unfit_email": "张三,调度员,,,,,,zhangsan",
     "which_namesake": "张三,调度员\n张三,热线,,,,13800000001\n张三,热线,,,,13800000002",
     "same_name": "张三,调度员\n张三,热线",
+    "other_id_number": f"张三,调度员,,,,,,,,,{ONE_ID}\n张三,热线,,,,,,,,,{OTHER_ID}",
+    "login_shared": f"张三,调度员,,,,,zhang,,,,{ONE_ID}\n张三,热线,,,,,zhang,,,,{OTHER_ID}",
     "namesake": "王五,运维",
     "account_closed": "赵六,调度员",
     "too_many_posts": "孙七,运维,,,,,sunqi",
@@ -164,13 +167,30 @@ def test_every_fault_names_its_row_and_says_in_chinese_what_would_be_right(code)
         member("zhaoliu", "赵六", DISPATCHER, closed=True),
         member("sunqi", "孙七", *[DISPATCHER] * 20),
     )
-    text = f"{HEADING.strip()},名字,单位\n{FAULTS[code]}\n周八,档案员\n"
+    text = f"{HEADING.strip()},名字,单位,身份证号\n{FAULTS[code]}\n周八,档案员\n"
     plan = planned(workbook(text, hidden=True) if code == "hidden_row" else text, *members)
-    [fault] = plan.warnings if code in {"unfit_email", "same_name"} else plan.faults
-    assert (fault.row, fault.code) == (3 if code == "same_name" else 2, code)
+    is_about_second = code in {"same_name", "other_id_number"}
+    fault, *others = plan.warnings if code == "unfit_email" or is_about_second else plan.faults
+    assert (fault.row, fault.code) == (3 if is_about_second else 2, code)
+    assert [each.row for each in others] == ([3] if code == "login_shared" else [])
     assert re.search("请|须是", fault.zh)
     assert "{" not in fault.zh + fault.en
     assert plan.people[-1].login == "zhouba"
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "accounts", "warnings"),
+    [
+        (f"{ONE_ID},13800000001", f"{OTHER_ID},13800000001", 2, ["other_id_number"]),
+        ("990909********0011,", "990909********002x,", 2, ["other_id_number"]),
+        (f"{ONE_ID},13800000001", f"'{ONE_ID},13800000002", 1, []),
+        (f"{ONE_ID},", "未办理,", 1, ["same_name"]),
+        ("0,0", "0,0", 1, ["same_name"]),
+    ],
+)
+def test_identity_numbers_tell_namesakes_apart_and_stand_ins_join_nobody(first, second, accounts, warnings):
+    plan = planned(f"姓名,岗位,身份证号,手机号\n王丽,调度员,{first}\n王丽,热线,{second}\n")
+    assert (len(plan.people), [each.code for each in plan.warnings]) == (accounts, warnings)
 
 
 def test_a_remark_about_leaving_can_be_answered_and_a_status_cannot():
