@@ -49,16 +49,21 @@ from gateway.tickets.sheet import Sheet, build_column_mapping
 _WITHIN_S = 20.0
 # With the longest texts, these still fit into one message; and reports wait for one such part at most.
 _BATCH_SIZE, _BATCH_TIMEOUT_S = 200, 30.0
-_MAX_FAULTS, _SAMPLES = 2_000, 3
+_MAX_FAULTS, _SAMPLES = 2_000, 20
 
 
 class RowSample(msgspec.Struct, frozen=True, kw_only=True):
-    """How one of the first rows was read; `at` is a ticket's deadline."""
+    """How one of the first rows was read; `at` is a ticket's deadline.
+
+    `category` and `lead` are the codes that a historical case's words were understood as, if any.
+    """
 
     number: str
     excerpt: str
     address: str
     at: datetime | None = None
+    category: str | None = None
+    lead: str | None = None
 
 
 class TicketDanger(msgspec.Struct, frozen=True, kw_only=True):
@@ -102,7 +107,8 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
 
     A row in which a life may be in danger is imported first, and gets `warnings` instead of `faults`. It is
     listed in `dangers` if this request has raised the danger, and in `waiting_dangers` until then. Other rows
-    get `warnings` for the optional cells that were left out.
+    get `warnings` for the optional cells that were left out. `unlisted_faults` and `unlisted_warnings` count
+    those beyond the first 2,000 of each.
     """
 
     headings: tuple[str, ...]
@@ -123,6 +129,8 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     waiting_dangers: tuple[WaitingDanger, ...] = ()
     warnings: tuple[SheetFault, ...] = ()
     updated: int = 0
+    unlisted_faults: int = 0
+    unlisted_warnings: int = 0
     match: TableMatch | None = None
 
 
@@ -164,6 +172,7 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
         warnings=tuple(
             sorted(plan.warnings, key=lambda each: (each.row not in found, each.row))[:_MAX_FAULTS]
         ),
+        unlisted_warnings=max(0, len(plan.warnings) - _MAX_FAULTS),
     )
 
 
@@ -384,19 +393,31 @@ def import_history(sheet: Sheet, *, key: UUID, import_id: UUID, start: int, dry_
         for name in (each.name_zh, each.name_en, *(earlier.name_zh for earlier in each.earlier_names))
     )
     cases, faults = rows.parse(sheet.lines, partial(rows.read_historical_case, community_of=communities.find))
+    with_codes = _make_code_lookup()
     samples = tuple(
-        RowSample(number=each.number, excerpt=each.text[:EXCERPT_CHARACTERS], address=each.address)
-        for each in cases[:_SAMPLES]
+        RowSample(
+            number=each.number,
+            excerpt=each.text[:EXCERPT_CHARACTERS],
+            address=each.address,
+            category=each.category_code,
+            lead=each.lead,
+        )
+        for each in map(with_codes, cases[:_SAMPLES])
     )
     faulty = {each.row for each in faults}
     unread = (each for line in sheet.lines if line.number not in faulty for each in rows.list_warnings(line))
+    warnings = tuple(islice(unread, _MAX_FAULTS))
     report = partial(
-        _build_report, sheet, faults, samples=samples, warnings=tuple(islice(unread, _MAX_FAULTS))
+        _build_report,
+        sheet,
+        faults,
+        samples=samples,
+        warnings=warnings,
+        unlisted_warnings=sum(1 for _ in unread),
     )
     if dry_run or not sheet.match.is_settled:
         return report(new=len(cases))
     _save_columns(sheet, SheetKind.HISTORY, key)
-    with_codes = _make_code_lookup()
     at, new, until = start, 0, time.monotonic() + _WITHIN_S
     while at < len(cases) and time.monotonic() < until:
         part = tuple(map(with_codes, cases[at : at + _BATCH_SIZE]))
@@ -438,5 +459,6 @@ def _build_report(sheet: Sheet, faults: Sequence[SheetFault], **counts: object) 
         rows=len(sheet.lines),
         faulty=sum(each.cause is not SheetCause.PHONE for each in faults),
         faults=tuple(sorted(listed, key=lambda each: each.row)),
+        unlisted_faults=len(faults) - len(listed),
     )
     return msgspec.structs.replace(report, **counts)

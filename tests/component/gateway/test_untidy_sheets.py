@@ -145,6 +145,16 @@ def test_an_unclear_time_warns_and_is_not_guessed(text):
     assert (report.new, causes(report.warnings)) == (1, [(2, "reported"), (2, "closed")])
 
 
+def test_a_preview_shows_the_first_rows_and_counts_the_faults_that_it_leaves_out():
+    lines = [f"A{n},灯不亮,1月8日" for n in range(2_005)] + [f"B{n},," for n in range(2_003)]
+    content = "\n".join(["工单编号,诉求内容,结案时间", *lines]).encode()
+    found = sheet.read(content, SheetKind.HISTORY, remembered={})
+    report = importing.import_history(found, key=uuid4(), import_id=uuid4(), start=0, dry_run=True)
+    assert [each.number for each in report.samples] == [f"A{n}" for n in range(20)]
+    assert (len(report.faults), report.unlisted_faults) == (2_000, 3)
+    assert (len(report.warnings), report.unlisted_warnings) == (2_000, 5)
+
+
 @pytest.mark.parametrize("limit", ["5个工作日", "五个工作日内"])
 def test_working_days_are_counted_from_the_report_by_the_calendar(monkeypatch, limit):
     def ask(query):

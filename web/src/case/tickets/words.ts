@@ -89,7 +89,11 @@ const zh = {
   badPhones: (rows: number[]): string => `第${rows.join('、')}行的电话不完整或不止一个。`,
   correctPhones: '能改的请先改好，再选一次文件。不改也能导入，但不记电话，以后也补不上。',
   phonesDropped: '已导入，但没有记下电话；回访请通过市平台。',
-  moreFaults: '后面还有。改好这些再选一次文件，就能看到。',
+  moreFaults: (count: number): string => `后面还有${count}处。改好这些再选一次文件，就能看到。`,
+  moreUnplaced: (count: number): string => `后面还有${count}行没有网格。`,
+  samples: (shown: number, rows: number): string =>
+    shown < rows ? `读到的内容：共${rows}行，这里是前${shown}行` : '读到的内容',
+  notMatched: '未对上',
   row: (n: number): string => `第${n}行：`,
   causes: {
     no_number: (): string => '没有编号。请在表里补上，再选一次文件。',
@@ -239,7 +243,10 @@ const en: typeof zh = {
   correctPhones:
     'Correct what you can and choose the file again. Otherwise they are imported without a phone, which cannot be added later.',
   phonesDropped: 'They were imported without a phone: call back through the city.',
-  moreFaults: 'There are more. Correct these and choose the file again to see them.',
+  moreFaults: count => `There are ${count} more. Correct these and choose the file again to see them.`,
+  moreUnplaced: count => `Further rows without a grid: ${count}.`,
+  samples: (shown, rows) => (shown < rows ? `As read: the first ${shown} of ${rows} rows` : 'As read'),
+  notMatched: 'No match',
   row: n => `Row ${n}:`,
   causes: {
     no_number: () => 'It has no number. Add it and choose the file again.',

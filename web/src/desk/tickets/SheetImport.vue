@@ -7,12 +7,12 @@ import { t } from '../../case/tickets/words'
 import { canDownload } from '../../lib/capabilities'
 import { offeredPlaces, findPlace } from '../../place/place'
 import PickField from '../../steps/PickField.vue'
-import { formatFullDateTime } from '../../time/format'
 import { nameOf } from '../../words/words'
 import ImportFlow from '../imports/flow/ImportFlow.vue'
 import { downloadResults, useSheetImport, type ImportKind } from './importer'
 import { rowsWithDifferentGrid, rowsToPlaceTogether } from './placing'
 import SheetDangers from './SheetDangers.vue'
+import SheetSamples from './SheetSamples.vue'
 
 /** Previews and imports a spreadsheet from another system. Ticket files can be exported again with results. */
 const props = defineProps<{ kind: ImportKind }>()
@@ -39,6 +39,9 @@ const rowWarnings = computed(() => {
     ({ row, cause }) => !dangerRows.has(row) && ['due', 'reported', 'closed', 'no_heading'].includes(cause),
   )
 })
+const countHidden = (rows: SheetFault[]): number => Math.max(0, rows.length - MAX_VISIBLE_ROWS)
+const hiddenErrorCount = computed(() => countHidden(rowErrors.value) + (report.value?.unlisted_faults ?? 0))
+const hiddenWarningCount = computed(() => countHidden(rowWarnings.value) + (report.value?.unlisted_warnings ?? 0))
 const warningText = ({ cause, value = '' }: SheetFault): string =>
   props.kind === 'history' && cause !== 'no_heading' ? t.unclearDay(t.fields[cause]!, value) : t.warnings[cause]!(value)
 const rowsWithoutGrid = computed(() => unplacedRows.value.filter(({ row }) => !mapping.grids[row]))
@@ -101,15 +104,7 @@ const exportResults = () => importing.run(() => downloadResults(source.value!))
       <SheetDangers v-if="report" :report="report" :busy="importing.busy" @import="startImport" />
     </template>
     <template v-if="report">
-      <ul v-if="!isImported && report.samples?.length">
-        <li v-for="sample in report.samples" :key="sample.number" class="soft">
-          {{
-            [sample.number, sample.excerpt, sample.address, sample.at && t.dueBy(formatFullDateTime(sample.at))]
-              .filter(Boolean)
-              .join(' · ')
-          }}
-        </li>
-      </ul>
+      <SheetSamples v-if="!isImported && report.samples?.length" :report="report" :kind="kind" />
       <p class="counts" role="status">
         {{ summary }} {{ report.left ? (importing.busy ? t.left : t.stopped)(report.left) : '' }}
       </p>
@@ -144,6 +139,7 @@ const exportResults = () => importing.run(() => downloadResults(source.value!))
               {{ t.alike(conflictingRows.length) }}
             </button>
           </li>
+          <li v-if="countHidden(unplacedRows)" class="soft">{{ t.moreUnplaced(countHidden(unplacedRows)) }}</li>
           <li v-if="rowsWithoutGrid.length > 1" class="placing">
             <label for="grid-rest">{{ t.rest(rowsWithoutGrid.length) }}</label>
             <PickField
@@ -173,7 +169,7 @@ const exportResults = () => importing.run(() => downloadResults(source.value!))
             {{ t.row(rowError.row) }} {{ t.causes[rowError.cause]!(rowError.value ?? '') }}
           </li>
         </ul>
-        <p v-if="rowErrors.length > MAX_VISIBLE_ROWS" class="soft">{{ t.moreFaults }}</p>
+        <p v-if="hiddenErrorCount" class="soft">{{ t.moreFaults(hiddenErrorCount) }}</p>
       </section>
       <section v-if="rowWarnings.length">
         <h3>{{ t.untidy }}</h3>
@@ -182,7 +178,7 @@ const exportResults = () => importing.run(() => downloadResults(source.value!))
             {{ t.row(warning.row) }} {{ warningText(warning) }}
           </li>
         </ul>
-        <p v-if="rowWarnings.length > MAX_VISIBLE_ROWS" class="soft">{{ t.moreFaults }}</p>
+        <p v-if="hiddenWarningCount" class="soft">{{ t.moreFaults(hiddenWarningCount) }}</p>
       </section>
       <p v-if="invalidPhoneRows?.length">
         <strong>{{ t.badPhones(invalidPhoneRows) }}</strong>
