@@ -12,6 +12,7 @@ from contracts.registry.commands.accounts import InviteAccount
 from contracts.registry.queries.people import RevealNames, RevealRoll
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.people import ImportKind, Revealable
+from contracts.registry.views.reference import ReferenceSheet
 from contracts.vocabulary import MediaKind
 from gateway.schemas.derived import body_of, nested_struct
 from gateway.schemas.fields import Day, Flag, OneOf, QueryFlag, Strict, Text
@@ -309,7 +310,7 @@ class LongImportForm(ImportForm, SheetForm):
     language = OneOf(Language, load_default=Language.ZH)
 
 
-class ReferenceForm(Strict):
+class ReferenceForm(SheetForm):
     """The day on which a file of reference data takes effect, and whether it is only checked."""
 
     on = Day(load_default=None)
@@ -318,6 +319,18 @@ class ReferenceForm(Strict):
         Coordinates,
         load_default=Coordinates.WGS_84,
         metadata={"description": "Those of degrees: `gcj-02` if they come from a Chinese map service."},
+    )
+    holds = OneOf(
+        ReferenceSheet,
+        load_default=None,
+        metadata={"description": "What a district's own sheet holds, if its headings do not show it."},
+    )
+    categories = Text(
+        load_default="{}",
+        metadata={
+            "description": "JSON that corrects the proposals for a sheet of categories: "
+            '`{"items": {"18": {"limit": "3wd"}}, "purposes": {"gas_leak": "637"}, "close_replaced": true}`.'
+        },
     )
 
 

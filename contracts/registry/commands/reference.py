@@ -13,13 +13,16 @@ from msgspec import UNSET, UnsetType
 from contracts.limits import AnyDay, Code, described, limited
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.events import Tier
+from contracts.registry.views.category_sheets import CategoryChoices
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import (
     CalendarView,
     ReferenceChange,
     ReferenceChanges,
     ReferenceJobView,
+    ReferenceSheet,
 )
+from contracts.tables import NO_CHOICE, TableChoice
 from contracts.vocabulary import Kind, Point, Urgency
 
 _Name = Annotated[str, limited(minLength=1, maxLength=60)]
@@ -154,7 +157,8 @@ class LoadReference(RegistryCommand[ReferenceChanges]):
     """Add and update the items in a table, either all rows or none. Other items are left unchanged.
 
     Without `on`, the changes apply from today. Positions in degrees are in these `coordinates`. A file
-    of outlines is taken as by `LoadOutlines`.
+    of outlines is taken as by `LoadOutlines`. What a district's own sheet `holds` is recognised by its
+    headings, unless it is stated; `categories` corrects what is proposed for a sheet of categories.
     """
 
     method: ClassVar[str] = "load_reference"
@@ -162,6 +166,9 @@ class LoadReference(RegistryCommand[ReferenceChanges]):
     content: bytes
     on: date | None = None
     coordinates: Coordinates = Coordinates.WGS_84
+    holds: ReferenceSheet | None = None
+    choice: TableChoice = NO_CHOICE
+    categories: CategoryChoices | None = None
 
 
 class StartReferenceJob(RegistryCommand[ReferenceJobView]):
@@ -174,3 +181,6 @@ class StartReferenceJob(RegistryCommand[ReferenceJobView]):
     dry_run: bool = False
     on: date | None = None
     coordinates: Coordinates = Coordinates.WGS_84
+    holds: ReferenceSheet | None = None
+    choice: TableChoice = NO_CHOICE
+    categories: CategoryChoices | None = None

@@ -10,6 +10,7 @@ from uuid import UUID
 from contracts.limits import Code, described
 from contracts.registry.events import Tier
 from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.views.category_sheets import CategoryChoices
 from contracts.registry.views.outlines import Coordinates, Outlines
 from contracts.registry.views.reference import (
     CalendarView,
@@ -22,8 +23,10 @@ from contracts.registry.views.reference import (
     ReferenceChanges,
     ReferenceJobView,
     ReferenceKind,
+    ReferenceSheet,
     ReferenceTable,
 )
+from contracts.tables import NO_CHOICE, TableChoice
 from contracts.vocabulary import Point
 
 
@@ -95,6 +98,9 @@ class CheckReference(RegistryQuery[ReferenceChanges]):
     content: bytes
     on: date | None = None
     coordinates: Coordinates = Coordinates.WGS_84
+    holds: ReferenceSheet | None = None
+    choice: TableChoice = NO_CHOICE
+    categories: CategoryChoices | None = None
 
 
 class ExportReference(RegistryQuery[ReferenceTable]):

@@ -9,7 +9,9 @@ from msgspec import UNSET, UnsetType
 
 from contracts.categories import Traits
 from contracts.procedures import Procedure
+from contracts.registry.views.category_sheets import CategoryPreview
 from contracts.registry.views.imports import ImportState
+from contracts.tables import TableMatch
 from contracts.vocabulary import ChosenPlace
 
 
@@ -179,16 +181,40 @@ class CommunityAdditions(msgspec.Struct, frozen=True, kw_only=True):
     grids: tuple[str, ...]
 
 
-class ReferenceOutcome(msgspec.Struct, frozen=True, kw_only=True):
-    """What a file changes: the number of changes, the new communities and grids, and the first 200 others.
+class ReferenceSheet(StrEnum):
+    """The kinds of sheet that districts keep in forms of their own."""
 
-    `unused_columns` are the headings in a list of communities and grids whose columns are not imported.
+    CATEGORIES = "categories"  # 类别表
+    UNITS = "units"  # 单位表
+    COMMUNITIES = "communities"  # 社区和网格名单
+
+
+class ChangeTotal(msgspec.Struct, frozen=True, kw_only=True):
+    """How many items of a kind a file adds, changes and closes."""
+
+    kind: ReferenceKind
+    added: int
+    changed: int
+    closed: int
+
+
+class ReferenceOutcome(msgspec.Struct, frozen=True, kw_only=True):
+    """What a file changes: the number of changes, the new communities and grids, and the first 1,000 others.
+
+    `unlisted` counts the remaining ones. `unused_columns` are the headings of columns that are not imported.
+    A district's own sheet says what it `holds`, and how its columns `match`; a sheet of categories is shown
+    in `categories` instead of `others`.
     """
 
     changed: int
     communities: tuple[CommunityAdditions, ...]
     others: tuple[ReferenceChange, ...]
     unused_columns: tuple[str, ...] = ()
+    unlisted: int | UnsetType = UNSET
+    totals: tuple[ChangeTotal, ...] | UnsetType = UNSET
+    holds: ReferenceSheet | UnsetType = UNSET
+    match: TableMatch | UnsetType = UNSET
+    categories: CategoryPreview | UnsetType = UNSET
 
 
 class ReferenceRefusal(msgspec.Struct, frozen=True, kw_only=True):
@@ -202,7 +228,9 @@ class ReferenceRefusal(msgspec.Struct, frozen=True, kw_only=True):
 class ReferenceJobView(msgspec.Struct, frozen=True, kw_only=True):
     """The progress of a file of reference data: `handled` of `rows` in the present state.
 
-    Once it is `done` it has an `outcome`, and once it is `refused` a `refusal`.
+    Once it is `done` it has an `outcome`, and once it is `refused` a `refusal`. If further rows are faulty,
+    `more_refusals` lists them, and `unlisted_refusals` counts those beyond the list. `unchecked` is true if
+    the check gave up before the end of the file.
     """
 
     job_id: UUID
@@ -212,6 +240,9 @@ class ReferenceJobView(msgspec.Struct, frozen=True, kw_only=True):
     handled: int = 0
     outcome: ReferenceOutcome | None = None
     refusal: ReferenceRefusal | None = None
+    more_refusals: tuple[ReferenceRefusal, ...] | UnsetType = UNSET
+    unlisted_refusals: int | UnsetType = UNSET
+    unchecked: bool | UnsetType = UNSET
 
 
 class RemitView(msgspec.Struct, frozen=True, kw_only=True):

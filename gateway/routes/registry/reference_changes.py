@@ -3,10 +3,11 @@
 from typing import Any
 from uuid import UUID
 
+import msgspec
 from flask import Response, request
 from msgspec.structs import replace
 
-from chassis.refusal import NotFound
+from chassis.refusal import Invalid, NotFound
 from contracts.intake.queries import CountOpenCases
 from contracts.registry.commands import reference
 from contracts.registry.queries.reference import (
@@ -17,7 +18,14 @@ from contracts.registry.queries.reference import (
     GetReferenceJob,
     ListReferenceChanges,
 )
-from contracts.registry.views.reference import CalendarView, ReferenceChanges, ReferenceJobView, ReferenceKind
+from contracts.registry.views.category_sheets import CategoryChoices
+from contracts.registry.views.reference import (
+    CalendarView,
+    ReferenceChanges,
+    ReferenceJobView,
+    ReferenceKind,
+    ReferenceRefusal,
+)
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
@@ -27,6 +35,7 @@ from gateway.http.parsing import get_only_file
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import ReferenceForm, ReferenceJobForm, YearForm
+from gateway.schemas.tables import pop_choice
 
 routes = Routes("reference changes", "Changes to places, categories, departments and working days.")
 
@@ -94,6 +103,16 @@ routes.command(
 )
 
 
+def _read_options(form: dict[str, Any]) -> dict[str, Any]:
+    """Return the fields of a `ReferenceForm` as those of a message. Raises: Invalid."""
+    choice = pop_choice(form)
+    try:
+        categories = msgspec.json.decode(form["categories"], type=CategoryChoices)
+    except msgspec.DecodeError as error:
+        raise Invalid(str(error), field="categories") from error
+    return form | {"choice": choice, "categories": categories}
+
+
 @routes.view(
     "POST",
     "/reference/changes",
@@ -110,8 +129,8 @@ def load_reference(form: dict[str, Any]) -> Response:
     describes the columns.
     """
     command, content = command_id(principal().subject), get_only_file(request).stream.read()
-    how = {"on": form["on"], "coordinates": form["coordinates"]}
-    if form["dry_run"]:
+    how = _read_options(form)
+    if how.pop("dry_run"):
         return answer(send_query(CheckReference(content=content, **how), timeout_s=_TIMEOUT_S))
     message = reference.LoadReference(command_id=command, content=content, **how)
     return answer(send_command(message, timeout_s=_TIMEOUT_S))
@@ -131,7 +150,9 @@ def start_reference_job(form: dict[str, Any]) -> Response:
     """Check or load a file of reference data in the background, sent as for `POST /reference/changes`."""
     command, content = command_id(principal().subject), get_only_file(request).stream.read()
     job_id = derived_id(command, "reference job")
-    message = reference.StartReferenceJob(command_id=command, job_id=job_id, content=content, **form)
+    message = reference.StartReferenceJob(
+        command_id=command, job_id=job_id, content=content, **_read_options(form)
+    )
     receipt = send_command(message, timeout_s=_TIMEOUT_S)
     return answer(receipt, status=202, location=f"/reference/jobs/{job_id}")
 
@@ -142,10 +163,15 @@ def start_reference_job(form: dict[str, Any]) -> Response:
 def reference_job(job_id: UUID) -> Response:
     """Return the progress of your file of reference data, then what it changes or why it is refused."""
     found = send_query(GetReferenceJob(job_id=job_id))
-    if (refusal := found.refusal) is None:
+    if found.refusal is None:
         return answer(found)
+    more = found.more_refusals and tuple(map(_translate, found.more_refusals))
+    return answer(replace(found, refusal=_translate(found.refusal), more_refusals=more))
+
+
+def _translate(refusal: ReferenceRefusal) -> ReferenceRefusal:
     said = document(refusal.code, detail=refusal.detail, fields=refusal.fields, chinese=wants_chinese())
-    return answer(replace(found, refusal=replace(refusal, detail=said.detail or said.title)))
+    return replace(refusal, detail=said.detail or said.title)
 
 
 @routes.view("GET", "/reference/tables/<table>", _OPERATOR, binary=(_CSV,), problems=("not_found",))

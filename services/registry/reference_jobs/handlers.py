@@ -33,9 +33,7 @@ def start(command: StartReferenceJob, uow: UnitOfWork) -> ReferenceJobView:
         raise InvalidFile("too_large")
     if repository.count_waiting(uow.connection) >= MAX_UNFINISHED:
         raise TooManyImports(at_a_time=MAX_UNFINISHED)
-    load = LoadReference(
-        command_id=command.command_id, content=command.content, on=command.on, coordinates=command.coordinates
-    )
+    load = LoadReference(**{name: getattr(command, name) for name in LoadReference.__struct_fields__})
     job = Job(
         job_id=command.job_id,
         principal=uow.principal,

@@ -2,18 +2,27 @@
 
 from collections.abc import Mapping, Sequence
 
+from msgspec.structs import replace
+
 from contracts.registry.events import Tier
-from contracts.registry.views.reference import CommunityAdditions, ReferenceChange, ReferenceOutcome
+from contracts.registry.views.reference import (
+    ChangeTotal,
+    CommunityAdditions,
+    ReferenceChange,
+    ReferenceKind,
+    ReferenceOutcome,
+)
 from services.registry.places.organisation.place import Place
+from services.registry.places.reference.loaded import Loaded
 
-_MAX_LISTED = 200
+_MAX_LISTED = 1000
 
 
-def summarise_changes(changes: Sequence[ReferenceChange], places: Mapping[str, Place]) -> ReferenceOutcome:
+def summarise_changes(loaded: Loaded, places: Mapping[str, Place]) -> ReferenceOutcome:
     """Group the new grids by community, and list the other changes. `places` includes the new places."""
     grids: dict[str, list[str]] = {}
     new, others = set(), []
-    for change in changes:
+    for change in loaded.changes:
         # The tier of a place never changes, so only a new place has this field.
         tier = next((each.after for each in change.fields if each.field == "tier"), None)
         if tier == Tier.COMMUNITY:
@@ -29,4 +38,24 @@ def summarise_changes(changes: Sequence[ReferenceChange], places: Mapping[str, P
         )
         for code, names in grids.items()
     )
-    return ReferenceOutcome(changed=len(changes), communities=communities, others=tuple(others[:_MAX_LISTED]))
+    if loaded.outcome.categories:
+        others = [each for each in others if each.kind is not ReferenceKind.CATEGORY]
+    return replace(
+        loaded.outcome,
+        changed=len(loaded.changes),
+        communities=communities,
+        others=tuple(others[:_MAX_LISTED]),
+        unlisted=len(others[_MAX_LISTED:]),
+        totals=_count_by_kind(loaded.changes),
+    )
+
+
+def _count_by_kind(changes: Sequence[ReferenceChange]) -> tuple[ChangeTotal, ...]:
+    counts: dict[ReferenceKind, dict[str, int]] = {}
+    for change in changes:
+        fields = {each.field: each for each in change.fields}
+        is_added = "name_zh" in fields and fields["name_zh"].before is None
+        is_closed = any(name in fields and fields[name].after for name in ("valid_to", "removed"))
+        of_kind = counts.setdefault(change.kind, {"added": 0, "changed": 0, "closed": 0})
+        of_kind["added" if is_added else "closed" if is_closed else "changed"] += 1
+    return tuple(ChangeTotal(kind=kind, **each) for kind, each in counts.items())

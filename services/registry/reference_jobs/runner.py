@@ -57,13 +57,13 @@ def _load(job: Job, uow: UnitOfWork, database: Database) -> ReferenceJobView:
     assert job.content is not None, "a finished job is never claimed"
     content = get_person_settings().vault.open_file(job.content, max_bytes=2 * MAX_BYTES)
     try:
-        loaded, unused = load_file(msgspec.msgpack.decode(content, type=LoadReference), uow, track)
+        loaded = load_file(msgspec.msgpack.decode(content, type=LoadReference), uow, track)
     except Refusal as error:
         refusal = ReferenceRefusal(code=error.code, detail=error.detail, fields=error.fields)
         return replace(job.view, state=ImportState.REFUSED, refusal=refusal)
-    changes = loaded.items
+    changes = loaded.changes
     places = Draft(uow, changes[0].on).list_definitions(Place) if changes else {}
-    outcome = replace(summarise_changes(changes, places), unused_columns=unused)
+    outcome = summarise_changes(loaded, places)
     return replace(job.view, state=ImportState.DONE, outcome=outcome)
 
 

@@ -1,11 +1,15 @@
 """One fixed instance of everything that is asked about changes of reference data, and answered."""
 
+from typing import Any
+
+from contracts.categories import Purpose
 from contracts.registry.commands import reference
 from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.events import Tier
 from contracts.registry.queries import reference as registry
 from contracts.registry.queries.outlines import CheckOutlines
 from contracts.registry.views import outlines
+from contracts.registry.views.category_sheets import CategoryChoice, CategoryChoices
 from contracts.registry.views.imports import ImportState
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import (
@@ -16,14 +20,23 @@ from contracts.registry.views.reference import (
     ReferenceJobView,
     ReferenceKind,
     ReferenceOutcome,
+    ReferenceSheet,
     ReferenceTable,
 )
+from contracts.tables import TableChoice
 from contracts.vocabulary import Kind, Urgency
 from tests.contract.samples.common import COMMAND, DAY, POINT, WORKER
 
 _IT = {"command_id": COMMAND, "on": DAY}
 _HOURS = "08:30-12:00,14:30-18:00"
 
+_SHEET: dict[str, Any] = {
+    "holds": ReferenceSheet.CATEGORIES,
+    "choice": TableChoice(sheet=1, columns={"name_1": "领域"}, ask=True),
+    "categories": CategoryChoices(
+        items={"18": CategoryChoice(limit="3wd")}, purposes={Purpose.GAS_LEAK: "77"}, close_replaced=True
+    ),
+}
 COMMANDS = (
     reference.DefinePlace(
         **_IT,
@@ -47,7 +60,9 @@ COMMANDS = (
         photos=False,
     ),
     reference.RemovePlace(command_id=COMMAND, code="c01-g09"),
-    reference.StartReferenceJob(**_IT, job_id=COMMAND, content=b"code,dept\n0101,CGJ\n", dry_run=True),
+    reference.StartReferenceJob(
+        **_IT, job_id=COMMAND, content=b"code,dept\n0101,CGJ\n", dry_run=True, **_SHEET
+    ),
     reference.DefineDepartment(**_IT, code="CGJ", name_zh="城市管理综合执法局"),
     reference.SetWorkingHours(**_IT, hours=_HOURS),
     reference.PublishYear(command_id=COMMAND, year=2012, holidays=(DAY,), working_weekends=()),
@@ -61,7 +76,9 @@ COMMANDS = (
         assigned={"WG1": "c01-g01"},
     ),
     reference.LoadYear(command_id=COMMAND, content=b"date,works\n2027-01-01,no\n"),
-    reference.LoadReference(**_IT, content=b"code,dept\n0101,CGJ\n", coordinates=Coordinates.GCJ_02),
+    reference.LoadReference(
+        **_IT, content=b"code,dept\n0101,CGJ\n", coordinates=Coordinates.GCJ_02, **_SHEET
+    ),
 )
 QUERIES = (
     registry.ListReferenceChanges(),
@@ -72,7 +89,9 @@ QUERIES = (
         content=b"{}", coordinates=Coordinates.GCJ_02, meridian_deg=114, assigned={"WG1": "c01-g01"}
     ),
     registry.CheckYear(content=b"date,works\n2027-01-01,no\n"),
-    registry.CheckReference(content=b"code,dept\n0101,CGJ\n", on=DAY, coordinates=Coordinates.GCJ_02),
+    registry.CheckReference(
+        content=b"code,dept\n0101,CGJ\n", on=DAY, coordinates=Coordinates.GCJ_02, **_SHEET
+    ),
 )
 _CHANGE = ReferenceChange(
     kind=ReferenceKind.CATEGORY,

@@ -49,8 +49,10 @@ from services.registry.places.reference import buildings, change, communities, o
 from services.registry.places.reference.adding import Tree, find_free_category_code
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import InvalidReference
+from services.registry.places.reference.loaded import NOTHING, Loaded
 from services.registry.places.reference.progress import Progress, iter_without_progress
 from services.registry.places.reference.publishing import publish_versions
+from services.registry.places.reference.sheets import SheetKind, load_sheet
 from services.registry.places.reference.tables import (
     has_codes,
     has_positions,
@@ -60,6 +62,8 @@ from services.registry.places.reference.tables import (
 
 # The tiers whose places people add and find by name.
 _NAMED = (Tier.COMMUNITY, Tier.GRID)
+# In the order in which a file is tried.
+_SHEETS: tuple[SheetKind, ...] = ()
 
 
 def define_place(command: asks.DefinePlace, uow: UnitOfWork) -> ReferenceChange:
@@ -200,17 +204,20 @@ def load_year(command: asks.LoadYear, uow: UnitOfWork) -> CalendarView:
 
 def load(command: asks.LoadReference, uow: UnitOfWork) -> ReferenceChanges:
     """Add and update the reference data in an uploaded file. Raises: Forbidden, Invalid, InvalidReference."""
-    return load_file(command, uow, iter_without_progress)[0]
+    strict = replace(command, choice=replace(command.choice, ask=False))
+    changes = load_file(strict, uow, iter_without_progress).changes
+    return ReferenceChanges(version=uow.store(Versions).get_last_number(), items=changes)
 
 
-def load_file(
-    command: asks.LoadReference, uow: UnitOfWork, progress: Progress
-) -> tuple[ReferenceChanges, tuple[str, ...]]:
-    """Load a file as `load` does; return its changes, and the unused columns of a list by name."""
+def load_file(command: asks.LoadReference, uow: UnitOfWork, progress: Progress) -> Loaded:
+    """Load a file as `load` does, and return its changes with what its preview shows besides."""
     on = command.on or to_local_day(uow.now)
     if has_outlines(command.content):
-        return _load_outlines(command, uow, on=on), ()
+        return Loaded(_load_outlines(command, uow, on=on).items)
     draft = _start_draft(uow, on, progress)
+    with _convert_errors():
+        if (loaded := load_sheet(_SHEETS, command, draft, uow)) is not None:
+            return loaded
     table = read_reference_table(command.content)
     with _convert_errors():
         found = _parse_rows(table, draft, on=on, progress=progress)
@@ -226,7 +233,7 @@ def load_file(
         rows = {each.code: row for each, row in found}
         raise refusal.add_row(rows.get(str(refusal.fields["item"]))) from None
     unused = () if has_codes(table) else communities.list_unused_columns(table)
-    return ReferenceChanges(version=uow.store(Versions).get_last_number(), items=items), unused
+    return Loaded(items, replace(NOTHING, unused_columns=unused))
 
 
 def _parse_rows(table: Table, draft: Draft, *, on: date, progress: Progress) -> list[tuple[Definition, int]]:

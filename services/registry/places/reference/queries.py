@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from msgspec.structs import asdict
 from sqlalchemy import Connection
 
 from chassis.context import Context
@@ -49,9 +50,7 @@ def check_reference(database: Database, context: Context, query: CheckReference)
 
     Raises: Forbidden, Invalid, InvalidReference.
     """
-    command = LoadReference(
-        command_id=uuid7(), on=query.on, content=query.content, coordinates=query.coordinates
-    )
+    command = LoadReference(command_id=uuid7(), **asdict(query))
     # Nothing is flushed, so nothing is stored or published.
     with database.transaction(context) as uow:
         return handlers.load(command, uow)

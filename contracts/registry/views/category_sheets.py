@@ -1,0 +1,107 @@
+"""A district's own sheet of categories: what the operator chooses about it, and how it is understood."""
+
+from enum import StrEnum
+from typing import Annotated
+
+import msgspec
+
+from contracts.categories import Purpose, Traits
+from contracts.procedures import Procedure
+from contracts.vocabulary import Kind, Urgency
+
+# As a `lead`: the street office of the place.
+STREET_OFFICE = "street"
+_Short = Annotated[str, msgspec.Meta(max_length=120)]
+
+
+class CategoryChoice(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """Corrections of what is proposed for one category, or for all categories of a group.
+
+    `resembles` is the code of a standard category, or empty for none. `lead` is a department's code, or
+    `street` for the street office of the place. `name_zh` settles a number that is listed with several names.
+    """
+
+    resembles: _Short | None = None
+    procedure: Procedure | None = None
+    kind: Kind | None = None
+    urgency: Urgency | None = None
+    limit: _Short | None = None
+    lead: _Short | None = None
+    publishable: bool | None = None
+    name_zh: _Short | None = None
+
+
+class CategoryChoices(msgspec.Struct, frozen=True, kw_only=True):
+    """Corrections by the code of a group or category, and the code of the category for a purpose.
+
+    `close_replaced` closes the built-in categories; by default, only a whole list does that.
+    """
+
+    items: dict[str, CategoryChoice] = {}
+    purposes: dict[Purpose, str] = {}
+    close_replaced: bool | None = None
+
+
+class ListedState(StrEnum):
+    """What a sheet does to one of its categories."""
+
+    NEW = "new"  # 新增
+    REDEFINED = "redefined"  # 编号改作他用
+    CHANGED = "changed"  # 修改
+    UNCHANGED = "unchanged"  # 不变
+
+
+class ListedCategory(msgspec.Struct, frozen=True, kw_only=True):
+    """A group or category as it will be; a group has no `traits`. `row` is the first row that names it.
+
+    `number` is what the sheet calls it, `replaces` the name that its code has had, and `names` all its names
+    if the sheet has several. `proposed` lists the fields of `CategoryChoice` that nobody has stated.
+    """
+
+    code: str
+    parent: str | None
+    name_zh: str
+    row: int
+    state: ListedState
+    number: str | None = None
+    replaces: str | None = None
+    names: tuple[str, ...] = ()
+    kind: Kind | None = None
+    urgency: Urgency | None = None
+    limit: str | None = None
+    lead: str | None = None
+    traits: Traits | None = None
+    proposed: tuple[str, ...] = ()
+
+
+class NamedCategory(msgspec.Struct, frozen=True, kw_only=True):
+    """A category that is not in the sheet. It has `moved_from` if the sheet takes its code."""
+
+    code: str
+    name_zh: str
+    name_en: str
+    moved_from: str | None = None
+
+
+class PurposeHolder(msgspec.Struct, frozen=True, kw_only=True):
+    """The category that will serve a purpose, and its lead. `fallback` is the one outside the sheet."""
+
+    purpose: Purpose
+    code: str
+    name_zh: str
+    lead: str | None
+    fallback: NamedCategory | None = None
+
+
+class CategoryPreview(msgspec.Struct, frozen=True, kw_only=True):
+    """The sheet as a tree, each group before its members, and what becomes of the other categories.
+
+    `closed` and `kept` are built-in categories. `standard` lists those that a category may resemble.
+    """
+
+    items: tuple[ListedCategory, ...]
+    purposes: tuple[PurposeHolder, ...]
+    close_replaced: bool
+    closed: tuple[NamedCategory, ...]
+    kept: tuple[NamedCategory, ...]
+    standard: tuple[NamedCategory, ...]
