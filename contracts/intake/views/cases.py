@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from contracts.categories import Traits
 from contracts.intake.views.absences import CaseAbsence
 from contracts.intake.views.erasure import ErasedDocument
 from contracts.procedures import UNRESTRICTED, Finding, Procedure, Restriction
@@ -82,6 +83,8 @@ class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
     `certain`, the reporter is asked about it; `danger_denied` is true if the reporter answered that nobody is
     in danger. `attempts` counts the visits in this cycle that reached nobody. If `confidential` is true, only
     the reporter, dispatchers and inspectors can read the report.
+
+    `traits` are those that the category had when the case got it.
     """
 
     case_id: UUID
@@ -106,6 +109,7 @@ class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
     certain: bool = False
     danger_denied: bool = False
     confidential: bool = False
+    traits: Traits | UnsetType = UNSET
 
 
 class CaseSummary(CaseBase, frozen=True, kw_only=True):

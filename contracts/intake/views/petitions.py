@@ -8,9 +8,6 @@ import msgspec
 
 from contracts.vocabulary import Card
 
-# 历史积案
-BACKLOG = "0704"
-
 
 class PetitionStage(StrEnum):
     """The stage of a petition: the first answer 办理, the review 复查 or the final review 复核."""

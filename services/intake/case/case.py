@@ -12,6 +12,7 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from chassis.local_time import to_local_day
+from contracts.categories import Purpose, Traits
 from contracts.intake.events import CancelCause, Closure
 from contracts.intake.views.cases import (
     Addition,
@@ -24,6 +25,7 @@ from contracts.intake.views.cases import (
 )
 from contracts.intake.views.danger import DangerStatus
 from contracts.intake.views.proceedings import CaseProceeding, Conclusion
+from contracts.legacy_categories import infer_traits
 from contracts.procedures import (
     CENTRE,
     PROCEDURES,
@@ -31,11 +33,8 @@ from contracts.procedures import (
     Procedure,
     Restriction,
     pick_narrowest,
-    procedure_of,
 )
 from contracts.vocabulary import (
-    EMERGENCY,
-    VIOLENCE,
     Building,
     Evidence,
     Kind,
@@ -99,6 +98,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     is the ETag; `emitted` counts events. `state_since` is the time of the last change of state, and
     `aside_at` the time when the case was merged, refused or cancelled.
 
+    `stated_traits` are those that the category `traits_for` had when the case got it. Read them as `traits`.
+
     `lead`, `order_id`, `handler_id`, `attempts` and `due_at` (the department's deadline) belong to the
     current cycle. `conferences` counts referrals to the joint conference. `split_with` lists the other cases
     split from the same report, and `former_places` the communities and grids before reorganisations.
@@ -141,6 +142,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     category: str | None = None
     kind: Kind | None = None
     urgency: Urgency | None = None
+    stated_traits: Traits | None = None
+    traits_for: str | None = None
     lead: str | None = None
     co_handlers: tuple[str, ...] = ()
     order_id: UUID | None = None
@@ -303,11 +306,21 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return self.reporter_id is None
 
     @property
+    def traits(self) -> Traits:
+        """What its category was when the case got it. Redefining that code changes nothing here."""
+        if self.stated_traits is not None and self.traits_for == self.category:
+            return self.stated_traits
+        return infer_traits(self.category, self.kind, self.urgency)
+
+    @property
+    def category_procedure(self) -> Procedure | None:
+        """The procedure of `traits`, for its database column."""
+        return None if self.category is None else self.traits.procedure
+
+    @property
     def procedure(self) -> Procedure:
         """The kind of matter, which decides who reads and verifies it."""
-        return (
-            Procedure.COMPLAINT if self.accusation else procedure_of(self.category, self.kind, self.urgency)
-        )
+        return Procedure.COMPLAINT if self.accusation else self.traits.procedure
 
     @property
     def conclusion(self) -> Conclusion | None:
@@ -336,8 +349,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         public = self.current_alarm.public if self.danger.is_active else None
         if public is None:
             is_unknown = self.danger.is_active and self.urgency is not Urgency.URGENT
-            public = not is_unknown and self.category != EMERGENCY
-        return (self.category == VIOLENCE or not public) and not self.privacy.shared
+            public = not is_unknown and not self.traits.serves(Purpose.RESCUE)
+        return (self.traits.serves(Purpose.VIOLENCE) or not public) and not self.privacy.shared
 
     @property
     def lasting_audience(self) -> CaseAudience:

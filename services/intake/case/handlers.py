@@ -16,12 +16,13 @@ from chassis.data.working_years import WorkingYears
 from chassis.processing.commands import command
 from chassis.processing.events import on
 from chassis.refusal import Conflict
+from contracts.categories import Purpose
 from contracts.governance.events import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
 from contracts.intake.commands import cases as commands
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
+from contracts.procedures import Procedure
 from contracts.registry.events import WatchEscalated
-from contracts.vocabulary import WATCH, WRONGDOING
 from services.intake.case import (
     confidentiality_handlers,
     correction_handlers,
@@ -74,16 +75,20 @@ from services.intake.reference.repository import (
     PlaceStore,
     filter_valid_codes,
     find_category,
+    find_category_serving,
     find_grid,
     find_unknown_departments,
 )
+from services.intake.reference.values import is_code
 
 
 def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
     """上报: create a case from a report, checking its text for a danger to life."""
     check_id_unused(uow, command.case_id)
     if command.complaint:
-        command = msgspec.structs.replace(command, category=WRONGDOING)
+        command = msgspec.structs.replace(command, category=_choose_complaint_category(command.category, uow))
+    elif _is_complaint_category(command.category, uow):
+        command = msgspec.structs.replace(command, confidential=True)
     context = load_report_context(uow, command.grid_code, command.category)
     recogniser = get_recogniser(uow)
     found = recogniser.recognise(command.text[:MAX_TEXT_LENGTH], command.address[:MAX_TEXT_LENGTH])
@@ -105,6 +110,20 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
         return msgspec.structs.replace(save(joined, uow), repeated=True)
     save(outcome, uow)
     return outcome.case.receipt_with_danger()
+
+
+def _is_complaint_category(code: str | None, uow: UnitOfWork) -> bool:
+    """Return whether a code is for complaints about staff, even if it was retired while the report waited."""
+    named = uow.store(CategoryStore).get(code) if code is not None and is_code(code) else None
+    return named is not None and named.traits.procedure is Procedure.COMPLAINT
+
+
+def _choose_complaint_category(named: str | None, uow: UnitOfWork) -> str | None:
+    """Return the named category if it is one of complaints about staff, and otherwise the default one."""
+    category = find_category(uow, named)
+    if category is None or category.traits.procedure is not Procedure.COMPLAINT:
+        category = find_category_serving(uow, Purpose.STAFF_COMPLAINT)
+    return None if category is None else category.code
 
 
 def settle_on_spot(command: commands.SettleOnSpot, uow: UnitOfWork) -> CaseReceipt:
@@ -227,7 +246,8 @@ def create_from_resolution(fact: ResolutionCertified, uow: UnitOfWork) -> None:
 def create_from_watch(fact: WatchEscalated, uow: UnitOfWork) -> None:
     """Create a case from an escalated neighbour watch. Raises: UnknownGrid, which parks the event."""
     if uow.store(CaseStore).get(fact.case_id) is None:
-        context = load_report_context(uow, fact.grid, WATCH)
+        category = find_category_serving(uow, Purpose.WATCH_ALARM)
+        context = load_report_context(uow, fact.grid, None)._replace(category=category)
         save(reporting.create_from_watch(fact, context, now=uow.now), uow)
 
 

@@ -43,6 +43,7 @@ def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras:
     due = get_current_deadline(case.state, extras.wait, due_at=case.due_at, provisional=case.due_provisional)
     shown = copy_fields(case, CaseView)
     shown |= {
+        "traits": msgspec.UNSET if case.category is None else case.traits,
         "step": SIX_STEPS[case.state],
         "address": case.address if disclosure.exactly else None,
         "mine": case.is_reported_by(principal.account),

@@ -4,9 +4,10 @@ from datetime import datetime
 
 from msgspec.structs import replace
 
+from contracts.categories import Flag
 from contracts.intake.events import AbsenceNews, CaseAbsenceNoted
 from contracts.intake.views.absences import AbsenceCause
-from contracts.procedures import ENQUIRY, Procedure
+from contracts.procedures import Procedure
 from contracts.registry.events import AlarmNews, WatchAlarmUpdated
 from services.intake.case.absence_state import Absence
 from services.intake.case.absences import (
@@ -97,7 +98,7 @@ def _needs_conclusion(case: Case) -> bool:
     """Return whether the applicant is absent, or a party has died."""
     causes = {each.cause for each in list_absent_subjects(case)}
     if case.procedure is Procedure.APPLICATION:
-        return bool(causes) and case.category != ENQUIRY
+        return bool(causes) and not case.traits.has(Flag.ENQUIRY)
     return AbsenceCause.DECEASED in causes
 
 

@@ -11,12 +11,12 @@ from chassis.local_time import get_day_start
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
+from contracts.categories import Flag
 from contracts.intake.queries import GetProcedureCounts
-from contracts.intake.views.petitions import BACKLOG
 from contracts.intake.views.review import ProcedureCounts
 from contracts.procedures import AGREEMENTS, CENTRE, Finding, Procedure
 from services.intake.case.authority import get_visibility
-from services.intake.case.lists.expressions import IS_CONFIDENTIAL, PROCEDURE
+from services.intake.case.lists.expressions import IS_CONFIDENTIAL, PROCEDURE, has_flag
 from services.intake.case.models import cases
 from services.intake.case.states import State
 from services.intake.figures.review import check_period
@@ -38,7 +38,7 @@ def _select_matters(*, since: datetime, until: datetime, communities: list[str] 
     matters = (
         sa.select(
             PROCEDURE.label("procedure"),
-            sa.and_(c.category == BACKLOG, is_no_review).label("backlog"),
+            sa.and_(has_flag(Flag.BACKLOG), is_no_review).label("backlog"),
             is_one_of(c.state, (State.CLOSED, State.ARCHIVED)).label("closed"),
             sa.case((is_concluded, text_at(c.proceeding, "conclusion", "finding"))).label("finding"),
             (text_at(c.proceeding, "mediation", "kept") == inline("true")).label("kept"),

@@ -24,9 +24,10 @@ from chassis.data.sql import (
     text_at,
 )
 from chassis.principal import COMMUNITY_WORK
+from contracts.categories import Purpose
 from contracts.intake.views.cases import PageOrder
 from contracts.procedures import AUDIENCES, PROCEDURES, STAFF, CaseAudience
-from contracts.vocabulary import EMERGENCY, VIOLENCE, Role
+from contracts.vocabulary import Role
 from services.danger_order import get_cursor_rank
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, restrict_to_own_cases
@@ -42,6 +43,7 @@ from services.intake.case.lists.expressions import (
     IS_RELAYED,
     NEXT_DUE_AT,
     PROCEDURE,
+    serves,
 )
 from services.intake.case.lists.filters import Cursor, Filters
 from services.intake.case.models import cases, supporters, waits
@@ -61,7 +63,7 @@ _IS_ARCHIVABLE = sa.or_(
 )
 # The same as `Case.is_personal_danger`, or a public danger that has inherited a narrower audience.
 _IS_PRIVATE_DANGER = sa.and_(
-    c.audience.is_not(None), sa.or_(c.danger, is_one_of(c.category, (EMERGENCY, VIOLENCE)))
+    c.audience.is_not(None), sa.or_(c.danger, serves(Purpose.RESCUE, Purpose.VIOLENCE))
 )
 # A community that leads a private danger needs a redacted version too, and held words need a decision.
 _NEEDS_REDACTION = sa.or_(

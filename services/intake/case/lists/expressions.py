@@ -2,15 +2,29 @@
 
 import sqlalchemy as sa
 
-from chassis.data.sql import equals_any, inline, is_one_of, json_at, text_at
-from contracts.procedures import APPLICATIONS, PETITIONS, PROCEDURES, CaseAudience, Procedure
-from contracts.vocabulary import WATCH, WRONGDOING, Kind, Urgency
+from chassis.data.sql import Condition, Expression, equals_any, has_key, inline, is_one_of, json_at, text_at
+from contracts.categories import Flag, Purpose
+from contracts.procedures import PROCEDURES, CaseAudience, Procedure
 from services.danger_order import build_rank
 from services.intake.case.models import cases, waits
 from services.intake.case.states import By, State
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 
 c = cases.c
+
+
+def has_flag(flag: Flag, traits: Expression = c.stated_traits) -> Condition:
+    """Return the same as `Case.traits.has`; it is never NULL. `traits` is that column of an alias."""
+    return has_key(json_at(traits, "flags"), inline(flag)).is_(True)
+
+
+def serves(*purposes: Purpose, traits: Expression = c.stated_traits) -> Condition:
+    """Return the same as `Case.traits.serves`; it is never NULL."""
+    return sa.or_(*(has_key(json_at(traits, "purposes"), inline(each)).is_(True) for each in purposes))
+
+
+# The same as `Case.traits.meaning`, and NULL for a case without a category.
+MEANING = sa.cast(text_at(c.stated_traits, "meaning"), sa.Integer)
 
 # Neither closed nor set aside. This is the condition of the partial indexes of open cases.
 IS_OPEN = sa.and_(c.closed_at.is_(None), c.aside_at.is_(None))
@@ -29,19 +43,12 @@ IS_DENIED_DANGER = json_at(c.alarm, "denied") == inline("true")
 DANGER_RANK = build_rank(danger=c.danger, possible=IS_POSSIBLE_DANGER, denied=IS_DENIED_DANGER)
 
 # The same as `Case.is_complaint` and `Case.procedure`.
-IS_COMPLAINT = sa.or_(c.accusation.is_not(None), c.category.is_not_distinct_from(inline(WRONGDOING)))
+IS_COMPLAINT = sa.or_(
+    c.accusation.is_not(None), c.category_procedure.is_not_distinct_from(inline(Procedure.COMPLAINT))
+)
 PROCEDURE = sa.case(
     (IS_COMPLAINT, inline(Procedure.COMPLAINT)),
-    (is_one_of(c.category, APPLICATIONS), inline(Procedure.APPLICATION)),
-    (
-        sa.or_(c.kind == inline(Kind.DISPUTE), c.urgency == inline(Urgency.MEDIATION)),
-        inline(Procedure.DISPUTE),
-    ),
-    (
-        sa.or_(c.urgency == inline(Urgency.PETITION), sa.func.starts_with(c.category, inline(PETITIONS))),
-        inline(Procedure.PETITION),
-    ),
-    else_=inline(Procedure.REPAIR),
+    else_=sa.func.coalesce(c.category_procedure, inline(Procedure.REPAIR)),
 )
 # The same as `Case.confidential`.
 IS_CONFIDENTIAL = sa.or_(c.confidential_by.is_not(None), IS_COMPLAINT)
@@ -64,7 +71,7 @@ IS_WITHHELD = sa.or_(IS_CONFIDENTIAL, c.audience.is_not(None))
 IS_PRIVATE = sa.or_(
     IS_WITHHELD,
     ~is_one_of(PROCEDURE, (name for name, rules in PROCEDURES.items() if rules.public)),
-    c.category.is_not_distinct_from(inline(WATCH)),
+    serves(Purpose.WATCH_ALARM),
 )
 # A report without a category may turn out to be private, and what was published cannot be taken back.
 HIDES_PLACE = sa.or_(c.category.is_(None), IS_PRIVATE)

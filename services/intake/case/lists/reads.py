@@ -18,6 +18,7 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import ARRAY, distinct_on
 
 from chassis.data.sql import Expression, Query, execute_unprepared
+from contracts.categories import Traits
 from contracts.intake.views.cases import CaseSummary, PageOrder
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
@@ -44,6 +45,7 @@ _SUMMARY = (
     "version",
     "danger",
     "alarm",
+    "stated_traits",
 )
 _DUE = ("due_at", "due_provisional")
 _WAIT = Wait.__struct_fields__
@@ -152,6 +154,8 @@ def _to_list_row(row: Sequence[Any]) -> ListRow:
     wait = None if limits["case_id"] is None else msgspec.convert(limits, Wait)
     due = get_current_deadline(state, wait, due_at=due_at, provisional=provisional)
     alarm = params.pop("alarm") or {}
+    if (traits := params.pop("stated_traits")) is not None:
+        params["traits"] = msgspec.convert(traits, Traits)
     if params["danger"]:
         params |= {"certain": not alarm.get("possible"), "danger_denied": alarm.get("denied", False)}
     summary = CaseSummary(**params, step=SIX_STEPS[state], attempts=attempts, **due._asdict())

@@ -7,7 +7,6 @@ import sqlalchemy as sa
 
 from chassis.data.sql import Condition, Expression, inline
 from chassis.masking import INDEXED_NUMBER
-from contracts.vocabulary import WRONGDOING
 from services.intake.case.authority import Visibility
 from services.intake.case.lists.conditions import (
     Listing,
@@ -25,7 +24,6 @@ from services.intake.case.search.terms import CONFIDENTIAL, SET_ASIDE, may_be_ca
 KEYS = words.c["keys"]
 IS_INDEX_ROW = words.c.case_id == cases.c.case_id
 _NOTHING = inline("")
-_CONFIDENTIAL_TAGS = [CONFIDENTIAL, build_tag("category", WRONGDOING)]
 
 
 class IndexRow(NamedTuple):
@@ -77,7 +75,7 @@ def _build_readable(
     return sa.case(
         (keys.overlap(_list_tags(visibility, "reporter_id")), column),
         (~sa.or_(as_staff, as_department), _NOTHING),
-        (keys.overlap(_CONFIDENTIAL_TAGS), redacted),
+        (keys.overlap([CONFIDENTIAL]), redacted),
         (as_staff, column),
         else_=sa.func.regexp_replace(column, INDEXED_NUMBER, inline(" "), inline("g")),
     )

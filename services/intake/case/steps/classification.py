@@ -8,11 +8,12 @@ from chassis.principal import Principal
 from chassis.refusal import Invalid
 from contracts.intake.commands.corrections import CorrectCategory
 from contracts.intake.events import Classifier
-from contracts.procedures import Procedure, procedure_of
+from contracts.procedures import Procedure
 from contracts.vocabulary import Urgency
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
+from services.intake.case.categorising import copy_category
 from services.intake.case.errors import PrivateCategory
 from services.intake.case.guard_input import Classification
 from services.intake.case.permissions import authorize_actor, check_step
@@ -153,7 +154,11 @@ def _apply_correction(
         tuple(each for each in case.co_handlers if each != chosen) if co_handlers is None else co_handlers
     )
     same_departments = (chosen, set(helpers)) == (case.lead, set(case.co_handlers))
-    unchanged = same_departments and category is not None and category.code == case.category
+    same_category = category is not None and (category.code, category.traits.meaning) == (
+        case.category,
+        case.traits.meaning,
+    )
+    unchanged = same_departments and same_category
     row = check_step(
         case, Step.CORRECT_CATEGORY, actor, text=reason, request=choice._replace(changes_nothing=unchanged)
     )
@@ -179,14 +184,10 @@ def _compute_category_changes(case: Case, category: Category) -> dict[str, objec
     """Return the field changes for a category; a former complaint stays confidential. Raises: Invalid."""
     if case.is_incident and not category.may_be_incident:
         raise PrivateCategory(field="category")
-    changes: dict[str, object] = {
-        "category": category.code,
-        "kind": category.kind,
-        "urgency": category.urgency,
-    }
+    changes = copy_category(category)
     if case.is_complaint:
         changes["confidential_by"] = case.confidential_by or By.DISPATCHER
-    if procedure_of(category.code, category.kind, category.urgency) is not Procedure.COMPLAINT:
+    if category.traits.procedure is not Procedure.COMPLAINT:
         if case.accusation and case.accusation.declared:
             raise Invalid(
                 "the reporter has made this a complaint; keep that category, and split off any other matter",

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from contracts.intake.commands.cases import Allowance
 from contracts.intake.views.danger import DangerStatus
 from services.intake.case.case import Case
+from services.intake.case.categorising import copy_category
 from services.intake.case.errors import GuestLimit
 from services.intake.case.steps.danger import ANSWER_WITHIN
 
@@ -28,8 +29,6 @@ def hold_for_dispatcher(case: Case, exceeded: Allowance | None, *, now: datetime
     alarm = replace(case.current_alarm, in_flood=exceeded is Allowance.FLOODED)
     return replace(
         case.with_danger(beyond_limit=True, alarm=alarm, status=DangerStatus.SUSPECTED, due_at=None),
-        category=None,
-        kind=None,
-        urgency=None,
+        **copy_category(None),
         privacy=replace(case.privacy, unread=True),
     )

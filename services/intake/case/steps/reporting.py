@@ -16,13 +16,14 @@ from contracts.intake.events import Closure
 from contracts.intake.secrecy import asks_for_secrecy
 from contracts.intake.views.cases import DECIDED_WORK, Channel
 from contracts.intake.views.danger import DangerStatus
-from contracts.procedures import STAFF
+from contracts.procedures import STAFF, Procedure
 from contracts.registry.events import WatchEscalated
-from contracts.vocabulary import WRONGDOING, Evidence
+from contracts.vocabulary import Evidence
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Entry, Outcome, advance, chain_step
 from services.intake.case.authority import AccessScope, authorize
 from services.intake.case.case import Case, Stage, add_documents
+from services.intake.case.categorising import copy_category
 from services.intake.case.danger_state import Danger
 from services.intake.case.four_eyes import Interests
 from services.intake.case.guard_input import GuardInput, NewReport
@@ -72,14 +73,15 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     a voice recording, or if it mentions a staff post. A guest's report always waits, unless it joins an
     incident.
     """
-    is_confidential = command.confidential is True or command.category == WRONGDOING
+    category = context.category
+    names_complaint = category is not None and category.traits.procedure is Procedure.COMPLAINT
+    is_confidential = command.confidential is True or names_complaint
     by = authorize(principal, roles_of(Step.REPORT, None), _build_access_scope(context.grid))
     # A caller cannot see whether the box was ticked.
     is_confidential |= by in _FOR_OTHERS and asks_for_secrecy(command.text, command.address)
     if command.channel is Channel.MEETING:
         raise Invalid("not one of the choices", field="channel")
     evidence = validation.clean_evidence(command.evidence)
-    category = context.category
     request = NewReport(
         grid=context.grid,
         occurred_at=validation.clean_instant(command.occurred_at, "occurred_at", now=now),
@@ -303,9 +305,7 @@ def _create_case(
         "updated_at": now,
         "state_since": now,
         "danger": Danger(),
-        "category": None if category is None else category.code,
-        "kind": None if category is None else category.kind,
-        "urgency": None if category is None else category.urgency,
+        **copy_category(category),
     }
     return Case(**same | checked)
 

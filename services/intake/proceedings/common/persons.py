@@ -8,10 +8,11 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import NotFound
+from contracts.categories import Flag
 from contracts.intake.queries import GetCasePersons
 from contracts.intake.views.cases import PersonsOfCase
 from contracts.intake.views.proceedings import PersonPart
-from contracts.procedures import CENTRE, ENQUIRY, Procedure
+from contracts.procedures import CENTRE, Procedure
 from contracts.vocabulary import Role
 from services.intake.case import reads
 from services.intake.case.case import Case
@@ -45,7 +46,7 @@ def list_visible_parties(
         person_ids=_list_person_ids(case),
         with_contact=True,
         with_identity=case.procedure is Procedure.APPLICATION
-        and case.category != ENQUIRY
+        and not case.traits.has(Flag.ENQUIRY)
         and principal.has(Role.CLERK, Role.DEPARTMENT),
     )
     if case.submitter_id not in {None, case.reporter_id} and is_window(case, principal):

@@ -8,12 +8,12 @@ from msgspec.structs import replace
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from chassis.refusal import Invalid
+from contracts.categories import Purpose
 from contracts.envelope import uuid7
 from contracts.intake.commands.mediation import OpenMediation, RecordDispute, RecordMediationMeeting
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
-from contracts.vocabulary import VIOLENCE
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case
 from services.intake.case.handlers import check_id_unused, load_report_context
@@ -27,7 +27,7 @@ from services.intake.danger.recogniser import Recognition
 from services.intake.danger.repository import get_recogniser
 from services.intake.proceedings.common.loading import load_for_caller
 from services.intake.proceedings.mediation import steps, violence
-from services.intake.reference.repository import find_category
+from services.intake.reference.repository import find_category_serving
 
 
 def record_dispute(command: RecordDispute, uow: UnitOfWork) -> CaseReceipt:
@@ -85,7 +85,7 @@ def _report_separately(
 ) -> None:
     """Report violence or a danger from a dispute as a separate case."""
     grid = get_current_grid(uow, dispute)
-    category = find_category(uow, VIOLENCE) if to_police else None
+    category = find_category_serving(uow, Purpose.VIOLENCE) if to_police else None
     # Without the category, nothing else would tell the dispatcher why there is a second case.
     reason = violence.FOR_POLICE if to_police and category is None else ""
     words = f"{clean_text(text, 'text')}\n{reason}".strip()

@@ -20,7 +20,7 @@ from contracts.intake.commands.proceedings import ConcludeCase
 from contracts.intake.views.cases import Channel
 from contracts.intake.views.mediation import Mediation, MediationMeeting, PartyConsent
 from contracts.intake.views.proceedings import CasePerson, CaseProceeding, PersonPart
-from contracts.procedures import Finding, Procedure, procedure_of
+from contracts.procedures import Finding, Procedure
 from contracts.vocabulary import Role
 from services.intake.case import guards, validation
 from services.intake.case.advancing import Actor, Outcome, advance, chain_step
@@ -89,7 +89,7 @@ def _report(
     if not principal.has(Role.CLERK, Role.GRID_WORKER):
         raise Forbidden
     category, is_clerk = context.category, principal.has(Role.CLERK)
-    if category and procedure_of(category.code, category.kind, category.urgency) is not Procedure.DISPUTE:
+    if category and category.traits.procedure is not Procedure.DISPUTE:
         raise Invalid("choose a category of disputes", field="category")
     shared = {*command.__struct_fields__} & {*ReportCase.__struct_fields__} - {"category"}
     report = ReportCase(

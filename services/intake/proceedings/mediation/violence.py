@@ -11,6 +11,7 @@ from contracts.intake.views.cases import Redaction
 from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.case.advancing import Outcome, chain_step
 from services.intake.case.case import Case
+from services.intake.case.categorising import copy_category
 from services.intake.case.four_eyes import Interests
 from services.intake.case.states import By
 from services.intake.case.steps import danger, splitting
@@ -50,9 +51,7 @@ def report(
     )
     if category is not None:
         redaction = Redaction(text=FOR_POLICE)
-        case = replace(
-            case, category=category.code, kind=category.kind, urgency=category.urgency, redaction=redaction
-        )
+        case = replace(case, **copy_category(category), redaction=redaction)
     reported = splitting.record_second(
         danger.flag_report(case, found, now=now), dispute, second.grid, (), now=now
     )

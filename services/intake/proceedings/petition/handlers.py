@@ -11,11 +11,12 @@ from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Conflict, Forbidden, NotFound
+from contracts.categories import Flag
 from contracts.intake.commands import petitions as commands
 from contracts.intake.commands.cases import CaseCommand
 from contracts.intake.proceeding_queries import ListOpenPetitions
 from contracts.intake.views.cases import CaseReceipt
-from contracts.intake.views.petitions import BACKLOG, OpenPetition, OpenPetitions
+from contracts.intake.views.petitions import OpenPetition, OpenPetitions
 from contracts.limits import EXCERPT_CHARACTERS, MAX_TEXT_LENGTH
 from contracts.procedures import CENTRE, Procedure
 from services.intake.case import reads
@@ -85,7 +86,7 @@ def list_open_petitions(database: Database, principal: Principal, _query: ListOp
             case_id=each.case_id,
             number=each.number,
             excerpt=each.text[:EXCERPT_CHARACTERS],
-            backlog=each.category == BACKLOG,
+            backlog=each.traits.has(Flag.BACKLOG),
             lead=each.lead,
             due_on=rules.get_next_due_day(each),
             petition=get_petition(each),

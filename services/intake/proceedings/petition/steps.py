@@ -7,14 +7,16 @@ from msgspec.structs import replace
 
 from chassis.local_time import to_local_day
 from chassis.refusal import Conflict, Invalid
+from contracts.categories import Flag
 from contracts.intake.commands.petitions import MAX_POST_LENGTH
-from contracts.intake.views.petitions import BACKLOG, Petition, PetitionStage
+from contracts.intake.views.petitions import Petition, PetitionStage
 from contracts.intake.views.proceedings import CaseProceeding
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
 from contracts.vocabulary import Card
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
+from services.intake.case.categorising import CATEGORY_FIELDS
 from services.intake.case.lifecycle import Row
 from services.intake.case.permissions import check_timer_step
 from services.intake.case.records import get_petition, get_record
@@ -32,7 +34,7 @@ def accept(case: Case, row: Row, actor: Actor, leader_post: str) -> Outcome:
     petition, today = get_petition(case), to_local_day(actor.now)
     rules.check_reviewer(case)
     leader = fit_text(leader_post, "leader_post", 0, MAX_POST_LENGTH) or petition.leader_post
-    if case.category == BACKLOG and not leader:
+    if case.traits.has(Flag.BACKLOG) and not leader:
         raise Invalid("a backlog case needs a responsible leader; name the post", field="leader_post")
     limit = rules.ANSWER_WITHIN + timedelta(days=petition.extended_days)
     answer_by = petition.answer_by or min(today, rules.compute_notice_day(case)) + limit
@@ -99,9 +101,7 @@ def build_review_case(case: Case, actor: Actor, request: SecondCase, *, answer: 
     quoted = request._replace(text="\n\n".join(filter(None, parts))[:MAX_TEXT_LENGTH])
     return replace(
         build_second_case(replace(case, reported_at=actor.now, occurred_at=actor.now), quoted),
-        category=case.category,
-        kind=case.kind,
-        urgency=case.urgency,
+        **{name: getattr(case, name) for name in CATEGORY_FIELDS},
         proceeding=CaseProceeding(persons=get_record(case).persons, petition=review),
     )
 

@@ -214,5 +214,5 @@ def test_the_whole_district_is_sorted_and_counted_from_an_index_alone(intake: In
 
     page(intake, sort=sort)
     counting, sorting, *_ = plans
-    assert "Index Only Scan using cases_in_table" in counting
-    assert re.search("Index Only Scan (Backward )?using cases_in_table", sorting)
+    assert "Index Only Scan using cases_for_table" in counting
+    assert re.search("Index Only Scan (Backward )?using cases_for_table", sorting)

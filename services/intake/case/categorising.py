@@ -1,0 +1,21 @@
+"""What a case copies from its category. Pure."""
+
+from typing import Any
+
+from services.intake.reference.values import Category
+
+CATEGORY_FIELDS = ("category", "kind", "urgency", "stated_traits", "traits_for")
+
+
+def copy_category(category: Category | None) -> dict[str, Any]:
+    """Return the fields of a case that has this category, as it is defined now, or that has none."""
+    if category is None:
+        return dict.fromkeys(CATEGORY_FIELDS)
+    return {"category": category.code, "kind": category.kind, "urgency": category.urgency} | copy_traits(
+        category
+    )
+
+
+def copy_traits(category: Category) -> dict[str, Any]:
+    """Return the fields in which a case keeps the traits of its category."""
+    return {"stated_traits": category.traits, "traits_for": category.code}
