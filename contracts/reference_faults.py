@@ -74,13 +74,22 @@ REASONS = {
         "needs kind, department, urgency and limit", "类型、责任部门、紧急程度和时限都要填写"
     ),
     "unfit_first_level": Text(
-        "is of the first level and has a two-digit code and a name",
-        "没有上级编码的是大类，只填两位编码和名称；如果是小类，请填上级编码",
+        "is of the first level, which has only a code and a name",
+        "没有上级的是大类，只填编码和名称；如果是小类，请填上级编码",
     ),
     "first_level_missing": Text(
-        "does not stand below its first level", "上级编码须是已有的大类，并且与本编码的前两位相同"
+        "does not stand below a group that exists", "上级须是已有的大类或中类，请先添加上级，或改正上级编码"
     ),
-    "four_digits": Text("needs a four-digit code", "小类的编码是四位数字，如 0101"),
+    "parent_has_task": Text(
+        "stands below {parent}, which has a department and a limit; choose a group instead",
+        "的上级“{parent}”有责任部门和时限，下面不能再分类别；请另选一个大类或中类",
+    ),
+    "fourth_level": Text(
+        "would be on a fourth level; move it up", "已是第四级，类别最多分三级；请把它放到大类或中类下"
+    ),
+    "unfit_category_code": Text(
+        "needs a code of up to 32 letters, digits and hyphens", "编码只能用字母、数字和连字符，最多32位"
+    ),
     "unknown_department": Text(
         "names a department that does not exist",
         "责任部门不存在，请照部门列表填写名称或编码，或先添加这个部门",

@@ -5,12 +5,10 @@ from typing import Annotated
 
 import msgspec
 
+from contracts.categories import Flag, Traits
 from contracts.limits import Code, described
-from contracts.procedures import Procedure, procedure_of
+from contracts.procedures import Procedure
 from contracts.vocabulary import Urgency
-
-# Complaints about property management.
-_PROPERTY_SERVICE = "0305"
 
 
 class RemitKind(StrEnum):
@@ -19,17 +17,16 @@ class RemitKind(StrEnum):
     PROPERTY = "property"  # 物业公司
     STREET = "street"  # 街道办事处
 
-    def may_lead(self, category: str, kind: str | None, urgency: str | None) -> bool:
+    def may_lead(self, traits: Traits, urgency: str | None) -> bool:
         """Return whether a property company or a street office may lead a category.
 
         Urgent work is excluded, because it cannot wait for the order to be returned and sent elsewhere.
         """
-        procedure = procedure_of(category, kind, urgency)
         if urgency in {None, Urgency.URGENT}:
             return False
         if self is RemitKind.PROPERTY:
-            return procedure is Procedure.REPAIR and category != _PROPERTY_SERVICE
-        return procedure in {Procedure.REPAIR, Procedure.DISPUTE}
+            return traits.procedure is Procedure.REPAIR and not traits.has(Flag.ABOUT_PROPERTY_COMPANY)
+        return traits.procedure in {Procedure.REPAIR, Procedure.DISPUTE}
 
 
 class Remit(msgspec.Struct, frozen=True, kw_only=True):

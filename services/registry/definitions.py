@@ -51,9 +51,14 @@ class DefinitionStore(TableStore[K, StoredDefinition[V]], Generic[K, V]):
         stored = self.get(key)
         if stored is not None and stored.value == value:
             return False
+        self.announce(key, value, event, subject=subject)
+        return True
+
+    def announce(self, key: K, value: V, event: Payload | None, *, subject: str) -> None:
+        """Store `value` and publish `event`, if any, even if the value is unchanged."""
+        stored = self.get(key)
         emitted = 0 if stored is None else stored.emitted
         if event is not None:
             emitted = (emitted or self.count_earlier_events(key)) + 1
             self._uow.store(Outbox).event(event, subject=subject, sequence=emitted, ordering_key=subject)
         self.put(key, StoredDefinition(value, emitted))
-        return True

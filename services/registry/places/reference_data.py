@@ -11,6 +11,8 @@ from chassis.tables.errors import InvalidFile, Unreadable
 from chassis.tables.reader import read_records
 from chassis.tables.values import normalise_number, parse_day
 from chassis.working_calendar import Year
+from contracts.categories import Flag, Purpose, Traits
+from contracts.procedures import Procedure
 from contracts.registry.events import Tier
 from contracts.vocabulary import Kind, Urgency
 from services.registry.places.calendar.published import list_known_years
@@ -27,7 +29,8 @@ _COLUMNS = {
     "places.csv": f"code tier parent zh en fictional valid_from valid_to successor {_POSITION}",
     "estates.csv": f"grid mark zh en first last doorways households fictional valid_from {_POSITION}",
     "departments.csv": "code zh en former",
-    "categories.csv": "code parent zh en kind dept urgency limit small photos valid_from recommended",
+    "categories.csv": "code parent zh en kind dept urgency limit small photos valid_from recommended "
+    "procedure purposes flags",
 }
 
 
@@ -57,7 +60,7 @@ def read_template() -> ReferenceData:
     data = ReferenceData(
         places=[],
         departments=_read_data_file("departments.csv", parse_department),
-        categories=_read_data_file("categories.csv", parse_category),
+        categories=_read_data_file("categories.csv", _parse_standard_category),
         years=list_known_years(),
     )
     check_departments(data.departments)
@@ -176,8 +179,22 @@ def parse_department(row: Row) -> Department:
     return Department(code=row["code"], name_zh=row["zh"], name_en=row["en"], former=row["former"])
 
 
+def _parse_standard_category(row: Row) -> Category:
+    """Return the category in a row of `categories.csv`; it resembles itself. Raises: ValueError."""
+    category = parse_category(row)
+    if category.is_group:
+        return category
+    traits = Traits(
+        procedure=Procedure(row["procedure"]),
+        purposes=tuple(map(Purpose, row["purposes"].split())),
+        flags=tuple(map(Flag, row["flags"].split())),
+        resembles=category.code,
+    )
+    return msgspec.structs.replace(category, traits=traits)
+
+
 def parse_category(row: Row) -> Category:
-    """Return the category in a row of `categories.csv`. Raises: ValueError."""
+    """Return the category in a row, without its traits. Raises: ValueError."""
     return Category(
         code=row["code"],
         parent=row["parent"] or None,

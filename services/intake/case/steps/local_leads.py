@@ -46,7 +46,7 @@ def may_lead(local: LocalLead, case: Case, category: Category) -> bool:
     return (
         covers(local, case)
         and category.code in local.remit.categories
-        and local.remit.kind.may_lead(category.code, category.kind, category.urgency)
+        and local.remit.kind.may_lead(category.traits, category.urgency)
         and not (case.confidential or case.danger.is_active or is_blamed(local, _list_texts(case)))
     )
 

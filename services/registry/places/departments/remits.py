@@ -17,7 +17,7 @@ _NO_BUREAUS = ("COM", "SBX")
 
 def list_allowed_categories(kind: RemitKind, categories: Iterable[Category]) -> tuple[str, ...]:
     """Return the codes of the categories whose cases a local department of this kind may lead."""
-    return tuple(each.code for each in categories if kind.may_lead(each.code, each.kind, each.urgency))
+    return tuple(each.code for each in categories if kind.may_lead(each.traits, each.urgency))
 
 
 def list_supervised(code: str, departments: Iterable[Department]) -> list[Department]:

@@ -56,6 +56,8 @@ categories = sa.Table(
     sa.Column("photos", sa.Boolean, nullable=False),
     sa.Column("valid_from", sa.Date, nullable=False),
     sa.Column("valid_to", sa.Date),
+    sa.Column("traits", JSONB, nullable=False, server_default="{}"),
+    sa.Column("street_leads", sa.Boolean, nullable=False, server_default="false"),
     sa.Column("emitted", sa.Integer, nullable=False),
 )
 

@@ -11,7 +11,6 @@ from msgspec.structs import replace
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid, NotFound
-from contracts.legacy_categories import infer_traits
 from contracts.registry.queries.organisation import GetPlaceHistory
 from contracts.registry.queries.people import GetCommunity
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
@@ -92,13 +91,14 @@ def get_place_history(database: Database, query: GetPlaceHistory) -> PlaceHistor
 
 
 def list_categories(database: Database, _query: ListCategories) -> tuple[CategoryView, ...]:
-    """Return the categories of both levels, including closed ones, which old cases still use."""
+    """Return the categories of all levels, including closed ones, which old cases still use."""
     with database.reading() as connection:
         found = repository.list_all_categories(connection)
         names = list_earlier_names(list_versions(connection))
     views = _build_views_with_earlier_names(found, CategoryView, names, ReferenceKind.CATEGORY)
-    inferred = ((each, infer_traits(each.code, each.kind, each.urgency, each.name_zh)) for each in views)
-    return tuple(replace(each, procedure=traits.procedure, traits=traits) for each, traits in inferred)
+    return tuple(
+        replace(view, procedure=each.traits.procedure) for view, each in zip(views, found, strict=True)
+    )
 
 
 def list_departments(database: Database, _query: ListDepartments) -> tuple[DepartmentView, ...]:

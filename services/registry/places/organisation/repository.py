@@ -81,7 +81,7 @@ class DepartmentStore(DefinitionStore[str, Department], table=departments, lock=
 
 
 class CategoryStore(DefinitionStore[str, Category], table=categories, lock="UPDATE", upsert=True):
-    """The categories of both levels, written after the departments that they refer to."""
+    """The categories of all levels, written after the departments that they refer to."""
 
     flush_order: ClassVar[int] = 1
 
@@ -181,7 +181,7 @@ def list_own_households(connection: Connection, account: UUID | None) -> tuple[s
 
 
 def list_all_categories(connection: Connection) -> list[Category]:
-    """Return the categories of both levels by code."""
+    """Return the categories of all levels by code."""
     return [known.value for known in CategoryStore.read(connection, "ORDER BY code", {})]
 
 

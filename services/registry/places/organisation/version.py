@@ -28,6 +28,7 @@ TYPES: Mapping[ReferenceKind, type[Definition]] = {
 }
 KINDS = {type_: kind for kind, type_ in TYPES.items()}
 _SHOWN_ELSEWHERE = ("code", "valid_from")
+_IMPLIED_AT_FIRST = ("parent", "meaning")
 _OF_REORGANISATIONS = ("parent_since", "successors", "street_office")
 
 
@@ -84,7 +85,9 @@ def check_versions(present: CurrentDefinitions, versions: Iterable[Version], *, 
         check_tree(find_in_force(day, present.places, Place, ordered).values())
         check_departments(departments.values())
         check_categories(
-            find_in_force(day, present.categories, Category, ordered).values(), departments=departments
+            find_in_force(day, present.categories, Category, ordered).values(),
+            departments=departments,
+            on=day,
         )
 
 
@@ -139,14 +142,27 @@ def _get_display_names(value: Definition) -> tuple[str, str]:
 
 
 def _iter_changed_fields(before: Definition | None, after: Definition) -> Iterator[ChangedField]:
-    for field in after.__struct_fields__:
-        old, new = _format_value(getattr(before, field, None)), _format_value(getattr(after, field))
-        is_first_parent = field == "parent" and before is None
-        if old != new and not is_first_parent and field not in (*_SHOWN_ELSEWHERE, *_OF_REORGANISATIONS):
+    earlier = {} if before is None else _list_fields(before)
+    for field, value in _list_fields(after).items():
+        old, new = _format_value(earlier.get(field)), _format_value(value)
+        is_implied = field in _IMPLIED_AT_FIRST and before is None
+        if old != new and not is_implied and field not in (*_SHOWN_ELSEWHERE, *_OF_REORGANISATIONS):
             yield ChangedField(field=field, before=old, after=new)
 
 
+def _list_fields(definition: Definition) -> dict[str, Any]:
+    """Return the fields of a definition; each of a category's traits counts as one."""
+    fields = msgspec.structs.asdict(definition)
+    if isinstance(definition, Category):
+        fields |= msgspec.structs.asdict(fields.pop("traits"))
+        if definition.is_group:
+            fields["procedure"] = None
+    return fields
+
+
 def _format_value(value: Any) -> str | None:
+    if isinstance(value, tuple):
+        return ",".join(value) or None
     if isinstance(value, Remit):
         return ";".join((value.supervisor, ",".join(value.categories), ",".join(value.places), value.kind))
     if isinstance(value, bool):

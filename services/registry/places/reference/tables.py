@@ -214,7 +214,10 @@ def _parse_definition(
     is_untranslated = before is not None and "en" not in cells and row["en"] == _format_cell(before, "zh")
     if not row["en"] or is_untranslated:
         row["en"] = row["zh"]
-    return _READ[kind](row | {"code": code})
+    found = _READ[kind](row | {"code": code})
+    if isinstance(found, Category) and isinstance(before, Category):
+        return replace(found, traits=before.traits, street_leads=before.street_leads)
+    return found
 
 
 def _parse_code(text: str) -> tuple[ReferenceKind, str]:
