@@ -23,6 +23,16 @@ class Cell(NamedTuple):
     numeric: bool = False
 
 
+class Marks(NamedTuple):
+    """The positions of a row's cells that are struck through, and of those merged with another row's."""
+
+    struck: tuple[int, ...] = ()
+    merged: tuple[int, ...] = ()
+
+
+NO_MARKS = Marks()
+
+
 class Row(NamedTuple):
     """A row with its number in the spreadsheet.
 
@@ -34,6 +44,7 @@ class Row(NamedTuple):
     cells: list[Cell]
     hidden: bool = False
     delimited: bool = False
+    marks: Marks = NO_MARKS
 
 
 class Worksheet(NamedTuple):

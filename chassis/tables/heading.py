@@ -28,8 +28,10 @@ class Layout:
     first non-empty cell is used. A file with a hidden row is refused, unless `reports_hidden` says that
     the reader of its lines reports such a row itself.
 
-    A file needs at least one of the columns in `one_of`. If it has none of them, a heading that is a key of
-    `stand_ins` is read as the column that the key maps to.
+    A file needs at least one of the columns in `one_of`. A heading that is a key of `stand_ins` is read as
+    the column that the key maps to, if the file lacks that column and any other that can replace it.
+
+    `identifying` columns hold numbers or dates; there a text such as 0 or 未办理 counts as empty.
 
     `extras` are treated like `alternatives`, except that a row that fills only `extras` yields no line, and
     that their heading may also name a group of columns. `notes` are fields that the user can choose for a
@@ -49,7 +51,9 @@ class Layout:
         stand_ins: Mapping[str, str] | None = None,
         notes: Sequence[str] = (),
         exclusive: bool = False,
+        identifying: Sequence[str] = (),
     ) -> None:
+        self.identifying = frozenset(identifying)
         self.fields, self.exclusive = (*columns, *notes), exclusive
         self.one_of, self.stand_ins = tuple(one_of), stand_ins or {}
         self.reports_hidden = reports_hidden
@@ -189,11 +193,11 @@ def name_columns(columns: Sequence[Column], layout: Layout) -> tuple[Column, ...
         )
         for each in columns
     ]
-    if not any(each.name in layout.one_of for each in columns):
-        columns = [
-            each._replace(name=layout.stand_ins.get(compact(each.heading), each.name)) for each in columns
-        ]
-    return tuple(columns)
+    present = {each.name for each in columns}
+    if not present.isdisjoint(layout.one_of):
+        present.update(layout.one_of)
+    wanted = {heading: name for heading, name in layout.stand_ins.items() if name not in present}
+    return tuple(each._replace(name=wanted.get(compact(each.heading), each.name)) for each in columns)
 
 
 def _merge_two_rows(upper: list[str], lower: list[str], layout: Layout) -> list[str] | None:

@@ -21,7 +21,7 @@ _ENTRY, _SMALL_SECTOR, _SMALL_STREAM = 128, 64, 4096
 def find_hidden_rows(content: bytes) -> list[set[int]]:
     """Return the numbers of the hidden rows of each sheet, in the workbook's order of sheets."""
     if not content.startswith(b"PK"):
-        return _find_in_xls(_read_workbook_stream(content))
+        return _find_in_xls(read_workbook_stream(content))
     with zipfile.ZipFile(io.BytesIO(content)) as packed:
         if _BOOK in packed.namelist():
             return [_find_in_xlsx_sheet(packed.read(name)) for name in list_xlsx_sheets(packed)]
@@ -77,18 +77,18 @@ def _find_in_ods(xml: bytes) -> list[set[int]]:
 
 
 def _find_in_xls(stream: bytes) -> list[set[int]]:
-    starts = [_unpack_numbers(data[:4])[0] for kind, data in _iter_records(stream, 0) if kind == _SHEET]
+    starts = [_unpack_numbers(data[:4])[0] for kind, data in iter_records(stream, 0) if kind == _SHEET]
     return [
         {
             int.from_bytes(data[:2], "little") + 1
-            for kind, data in _iter_records(stream, start)
+            for kind, data in iter_records(stream, start)
             if kind == _ROW and data[12] & _NO_HEIGHT
         }
         for start in starts
     ]
 
 
-def _iter_records(stream: bytes, at: int) -> Iterator[tuple[int, bytes]]:
+def iter_records(stream: bytes, at: int) -> Iterator[tuple[int, bytes]]:
     """Yield the type and the data of the records of one part of a workbook."""
     kind = 0
     while kind != _END and at + 4 <= len(stream):
@@ -97,7 +97,7 @@ def _iter_records(stream: bytes, at: int) -> Iterator[tuple[int, bytes]]:
         at += 4 + size
 
 
-def _read_workbook_stream(content: bytes) -> bytes:
+def read_workbook_stream(content: bytes) -> bytes:
     """Return the workbook's records from their compound file."""
     size = 1 << content[30]
     sectors, header = _split(content[size:], size), _unpack_numbers(content[:512])

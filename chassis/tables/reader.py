@@ -5,10 +5,11 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from chassis.tables import heading as headings
-from chassis.tables.cells import Cell, Row, compact
+from chassis.tables.cells import NO_MARKS, Cell, Marks, Row, compact
 from chassis.tables.errors import InvalidFile
 from chassis.tables.heading import Column, Heading, Layout
 from chassis.tables.matching import Match, match_file
+from chassis.tables.values import is_stand_in
 from chassis.yielding import iter_yielding
 
 _ROWS_NAMED, _MAX_UNNAMED = 10, 100
@@ -28,6 +29,8 @@ class Line(NamedTuple):
     `differing` lists the names whose duplicate columns disagree. `row` holds the original cells. `surplus`
     has the positions of filled cells beyond the last heading. The row is `shifted` if a stray delimiter may
     have pushed cells beyond the last heading; then no cell can be trusted to be in the right column.
+
+    `struck` names the columns whose cell is struck through, wholly or in part.
     """
 
     number: int
@@ -37,6 +40,8 @@ class Line(NamedTuple):
     hidden: bool = False
     surplus: tuple[int, ...] = ()
     shifted: bool = False
+    struck: frozenset[str] = frozenset()
+    marks: Marks = NO_MARKS
 
     def text(self, column: str) -> str | None:
         """Return the content of a column."""
@@ -138,6 +143,8 @@ def _build_line(row: Row, named: Sequence[Column], layout: Layout) -> Line:
         cell = row.cells[column.position] if column.position < len(row.cells) else None
         if column.name is None or cell is None or _is_empty(cell):
             continue
+        if column.name in layout.identifying and is_stand_in(cell.text):
+            continue
         before = cells.setdefault(column.name, cell)
         if (
             before is not cell
@@ -145,7 +152,13 @@ def _build_line(row: Row, named: Sequence[Column], layout: Layout) -> Line:
             and compact(before.text) != compact(cell.text)
         ):
             differing.add(column.name)
-    return Line(row.number, cells, frozenset(differing), row.cells, row.hidden)
+    line = Line(row.number, cells, frozenset(differing), row.cells, row.hidden, marks=row.marks)
+    if not row.marks.struck:
+        return line
+    struck = [cell for at, cell in enumerate(row.cells) if at in row.marks.struck]
+    return line._replace(
+        struck=frozenset(name for name, cell in cells.items() if any(cell is each for each in struck))
+    )
 
 
 def read_records(content: bytes, columns: Sequence[str]) -> list[dict[str, str]]:

@@ -32,6 +32,17 @@ _IDEOGRAPHS = "\u3400-\u9fff\uf900-\ufaff\U00020000-\U000323af"
 _GAP = re.compile(rf"(?<=[{_IDEOGRAPHS}]) +(?=[{_IDEOGRAPHS}])")
 # Names of some peoples have a dot between their parts; keyboards offer many.
 _DOT = re.compile(rf"(?<=[{_IDEOGRAPHS}]) *[·•・‧∙⋅.] *(?=[{_IDEOGRAPHS}])")
+_STAND_IN = re.compile(
+    r"[-0/\\.:*?x×_]+|(\d)\1{6,}|1900-0?1-0?0|[暂均]?[无没]有?(电话|手机|号码?|身份证|证件?|户口)?|"
+    r"[暂尚]?[未待](办理?|办证|补办?|补充|提供|登记|填写?|采集|上户口?|落户|查|定|核实?|知)|"
+    r"补?办理?中|不详|不清楚?|不知道?|空缺?|缺失?|n/a|null|none|nan",
+    re.IGNORECASE,
+)
+
+
+def is_stand_in(text: str) -> bool:
+    """Return whether a text only fills the place of a missing number or date: `0`, `无`, `未办理`."""
+    return _STAND_IN.fullmatch(compact(text)) is not None
 
 
 def parse_day(text: str) -> date | None:

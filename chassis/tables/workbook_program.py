@@ -12,11 +12,12 @@ import runpy
 import sys
 import warnings
 import zipfile
-from collections.abc import Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Container, Iterable, Mapping, Sequence
 from datetime import datetime, time, timedelta
 from itertools import islice
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 import msgspec
 from python_calamine import CalamineSheet, CalamineWorkbook, PasswordError, SheetVisibleEnum
@@ -26,6 +27,7 @@ MEMORY_BYTES, CPU_S = 1024 * 1024 * 1024, 60
 MAX_UNPACKED_BYTES = 256 * 1024 * 1024
 MAX_COLUMNS = 100
 _HIDDEN_ROWS = Path(__file__).with_name("hidden_rows.py")
+_STRUCK_CELLS = Path(__file__).with_name("struck_cells.py")
 _MARKUP = Path(__file__).with_name("markup.py")
 # The fast parser allocates the whole rectangle around a sheet's cells.
 _MAX_EMPTY_CELLS = 3_000_000
@@ -42,7 +44,25 @@ _DIGITS: Final = 15
 
 Cells = list[tuple[str, bool]]
 Merged = tuple[int, int, int]
-Sheets = list[tuple[str, list[tuple[int, Cells, bool]]]]
+# The fields of `cells.Row`, of which the last ones may be left out.
+Rows = list[tuple[Any, ...]]
+Sheets = list[tuple[str, Rows]]
+
+
+class Converted(NamedTuple):
+    """The numbered rows of a sheet, and for each row the positions of its vertically merged cells."""
+
+    rows: list[tuple[int, Cells]]
+    merged: Mapping[int, list[int]]
+
+    def mark(self, hidden: Container[int], struck: Mapping[int, list[int]]) -> Rows:
+        """Return the rows, each with whether it is hidden and with its struck and merged cells."""
+        return [
+            (number, cells, number in hidden, False, (struck.get(number, ()), self.merged.get(number, ())))
+            if number in struck or number in self.merged
+            else (number, cells, number in hidden)
+            for number, cells in self.rows
+        ]
 
 
 def main(input_fd: int, output_fd: int, max_rows: int, markup: str) -> None:
@@ -70,7 +90,7 @@ def _read_markup_sheets(content: bytes, max_rows: int, markup: str) -> str | She
                 content = packed.read("content.xml")
         for sheet in runpy.run_path(str(_MARKUP))[f"parse_{markup}_sheets"](content.decode()):
             rows = _convert_rows(sheet.rows.items(), sheet.merged, max_rows)
-            found.append((sheet.name, [(number, cells, number in sheet.hidden) for number, cells in rows]))
+            found.append((sheet.name, rows.mark(sheet.hidden, {})))
     except MemoryError:
         return "too_large"
     except Exception:  # noqa: BLE001 - damaged files raise anything
@@ -88,6 +108,7 @@ def read_sheets(content: bytes, max_rows: int) -> str | Sheets:
         with CalamineWorkbook.from_filelike(io.BytesIO(content)) as book:
             visible = [each.name for each in book.sheets_metadata if each.visible == SheetVisibleEnum.Visible]
             hidden = dict(zip(book.sheet_names, _find_hidden_rows(content), strict=False))
+            struck = dict(zip(book.sheet_names, _find_struck_cells(content), strict=False))
             sparse = dict(zip(book.sheet_names, _find_sparse_sheets(content), strict=False))
             found = {
                 name: _read_sparse_rows(content, name, xml, max_rows)
@@ -101,10 +122,12 @@ def read_sheets(content: bytes, max_rows: int) -> str | Sheets:
         return "protected"
     except Exception:  # noqa: BLE001 - damaged files raise anything
         return "not_a_workbook"
-    return [
-        (name, [(number, cells, number in hidden.get(name, ())) for number, cells in rows])
-        for name, rows in found.items()
-    ]
+    return [(name, rows.mark(hidden.get(name, ()), struck.get(name, {}))) for name, rows in found.items()]
+
+
+def _find_struck_cells(content: bytes) -> list[dict[int, list[int]]]:
+    found: list[dict[int, list[int]]] = runpy.run_path(str(_STRUCK_CELLS))["find_struck_cells"](content)
+    return found
 
 
 def _find_hidden_rows(content: bytes) -> list[set[int]]:
@@ -112,7 +135,7 @@ def _find_hidden_rows(content: bytes) -> list[set[int]]:
     return found
 
 
-def _read_rows(sheet: CalamineSheet, max_rows: int) -> list[tuple[int, Cells]]:
+def _read_rows(sheet: CalamineSheet, max_rows: int) -> Converted:
     above, before = sheet.start or (0, 0)
     rows = ([*[""] * before, *row] for row in sheet.to_python())
     merged = [(top + 1, bottom + 1, left) for (top, left), (bottom, _) in sheet.merged_cell_ranges or ()]
@@ -144,7 +167,7 @@ def _to_column_number(letters: bytes) -> int:
     return number
 
 
-def _read_sparse_rows(content: bytes, name: str, xml: bytes, max_rows: int) -> list[tuple[int, Cells]]:
+def _read_sparse_rows(content: bytes, name: str, xml: bytes, max_rows: int) -> Converted:
     from openpyxl import load_workbook  # noqa: PLC0415 - it is slow to start
 
     sheet = load_workbook(io.BytesIO(content), read_only=True, data_only=True)[name]
@@ -169,13 +192,13 @@ def _needs_full_parse(content: bytes) -> bool:
         )
 
 
-def _restore_formats(content: bytes, found: dict[str, list[tuple[int, Cells]]]) -> None:
+def _restore_formats(content: bytes, found: dict[str, Converted]) -> None:
     """Restore the leading zeros of formatted numbers (000007) and the `#N/A` of failed formulas."""
     # It takes three times as long to start as everything else, and few files need it.
     from openpyxl import load_workbook  # noqa: PLC0415
 
     book = load_workbook(io.BytesIO(content), read_only=True, data_only=True)
-    for name, rows in found.items():
+    for name, (rows, _) in found.items():
         by_number = dict(rows)
         # Some programs write a wrong size of the sheet.
         book[name].reset_dimensions()
@@ -194,12 +217,12 @@ def _restore_formats(content: bytes, found: dict[str, list[tuple[int, Cells]]]) 
 
 def _convert_rows(
     rows: Iterable[tuple[int, Sequence[Any]]], merged: Sequence[Merged], max_rows: int
-) -> list[tuple[int, Cells]]:
+) -> Converted:
     """Convert numbered rows and drop empty ones; a vertically merged cell is copied to each of its rows."""
     converted = ((number, _convert_row(row)) for number, row in rows if row.count("") < len(row))
     filled = ((number, row) for number, row in converted if any(text for text, _ in row))
     kept = list(islice(filled, max_rows))
-    by_number = dict(kept)
+    by_number, shared = dict(kept), defaultdict[int, list[int]](list)
     for top, bottom, column in merged:
         first = by_number.get(top, [])
         if bottom > top and column < len(first):
@@ -208,7 +231,10 @@ def _convert_rows(
                 if row is not None:
                     row.extend([("", False)] * (column + 1 - len(row)))
                     row[column] = first[column]
-    return kept
+                    shared[number].append(column)
+                    if column not in shared[top]:
+                        shared[top].append(column)
+    return Converted(kept, shared)
 
 
 def _convert_row(row: Sequence[Any]) -> Cells:
