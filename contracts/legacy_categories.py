@@ -24,6 +24,7 @@ _PURPOSES = {
     "1106": Purpose.HOUSEHOLD_SERVICE,
     "1201": Purpose.ERRAND,
 }
+CODES_WITH_PURPOSES = tuple(_PURPOSES)
 _CATALOGUE = (
     *("0801", "0802", "0804", "0805", "0806", "0880", "0901", "0902", "0904"),
     *("1001", "1002", "1004", "1005", "1006", "1102", "1204"),

@@ -89,7 +89,8 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
         cases = [each for each in found if is_staff_for(principal, each.access_scope)]
         if not cases:
             return OpenDangers(items=())
-        recogniser, today = load_recogniser(connection), to_local_day(cell_now(connection))
+        today = to_local_day(cell_now(connection))
+        recogniser = load_recogniser(connection, today)
         in_force = {
             each.code: each for each in CategoryStore.read(connection, "", {}) if each.in_force(today)
         }

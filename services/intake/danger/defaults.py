@@ -1,14 +1,29 @@
 """The default danger rules, used until a district saves its own."""
 
+import tomllib
 from functools import cache
 from pathlib import Path
+from typing import Any
 
 import msgspec
 
+from contracts.categories import Purpose
 from contracts.intake.views.danger import DangerRules
 
 
 @cache
 def load_default_rules() -> DangerRules:
-    """Return the rules of `rules.toml`."""
-    return msgspec.toml.decode(Path(__file__).with_name("rules.toml").read_bytes(), type=DangerRules)
+    """Return the rules of `rules.toml`. They name no category; `routing.py` adds the district's."""
+    found = _read_file()
+    rules = [each | {"category": None} for each in found["rules"]]
+    return msgspec.convert(found | {"rules": rules, "category": None}, DangerRules)
+
+
+@cache
+def load_default_purposes() -> dict[str, Purpose]:
+    """Return the kind of rescue that each default rule needs, by the rule's name."""
+    return {each["name"]: Purpose(each["purpose"]) for each in _read_file()["rules"]}
+
+
+def _read_file() -> dict[str, Any]:
+    return tomllib.loads(Path(__file__).with_name("rules.toml").read_text(encoding="utf-8"))

@@ -13,7 +13,6 @@ from msgspec import UNSET
 
 from chassis.refusal import Refusal
 from contracts.intake.views.danger import ContextWords, DangerRule, DangerRules
-from contracts.vocabulary import EMERGENCY, VIOLENCE
 from services.intake.danger.defaults import load_default_rules
 from services.intake.danger.patterns import (
     CLAUSE_ENDS,
@@ -27,8 +26,6 @@ from services.intake.danger.patterns import (
 )
 from services.intake.danger.resemblance import find_alarming_passage
 
-# They have no work left once nobody is in danger, unlike a gas leak or a broken lift.
-_ONLY_RESCUES = frozenset({EMERGENCY, "0491", VIOLENCE})
 # Distances in Chinese characters.
 SENTENCE, NEARBY, BEFORE, AFTER, NEXT_TO = 80, 40, 16, 20, 1
 _LETTERS_PER_CHARACTER = 3
@@ -89,9 +86,19 @@ class _MatchSite(NamedTuple):
 
 
 class Recogniser:
-    """A district's rules, compiled. Raises: UnreadableRule."""
+    """A district's rules, compiled. Raises: UnreadableRule.
 
-    def __init__(self, rules: DangerRules) -> None:
+    `only_rescues` are the categories that have no other work. `general_rescue` takes a danger that nobody
+    else would.
+    """
+
+    def __init__(
+        self,
+        rules: DangerRules,
+        only_rescues: frozenset[str] = frozenset(),
+        general_rescue: str | None = None,
+    ) -> None:
+        self._only_rescues, self.general_rescue = only_rescues, general_rescue
         self.other_category = rules.category
         self._rescue_categories = {each.category for each in rules.rules if each.category}
         self._with_examples = rules.examples
@@ -130,7 +137,7 @@ class Recogniser:
 
     def is_only_rescue(self, category: str | None) -> bool:
         """Return whether a category is used for nothing but rescues."""
-        return category is not None and category in {*_ONLY_RESCUES, self.other_category}
+        return category is not None and category in {*self._only_rescues, self.other_category}
 
     def is_rescue(self, category: str | None, found: Recognition | None) -> bool:
         """Return whether a category's department is a rescuer for the danger that was found, if any."""

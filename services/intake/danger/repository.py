@@ -1,7 +1,7 @@
 """The versions of the danger rules in PostgreSQL."""
 
-from datetime import datetime
-from functools import cache, lru_cache
+from datetime import date, datetime
+from functools import lru_cache
 from uuid import UUID
 
 import msgspec
@@ -14,9 +14,12 @@ from chassis.data import direct
 from chassis.data.store import Store
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import to_local_day
+from contracts.categories import Traits
 from contracts.intake.views.danger import DangerRules
-from services.intake.danger.defaults import load_default_rules
 from services.intake.danger.recogniser import Recogniser
+from services.intake.danger.routing import Routing, list_named_codes
+from services.intake.reference.repository import list_purpose_holders
 
 BUILT_IN = 1
 metadata = sa.MetaData()
@@ -28,21 +31,28 @@ versions = sa.Table(
     sa.Column("saved_at", TIMESTAMP(timezone=True), nullable=False),
     sa.Column("saved_by", ID, nullable=False),
     sa.Column("rules", JSONB, nullable=False),
+    sa.Column("traits", JSONB, nullable=False, server_default="{}"),
 )
 
 _LATEST = "SELECT version, saved_at FROM danger_rules ORDER BY version DESC LIMIT 1"
 # A version's number alone is not enough: after a restore it can be given again.
 Stamp = tuple[int, datetime]
-_rules_in_force: dict[Stamp, DangerRules] = {}
 
 
 class SavedRules(msgspec.Struct, frozen=True, kw_only=True):
-    """One saved version of the rules, with its author and time."""
+    """One saved version of the rules, with its author and time.
+
+    `traits` are those that its categories had then; an earlier release stored none.
+    """
 
     version: int
     saved_at: datetime
     saved_by: UUID
     rules: DangerRules
+    traits: dict[str, Traits] = {}
+
+
+_rules_in_force: dict[Stamp, SavedRules] = {}
 
 
 class RuleVersions(TableStore[int, SavedRules], table=versions):
@@ -54,7 +64,7 @@ class CurrentRecogniser(Store[str, Recogniser]):
 
     def load_many(self, keys: list[str]) -> dict[str, Recogniser]:
         """Return the recogniser for the latest rules; every key maps to that same recogniser."""
-        return dict.fromkeys(keys, load_recogniser(self.connection))
+        return dict.fromkeys(keys, load_recogniser(self.connection, to_local_day(self._uow.now)))
 
 
 def get_recogniser(uow: UnitOfWork) -> Recogniser:
@@ -64,29 +74,41 @@ def get_recogniser(uow: UnitOfWork) -> Recogniser:
     return found
 
 
-def load_recogniser(connection: Connection) -> Recogniser:
-    """Return the recogniser for the current rules; it is recompiled only when they change."""
+def load_recogniser(connection: Connection, today: date) -> Recogniser:
+    """Return the recogniser for the current rules; it is recompiled only when they or the rescuers change."""
     stamp = _read_latest_stamp(connection)
-    if stamp is None:
-        return compile_default_rules()
-    rules = _rules_in_force.get(stamp)
-    if rules is None:
-        rules = RuleVersions.find(connection, [stamp[0]])[stamp[0]].rules
+    saved = None if stamp is None else _rules_in_force.get(stamp)
+    if stamp is not None and saved is None:
+        saved = RuleVersions.find(connection, [stamp[0]])[stamp[0]]
         _rules_in_force.clear()
-        _rules_in_force[stamp] = rules
-    return compile_rules(rules)
+        _rules_in_force[stamp] = saved
+    return build_recogniser(saved, load_routing(connection, saved, today))
 
 
-@cache
-def compile_default_rules() -> Recogniser:
-    """Return the built-in rules, compiled."""
-    return Recogniser(load_default_rules())
+def load_routing(connection: Connection, saved: SavedRules | None, today: date) -> Routing:
+    """Return the routing for saved rules, or for the built-in ones."""
+    named = () if saved is None else list_named_codes(saved.rules)
+    return Routing(list_purpose_holders(connection, also=named), today)
+
+
+def route_rules(saved: SavedRules | None, routing: Routing) -> DangerRules:
+    """Return saved rules, or the built-in ones, with the categories that they lead to."""
+    if saved is None:
+        return routing.route_default_rules()
+    return routing.route_saved_rules(saved.rules, saved.traits)
+
+
+def build_recogniser(saved: SavedRules | None, routing: Routing) -> Recogniser:
+    """Return the recogniser for saved rules, or for the built-in ones."""
+    return compile_rules(route_rules(saved, routing), routing.only_rescues, routing.general_rescue)
 
 
 @lru_cache(maxsize=4)
-def compile_rules(rules: DangerRules) -> Recogniser:
+def compile_rules(
+    rules: DangerRules, only_rescues: frozenset[str] = frozenset(), general_rescue: str | None = None
+) -> Recogniser:
     """Compile rules, which takes about 0.2 s and is cached. Raises: UnreadableRule."""
-    return Recogniser(rules)
+    return Recogniser(rules, only_rescues, general_rescue)
 
 
 def read_latest_version(connection: Connection) -> int:

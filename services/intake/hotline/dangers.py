@@ -9,9 +9,11 @@ import msgspec
 import sqlalchemy as sa
 from msgspec.structs import replace
 
+from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
@@ -185,7 +187,7 @@ def recognise_dangers(database: Database, principal: Principal, query: Recognise
     """Return the positions of the texts that describe a danger. Raises: Forbidden."""
     _check_hotline(principal)
     with database.reading() as connection:
-        recogniser = load_recogniser(connection)
+        recogniser = load_recogniser(connection, to_local_day(cell_now(connection)))
     return tuple(at for at, text in enumerate(query.texts) if recogniser.recognise(text[:MAX_TEXT_LENGTH]))
 
 

@@ -9,12 +9,14 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.data import direct
+from chassis.data.store import Store
 from chassis.data.table_store import TableStore, list_columns
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from contracts.categories import Purpose
+from contracts.legacy_categories import CODES_WITH_PURPOSES
 from services.intake.reference.changes import GridChange
-from services.intake.reference.values import Category, Department, Grid, Place, is_code
+from services.intake.reference.values import Category, Department, Grid, Place, choose_holder, is_code
 
 metadata = sa.MetaData()
 
@@ -79,6 +81,8 @@ SELECT {list_columns(categories)}, (
 ) AS local_leads
 FROM categories WHERE code = ANY(%(codes)s)
 """  # noqa: S608 - the model's names
+# Rows of an earlier release state no traits, and are found by their codes.
+_HOLDERS = "WHERE stated_traits -> 'purposes' <> '[]' OR code = ANY(%(codes)s)"
 _COUNTS = sa.text(
     "SELECT (SELECT count(*) FROM places), (SELECT count(*) FROM categories), "
     "(SELECT count(*) FROM departments), (SELECT count(*) FROM working_year)"
@@ -107,11 +111,21 @@ class PlaceStore(TableStore[str, Place], table=places, upsert=True):
 
 
 class CategoryStore(TableStore[str, Category], table=categories, upsert=True):
-    """Second-level categories by code."""
+    """Categories by code."""
 
     def load_many(self, keys: list[str]) -> dict[str, Category]:
         """Read categories with their local leads."""
         return load_categories_with_leads(self.connection, keys)
+
+
+class PurposeHolders(Store[str, tuple[Category, ...]]):
+    """The categories that have a purpose, under one `KEY`."""
+
+    KEY = "all"
+
+    def load_many(self, keys: list[str]) -> dict[str, tuple[Category, ...]]:
+        """Read the categories."""
+        return dict.fromkeys(keys, tuple(list_purpose_holders(self.connection)))
 
 
 class DepartmentStore(TableStore[str, Department], table=departments, upsert=True):
@@ -179,14 +193,15 @@ def find_category(uow: UnitOfWork, code: str | None) -> Category | None:
 
 
 def find_category_serving(uow: UnitOfWork, purpose: Purpose) -> Category | None:
-    """Return the category in force that has a purpose.
+    """Return the category in force that has a purpose. A batch of messages looks the purposes up once."""
+    holders = uow.store(PurposeHolders).get(PurposeHolders.KEY) or ()
+    holder = choose_holder(holders, purpose, to_local_day(uow.now))
+    return None if holder is None else find_category(uow, holder.code)
 
-    While a purpose passes from one category to another, both may have it for a moment; the newer one counts.
-    """
-    today = to_local_day(uow.now)
-    known = CategoryStore.read(uow.connection, "ORDER BY valid_from DESC, code", {})
-    code = next((each.code for each in known if each.traits.serves(purpose) and each.in_force(today)), None)
-    return find_category(uow, code)
+
+def list_purpose_holders(connection: Connection, *, also: Iterable[str] = ()) -> list[Category]:
+    """Return the few categories that have a purpose, and those with the codes `also`, without local leads."""
+    return CategoryStore.read(connection, _HOLDERS, {"codes": [*CODES_WITH_PURPOSES, *also]})
 
 
 def find_unknown_departments(uow: UnitOfWork, codes: Iterable[str]) -> tuple[str, ...]:

@@ -1,11 +1,12 @@
 """Places, categories and departments, with the fields that case steps need. Pure."""
 
+from collections.abc import Iterable
 from datetime import date
 from re import compile as pattern
 
 import msgspec
 
-from contracts.categories import Flag, Traits
+from contracts.categories import Flag, Purpose, Traits
 from contracts.legacy_categories import infer_traits
 from contracts.registry.events import Tier
 from contracts.registry.remits import Remit
@@ -95,6 +96,15 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     def in_force(self, day: date) -> bool:
         """Return whether new cases may use this category on `day`."""
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
+
+
+def choose_holder(categories: Iterable[Category], purpose: Purpose, day: date) -> Category | None:
+    """Return the category in force that has a purpose.
+
+    While a purpose passes from one category to another, both may have it for a moment; the newer one counts.
+    """
+    holders = (each for each in categories if each.traits.serves(purpose) and each.in_force(day))
+    return max(holders, key=lambda each: (each.valid_from, each.code), default=None)
 
 
 class Department(msgspec.Struct, frozen=True, kw_only=True):

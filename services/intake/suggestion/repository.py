@@ -35,7 +35,7 @@ class Models(msgspec.Struct, frozen=True, kw_only=True):
     """What was learned, and from how many cases. A model without labels has learned nothing.
 
     `thresholds` is keyed by precision in percent. It omits any precision that the district's cases do not
-    reach.
+    reach. `meanings` are those that the categories had in the training; an earlier release stored none.
     """
 
     categories: LinearModel = LinearModel()
@@ -43,6 +43,7 @@ class Models(msgspec.Struct, frozen=True, kw_only=True):
     category_cases: int = 0
     department_cases: int = 0
     thresholds: dict[int, Threshold] = {}
+    meanings: dict[str, int] = {}
 
 
 def read_training_time(connection: Connection) -> datetime | None:

@@ -12,10 +12,12 @@ from weakref import WeakKeyDictionary
 from sqlalchemy import Connection, Engine
 
 from chassis.data.engine import Database
+from contracts.categories import Purpose
 from contracts.intake.views.cases import Suggestion
-from contracts.vocabulary import WRONGDOING
+from contracts.procedures import Procedure
+from services.intake.reference.meanings import FIRST_MEANING
 from services.intake.reference.repository import CategoryStore, DepartmentStore
-from services.intake.reference.values import Category
+from services.intake.reference.values import Category, choose_holder
 from services.intake.suggestion import repository
 from services.intake.suggestion.linear import LinearModel, build_from_samples
 from services.intake.suggestion.repository import Models
@@ -28,19 +30,16 @@ _SUSPICIOUS_SHARE = 0.1
 
 
 class Suggester:
-    """A process's copy of the trained `models`."""
+    """A process's copy of the trained `models`, and of the code of the `staff_complaint` category."""
 
     def __init__(self) -> None:
         self.models = Models()
         self._categories: dict[str, Category] = {}
         self._departments: set[str] = set()
-        self._samples = LinearModel()
+        self._samples = self._model = LinearModel()
+        self.staff_complaint: str | None = None
         self._trained_at: datetime | None = None
         self._next = 0.0
-
-    @property
-    def _model(self) -> LinearModel:
-        return self.models.categories if self.models.categories.labels else self._samples
 
     def refresh(self, connection: Connection, today: date) -> None:
         """Reload the categories and departments in force and the models, at most every `READ_AGAIN_S`."""
@@ -54,7 +53,25 @@ class Suggester:
         self._departments = {each.code for each in working if each.remit is None}
         if (trained_at := repository.read_training_time(connection)) != self._trained_at:
             self.models, self._trained_at = repository.load(connection), trained_at
+        self._model = self.models.categories if self._is_model_usable() else self._samples
+        holder = choose_holder(in_force.values(), Purpose.STAFF_COMPLAINT, today)
+        self.staff_complaint = None if holder is None else holder.code
         self._next = time.monotonic() + READ_AGAIN_S
+
+    def _is_model_usable(self) -> bool:
+        """Return whether the trained model knows a category in force, and none in an earlier meaning."""
+        known = [code for code in self.models.categories.labels if code in self._categories]
+        return bool(known) and all(
+            self.get_meaning(code) == self.models.meanings.get(code, FIRST_MEANING) for code in known
+        )
+
+    def get_meaning(self, code: str | None) -> int | None:
+        """Return the meaning in which a category is suggested, or None if it is not in force."""
+        category = self._categories.get(code or "")
+        return None if category is None else category.traits.meaning
+
+    def _is_complaint(self, code: str) -> bool:
+        return self._categories[code].traits.procedure is Procedure.COMPLAINT
 
     def rank_by_sample_words(self, text: str) -> list[tuple[str, float]]:
         """Return the likeliest categories with their probabilities, using the sample words only."""
@@ -78,18 +95,18 @@ class Suggester:
         return tuple(islice(found, MAX_SUGGESTIONS))
 
     def find_fitting_category(self, text: str, *, lead: str) -> str | None:
-        """Return the likeliest category for a report that goes to `lead`; never the wrongdoing category."""
+        """Return the likeliest category for a report that goes to `lead`; never one for complaints."""
         weights = {
             each.label: each.share * (_OWN_CATEGORY if category.department == lead else 1)
             for each in self._model.guess_labels(text)
-            if each.label != WRONGDOING and (category := self._categories.get(each.label))
+            if (category := self._categories.get(each.label)) and not self._is_complaint(each.label)
         }
         return max(weights, key=weights.__getitem__, default=None)
 
     def suspects_wrongdoing(self, text: str) -> bool:
         """Return whether a text may report wrongdoing, according to the trained model or the sample words."""
         learned = (each.category for each in self.suggest_categories(text) if each.share >= _SUSPICIOUS_SHARE)
-        return WRONGDOING in learned or WRONGDOING in dict(self.rank_by_sample_words(text)[:1])
+        return any(map(self._is_complaint, (*learned, *dict(self.rank_by_sample_words(text)[:1]))))
 
     def suggest_departments(self, text: str) -> tuple[str, ...]:
         """Return the departments that have completed reports like this one, the likeliest first."""
@@ -128,14 +145,19 @@ def load_categories_in_force(connection: Connection, today: date) -> dict[str, C
 
 
 def build_samples(categories: Iterable[Category]) -> dict[str, str]:
-    """Return the name and the sample words of each category, by code."""
+    """Return the name and the sample words of each category, by code.
+
+    The words are those of the standard category that it resembles. If several resemble the same one, their
+    names tell them apart.
+    """
+    words = load_sample_words()
     return {
-        each.code: " ".join(dict.fromkeys([each.name, *load_sample_words().get(each.code, "").split()]))
+        each.code: " ".join(dict.fromkeys([each.name, *words.get(each.traits.resembles or "", "").split()]))
         for each in categories
     }
 
 
 @cache
 def load_sample_words() -> dict[str, str]:
-    """Return the sample words of categories by code."""
+    """Return the sample words of the standard categories by code."""
     return tomllib.loads(Path(__file__).with_name("words.toml").read_text(encoding="utf-8"))

@@ -19,7 +19,6 @@ from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
 from contracts.intake.views.cases import CaseSummary, PageOrder, Suggestion, TriageItem, TriagePage
-from contracts.vocabulary import WRONGDOING
 from services.danger_order import DangerRank, rank_danger
 from services.intake.case import models, reads
 from services.intake.case.authority import get_location_visibility, get_visibility
@@ -201,12 +200,11 @@ def _suggest_categories(suggester: Suggester, case: Case) -> tuple[Suggestion, .
     community. A report that mentions a staff post may be a complaint however it is worded, so the category
     for complaints is added as its last suggestion.
     """
+    code = suggester.staff_complaint
     guessed = () if case.is_complaint else suggester.suggest_categories(case.text, named=case.category)
-    if not (case.is_complaint or case.may_accuse_unread) or any(
-        each.category == WRONGDOING for each in guessed
-    ):
+    if not (case.is_complaint or case.may_accuse_unread) or any(each.category == code for each in guessed):
         return guessed
-    found = suggester.suggest_categories("", named=WRONGDOING)
+    found = suggester.suggest_categories("", named=code)
     share = 1.0 if case.is_complaint else 0.0
-    complaint = (msgspec.structs.replace(each, share=share) for each in found if each.category == WRONGDOING)
+    complaint = (msgspec.structs.replace(each, share=share) for each in found if each.category == code)
     return (*guessed[: MAX_SUGGESTIONS - 1], *complaint)

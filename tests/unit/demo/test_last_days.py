@@ -17,9 +17,9 @@ from demo.plans.sample_case import Turn
 from demo.samples.journal import Journal
 from demo.samples.steps import REPORTS, STEPS
 from services.intake.case.steps.complaints import find_accusation
-from services.intake.danger.repository import compile_default_rules
 from services.intake.figures.queries import MINIMUM_VOLUME
 from tests.unit.demo.plans import DATA
+from tests.unit.intake.danger.standard_rules import compile_default_rules
 
 NEW_YEAR = datetime(2026, 1, 1, 1, tzinfo=UTC)
 CALENDAR = Calendar.of(DATA.years)

@@ -11,8 +11,8 @@ from demo.plans.plan import Plan, plan_half_year
 from demo.plans.planned_case import Action, ActionKind, PlannedCase
 from demo.plans.slots import BEGIN, END
 from demo.plans.volumes import REFORMED, apply_scale, apportion
-from services.intake.danger.repository import compile_default_rules
 from tests.unit.demo.plans import DATA, SCALES, SEEDS, planned
+from tests.unit.intake.danger.standard_rules import compile_default_rules
 
 pytestmark = pytest.mark.whole
 # Their reasons are values of closed lists.

@@ -47,7 +47,8 @@ from services.intake.case import repository as cases
 from services.intake.case.case import Case
 from services.intake.case.persistence import save
 from services.intake.case.time_limits import CurrentDeadline, get_current_deadline
-from services.intake.danger.repository import CurrentRecogniser, compile_default_rules
+from services.intake.danger.repository import CurrentRecogniser, build_recogniser
+from services.intake.danger.routing import Routing
 from services.intake.reference import repository as mirror
 from services.intake.reference.values import Category, Department, Place
 from tests.support.memory import Line, MemoryService
@@ -239,13 +240,19 @@ def _intake() -> MemoryService:
             found[entry.case_id] = (*found.get(entry.case_id, ()), entry)
         return found
 
+    def categories(service: MemoryService) -> tuple[Category, ...]:
+        return tuple(service.tables[mirror.CategoryStore].values())
+
     service = MemoryService(
         "intake",
         events=intake_handlers.EVENTS,
         commands=(*intake_handlers.COMMANDS, *danger_handlers.COMMANDS),
         derived={
             cases.StoredTimelines: lives,
-            CurrentRecogniser: lambda _: {"current": compile_default_rules()},
+            CurrentRecogniser: lambda each: {
+                "current": build_recogniser(None, Routing(categories(each), START.date()))
+            },
+            mirror.PurposeHolders: lambda each: {mirror.PurposeHolders.KEY: categories(each)},
         },
         methods=_MONDAY_TO_FRIDAY,
     )

@@ -85,7 +85,8 @@ def _decide(case: Case, uow: UnitOfWork, *, suggester: Suggester, percent: int) 
     category = find_category(uow, suggester.find_fitting_category(case.text, lead=lead))
     if category is None or department is None or department.removed or department.remit:
         return None
-    if find_duplicates(uow.connection, [case], now=uow.now)[case.case_id]:
+    has_changed = category.traits.meaning != suggester.get_meaning(category.code)
+    if has_changed or find_duplicates(uow.connection, [case], now=uow.now)[case.case_id]:
         return None
     return classify_automatically(case, category, lead=lead, now=uow.now)
 

@@ -11,8 +11,9 @@ from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.danger import resemblance, training
 from services.intake.danger.defaults import load_default_rules
 from services.intake.danger.recogniser import Recogniser, Recognition, UnreadableRule
-from services.intake.danger.repository import compile_default_rules
+from services.intake.danger.routing import Routing
 from services.registry.places import reference_data
+from tests.unit.intake.danger.standard_rules import DAY, STANDARD, compile_default_rules
 
 DATA = Path(__file__).parent / "data"
 ADDRESS = "您好，我是城东区幸福大道阳光花园小区八号楼二单元的业主，去年搬来的，物业费一直按时交，"
@@ -305,7 +306,8 @@ def test_the_time_grows_no_faster_than_the_text(piece: str) -> None:
 
 def test_every_built_in_rule_leads_to_an_urgent_category() -> None:
     urgent = {each.code for each in reference_data.read().categories if each.urgency == "U"}
-    assert {load_default_rules().category, *(each.category for each in load_default_rules().rules)} <= urgent
+    rules = Routing(STANDARD, DAY).route_default_rules()
+    assert {rules.category, *(each.category for each in rules.rules)} <= urgent
 
 
 def test_no_text_of_the_tests_is_among_the_examples() -> None:
