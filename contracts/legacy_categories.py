@@ -10,6 +10,8 @@ from contracts.categories import Flag, Purpose, Traits
 from contracts.procedures import Procedure
 from contracts.vocabulary import Kind, Urgency
 
+# For queries over rows that an earlier release has written.
+LEGACY_COMPLAINT = "0702"
 _PURPOSES = {
     "0304": Purpose.LIFT_RESCUE,
     "0402": Purpose.GAS_LEAK,

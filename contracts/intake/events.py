@@ -86,7 +86,8 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     `building` is absent if none was chosen, and for a confidential case. `rescue` marks the steps that give a
     danger to its rescuer. `restriction` is absent for a repair that the whole community may read.
     `possible` marks a danger that is not certain. `submitter_id` is the resident who sent an application from
-    home; its reporter is the applicant.
+    home; its reporter is the applicant. `meaning` is the one that the category's code had when the case got
+    it, and is absent for the first.
     """
 
     type: ClassVar[str]
@@ -103,6 +104,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     restriction: Restriction | UnsetType = UNSET
     possible: bool | UnsetType = UNSET
     submitter_id: UUID | UnsetType = UNSET
+    meaning: int | UnsetType = UNSET
 
 
 class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):

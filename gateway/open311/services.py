@@ -13,6 +13,7 @@ from gateway.http.errors import wants_chinese
 from gateway.open311.rendering import Value
 
 _LIMIT = re.compile(r"(\d+)(wd|d|h)")
+_STREET_OFFICE = Name(zh="事发地街道办事处", en="the street office of the place")
 _UNITS = {
     "wd": Name(zh="个工作日", en="working day"),
     "d": Name(zh="天", en="day"),
@@ -45,6 +46,8 @@ class Services:
     def notice(self, category: CategoryView) -> str:
         """Return the service notice of a category: the responsible department and the time limit."""
         department = get_name(self._names, category.department) or category.department or ""
+        if category.street_leads:
+            department = _STREET_OFFICE.zh if wants_chinese() else _STREET_OFFICE.en
         limit = _LIMIT.fullmatch(category.limit or "")
         if limit is None:
             return department

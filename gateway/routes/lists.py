@@ -21,7 +21,7 @@ from contracts.intake.views.cases import (
 )
 from contracts.intake.views.danger import OpenDangers
 from contracts.intake.views.nearby import PublicMatters
-from contracts.vocabulary import WRONGDOING, Name
+from contracts.vocabulary import Name
 from gateway.app_services import app_services, principal, send_query
 from gateway.auth.access import DISTRICT
 from gateway.media.preview import encode_data_url
@@ -117,7 +117,7 @@ def enrich_agenda(found: Agenda) -> Agenda:
             if each.case_id in excerpts
             else each
             for each in listed
-            if (sees_all and each.category != WRONGDOING) or each.case_id in excerpts
+            if (sees_all and not each.is_complaint) or each.case_id in excerpts
         )
 
     meetings = tuple(

@@ -42,6 +42,7 @@ class AgendaItem(msgspec.Struct, frozen=True, kw_only=True):
 
     `excerpt` is how the report begins. The gateway adds it to the first hundred items; it is None for others.
     The gateway adds `is_private` to the same items; it is false only for a repair that is not confidential.
+    `is_complaint` marks a complaint about staff.
     """
 
     item_id: UUID
@@ -58,6 +59,7 @@ class AgendaItem(msgspec.Struct, frozen=True, kw_only=True):
     text: str | None
     excerpt: str | None = None
     is_private: bool = True
+    is_complaint: bool = False
 
 
 class CertifiedView(msgspec.Struct, frozen=True, kw_only=True):

@@ -22,12 +22,13 @@ class RecordDispute(CaseCommand):
 
     With `terms`, the dispute is recorded as settled by an oral agreement, which a colleague follows up. A
     dispute with violence, a danger to life or a request for secrecy is never settled like this. A clerk
-    records the dispute in the name of the first party. The place is found as for a report.
+    records the dispute in the name of the first party. The place is found as for a report. Without a
+    category, the guidance centre chooses one.
     """
 
     method: ClassVar[str] = "record_dispute"
     worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place")
-    category: Code
+    category: Code | None = None
     text: Annotated[str, words(1, MAX_TEXT_LENGTH)]
     occurred_at: datetime
     violence: Violence

@@ -5,6 +5,8 @@ from datetime import date
 import msgspec
 
 from chassis.working_time import Limit, Unit
+from contracts.categories import Traits
+from contracts.legacy_categories import infer_traits
 from contracts.registry.events import CategoryDefined
 from contracts.vocabulary import Urgency
 
@@ -33,10 +35,16 @@ class Assignment(msgspec.Struct, frozen=True, kw_only=True):
     kind: str
     urgency: str
     limit: str
+    stated_traits: Traits | None = None
+
+    @property
+    def traits(self) -> Traits:
+        """What the category is, also if an earlier release stored the assignment."""
+        return self.stated_traits or infer_traits(self.category, self.kind, self.urgency)
 
 
 class Matrix(msgspec.Struct, frozen=True, kw_only=True):
-    """All assignments of one category, oldest first; none is ever deleted."""
+    """All assignments of one category in its latest meaning, oldest first."""
 
     assignments: tuple[Assignment, ...] = ()
 
@@ -50,13 +58,24 @@ def build_assignment(event: CategoryDefined) -> Assignment:
         kind=event.kind.value,
         urgency=event.urgency.value,
         limit=event.limit,
+        stated_traits=event.get_traits(),
     )
 
 
 def assign(matrix: Matrix | None, new: Assignment) -> Matrix:
-    """Return the matrix with `new` added, replacing any assignment that starts on the same day."""
-    others = [each for each in matrix.assignments if each.valid_from != new.valid_from] if matrix else []
-    return Matrix(assignments=tuple(sorted([*others, new], key=lambda each: each.valid_from)))
+    """Return the matrix with `new` added, replacing any assignment that starts on the same day.
+
+    The assignments of a code's earlier meanings are dropped.
+    """
+    known = [*(matrix.assignments if matrix else ()), new]
+    meaning = max(each.traits.meaning for each in known)
+    by_day = {each.valid_from: each for each in known if each.traits.meaning == meaning}
+    return Matrix(assignments=tuple(by_day[day] for day in sorted(by_day)))
+
+
+def keep_meaning(matrix: Matrix | None, meaning: int) -> Matrix | None:
+    """Return the matrix if it is about this meaning of its code, else None."""
+    return matrix if matrix and all(each.traits.meaning == meaning for each in matrix.assignments) else None
 
 
 def find_assignment(matrix: Matrix | None, day: date) -> Assignment | None:

@@ -5,6 +5,7 @@ from collections import defaultdict
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Store
@@ -23,6 +24,7 @@ responsibility = sa.Table(
     sa.Column("kind", sa.Text, nullable=False),
     sa.Column("urgency", sa.Text, nullable=False),
     sa.Column("limit", sa.Text, nullable=False),
+    sa.Column("stated_traits", JSONB),
 )
 
 department = sa.Table(
@@ -37,15 +39,17 @@ department = sa.Table(
 )
 
 _MATRIX = """
-SELECT category, valid_from, department, kind, urgency, "limit" FROM responsibility
+SELECT category, valid_from, department, kind, urgency, "limit", stated_traits FROM responsibility
 WHERE category = ANY(%(keys)s) ORDER BY category, valid_from
 """
 _WITHOUT_QUEUE = "SELECT code FROM department WHERE browser_only"
 _DELETE_UNSENT = sa.text("DELETE FROM outbox WHERE sent_at IS NULL AND destination = :destination")
 _ASSIGN = (
     "ON CONFLICT (category, valid_from) DO UPDATE SET department = EXCLUDED.department, "
-    'kind = EXCLUDED.kind, urgency = EXCLUDED.urgency, "limit" = EXCLUDED."limit"'
+    'kind = EXCLUDED.kind, urgency = EXCLUDED.urgency, "limit" = EXCLUDED."limit", '
+    "stated_traits = EXCLUDED.stated_traits"
 )
+_FORGET = sa.text("DELETE FROM responsibility WHERE category = :category AND valid_from <> ALL(:kept)")
 
 
 class Responsibilities(Store[str, Matrix]):
@@ -59,7 +63,11 @@ class Responsibilities(Store[str, Matrix]):
         return {category: Matrix(assignments=tuple(rows)) for category, rows in found.items()}
 
     def save_many(self, changes: list[Change[str, Matrix]]) -> None:
-        """Write new and changed assignments."""
+        """Write new and changed assignments, and delete those of an earlier meaning."""
+        for change in changes:
+            kept = [each.valid_from for each in change.new.assignments]
+            if change.old and any(each.valid_from not in kept for each in change.old.assignments):
+                self.connection.execute(_FORGET, {"category": change.key, "kept": kept})
         rows = [
             msgspec.structs.asdict(each)
             for change in changes

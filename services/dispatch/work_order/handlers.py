@@ -28,7 +28,7 @@ from contracts.procedures import UNRESTRICTED
 from contracts.states import OPEN_ORDER_STATES
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.clock import get_clock
-from services.dispatch.responsibility.matrix import find_limit, find_responsible
+from services.dispatch.responsibility.matrix import Matrix, find_limit, find_responsible, keep_meaning
 from services.dispatch.responsibility.repository import Responsibilities
 from services.dispatch.work_order import offering, proceedings
 from services.dispatch.work_order.callers import INTAKE
@@ -162,8 +162,7 @@ def _choose_next_handlers(event: CaseReopened, uow: UnitOfWork) -> Handlers:
         return _get_previous_handlers(last)._replace(designated=last.designated or event.lead is not None)
     if event.lead is not None:
         return Handlers(event.lead, designated=True)
-    matrix = uow.store(Responsibilities).get(event.category)
-    return Handlers(find_responsible(matrix, to_local_day(event.at)))
+    return Handlers(find_responsible(_find_matrix(event, uow), to_local_day(event.at)))
 
 
 def _get_previous_handlers(last: CaseRecord) -> Handlers:
@@ -175,8 +174,13 @@ def _find_original_limit(event: AcceptedCaseEvent, uow: UnitOfWork) -> str:
     last = uow.store(Cases).get(event.case_id)
     if last is not None:
         return last.limit
-    matrix = uow.store(Responsibilities).get(event.category)
+    matrix = _find_matrix(event, uow)
     return find_limit(matrix, to_local_day(event.at), event.urgency, rescue=event.rescue is True)
+
+
+def _find_matrix(event: AcceptedCaseEvent, uow: UnitOfWork) -> Matrix | None:
+    """Return the assignments of the case's category, unless its code means something else by now."""
+    return keep_meaning(uow.store(Responsibilities).get(event.category), event.meaning or 1)
 
 
 def _derive_first_order_id(event: AcceptedCaseEvent) -> UUID:

@@ -45,6 +45,7 @@ work_order = sa.Table(
     sa.Column("emitted", sa.BigInteger, nullable=False),
     sa.Column("version", sa.BigInteger, nullable=False),
     sa.Column("restriction", JSONB),
+    sa.Column("stated_procedure", sa.Text),
     sa.Column("danger", sa.Boolean, nullable=False),
     sa.Column("possible", sa.Boolean, nullable=False),
     sa.Index("work_order_of_case", "case_id", "cycle"),
@@ -124,6 +125,8 @@ work_order_case = sa.Table(
     sa.Column("returned_by", JSONB, nullable=False),
     sa.Column("merged", sa.Boolean, nullable=False),
     sa.Column("former_leads", JSONB, nullable=False),
+    sa.Column("meaning", sa.Integer, nullable=False, server_default="1"),
+    sa.Column("is_complaint", sa.Boolean),
 )
 
 # The number of events that all orders of a case have had; it gives the next one its sequence.

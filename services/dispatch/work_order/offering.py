@@ -11,6 +11,8 @@ from chassis.working_time import Due, Limit
 from contracts.department import Change, Part
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderOfferedAgain, WorkOrderRecalled
 from contracts.intake.events import AcceptedCaseEvent
+from contracts.procedures import Procedure
+from contracts.restriction_in_events import read_restriction
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.deadline import Clock, Term, compute_due_time, sign_by, start_term
 from services.dispatch.work_order.callers import INTAKE, SYSTEM, Caller
@@ -127,6 +129,8 @@ def build_case_record(
         designated=order.designated,
         returned_by=last.returned_by if last else (),
         merged=last is not None and last.merged,
+        meaning=case.meaning or 1,
+        is_complaint=order.procedure is Procedure.COMPLAINT,
     )
 
 
@@ -302,6 +306,7 @@ def build_order(
         danger=of.danger,
         possible=of.possible is True,
         restriction=of.restriction or None,
+        stated_procedure=of.procedure if isinstance(of, WorkOrder) else read_restriction(of).procedure,
     )
 
 

@@ -13,8 +13,9 @@ from chassis.data.sql import Condition, Expression, Query, equals_any, fetch_val
 from chassis.principal import Principal
 from contracts.dispatch.views import SupervisionView
 from contracts.intake.views.cases import PageOrder
+from contracts.legacy_categories import LEGACY_COMPLAINT
 from contracts.procedures import PROCEDURES, CaseAudience, Procedure
-from contracts.vocabulary import WRONGDOING, Evidence, Role
+from contracts.vocabulary import Evidence, Role
 from services.danger_order import build_rank
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.models import (
@@ -307,11 +308,17 @@ def _is_due_before(moment: Expression | datetime, department: str | None) -> Con
     return _order.c.id.in_(sa.select(work_order_part.c.order_id).where(work_order_part.c.runs_to < moment))
 
 
-_IS_COMPLAINT = sa.func.coalesce(_case.c.category, _order.c.category) == inline(WRONGDOING)
+# The codes count only in rows that an earlier release writes during an upgrade.
+_WAS_GIVEN_AS_COMPLAINT = sa.func.coalesce(
+    _order.c.stated_procedure == inline(Procedure.COMPLAINT), _order.c.category == inline(LEGACY_COMPLAINT)
+)
+_IS_COMPLAINT = sa.func.coalesce(
+    _case.c.is_complaint, _case.c.category == inline(LEGACY_COMPLAINT), _WAS_GIVEN_AS_COMPLAINT
+)
 _IS_HIDDEN = _IS_COMPLAINT | (text_at(_RESTRICTION, "audience") == inline(CaseAudience.HIDDEN))
 _IS_RESCUE = (text_at(_RESTRICTION, "rescue") == inline("true")).is_(sa.true())
 # A department that had the case before it turned out to be a complaint may be the accused.
-_WAS_GIVEN_AS_IT_IS = (_order.c.category == inline(WRONGDOING)) | ~_IS_COMPLAINT
+_WAS_GIVEN_AS_IT_IS = _WAS_GIVEN_AS_COMPLAINT | ~_IS_COMPLAINT
 
 
 def _is_visible_to(reader: Principal, department: str | None) -> Condition:

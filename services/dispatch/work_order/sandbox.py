@@ -8,6 +8,7 @@ from chassis.local_time import to_local_day
 from contracts.dispatch.commands import MakeSandboxOrder
 from contracts.dispatch.views import OrderReceipt
 from contracts.intake.events import CaseClassified, Classifier
+from contracts.procedures import Restriction
 from contracts.vocabulary import DeadlineReason, Kind, Urgency
 from services.dispatch.deadline.clock import get_clock
 from services.dispatch.responsibility.matrix import SANDBOX, Assignment, find_assignment
@@ -103,4 +104,5 @@ def _simulate_classification(
         urgency=Urgency(assignment.urgency),
         lead=SANDBOX,
         by=Classifier.RULE,
+        restriction=Restriction(procedure=assignment.traits.procedure),
     )

@@ -9,7 +9,8 @@ from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.refusal import Forbidden, StaleVersion
 from chassis.working_time import Limit
 from contracts.dispatch.views import OrderReceipt, WorkPlan
-from contracts.procedures import PETITION_EXTENSION_DAYS, Procedure, Restriction, procedure_of
+from contracts.legacy_categories import infer_traits
+from contracts.procedures import PETITION_EXTENSION_DAYS, Procedure, Restriction
 from contracts.vocabulary import DeadlineReason, Kind, Urgency
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State
@@ -29,7 +30,8 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
     number of repeated offers, and `again_at` is when the next offer is due.
 
     `emitted` counts the order's events, and `version` counts its changes. `sandbox` is true for a test order,
-    which has no case; only its department gets messages about it.
+    which has no case; only its department gets messages about it. `stated_procedure` is None if an earlier
+    release wrote the order.
     """
 
     id: UUID
@@ -68,15 +70,16 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
     danger: bool = False
     possible: bool = False
     restriction: Restriction | None = None
+    stated_procedure: Procedure | None = None
 
     @property
     def procedure(self) -> Procedure:
         """The procedure under which the order was given."""
-        return procedure_of(self.category, self.kind, self.urgency)
+        return self.stated_procedure or infer_traits(self.category, self.kind, self.urgency).procedure
 
     @property
     def access(self) -> Restriction:
-        """The restriction that intake has sent, or else that of the order's category."""
+        """The restriction that intake has sent, or else that of the order's procedure."""
         return self.restriction or Restriction(procedure=self.procedure)
 
     @property
@@ -142,7 +145,8 @@ class CaseRecord(msgspec.Struct, frozen=True, kw_only=True):
     `redirects` counts the redirects of this cycle; `reason` and `due_on` describe its first deadline.
     `returned_by` lists the departments that returned the case in any cycle. `reporter_id` lets the reporter
     read the result, and is never shown to a department. `merged` is true while the case is merged or
-    withdrawn. `former_leads` are the leads of this cycle's earlier orders.
+    withdrawn. `former_leads` are the leads of this cycle's earlier orders. `meaning` is that of the
+    category's code. `is_complaint` is None if an earlier release wrote the record.
     """
 
     case_id: UUID
@@ -163,6 +167,8 @@ class CaseRecord(msgspec.Struct, frozen=True, kw_only=True):
     returned_by: tuple[str, ...] = ()
     merged: bool = False
     former_leads: tuple[FormerLead, ...] = ()
+    meaning: int = 1
+    is_complaint: bool | None = None
 
 
 def order_id_of(case_id: UUID, cycle: int, redirect: int = 0) -> UUID:

@@ -14,7 +14,7 @@ from contracts.envelope import Payload
 from contracts.intake.events import CaseCategoryCorrected, CaseClassified, CaseEvent
 from contracts.intake.views.cases import TimelineEntry
 from contracts.intake.views.danger import DangerStatus
-from contracts.procedures import UNRESTRICTED
+from contracts.restriction_in_events import state_restriction
 from contracts.vocabulary import Role
 from services.intake.case.case import Case, CaseId
 from services.intake.case.seal import Seal
@@ -227,7 +227,8 @@ def build_event(emits: type[Payload], case: Case, at: datetime, event_fields: Va
         at=at,
         danger=case.danger.is_active and not is_routine,
         possible=(case.danger.is_active and not (is_routine or case.certain)) or UNSET,
-        restriction=UNSET if restriction == UNRESTRICTED else restriction,
+        restriction=state_restriction(restriction, case.category, case.kind, case.urgency),
+        meaning=UNSET if case.traits.meaning == 1 else case.traits.meaning,
         building=UNSET if case.confidential else case.building or UNSET,
         **event_fields,
     )

@@ -64,22 +64,25 @@ subjects = sa.Table(
     sa.Column("confidential", sa.Boolean),
     sa.Column("grid", sa.Text),
     sa.Column("reported_at", _TIME),
+    sa.Column("meanings", JSONB, nullable=False, server_default="{}"),
 )
 
 _SAVE_SUBJECTS = """
-INSERT INTO case_subject (case_id, building, grid, confidential, reported_at, danger_kind)
-SELECT case_id, building, grid, confidential, reported_at, danger_kind
+INSERT INTO case_subject (case_id, building, grid, confidential, reported_at, danger_kind, meanings)
+SELECT case_id, building, grid, confidential, reported_at, danger_kind, meanings
 FROM json_to_recordset(%(rows)s::json) AS given (
-    case_id uuid, building jsonb, grid text, confidential boolean, reported_at timestamptz, danger_kind text
+    case_id uuid, building jsonb, grid text, confidential boolean, reported_at timestamptz, danger_kind text,
+    meanings jsonb
 )
 ON CONFLICT (case_id) DO UPDATE
 SET building = EXCLUDED.building, grid = EXCLUDED.grid,
     confidential = coalesce(EXCLUDED.confidential, case_subject.confidential),
     reported_at = coalesce(EXCLUDED.reported_at, case_subject.reported_at),
-    danger_kind = coalesce(EXCLUDED.danger_kind, case_subject.danger_kind)
+    danger_kind = coalesce(EXCLUDED.danger_kind, case_subject.danger_kind),
+    meanings = case_subject.meanings || EXCLUDED.meanings
 """
 _SUBJECTS = """
-SELECT case_id, building, confidential, grid.name AS grid_name, reported_at, danger_kind
+SELECT case_id, building, confidential, grid.name AS grid_name, reported_at, danger_kind, meanings
 FROM case_subject LEFT JOIN grid ON grid.code = case_subject.grid WHERE case_id = ANY(%(ids)s)
 """
 # The inbox applies each event once; `ON CONFLICT` also covers events replayed by hand. Only people whom a

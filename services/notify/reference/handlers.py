@@ -2,6 +2,7 @@
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import on
+from contracts.procedures import Procedure
 from contracts.registry.events import AccountOpened, CategoryDefined, PlaceDefined, RollAnswered, Tier
 from contracts.vocabulary import Name
 from services.notify.reference.relations import Account
@@ -31,7 +32,11 @@ def mirror_account(event: AccountOpened, uow: UnitOfWork) -> None:
 
 def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
     """Store the names of a category."""
-    uow.store(CategoryStore).put(event.code, Category(event.code, event.name_zh, event.name_en))
+    store, traits = uow.store(CategoryStore), event.get_traits()
+    is_complaint = traits.procedure is Procedure.COMPLAINT
+    new = Category(event.code, event.name_zh, event.name_en, is_complaint, traits.meaning)
+    known = store.get(event.code)
+    store.put(event.code, new if known is None else known.redefine(new))
 
 
 def mirror_grid(event: PlaceDefined, uow: UnitOfWork) -> None:
@@ -48,7 +53,7 @@ def mirror_roll(event: RollAnswered, uow: UnitOfWork) -> None:
 
 EVENTS = (
     on(AccountOpened, mirror_account),
-    on(CategoryDefined, mirror_category),
+    on(CategoryDefined, mirror_category, loads=((CategoryStore, lambda event: event.code),)),
     on(PlaceDefined, mirror_grid),
     on(RollAnswered, mirror_roll),
 )

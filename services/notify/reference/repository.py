@@ -6,6 +6,7 @@ from uuid import UUID
 
 import msgspec
 import sqlalchemy as sa
+from msgspec.structs import replace
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
 
@@ -42,6 +43,9 @@ categories = sa.Table(
     sa.Column("code", sa.Text, primary_key=True),
     sa.Column("name_zh", sa.Text, nullable=False),
     sa.Column("name_en", sa.Text, nullable=False),
+    sa.Column("is_complaint", sa.Boolean, nullable=False, server_default="false"),
+    sa.Column("meaning", sa.Integer, nullable=False, server_default="1"),
+    sa.Column("earlier", JSONB, nullable=False, server_default="[]"),
 )
 
 grids = sa.Table(
@@ -104,11 +108,24 @@ class Addressees(Store[Relation, tuple[UUID, ...]]):
 
 
 class Category(msgspec.Struct, frozen=True):
-    """The names of a category."""
+    """The names of a category. `earlier` is what its code has meant before, for messages about old cases."""
 
     code: str
     name_zh: str
     name_en: str
+    is_complaint: bool = False
+    meaning: int = 1
+    earlier: tuple["Category", ...] = ()
+
+    def find_meaning(self, meaning: int) -> "Category | None":
+        """Return the category that the code stood for in one of its meanings, if that is known."""
+        return next((each for each in (self, *self.earlier) if each.meaning == meaning), None)
+
+    def redefine(self, new: "Category") -> "Category":
+        """Return the category with `new` in place of the names that it had in the same meaning."""
+        known = {each.meaning: each for each in (*self.earlier, replace(self, earlier=()), new)}
+        *earlier, latest = (known[meaning] for meaning in sorted(known))
+        return replace(latest, earlier=tuple(earlier))
 
 
 class CategoryStore(TableStore[str, Category], table=categories, upsert=True):

@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 
 from contracts.text import Text
-from contracts.vocabulary import WRONGDOING
 from services.notify.reference.repository import Category
 from services.notify.texts.community import COMMUNITY_TEXTS, CommunityTemplate
 from services.notify.texts.keys import AnyTemplate
@@ -62,7 +61,10 @@ def name_case(
     Staff have many similar cases, so they also get the end of the case number. Returns None if only the
     number may be given, because the case is confidential or its confidentiality is unknown.
     """
-    if subject is None or subject.confidential is not False or (category and category.code == WRONGDOING):
+    if subject is None or subject.confidential is not False:
+        return None
+    category = category and category.find_meaning(subject.meanings.get(category.code, 1))
+    if category and category.is_complaint:
         return None
     parts = [
         each

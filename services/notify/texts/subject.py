@@ -7,13 +7,15 @@ import msgspec
 
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
-from contracts.vocabulary import WRONGDOING, Building, Name
+from contracts.restriction_in_events import read_restriction
+from contracts.vocabulary import Building, Name
 
 
 class CaseSubject(msgspec.Struct, frozen=True):
     """The facts that name a case in messages.
 
-    `confidential` is None while no event has said whether the case is confidential.
+    `confidential` is None while no event has said whether the case is confidential. `meanings` has the
+    meaning of each category code that the case has had, unless it is the code's first.
     """
 
     case_id: UUID
@@ -22,6 +24,7 @@ class CaseSubject(msgspec.Struct, frozen=True):
     grid_name: Name | None = None
     reported_at: datetime | None = None
     danger_kind: str | None = None
+    meanings: dict[str, int] = {}
 
 
 class SubjectChange(msgspec.Struct, frozen=True):
@@ -33,21 +36,33 @@ class SubjectChange(msgspec.Struct, frozen=True):
     confidential: bool | None
     reported_at: datetime | None = None
     danger_kind: str | None = None
+    meanings: dict[str, int] = {}
 
     def after(self, earlier: "SubjectChange") -> "SubjectChange":
         """Combine this change with an `earlier` one; where both set a field, this change wins."""
         confidential = earlier.confidential if self.confidential is None else self.confidential
         reported_at = self.reported_at or earlier.reported_at
         kind = self.danger_kind or earlier.danger_kind
-        return SubjectChange(self.case_id, self.building, self.grid, confidential, reported_at, kind)
+        meanings = earlier.meanings | self.meanings
+        return SubjectChange(
+            self.case_id, self.building, self.grid, confidential, reported_at, kind, meanings
+        )
 
 
 def read_subject_change(event: CaseEvent) -> SubjectChange | None:
     """Return what an event says of its case's subject, or None if it changes nothing."""
+    change, category = _read_facts(event), getattr(event, "category", None)
+    if category is None or not event.meaning:
+        return change
+    change = change or SubjectChange(event.case_id, event.building or None, event.grid, None)
+    return msgspec.structs.replace(change, meanings={category: event.meaning})
+
+
+def _read_facts(event: CaseEvent) -> SubjectChange | None:
     place = (event.case_id, event.building or None, event.grid)
     reported_at = event.at if isinstance(event, intake.CaseReported | intake.CaseSettled) else None
     kind = (event.danger_kind or None) if isinstance(event, intake.WordsEvent) else None
-    if getattr(event, "category", None) == WRONGDOING or (event.restriction and event.restriction.is_hidden):
+    if read_restriction(event).is_hidden:
         return SubjectChange(event.case_id, None, event.grid, confidential=True, reported_at=reported_at)
     if isinstance(event, intake.CaseReported | intake.CaseConfidentialityChanged):
         return SubjectChange(*place, event.confidential, reported_at, kind)

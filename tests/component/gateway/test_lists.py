@@ -185,6 +185,15 @@ def test_a_committee_does_not_find_a_case_on_the_agenda_that_it_may_not_see(cell
     assert [each["case_id"] for each in response["waiting"]] == [str(seen.case_id)]
 
 
+def test_an_agenda_leaves_out_a_complaint_that_intake_does_not_show_whatever_its_code(cell: Cell) -> None:
+    bicycles = msgspec.structs.replace(an_item(), category="0702")
+    complaint = msgspec.structs.replace(an_item(), category="77", is_complaint=True)
+    cell.rpc.tell("governance", "agenda", Agenda(waiting=(bicycles, complaint), meetings=()))
+    cell.rpc.tell("intake", "case_excerpts", CaseExcerpts(items=()))
+    response = cell.get("/conference/agenda", token=cell.token("dispatcher")).get_json()
+    assert [each["category"] for each in response["waiting"]] == ["0702"]
+
+
 def test_orders_are_listed_while_intake_is_away(cell: Cell) -> None:
     cell.rpc.tell("dispatch", "list_orders", OrderPage(items=(an_order(),), next_cursor=None))
     cell.rpc.tell("intake", "case_excerpts", NoAnswer())

@@ -79,3 +79,23 @@ def test_only_the_open_ones_run(upgraded: Database) -> None:
     ]
     assert running == [OPEN, OPEN]
     assert rows(upgraded, "SELECT count(*) FROM work_order_part WHERE runs_to IS NOT NULL")[0][0] == 2
+
+
+def test_earlier_orders_keep_the_procedure_that_their_code_stood_for(databases: Databases) -> None:
+    url = databases.copy("template1", "test_dispatch_procedures", owner="dispatch")
+    migrate(url, "services.dispatch.migrations", to="0002")
+    database = patient_database(url, source="dispatch", pool_size=2)
+    with database.engine.begin() as connection:
+        for code in ("0202", "0701", "0702", "0804"):
+            given = {"id": an_id(code), "case_id": an_id(code), "state": "signed", "at": AT}
+            for statement in BEFORE:
+                connection.execute(sa.text(statement.replace("0202", code)), {**given, "completed_at": None})
+    migrate(url, "services.dispatch.migrations")
+    found = rows(
+        database,
+        "SELECT stated_procedure, is_complaint FROM work_order JOIN work_order_case USING (case_id) "
+        "ORDER BY work_order.category",
+    )
+    database.close()
+    databases.drop("test_dispatch_procedures")
+    assert found == [("repair", False), ("petition", False), ("complaint", True), ("application", False)]

@@ -15,9 +15,9 @@ from contracts.intake.events import (
     CaseEvent,
     CaseTextAdded,
 )
-from contracts.procedures import UNRESTRICTED
+from contracts.restriction_in_events import read_restriction
 from services.dispatch.deadline.clock import get_clock
-from services.dispatch.responsibility.matrix import find_limit, fits_a_rescue
+from services.dispatch.responsibility.matrix import find_limit, fits_a_rescue, keep_meaning
 from services.dispatch.responsibility.repository import Responsibilities
 from services.dispatch.work_order import offering
 from services.dispatch.work_order.callers import CENTRE, INTAKE
@@ -127,7 +127,7 @@ def copy_restriction(event: CaseEvent, uow: UnitOfWork) -> None:
     """
     record = uow.store(Cases).get(event.case_id)
     if record is not None and (order := uow.store(Orders).get(record.order_id)) is not None:
-        order = msgspec.structs.replace(order, restriction=event.restriction or UNRESTRICTED)
+        order = msgspec.structs.replace(order, restriction=read_restriction(event))
         save_order(order, uow)
         pass_on_if_sensitive(order, uow)
 
@@ -158,15 +158,17 @@ def _save_category(record: CaseRecord, event: Assignment, uow: UnitOfWork) -> Ca
     The time limit is looked up again if the category has changed, or if the case is a rescue and its limit is
     too long for one.
     """
-    is_rescue = event.rescue is True
-    if record.category != event.category or (is_rescue and not fits_a_rescue(record.limit)):
+    is_rescue, meaning = event.rescue is True, event.meaning or 1
+    is_another = (record.category, record.meaning) != (event.category, meaning)
+    if is_another or (is_rescue and not fits_a_rescue(record.limit)):
         limit = find_limit(
-            uow.store(Responsibilities).get(event.category),
+            keep_meaning(uow.store(Responsibilities).get(event.category), meaning),
             to_local_day(event.at),
             event.urgency,
             rescue=is_rescue,
         )
-        record = msgspec.structs.replace(record, category=event.category, limit=limit)
+        record = msgspec.structs.replace(record, category=event.category, meaning=meaning, limit=limit)
+    record = msgspec.structs.replace(record, is_complaint=read_restriction(event).is_complaint)
     uow.store(Cases).put(record.case_id, record)
     return record
 

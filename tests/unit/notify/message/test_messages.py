@@ -102,7 +102,7 @@ def test_an_alert_names_what_is_known_of_its_case(subject, category, name) -> No
         (CaseSubject(CASE, BUILDING, confidential=True, grid_name=GRID, reported_at=AT), LAMP),
         (CaseSubject(CASE, BUILDING, None, GRID, AT), LAMP),
         (None, LAMP),
-        (AT_THE_BUILDING, Category("0702", "检举控告", "report of wrongdoing")),
+        (AT_THE_BUILDING, Category("77", "检举控告", "report of wrongdoing", is_complaint=True)),
     ],
     ids=["confidential", "not known to be open", "from an earlier release", "wrongdoing"],
 )

@@ -1,0 +1,75 @@
+"""Orders follow the procedure that their case states, whatever its category's code is."""
+
+from datetime import date
+
+import msgspec
+import pytest
+import sqlalchemy as sa
+
+from chassis.data.engine import Database
+from contracts.categories import Traits
+from contracts.dispatch.queries import GetResponsibilityHistory, ListOrders
+from contracts.intake.events import CaseCategoryCorrected
+from contracts.procedures import UNRESTRICTED, Procedure, Restriction
+from contracts.registry.events import DepartmentDefined
+from services.dispatch.responsibility.queries import get_responsibility_history
+from services.dispatch.work_order.queries import list_orders
+from tests.integration.dispatch.district import DISPATCHER, a_category, complete, define, hear, sign
+from tests.support.messages import rows
+from tests.unit.dispatch.builders import LEAD, classified, officer, somebody
+
+OPERATOR = somebody("operator", "operator")
+COMPLAINT = Restriction(procedure=Procedure.COMPLAINT)
+SECOND_MEANING = msgspec.structs.replace(
+    a_category("ZJJ", date(2012, 3, 1)), limit="9wd", traits=Traits(meaning=2)
+)
+
+
+def count_orders(database: Database) -> tuple[int, int]:
+    """Return how many orders the dispatcher and the operator find."""
+    centre, operator = (
+        len(list_orders(database, each, ListOrders()).items) for each in (DISPATCHER, OPERATOR)
+    )
+    return centre, operator
+
+
+@pytest.mark.parametrize(
+    ("category", "restriction", "for_operator"),
+    [("0702", UNRESTRICTED, 1), ("77", COMPLAINT, 0), ("0702", msgspec.UNSET, 0)],
+    ids=["bicycle hire", "the district's own complaint", "a complaint of an earlier release"],
+)
+def test_only_complaints_are_hidden_from_other_staff(database, category, restriction, for_operator) -> None:
+    hear(database, classified(category=category, restriction=restriction))
+    assert count_orders(database) == (1, for_operator)
+
+
+def test_a_complaint_that_old_code_stores_during_an_upgrade_is_hidden(database: Database) -> None:
+    hear(database, classified(category="0702"))
+    with database.engine.begin() as connection:
+        connection.execute(sa.text("UPDATE work_order SET stated_procedure = NULL"))
+        connection.execute(sa.text("UPDATE work_order_case SET is_complaint = NULL"))
+    assert count_orders(database) == (1, 0)
+
+
+def test_a_department_loses_a_finished_order_that_turns_out_to_be_a_complaint(database: Database) -> None:
+    define(database, DepartmentDefined(code=LEAD, name_zh="城管局", name_en="city management"))
+    hear(database, classified())
+    sign(database)
+    complete(database)
+    corrected = msgspec.to_builtins(classified(category="77", restriction=COMPLAINT))
+    hear(database, msgspec.convert(corrected | {"from_category": "0202"}, CaseCategoryCorrected))
+    assert count_orders(database) == (1, 0)
+    assert not list_orders(database, officer(), ListOrders(department=LEAD)).items
+
+
+def test_the_matrix_forgets_who_led_a_code_in_its_earlier_meaning(database: Database) -> None:
+    define(database, a_category("CGJ", date(2012, 1, 1)), a_category("GDS", date(2030, 1, 1)), SECOND_MEANING)
+    history = get_responsibility_history(database, GetResponsibilityHistory(category="0202"))
+    assert [each.department for each in history.items] == ["ZJJ"]
+
+
+@pytest.mark.parametrize(("meaning", "limit"), [(2, "9wd"), (msgspec.UNSET, "5wd")])
+def test_a_case_gets_the_limit_of_its_code_only_in_the_same_meaning(database, meaning, limit) -> None:
+    define(database, SECOND_MEANING)
+    hear(database, classified(meaning=meaning))
+    assert rows(database, 'SELECT "limit" FROM work_order') == [(limit,)]
