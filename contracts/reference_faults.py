@@ -58,6 +58,18 @@ REASONS = {
         "has {name}, a formula without a result; type the name",
         "“{name}”是没有得出结果的公式，请直接填写名称",
     ),
+    "number_taken": Text(
+        "has the number {number}, which belongs to {other}; correct the number, or rename that one first",
+        "的编号 {number} 已属于“{other}”；请改正编号，如果是同一个，请先在基础数据页给它改名",
+    ),
+    "unfit_number": Text(
+        "has {number} as its number; write up to 32 letters, digits and hyphens, in a cell formatted as text",
+        "的编号“{number}”不能用；编号最多32位，由字母、数字和连字符组成，表格里请把这一列设为文本",
+    ),
+    "two_numbers": Text(
+        "gives {name} the number {number}, but an earlier row {other}; correct one of them",
+        "“{name}”的编号在这里是 {number}，在前面却是 {other}；请改成同一个编号",
+    ),
     "name_taken": Text("exists already; choose another name", "已经有了，请换一个名称"),
     "has_buildings": Text(
         "has buildings; close it with a successor, or plan a reorganisation",

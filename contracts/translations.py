@@ -632,6 +632,7 @@ SENTENCES = {
     "other pictures are being processed; try again": "正在处理其他照片，请稍后再试",
     "other recordings are being processed; try again": "正在处理其他录音，请稍后再试",
     "other videos are being processed; try again": "正在处理其他视频，请稍后再试",
+    "units hold from today on": "单位名单从今天起生效，请把生效日期改为今天",
     "outlines hold from today on": "边界导入后立即生效，请不要另选生效日期",
     "owners decide this with three quarters; choose CN-OWNERS.major": (
         "此事项须由业主按四分之三多数决定，请选规则 CN-OWNERS.major"

@@ -33,6 +33,7 @@ _On = Annotated[
 _Closed = Annotated[
     bool, described("From that day on it is not offered any more. Existing cases keep it, with its name.")
 ]
+_Number = Annotated[str, limited(maxLength=32), described("The district's own number; empty for none.")]
 
 
 class DefinePlace(RegistryCommand[ReferenceChange]):
@@ -60,6 +61,7 @@ class DefinePlace(RegistryCommand[ReferenceChange]):
         Annotated[str, limited(maxLength=60), described("A community's street office; empty for none.")]
         | UnsetType
     ) = UNSET
+    number: _Number | UnsetType = UNSET
 
 
 class RemovePlace(RegistryCommand[ReferenceChanges]):
@@ -112,7 +114,7 @@ class DefineCategory(RegistryCommand[ReferenceChange]):
 
 
 class DefineDepartment(RegistryCommand[ReferenceChange]):
-    """Rename a department."""
+    """Rename a department, or change the district's own number for it."""
 
     method: ClassVar[str] = "define_department"
     command_id: UUID
@@ -120,6 +122,7 @@ class DefineDepartment(RegistryCommand[ReferenceChange]):
     on: _On
     name_zh: _Name | None = None
     name_en: _Name | None = None
+    number: _Number | UnsetType = UNSET
 
 
 class SetWorkingHours(RegistryCommand[ReferenceChange]):

@@ -11,6 +11,7 @@ from contracts.categories import Traits
 from contracts.procedures import Procedure
 from contracts.registry.views.category_sheets import CategoryPreview
 from contracts.registry.views.imports import ImportState
+from contracts.registry.views.units import UnitRow
 from contracts.tables import TableMatch
 from contracts.vocabulary import ChosenPlace
 
@@ -179,6 +180,8 @@ class CommunityAdditions(msgspec.Struct, frozen=True, kw_only=True):
     street: str | None
     is_new: bool
     grids: tuple[str, ...]
+    # The district's own codes of the community and its new grids, by their names.
+    numbers: dict[str, str] | UnsetType = UNSET
 
 
 class ReferenceSheet(StrEnum):
@@ -210,6 +213,8 @@ class ReferenceOutcome(msgspec.Struct, frozen=True, kw_only=True):
     communities: tuple[CommunityAdditions, ...]
     others: tuple[ReferenceChange, ...]
     unused_columns: tuple[str, ...] = ()
+    # Every row of a list of units, as it was understood.
+    units: tuple[UnitRow, ...] | UnsetType = UNSET
     unlisted: int | UnsetType = UNSET
     totals: tuple[ChangeTotal, ...] | UnsetType = UNSET
     holds: ReferenceSheet | UnsetType = UNSET

@@ -77,7 +77,9 @@ _PLACES = (
 _CATEGORIES = f"""
 SELECT {list_columns(categories)}, (
     SELECT coalesce(jsonb_agg(jsonb_build_object('code', d.code, 'name', d.name, 'remit', d.remit)), '[]')
-    FROM departments AS d WHERE NOT d.removed AND d.remit -> 'categories' ? categories.code
+    FROM departments AS d WHERE NOT d.removed
+    AND (d.remit -> 'categories' ? categories.code
+        OR (categories.street_leads AND d.remit ->> 'kind' = 'street'))
 ) AS local_leads
 FROM categories WHERE code = ANY(%(codes)s)
 """  # noqa: S608 - the model's names

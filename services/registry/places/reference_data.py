@@ -123,6 +123,7 @@ def parse_place(row: Row) -> Place:
         successor=row["successor"] or None,
         longitude_deg=_parse_degrees(row["longitude_deg"]),
         latitude_deg=_parse_degrees(row["latitude_deg"]),
+        number=row.get("number", "").strip() or None,
         street=(row.get("street") or None) if row["tier"] == Tier.COMMUNITY else None,
     )
 
@@ -176,7 +177,13 @@ def _iter_building_places(row: Row, number: int) -> Iterator[Place]:
 
 def parse_department(row: Row) -> Department:
     """Return the department in a row of `departments.csv`."""
-    return Department(code=row["code"], name_zh=row["zh"], name_en=row["en"], former=row["former"])
+    return Department(
+        code=row["code"],
+        name_zh=row["zh"],
+        name_en=row["en"],
+        former=row["former"],
+        number=row.get("number", "").strip() or None,
+    )
 
 
 def _parse_standard_category(row: Row) -> Category:

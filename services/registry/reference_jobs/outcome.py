@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from contracts.registry.events import Tier
@@ -32,12 +33,23 @@ def summarise_changes(loaded: Loaded, places: Mapping[str, Place]) -> ReferenceO
             grids.setdefault(places[change.code].parent or "", []).append(change.name_zh)
         else:
             others.append(change)
+    numbers: dict[str, dict[str, str]] = {}
+    for change in loaded.changes:
+        if (place := places.get(change.code)) and place.number:
+            community = place.parent if place.tier is Tier.GRID else place.code
+            numbers.setdefault(community or "", {})[place.name_zh] = place.number
     communities = tuple(
         CommunityAdditions(
-            name_zh=places[code].name_zh, street=places[code].street, is_new=code in new, grids=tuple(names)
+            name_zh=places[code].name_zh,
+            street=places[code].street,
+            is_new=code in new,
+            grids=tuple(names),
+            numbers=numbers.get(code, UNSET),
         )
         for code, names in grids.items()
     )
+    if loaded.outcome.units:
+        others = []
     if loaded.outcome.categories:
         others = [each for each in others if each.kind is not ReferenceKind.CATEGORY]
     return replace(

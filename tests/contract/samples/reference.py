@@ -46,6 +46,7 @@ COMMANDS = (
         name_zh="第九网格",
         name_en="Grid 9",
         point=POINT,
+        number="410102001009",
     ),
     reference.DefineCategory(
         **_IT,
@@ -63,7 +64,7 @@ COMMANDS = (
     reference.StartReferenceJob(
         **_IT, job_id=COMMAND, content=b"code,dept\n0101,CGJ\n", dry_run=True, **_SHEET
     ),
-    reference.DefineDepartment(**_IT, code="CGJ", name_zh="城市管理综合执法局"),
+    reference.DefineDepartment(**_IT, code="CGJ", name_zh="城市管理综合执法局", number="1583"),
     reference.SetWorkingHours(**_IT, hours=_HOURS),
     reference.PublishYear(command_id=COMMAND, year=2012, holidays=(DAY,), working_weekends=()),
     LoadOutlines(

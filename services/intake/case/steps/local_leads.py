@@ -28,7 +28,14 @@ def choose_lead(case: Case, category: Category, *, usual: str | None = None) -> 
     company or street office goes to its supervisor.
     """
     # A reorganisation can leave two bodies with the same place.
-    ranked = sorted(category.local_leads, key=lambda each: (each.remit.kind is RemitKind.STREET, each.code))
+    ranked = sorted(
+        (each for each in category.local_leads if _is_given(each, category)),
+        key=lambda each: (
+            each.remit.kind is RemitKind.STREET,
+            category.code not in each.remit.categories,
+            each.code,
+        ),
+    )
     bodies = (each for place in _list_places(case) for each in ranked if place in each.remit.places)
     if (local := next(bodies, None)) is not None:
         if may_lead(local, case, category):
@@ -45,7 +52,7 @@ def may_lead(local: LocalLead, case: Case, category: Category) -> bool:
     """
     return (
         covers(local, case)
-        and category.code in local.remit.categories
+        and _is_given(local, category)
         and local.remit.kind.may_lead(category.traits, category.urgency)
         and not (case.confidential or case.danger.is_active or is_blamed(local, _list_texts(case)))
     )
@@ -66,6 +73,18 @@ def is_blamed(local: LocalLead, texts: Iterable[str]) -> bool:
         complains_about(text, local.name)
         or ((called.search(text) or local.name in text) and _BLAME.search(text))
         for text in texts
+    )
+
+
+def _is_given(local: LocalLead, category: Category) -> bool:
+    """Return whether a body's remit names a category, or the category is led by street offices."""
+    if category.code in local.remit.categories:
+        return True
+    kind = local.remit.kind
+    return (
+        category.street_leads
+        and kind is RemitKind.STREET
+        and kind.may_lead(category.code, category.kind, category.urgency)
     )
 
 

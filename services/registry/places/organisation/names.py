@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from chassis.tables.cells import compact
 from chassis.tables.values import normalise_name
 from contracts.registry.events import Tier
+from services.registry.places.organisation.numbers import normalise_own_number
 from services.registry.places.organisation.place import Place
 
 _OF_COMMUNITY = re.compile(r"(?<=.)(社区)?(居民委员会|居委会)?$")
@@ -18,6 +19,7 @@ _OF_GRID = re.compile(r"^网格(?=.)|(?<=.)网格$")
 _REMARK = re.compile(r"(?<=.)[(（].*")
 _SIGNS = "-_/·,、"
 _MAX_LENGTH = 120
+_MAX_ORDINAL_LENGTH = 3
 _DIGITS = dict(zip("一二三四五六七八九", range(1, 10), strict=True))
 _DIGIT = "[一二三四五六七八九]"
 # Spreadsheets write 12 as 12.0 or 1.2E+01 too.
@@ -97,7 +99,7 @@ def _parse_number(text: str) -> int | None:
 
 
 class PlaceNames:
-    """The communities and grids among some places, by name or code.
+    """The communities and grids among some places, by name, code or the district's own number.
 
     Each search returns all that fit: none for an unknown name, several for an ambiguous one.
     """
@@ -115,6 +117,9 @@ class PlaceNames:
                 key = make_grid_key(each.name_zh, self._get_name(each.parent))
                 self._grids[each.parent, key].append(each)
                 self._grids[None, key].append(each)
+        self._numbered = defaultdict[tuple[Tier, str | None], list[Place]](list)
+        for each in self._by_code.values():
+            self._numbered[each.tier, each.number].append(each)
         for key, alike in without_remark.items():
             self._communities.setdefault(key, alike)
 
@@ -122,6 +127,7 @@ class PlaceNames:
         """Return the communities with this name, which may begin with the name of their street office."""
         key = make_community_key(typed)
         found = self._communities.get(key) or self._communities.get(_STREET_BEFORE.sub("", key))
+        found = found or self._find_by_number(typed, Tier.COMMUNITY)
         return _prefer_exact(found or self._find_by_code(typed, Tier.COMMUNITY), typed)
 
     def find_grids(self, typed: str, *, community: str | None = None) -> list[Place]:
@@ -132,6 +138,12 @@ class PlaceNames:
         if coded := self._find_by_code(typed, Tier.GRID):
             return [each for each in coded if community in (None, each.parent)]
         found = self._grids.get((community, make_grid_key(typed, self._get_name(community))), [])
+        numbered = [
+            each for each in self._find_by_number(typed, Tier.GRID) if community in (None, each.parent)
+        ]
+        # In a community, 3 is its third grid, whichever grid has the number 3.
+        if numbered and not (found and len(compact(typed)) <= _MAX_ORDINAL_LENGTH):
+            return numbered
         if found or community is not None:
             return _prefer_exact(found, typed)
         text = compact(typed)[:_MAX_LENGTH]
@@ -148,6 +160,9 @@ class PlaceNames:
     def _get_name(self, code: str | None) -> str:
         found = self._by_code.get(code or "")
         return "" if found is None else found.name_zh
+
+    def _find_by_number(self, typed: str, tier: Tier) -> list[Place]:
+        return self._numbered.get((tier, normalise_own_number(typed)), [])
 
     def _find_by_code(self, typed: str, tier: Tier) -> list[Place]:
         found = self._by_code.get(compact(typed).lower())

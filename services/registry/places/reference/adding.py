@@ -50,6 +50,10 @@ class Tree:
         found = self._named.get(self._make_key(parent, typed), [])
         return [each for each in found if each.name_zh == typed] or found
 
+    def has_grids(self, community: Place) -> bool:
+        """Return whether a community has a grid."""
+        return any(parent == community.code for parent, _ in self._named)
+
     def add(self, parent: Place, typed: str) -> Place:
         """Add a community to the district, or a grid to a community, and return it."""
         is_grid = parent.tier is Tier.COMMUNITY

@@ -13,6 +13,7 @@ from contracts.registry.events import Tier
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.names import normalise_street_name
+from services.registry.places.organisation.numbers import normalise_own_number
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.version import Definition
 from services.registry.places.reference.tables import normalise_limit
@@ -28,6 +29,7 @@ def apply_to_place(before: Place | None, command: DefinePlace, code: str) -> Pla
     provided = _get_provided_fields(command, "tier", "parent", "successor") | _get_new_names(before, command)
     if command.street is not msgspec.UNSET:
         provided["street"] = normalise_street_name(command.street) or None
+    provided |= _get_new_number(command)
     if command.point is not None:
         provided |= msgspec.structs.asdict(command.point)
     if before is None:
@@ -59,7 +61,7 @@ def apply_to_department(before: Department, command: DefineDepartment) -> Depart
     provided = _get_provided_fields(command, "name_zh", "name_en")
     if before.name_en == before.name_zh and "name_zh" in provided:
         provided.setdefault("name_en", provided["name_zh"])
-    return msgspec.structs.replace(before, **provided)
+    return msgspec.structs.replace(before, **provided, **_get_new_number(command))
 
 
 def make_next_version(new: D, old: D | None, *, on: date) -> D:
@@ -138,6 +140,12 @@ def _get_new_names(before: Place | Category | None, command: DefinePlace | Defin
     if "name_zh" in provided and (before is None or before.name_en == before.name_zh):
         provided.setdefault("name_en", provided["name_zh"])
     return provided
+
+
+def _get_new_number(command: DefinePlace | DefineDepartment) -> dict[str, Any]:
+    if command.number is msgspec.UNSET:
+        return {}
+    return {"number": normalise_own_number(command.number) or None}
 
 
 def _get_provided_fields(command: Any, *fields: str) -> dict[str, Any]:

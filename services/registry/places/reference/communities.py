@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from chassis.spreadsheet import format_cell
 from chassis.tables.cells import compact
 from chassis.tables.heading import Column, Layout
 from chassis.tables.reader import Line, Table
@@ -16,25 +17,38 @@ from chassis.tables.values import normalise_name
 from contracts.registry.events import Tier
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.names import normalise_street_name
+from services.registry.places.organisation.numbers import is_own_number, normalise_own_number
 from services.registry.places.organisation.place import Place
 from services.registry.places.reference.adding import Tree
 
+_CODE_WORDS = ("编码", "代码", "ID")
 LAYOUT = Layout(
     {
         "street": (
             *("街道", "街道名称", "所属街道", "街道办事处", "街道办", "办事处"),
-            *("镇街", "街镇", "乡镇", "乡镇街道", "街道/乡镇", "乡镇/街道"),
+            *("镇街", "街镇", "乡镇", "乡镇街道", "街道/乡镇", "乡镇/街道", "STREET_NAME"),
         ),
         "community": (
             *("社区", "社区名称", "所属社区", "所在社区", "居委会", "社区居委会"),
-            *("村居", "村社区", "社区/村", "村/社区"),
+            *("村居", "村社区", "社区/村", "村/社区", "COMMUNITY_NAME"),
         ),
-        "grid": ("网格", "网格名称", "所属网格", "网格名", "网格号", "网格编号", "网格序号"),
+        "grid": ("网格", "网格名称", "所属网格", "网格名", "网格号", "网格编号", "网格序号", "GRID_NAME"),
+        "community_number": (
+            *(f"社区{each}" for each in _CODE_WORDS),
+            "社区编号",
+            "COMMUNITY_ID",
+            "COMMUNITY_CODE",
+        ),
+        "grid_number": (*(f"网格{each}" for each in _CODE_WORDS), "GRID_ID", "GRID_CODE"),
     },
     needed=("community", "grid"),
     alternatives=("grid",),
 )
+WITHOUT_GRIDS = Layout(LAYOUT.columns, needed=("community",))
 _MAX_NAME_LENGTH = 50
+_FIRST_GRID = "第一网格"
+# Grids are often counted from 1 in each community, which does not make a code.
+_MAX_ORDINAL_LENGTH = 3
 _AS_ABOVE = ("同上", "〃", '"', "”")
 # Subtotals, and the lines below a list that say who has made it.
 _NO_PLACE = re.compile(
@@ -52,16 +66,30 @@ class Entry(NamedTuple):
     street: str | None
     community: str
     grids: Sequence[str]
+    community_number: str | None = None
+    grid_number: str | None = None
+    needs_grid: bool = False
+
+
+def is_list_of_communities(table: Table) -> bool:
+    """Return whether a table without grids lists communities, and not something that lies in them."""
+    headings = [each for each in table.columns if compact(each.heading) != "序号"]
+    if any("姓名" in each.heading for each in headings):
+        return False
+    return len(headings) == 1 or any(each.name in ("street", "community_number") for each in headings)
 
 
 def build_places(entries: Iterable[Entry], tree: Tree) -> dict[Place, int]:
-    """Return the places that a list adds or moves to another street office, each with its row.
+    """Return the places that a list adds, numbers or moves to another street office, each with its row.
+
+    Every case lies in a grid, so a list without grids gives one to each community that has none.
 
     Raises: ReferenceDataError.
     """
     district = tree.require_district("the file")
     found: dict[str, tuple[Place, int]] = {}
     streets: dict[str, tuple[str, int]] = {}
+    numbers: dict[str, str] = {}
 
     def place(parent: Place, typed: str, row: int) -> Place:
         known = tree.find_by_name(parent, typed)
@@ -73,7 +101,7 @@ def build_places(entries: Iterable[Entry], tree: Tree) -> dict[Place, int]:
         found[new.code] = new, row
         return new
 
-    for row, street, name, grids in entries:
+    for row, street, name, grids, community_number, grid_number, needs_grid in entries:
         community = place(district, name, row)
         if street is not None:
             other, first = streets.setdefault(community.code, (street, row))
@@ -81,10 +109,27 @@ def build_places(entries: Iterable[Entry], tree: Tree) -> dict[Place, int]:
                 raise ReferenceDataError(
                     f"row {row}", "two_streets", first=first, name=name, street=street, other=other
                 )
-            found[community.code] = replace(community, street=street), first
+            latest, _ = found.get(community.code, (community, row))
+            found[community.code] = replace(latest, street=street), first
+        _give_number(community, community_number, row, found=found, given=numbers)
         for each in grids:
-            place(community, each, row)
+            _give_number(place(community, each, row), grid_number, row, found=found, given=numbers)
+        if needs_grid and not tree.has_grids(community):
+            place(community, _FIRST_GRID, row)
     return dict(found.values())
+
+
+def _give_number(
+    place: Place, number: str | None, row: int, *, found: dict[str, tuple[Place, int]], given: dict[str, str]
+) -> None:
+    """Put a place with its new number into `found`. Raises: ReferenceDataError if it was `given` another."""
+    if number is None:
+        return
+    if (other := given.setdefault(place.code, number)) != number:
+        raise ReferenceDataError(f"row {row}", "two_numbers", name=place.name_zh, number=number, other=other)
+    latest, first = found.get(place.code, (place, row))
+    if latest.number != number:
+        found[place.code] = replace(latest, number=number), first
 
 
 def parse_entries(table: Table) -> Iterator[Entry]:
@@ -99,6 +144,8 @@ def parse_entries(table: Table) -> Iterator[Entry]:
     written = [each.text("street") for each in lines]
     repeats = any(one == other and one not in (None, *_AS_ABOVE) for one, other in pairwise(written))
     at = [column.position for column in table.columns if column.name == "street"]
+    of_community, of_grid = _find_number_columns(table)
+    needs_grid = not any(each.name == "grid" for each in table.columns)
     street = community = None
     for line in lines:
         own_street, own = _read_name(line, "street"), _read_name(line, "community")
@@ -113,18 +160,63 @@ def parse_entries(table: Table) -> Iterator[Entry]:
             continue
         if community is None:
             raise ReferenceDataError(f"row {line.number}", "community_missing")
-        yield Entry(line.number, street, community, grids)
+        grid_number = _read_number(line, of_grid) if len(grids) == 1 else None
+        yield Entry(
+            line.number, street, community, grids, _read_number(line, of_community), grid_number, needs_grid
+        )
+
+
+def _find_number_columns(table: Table) -> tuple[Column | None, Column | None]:
+    """Return the columns with the district's own codes of communities and of grids.
+
+    A column is not used if a spreadsheet has rounded its codes, or if it only counts a community's grids.
+    """
+    lines = [each for each in table.lines if not _is_remark(each)]
+    has_grids = any(each.name == "grid" for each in table.columns)
+
+    def find(name: str, headings: Sequence[str]) -> Column | None:
+        named = [each for each in table.columns if each.name == name]
+        for column in named or [each for each in table.columns if compact(each.heading) in headings]:
+            numbers = [number for line in lines if (number := _read_number(line, column))]
+            is_short = all(len(each) <= _MAX_ORDINAL_LENGTH for each in numbers)
+            counts = name == "grid_number" and is_short and len(set(numbers)) < len(numbers)
+            is_name = is_short and _is_read(column, table) and column.name == "grid"
+            if numbers and all(map(is_own_number, numbers)) and not (counts or is_name):
+                return column
+        return None
+
+    plain = ("编码", "代码")
+    return find("community_number", () if has_grids else plain), find(
+        "grid_number", ("网格编号", *plain)
+    ) if has_grids else None
+
+
+def _read_number(line: Line, column: Column | None) -> str | None:
+    if column is None or column.position >= len(line.row):
+        return None
+    number = normalise_own_number(line.row[column.position].text)
+    return number if any(each.isascii() and each.isalnum() for each in number) else None
+
+
+def _is_read(column: Column, table: Table) -> bool:
+    """Return whether any line takes its value from this column, and not from an alternative."""
+    at = column.position
+    return any(
+        at < len(each.row) and each.cells.get(column.name or "") is each.row[at] for each in table.lines
+    )
 
 
 def list_unused_columns(table: Table) -> tuple[str, ...]:
-    """Return the headings of the columns that the import ignores, such as a district's own codes."""
+    """Return the headings of the columns that the import ignores."""
+    numbered = _find_number_columns(table)
 
     def is_unused(column: Column) -> bool:
         at = column.position
-        filled = [each for each in table.lines if at < len(each.row) and each.row[at].text]
-        if column.name not in (None, *LAYOUT.alternatives):
+        if column in numbered or not any(at < len(each.row) and each.row[at].text for each in table.lines):
             return False
-        return bool(filled) and not any(each.cells.get(column.name or "") is each.row[at] for each in filled)
+        return column.name in ("community_number", "grid_number") or (
+            not _is_read(column, table) and column.name in (None, *LAYOUT.alternatives)
+        )
 
     return tuple(
         each.heading for each in table.columns if compact(each.heading) != "序号" and is_unused(each)
@@ -164,15 +256,20 @@ def _validate_name(text: str, row: int) -> str:
 
 def format_csv(places: Sequence[Place]) -> str:
     """Return the list as CSV; without communities it is the empty template."""
-    grids: dict[str | None, list[str]] = {}
+    grids: dict[str | None, list[Place]] = {}
     for each in places:
         if each.tier is Tier.GRID:
-            grids.setdefault(each.parent, []).append(each.name_zh)
+            grids.setdefault(each.parent, []).append(each)
     communities = [each for each in places if each.tier is Tier.COMMUNITY and not each.street_office]
     none = "无" if any(each.street for each in communities) else ""
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\r\n")
-    writer.writerow(LAYOUT.get_heading(name) for name in LAYOUT.columns)
+    width = None if any(each.number for each in places) else len(("street", *LAYOUT.needed))
+    writer.writerow([LAYOUT.get_heading(name) for name in LAYOUT.columns][:width])
     for each in communities:
-        writer.writerows((each.street or none, each.name_zh, grid) for grid in grids.get(each.code, [""]))
+        for name, number in [(grid.name_zh, grid.number) for grid in grids.get(each.code, ())] or [
+            ("", None)
+        ]:
+            row = (each.street or none, each.name_zh, name, format_cell(each.number), format_cell(number))
+            writer.writerow(row[:width])
     return file.getvalue()

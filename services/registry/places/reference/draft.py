@@ -1,6 +1,6 @@
 """A set of changes to reference data with one effective date, validated and stored together."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from datetime import date
 from typing import Any, TypeVar
@@ -18,6 +18,7 @@ from services.registry.places.calendar.repository import WorkingHoursStore
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.organisation.numbers import check_numbers
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.version import (
     ALWAYS,
@@ -84,6 +85,7 @@ class Draft:
         """
         new = list(self._iter_new_versions(definitions))
         self._check_renamed([each.definition for each in new if isinstance(each.definition, Place)])
+        self._check_numbers([each.definition for each in new])
         return self._validate_and_store(new)
 
     def save_district(self, district: Place) -> None:
@@ -108,8 +110,15 @@ class Draft:
 
         Raises: InvalidReference.
         """
-        if department != self.find_previous(ReferenceKind.DEPARTMENT, department.code):
-            self._validate_and_store([self._build_version(department, self._on)])
+        self.save_departments([department])
+
+    def save_departments(self, departments: Iterable[Department]) -> list[ReferenceChange]:
+        """Store the departments that differ, as `save_department` does. Raises: InvalidReference."""
+        new = [
+            each for each in departments if each != self.find_previous(ReferenceKind.DEPARTMENT, each.code)
+        ]
+        self._check_numbers(new)
+        return self._validate_and_store([self._build_version(each, self._on) for each in new]) if new else []
 
     def _validate_and_store(self, new: list[Version]) -> list[ReferenceChange]:
         """Check the new versions against all others, store them, and publish those that are in force."""
@@ -173,6 +182,30 @@ class Draft:
         for each in renamed:
             if names[each.parent, each.name_zh] > 1:
                 raise InvalidReference.from_error(ReferenceDataError(each.name_zh, "name_taken"))
+
+    def _check_numbers(self, changed: Iterable[Definition]) -> None:
+        """Check that no two departments, communities or grids share a number. Raises: InvalidReference."""
+        new = {each.code: each for each in changed if isinstance(each, Department | Place)}
+        if not any(each.number for each in new.values()):
+            return
+        known: dict[str, Department | Place] = {
+            **self.list_definitions(Department),
+            **self.list_definitions(Place),
+        }
+        groups = defaultdict[Tier | None, list[Department | Place]](list)
+        for each in (known | new).values():
+            if isinstance(each, Department):
+                groups[None].append(each)
+            elif each.valid_to is None or self._on < each.valid_to:
+                groups[each.tier].append(each)
+        try:
+            for group in groups.values():
+                check_numbers(
+                    (each for each in group if each.code in new),
+                    (each for each in group if each.code not in new),
+                )
+        except ReferenceDataError as error:
+            raise InvalidReference.from_error(error) from error
 
     def _check_department(self, new: Definition, old: Definition | None) -> None:
         """Check that no category is given to a removed or a local department. Raises: InvalidReference."""

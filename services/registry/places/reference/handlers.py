@@ -45,7 +45,13 @@ from services.registry.places.organisation.version import Definition
 from services.registry.places.organisation.version_repository import Versions, find_last_number, is_due
 from services.registry.places.outlines.formats import has_outlines
 from services.registry.places.outlines.positions import convert_positions
-from services.registry.places.reference import buildings, change, communities, outline_files
+from services.registry.places.reference import (
+    buildings,
+    change,
+    communities,
+    outline_files,
+    unit_files,
+)
 from services.registry.places.reference.adding import Tree, find_free_category_code
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import InvalidReference
@@ -63,13 +69,23 @@ from services.registry.places.reference.tables import (
 # The tiers whose places people add and find by name.
 _NAMED = (Tier.COMMUNITY, Tier.GRID)
 # In the order in which a file is tried.
-_SHEETS: tuple[SheetKind, ...] = ()
+_SHEETS: tuple[SheetKind, ...] = (unit_files.SHEET,)
 
 
 def define_place(command: asks.DefinePlace, uow: UnitOfWork) -> ReferenceChange:
     """Add, change or close a place. Raises: Forbidden, Invalid, InvalidReference."""
     draft = _start_draft(uow, command.on)
     places = draft.list_definitions(Place)
+    changed = _save_place(command, draft, places, uow)
+    if command.street is not msgspec.UNSET:
+        saved = Draft(uow, command.on).find_previous(ReferenceKind.PLACE, changed.code)
+        unit_files.move_to_street_offices(places, [saved], uow, on=command.on)
+    return changed
+
+
+def _save_place(
+    command: asks.DefinePlace, draft: Draft, places: Mapping[str, Place], uow: UnitOfWork
+) -> ReferenceChange:
     tree = Tree(places, command.on)
     if command.code is None:
         with _convert_errors():
@@ -230,8 +246,10 @@ def load_file(command: asks.LoadReference, uow: UnitOfWork, progress: Progress) 
     try:
         items = tuple(draft.save(each for each, _ in found))
     except InvalidReference as refusal:
-        rows = {each.code: row for each, row in found}
+        rows = {key: row for each, row in found for key in (getattr(each, "name_zh", ""), each.code)}
         raise refusal.add_row(rows.get(str(refusal.fields["item"]))) from None
+    saved_places = (each for each, _ in found if isinstance(each, Place))
+    items += tuple(unit_files.move_to_street_offices(draft.list_definitions(Place), saved_places, uow, on=on))
     unused = () if has_codes(table) else communities.list_unused_columns(table)
     return Loaded(items, replace(NOTHING, unused_columns=unused))
 

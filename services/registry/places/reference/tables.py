@@ -12,6 +12,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from chassis.spreadsheet import format_cell
 from chassis.tables.cells import compact
 from chassis.tables.errors import InvalidFile, Unreadable
 from chassis.tables.heading import Layout
@@ -26,6 +27,7 @@ from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableCellError
 from services.registry.places.organisation.names import normalise_street_name
+from services.registry.places.organisation.numbers import normalise_own_number
 from services.registry.places.organisation.version import Definition
 from services.registry.places.reference import communities
 from services.registry.places.reference.progress import Progress, iter_without_progress
@@ -36,8 +38,8 @@ _POSITION = ("longitude_deg", "latitude_deg")
 _MAX_COORDINATE = 100_000_000
 _CATEGORY = ("parent", "zh", "en", "kind", "dept", "urgency", "limit", "small", "photos")
 COLUMNS: dict[ReferenceKind, tuple[str, ...]] = {
-    ReferenceKind.PLACE: ("code", *_PLACE, *_POSITION, "street"),
-    ReferenceKind.DEPARTMENT: ("code", "zh", "en", "former"),
+    ReferenceKind.PLACE: ("code", *_PLACE, *_POSITION, "street", "number"),
+    ReferenceKind.DEPARTMENT: ("code", "zh", "en", "former", "number"),
     ReferenceKind.CATEGORY: ("code", *_CATEGORY, "valid_from", "valid_to"),
 }
 LAYOUT = Layout(
@@ -55,6 +57,7 @@ LAYOUT = Layout(
         "latitude_deg": ("纬度", "纵坐标", "X坐标"),
         "street": ("街道", "所属街道"),
         "former": ("曾用名",),
+        "number": ("本区编号",),
         "kind": ("类型",),
         "dept": ("责任部门",),
         "urgency": ("紧急程度",),
@@ -119,11 +122,19 @@ def read_reference_table(content: bytes) -> Table:
     """Read a file with codes, or else a list of communities and grids by name. Raises: InvalidFile."""
     coded = _read_with(content, LAYOUT)
     # A list by name may have a column of the district's own codes, and one of street offices.
-    if isinstance(coded, Table) and {each.name for each in coded.columns} - {None, "code", "street"}:
+    if isinstance(coded, Table) and {each.name for each in coded.columns} - {
+        None,
+        "code",
+        "street",
+        "number",
+    }:
         return coded
     named = _read_with(content, communities.LAYOUT)
     if isinstance(named, Table):
         return named
+    gridless = _read_with(content, communities.WITHOUT_GRIDS)
+    if isinstance(gridless, Table) and communities.is_list_of_communities(gridless):
+        return gridless
     if isinstance(coded, Table):
         return coded
     lacking = named.fields.get("columns", "")
@@ -255,7 +266,7 @@ def _normalise_cell(column: str, text: str) -> str:
     plain = plain.upper() if column in _CAPITALS else plain.lower()
     if plain and column in _WORDS and plain not in _WORDS[column].values():
         raise Unreadable("not_one_of_these")
-    return normalise_limit(plain) if column == "limit" else plain
+    return {"limit": normalise_limit, "number": normalise_own_number}.get(column, str)(plain)
 
 
 def normalise_limit(text: str) -> str:
@@ -294,4 +305,6 @@ def _format_cell(definition: Any, column: str) -> str:
     value = getattr(definition, _NAMED_OTHERWISE.get(column, column))
     if value is None or isinstance(value, bool):
         return "yes" if value else ""
+    if column == "number":
+        return format_cell(value)
     return str(value)

@@ -1,0 +1,61 @@
+"""Stores what a list of units adds and changes, and keeps street offices with their communities."""
+
+from collections.abc import Iterable, Mapping
+from datetime import date
+
+from msgspec.structs import replace
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import to_local_day
+from chassis.refusal import Invalid
+from chassis.tables.reader import Table
+from contracts.registry.commands.reference import LoadReference
+from contracts.registry.events import Tier
+from contracts.registry.views.reference import ReferenceChange, ReferenceSheet
+from services.registry.places.departments.street_offices import follow_streets
+from services.registry.places.organisation.category import Category
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.place import Place
+from services.registry.places.reference import units
+from services.registry.places.reference.draft import Draft
+from services.registry.places.reference.loaded import NOTHING, Loaded
+from services.registry.places.reference.sheets import SheetKind
+
+
+def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) -> Loaded:
+    """Store a list's units, and say how its rows were understood. Raises: Invalid, InvalidReference."""
+    on = to_local_day(uow.now)
+    if command.on not in (None, on):
+        raise Invalid("units hold from today on", field="on")
+    places, departments = draft.list_definitions(Place).values(), draft.list_definitions(Department)
+    leads = {
+        each.department
+        for each in draft.list_definitions(Category).values()
+        if each.valid_to is None or on < each.valid_to
+    }
+    supervisors = {each.remit.supervisor for each in departments.values() if each.remit}
+    known = units.Known(
+        departments,
+        communities=[each for each in places if each.tier is Tier.COMMUNITY and each.exists_on(on)],
+        district_name=next((each.name_zh for each in places if each.tier is Tier.DISTRICT), ""),
+        district_wide={*filter(None, leads), *supervisors},
+    )
+    plan = units.plan_units(table, known)
+    outcome = replace(NOTHING, units=plan.rows, unused_columns=units.list_unused_columns(table, plan.rows))
+    return Loaded(tuple(draft.save_departments(plan.departments)), outcome)
+
+
+SHEET = SheetKind(ReferenceSheet.UNITS, units.LAYOUT, units.fits, load)
+
+
+def move_to_street_offices(
+    before: Mapping[str, Place], changed: Iterable[Place], uow: UnitOfWork, *, on: date
+) -> list[ReferenceChange]:
+    """Give each community that has got another street to that street's office."""
+    communities = [each for each in changed if each.tier is Tier.COMMUNITY]
+    if not communities:
+        return []
+    draft = Draft(uow, max(on, to_local_day(uow.now)))
+    return draft.save_departments(
+        follow_streets(draft.list_definitions(Department).values(), before, communities)
+    )

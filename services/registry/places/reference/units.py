@@ -1,0 +1,282 @@
+"""Reads the district's own list of units, and works out which departments it adds or changes. Pure."""
+
+import re
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from chassis.tables.cells import compact
+from chassis.tables.heading import Layout
+from chassis.tables.matching import Match
+from chassis.tables.reader import Line, Table
+from chassis.tables.values import normalise_name
+from contracts.registry.remits import Remit, RemitKind
+from contracts.registry.views.units import SkipReason, UnitRow, UnitVerdict
+from services.registry.places.departments.codes import make_code
+from services.registry.places.departments.names import find_department, list_former_names, make_name_key
+from services.registry.places.departments.street_offices import find_street
+from services.registry.places.organisation.department import MAX_NAME_LENGTH, Department
+from services.registry.places.organisation.names import normalise_street_name
+from services.registry.places.organisation.numbers import is_own_number, normalise_own_number
+from services.registry.places.organisation.place import Place
+from services.wording import is_printable_line
+
+_UNIT = ("单位", "部门", "机构", "处置单位", "处置部门", "承办单位", "承办部门", "责任单位")
+LAYOUT = Layout(
+    {
+        "unit": (*(f"{each}名称" for each in _UNIT), *_UNIT, "单位全称", "DISPOSE_UNIT_NAME", "UNIT_NAME"),
+        "number": (
+            *(f"{each}{word}" for each in (*_UNIT, "本区", "") for word in ("编号", "编码", "代码", "ID")),
+            *("DISPOSE_UNIT_ID", "UNIT_ID", "code"),
+        ),
+        "street": ("所属街道", "街道", "街道名称", "镇街", "乡镇街道", "STREET_NAME"),
+        "supervisor": ("主管部门", "主管单位", "上级单位", "上级部门"),
+    },
+    needed=("unit",),
+    exclusive=True,
+)
+# Lists of categories, places and staff name units too.
+_OF_OTHER_LISTS = re.compile(
+    r"(?!单位|部门|机构|联系|负责|dispose_?unit|unit).*(类|事项|时限|社区|网格|层级|姓名|type|category|community|grid)"
+    r"|(中文)?名称$|zh$",
+    re.IGNORECASE,
+)
+_LOST = re.compile(r"[?\ufffd]|^#")
+_CENTRE, _COMMUNITIES, _SANDBOX = "DDC", "COM", "SBX"
+
+
+class Known(NamedTuple):
+    """What the district has already. `district_wide` are the departments that cannot become local."""
+
+    departments: Mapping[str, Department]
+    communities: Collection[Place]
+    district_name: str = ""
+    district_wide: Collection[str] = ()
+
+
+class UnitPlan(NamedTuple):
+    """The departments as a list leaves them, and how each of its rows was understood."""
+
+    departments: list[Department]
+    rows: tuple[UnitRow, ...]
+
+
+@dataclass
+class _Unit:
+    """The rows that mean one unit; a list that is cut from cases repeats it, in several spellings."""
+
+    number: str | None
+    street: str | None
+    supervisor: str | None
+    rows: list[int] = field(default_factory=list)
+    spellings: list[str] = field(default_factory=list)
+
+    @property
+    def name(self) -> str:
+        """The fullest spelling, with the street if that is needed to tell where the unit works."""
+        name = max(self.spellings, key=lambda each: (len(each), each))
+        if self.street is None or self.street.removesuffix("街道") in name:
+            return name
+        return f"{name}（{self.street}）"
+
+    def to_row(self, verdict: UnitVerdict) -> UnitRow:
+        """Return the unit's line in the preview."""
+        return UnitRow(
+            rows=tuple(self.rows),
+            written=tuple(self.spellings),
+            number=self.number,
+            name_zh=self.name,
+            verdict=verdict,
+        )
+
+    def to_skipped_row(self, reason: SkipReason) -> UnitRow:
+        """Return the line of a unit that is left out."""
+        return replace(self.to_row(UnitVerdict.SKIPPED), reason=reason)
+
+
+def fits(match: Match) -> bool:
+    """Return whether a file is a list of units, and not one of something else that names units."""
+    others = (compact(each.heading) for each in match.heading.columns if each.name is None)
+    return not match.missing and not any(map(_OF_OTHER_LISTS.match, others))
+
+
+def list_unused_columns(table: Table, rows: Iterable[UnitRow]) -> tuple[str, ...]:
+    """Return the headings of the columns that are not kept. Only a street office has a supervisor."""
+    unused = (None,) if any(each.supervisor for each in rows) else (None, "supervisor")
+    return tuple(
+        each.heading for each in table.columns if each.name in unused and compact(each.heading) != "序号"
+    )
+
+
+def plan_units(table: Table, known: Known) -> UnitPlan:
+    """Match a list's units with the departments, and add the others."""
+    units, rows = _group_lines(table)
+    matches = _match(units, known)
+    departments, planned = dict(known.departments), []
+    namesakes = Counter(compact(each.name) for each in units)
+    for at, unit in enumerate(units):
+        old = matches.get(at)
+        if old is not None and old.removed:
+            rows.append(replace(unit.to_skipped_row(SkipReason.REMOVED), same_as=old.name_zh))
+            continue
+        others = {compact(each.name_zh) for each in departments.values() if each is not old}
+        is_shared = compact(unit.name) in others or namesakes[compact(unit.name)] > 1
+        new = _build_department(unit, old, taken=departments, is_shared=is_shared)
+        if not is_printable_line(new.name_zh, MAX_NAME_LENGTH):
+            rows.append(unit.to_skipped_row(SkipReason.UNFIT_NAME))
+            continue
+        departments[new.code] = new
+        planned.append((unit, old, new))
+    found = []
+    for unit, old, plain in planned:
+        try:
+            new = _add_remit(plain, unit, departments, known)
+        except _UnknownSupervisorError:
+            rows.append(unit.to_skipped_row(SkipReason.UNKNOWN_SUPERVISOR))
+            continue
+        found.append(new)
+        rows.append(_describe(unit, old, new, departments))
+    return UnitPlan(found, tuple(sorted(rows, key=lambda each: each.rows[0])))
+
+
+class _UnknownSupervisorError(Exception):
+    """A street office's row names a supervisor that is no bureau."""
+
+
+def _group_lines(table: Table) -> tuple[list[_Unit], list[UnitRow]]:
+    """Return the units of a table, and the rows that are left out."""
+    units: dict[object, _Unit] = {}
+    skipped, nameless = [], list(table.passed_over)
+    # A row without a number belongs to the numbered unit of its name, so those come first.
+    for line in sorted(table.lines, key=lambda each: each.text("number") is None):
+        if (unit := _read_line(line)) is None:
+            nameless.append(line.number)
+        elif reason := _find_fault(unit):
+            skipped.append(unit.to_skipped_row(reason))
+        else:
+            alike = [] if unit.number else [each for each in units.values() if _is_called(each, unit)]
+            if len(alike) > 1:
+                skipped.append(unit.to_skipped_row(SkipReason.AMBIGUOUS))
+                continue
+            first = alike[0] if alike else units.setdefault(unit.number or line.number, unit)
+            if first is not unit:
+                first.rows += unit.rows
+                first.spellings += [each for each in unit.spellings if each not in first.spellings]
+                first.supervisor = first.supervisor or unit.supervisor
+                # A unit that works in several streets belongs to none.
+                first.street = first.street if first.street == unit.street else None
+    if nameless:
+        skipped.append(
+            UnitRow(rows=tuple(sorted(nameless)), verdict=UnitVerdict.SKIPPED, reason=SkipReason.NO_NAME)
+        )
+    return list(units.values()), skipped
+
+
+def _read_line(line: Line) -> _Unit | None:
+    name = normalise_name(line.text("unit") or "").replace("(", "（").replace(")", "）")
+    if not any(map(str.isalnum, name)):
+        return None
+    street = line.text("street")
+    return _Unit(
+        number=normalise_own_number(line.text("number") or "") or None,
+        street=street and normalise_street_name(street),
+        supervisor=line.text("supervisor"),
+        rows=[line.number],
+        spellings=[name[: 2 * MAX_NAME_LENGTH]],
+    )
+
+
+def _find_fault(unit: _Unit) -> SkipReason | None:
+    if _LOST.search(unit.name) or not any(map(str.isalpha, unit.name)):
+        return SkipReason.UNFIT_NAME
+    return SkipReason.UNFIT_NUMBER if unit.number and not is_own_number(unit.number) else None
+
+
+def _is_called(unit: _Unit, other: _Unit) -> bool:
+    return unit.street == other.street and other.spellings[0] in unit.spellings
+
+
+def _match(units: list[_Unit], known: Known) -> dict[int, Department]:
+    """Return the department that each unit is, by its position: by number, else name, else a usual name."""
+
+    def has_number(unit: _Unit, each: Department) -> bool:
+        return unit.number is not None and unit.number in (each.number, each.code)
+
+    def has_name(unit: _Unit, each: Department) -> bool:
+        return compact(each.name_zh) in map(compact, [unit.name] if unit.street else unit.spellings)
+
+    def has_usual_name(unit: _Unit, each: Department) -> bool:
+        return make_name_key(unit.name, known.district_name) in keys[each.code]
+
+    free = {code: each for code, each in known.departments.items() if code != _SANDBOX}
+    keys = {
+        code: {make_name_key(name, known.district_name) for name in (each.name_zh, *list_former_names(each))}
+        for code, each in free.items()
+    }
+    found: dict[int, Department] = {}
+    for test in (has_number, has_name, has_usual_name):
+        for at, unit in enumerate(units):
+            if at in found:
+                continue
+            # Different numbers mean different units, unless one name has got a new number.
+            fitting = [
+                each
+                for each in free.values()
+                if (test is not has_usual_name or not (unit.number and each.number)) and test(unit, each)
+            ]
+            if len(fitting) == 1 or (fitting and test is not has_usual_name):
+                found[at] = free.pop(fitting[0].code)
+    return found
+
+
+def _build_department(
+    unit: _Unit, old: Department | None, *, taken: Collection[str], is_shared: bool
+) -> Department:
+    """Return a unit as a department. A name that `is_shared` gets the number, so that people can choose."""
+    name = f"{unit.name}（{unit.number}）" if is_shared and unit.number else unit.name
+    if old is None:
+        old = Department(code=make_code(name, taken), name_zh=name, name_en=name, browser_only=True)
+    elif compact(old.name_zh) in map(compact, (name, *unit.spellings)) or unit.name in list_former_names(old):
+        # A name that the district has corrected since the last import stays.
+        name = old.name_zh
+    earlier = list_former_names(old)
+    added = [each for each in dict.fromkeys((old.name_zh, *unit.spellings)) if each not in (name, *earlier)]
+    return replace(
+        old,
+        name_zh=name,
+        name_en=name if old.name_en == old.name_zh else old.name_en,
+        former=", ".join(filter(None, (old.former, *added))),
+        number=old.number if unit.number in (None, old.code) else unit.number,
+    )
+
+
+def _add_remit(
+    new: Department, unit: _Unit, departments: Mapping[str, Department], known: Known
+) -> Department:
+    """Give a street office without places its communities. Raises: _UnknownSupervisorError."""
+    streets = {each.street for each in known.communities}
+    street = find_street(unit.name, streets)
+    if street is None or new.code in known.district_wide:
+        return new
+    remit = new.remit or Remit(kind=RemitKind.STREET, supervisor=_CENTRE, places=(), categories=())
+    if unit.supervisor:
+        bureau = find_department(unit.supervisor, departments.values())
+        is_bureau = bureau and not (bureau.removed or bureau.is_local or find_street(bureau.name_zh, streets))
+        if bureau is None or not is_bureau or bureau.code in (_COMMUNITIES, _SANDBOX):
+            raise _UnknownSupervisorError
+        remit = replace(remit, supervisor=bureau.code)
+    own = tuple(sorted(each.code for each in known.communities if each.street == street))
+    return replace(new, remit=replace(remit, places=remit.places or own))
+
+
+def _describe(
+    unit: _Unit, old: Department | None, new: Department, departments: Mapping[str, Department]
+) -> UnitRow:
+    verdict = UnitVerdict.NEW if old is None else UnitVerdict.UNCHANGED if old == new else UnitVerdict.SAME
+    row = replace(unit.to_row(verdict), name_zh=new.name_zh, number=new.number, same_as=old and old.name_zh)
+    if new.remit is None or new.remit.kind is not RemitKind.STREET:
+        return row
+    return replace(row, places=len(new.remit.places), supervisor=departments[new.remit.supervisor].name_zh)
