@@ -6,9 +6,11 @@ import pytest
 from msgspec.structs import replace
 
 from chassis.refusal import Invalid
+from contracts.categories import Traits
 from contracts.intake.commands import cases
 from contracts.intake.commands.corrections import AddText, CorrectCategory
 from contracts.intake.views.cases import Channel
+from contracts.procedures import Procedure
 from contracts.registry.remits import Remit, RemitKind
 from contracts.vocabulary import Kind, Urgency
 from services.dispatch.responsibility import repository as matrix
@@ -170,3 +172,28 @@ def test_it_loses_a_case_that_turns_out_to_be_a_danger():
     orders = running(loop)
     assert orders[CATEGORY].lead == loop.case.lead == BUREAU
     assert RESCUES.intersection(orders)
+
+
+STREET = LocalLead(
+    code=COMPANY,
+    name="河西街道办事处",
+    remit=Remit(kind=RemitKind.STREET, supervisor=BUREAU, places=(COMMUNITY,), categories=()),
+)
+
+
+@pytest.mark.parametrize(
+    ("of_case", "of_category", "lead"),
+    [
+        ({}, {}, COMPANY),
+        ({}, {"street_leads": False}, LEAD),
+        ({"community": "c09"}, {}, LEAD),
+        ({"text": "找了街道三次都没人管"}, {}, BUREAU),
+        ({}, {"urgency": Urgency.URGENT}, LEAD),
+        ({"text": "投诉街道"}, {"stated_traits": Traits(procedure=Procedure.PETITION)}, LEAD),
+    ],
+)
+def test_the_street_office_of_the_place_leads_what_a_remit_could_give_it(of_case, of_category, lead):
+    loop = estate()
+    category = loop.services["intake"].tables[CategoryStore][CATEGORY]
+    category = replace(category, **{"street_leads": True, "local_leads": (STREET,)} | of_category)
+    assert choose_lead(replace(loop.case, **of_case), category) == lead

@@ -84,7 +84,7 @@ def _is_given(local: LocalLead, category: Category) -> bool:
     return (
         category.street_leads
         and kind is RemitKind.STREET
-        and kind.may_lead(category.code, category.kind, category.urgency)
+        and kind.may_lead(category.traits, category.urgency)
     )
 
 

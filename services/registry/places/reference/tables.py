@@ -220,7 +220,8 @@ def _parse_definition(
         del cells["valid_from"]
     if kind is ReferenceKind.PLACE and not (row | cells)["tier"]:
         raise ReferenceDataError(f"row {line.number}", "tier_missing", code=code)
-    row |= cells
+    # Reading turns full-width brackets into plain ones, which does not rename anything.
+    row |= {column: text for column, text in cells.items() if text != normalise_name(row[column])}
     # What has no English name goes by its Chinese one, also after it is renamed.
     is_untranslated = before is not None and "en" not in cells and row["en"] == _format_cell(before, "zh")
     if not row["en"] or is_untranslated:
