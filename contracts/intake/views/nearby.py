@@ -65,13 +65,15 @@ class MatterFollowing(msgspec.Struct, frozen=True, kw_only=True):
 class PublicCategories(msgspec.Struct, frozen=True, kw_only=True):
     """The `categories` whose cases are public, and the `eligible` categories that could be made public.
 
-    Version 1 is the built-in list.
+    Version 1 is the built-in list. A code that gets another meaning leaves the list in a new version, and
+    stands in `dropped` until somebody saves the list again.
     """
 
     version: int
     categories: tuple[str, ...]
     eligible: tuple[str, ...]
     saved_at: datetime | None = None
+    dropped: tuple[str, ...] = ()
 
 
 class PublicCategoriesReceipt(msgspec.Struct, frozen=True, kw_only=True):

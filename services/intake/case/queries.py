@@ -88,7 +88,7 @@ from services.intake.case.views import (
     list_visible_evidence,
     list_visible_evidence_with_stages,
 )
-from services.intake.reference.public_categories import list_public_codes
+from services.intake.reference.public_categories import load_public_meanings
 from services.intake.reference.repository import CategoryStore
 
 WAIT_S = 2.0
@@ -461,7 +461,7 @@ def _build_case_view(connection: Connection, found: VisibleCase, principal: Prin
     listed = sum(bool(disclosure) or not each.confidential for each, disclosure in seen)
     # Most readers cannot release a photo, and are spared reading the list.
     is_releaser = bool(found.case.documents) and principal.has(*RELEASERS)
-    is_public = is_releaser and publicity.is_public(found.case, list_public_codes(connection))
+    is_public = is_releaser and publicity.is_public(found.case, load_public_meanings(connection))
     related = Related(has_followers=followed, caller_follows=follows, is_public=is_public)
     related = urging.add_timing(related, found.case, extras.wait, now)
     return msgspec.structs.replace(

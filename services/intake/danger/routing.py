@@ -23,6 +23,12 @@ def list_named_codes(rules: DangerRules) -> set[str]:
     return {code for code in (rules.category, *(each.category for each in rules.rules)) if code is not None}
 
 
+def was_rescue(traits: Traits, rule: str | None) -> bool:
+    """Return whether a category that is gone, and had these traits, was a rescuer for a rule's danger."""
+    needed = load_default_purposes().get(rule or "")
+    return traits.serves(*_ONLY_RESCUES, *(DANGERS if needed is None else (needed,)))
+
+
 class Routing:
     """The district's `categories` on a day. They must include all that have a purpose or are in a rule."""
 

@@ -28,6 +28,8 @@ from contracts.intake.views.hotline import (
 from contracts.vocabulary import Role
 from services.intake.case.authority import get_location_visibility, get_visibility, keep_reading_roles
 from services.intake.case.search.terms import list_index_keys, normalise, parse_search
+from services.intake.reference.meanings import FIRST_MEANING, index_meanings
+from services.intake.reference.repository import CategoryStore
 
 MAX_RESULTS = 50
 metadata = sa.MetaData()
@@ -44,6 +46,7 @@ history = sa.Table(
     sa.Column("category", sa.Text, nullable=False),
     sa.Column("department", sa.Text, nullable=False),
     sa.Column("category_code", sa.Text),
+    sa.Column("meaning", sa.Integer, nullable=False, server_default="1"),
     sa.Column("lead", sa.Text),
     sa.Column("result", sa.Text, nullable=False),
     sa.Column("reported_on", sa.Date),
@@ -81,8 +84,12 @@ def add_cases(command: AddHistory, uow: UnitOfWork) -> HistoryReceipt:
     _check_operator(uow.principal)
     by_key = {normalise_ticket_number(each.number): each for each in reversed(command.cases)}
     known = set(uow.connection.scalars(_KNOWN, {"keys": list(by_key)}))
+    named = CategoryStore.find(uow.connection, {each.category_code or "" for each in command.cases})
+    meanings = index_meanings(named.values())
     rows = [
-        build_row(each) | {"key": key, "import_id": command.import_id}
+        build_row(each)
+        | {"key": key, "import_id": command.import_id}
+        | {"meaning": meanings.get(each.category_code or "", FIRST_MEANING)}
         for key, each in iter_yielding(by_key.items())
         if key not in known
     ]

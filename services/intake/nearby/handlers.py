@@ -3,8 +3,6 @@
 from operator import attrgetter
 from uuid import UUID
 
-import sqlalchemy as sa
-
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import require_account_id
 from chassis.processing.commands import command
@@ -18,19 +16,20 @@ from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore, SupporterStore, WaitStore
 from services.intake.case.steps import publicity, urging
 from services.intake.case.steps.merging import MergeOutcome, SupportedCase
+from services.intake.reference.meanings import index_meanings
 from services.intake.reference.public_categories import (
     PublicList,
     PublicLists,
-    list_eligible_codes,
-    list_public_codes,
-    load_latest_list,
+    list_eligible,
+    load_public_meanings,
+    lock_latest_list,
 )
 
 
 def follow(command: commands.FollowCase, uow: UnitOfWork) -> CaseReceipt:
     """关注: add the caller to the followers of a public matter."""
     joined = _load(uow, command.case_id)
-    outcome = publicity.follow(joined, uow.principal, list_public_codes(uow.connection), now=uow.now)
+    outcome = publicity.follow(joined, uow.principal, load_public_meanings(uow.connection), now=uow.now)
     return joined.case.receipt() if outcome is None else _save(outcome, uow)
 
 
@@ -47,7 +46,7 @@ def urge(command: commands.UrgeCase, uow: UnitOfWork) -> CaseReceipt:
 
 def release_picture(command: commands.ReleasePicture, uow: UnitOfWork) -> CaseReceipt:
     """公开照片: show a photo of a public matter to anybody."""
-    case, categories = load_for_command(uow, command.case_id), list_public_codes(uow.connection)
+    case, categories = load_for_command(uow, command.case_id), load_public_meanings(uow.connection)
     return save(publicity.release_picture(case, command, uow.principal, categories, now=uow.now), uow)
 
 
@@ -55,22 +54,20 @@ def save_categories(command: commands.SavePublicCategories, uow: UnitOfWork) -> 
     """Save a new version of the list of public categories. Raises: Forbidden, NeverPublic, StaleVersion."""
     if not uow.principal.has(Role.OPERATOR):
         raise Forbidden
-    if refused := sorted({*command.categories}.difference(list_eligible_codes(uow.connection))):
-        raise NeverPublic(category=refused[0])
-    uow.connection.execute(sa.text("LOCK TABLE public_categories IN SHARE ROW EXCLUSIVE MODE"))
-    lists, latest = uow.store(PublicLists), load_latest_list(uow.connection).version
-    # Earlier commands of this batch are not in the table yet.
-    while lists.get(latest + 1) is not None:
-        latest += 1
+    latest, eligible = lock_latest_list(uow).version, index_meanings(list_eligible(uow.connection))
     if command.expected_version not in (None, latest):
         raise StaleVersion(expected=command.expected_version, actual=latest)
+    chosen = tuple(sorted({*command.categories}))
+    if refused := [code for code in chosen if code not in eligible]:
+        raise NeverPublic(category=refused[0])
     saved = PublicList(
         version=latest + 1,
-        categories=tuple(sorted({*command.categories})),
+        categories=chosen,
+        meanings={code: eligible[code] for code in chosen},
         saved_at=uow.now,
         saved_by=require_account_id(uow.principal),
     )
-    lists.put(saved.version, saved)
+    uow.store(PublicLists).put(saved.version, saved)
     return PublicCategoriesReceipt(version=saved.version)
 
 

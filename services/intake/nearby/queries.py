@@ -13,6 +13,7 @@ from chassis.data.sql import Condition, equals_any
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import NotFound
+from contracts.categories import Flag
 from contracts.intake.queries import (
     GetMatterFollowing,
     GetPublicCategories,
@@ -23,15 +24,16 @@ from contracts.intake.views.nearby import MatterFollowing, PublicCategories, Pub
 from contracts.vocabulary import Evidence
 from services.intake.case import models, reads
 from services.intake.case.case import Case
-from services.intake.case.lists.expressions import IS_OPEN
+from services.intake.case.lists.expressions import IS_OPEN, MEANING, has_flag
 from services.intake.case.repository import CaseStore, WaitStore
 from services.intake.case.steps import urging
-from services.intake.case.steps.publicity import PUBLIC_STATES, is_public
+from services.intake.case.steps.publicity import PUBLIC_STATES, has_public_category, is_public
 from services.intake.case.time_limits import Wait
+from services.intake.reference.meanings import has_meaning, list_meaning_keys
 from services.intake.reference.public_categories import (
-    list_eligible_codes,
-    list_public_codes,
+    list_eligible,
     load_latest_list,
+    load_public_meanings,
 )
 
 MAX_OPEN, MAX_CLOSED = 300, 50
@@ -40,6 +42,8 @@ CLOSED_SHOWN_FOR = timedelta(days=30)
 c = models.cases.c
 _LISTED = CaseStore.select().where(
     equals_any(c.category, "categories"),
+    has_meaning(c.category, MEANING, "meanings"),
+    has_flag(Flag.PUBLISHABLE),
     equals_any(c.state, sorted(PUBLIC_STATES)),
     c.confidential_by.is_(None),
 )
@@ -57,8 +61,12 @@ def list_matters(database: Database, query: ListPublicMatters) -> PublicMatters:
     if query.grid or query.community:
         within = c.grid == query.grid if query.grid else c.community == query.community
     with database.reading() as connection:
-        now, categories = cell_now(connection), list_public_codes(connection)
-        params = {"categories": sorted(categories), "since": now - CLOSED_SHOWN_FOR}
+        now, categories = cell_now(connection), load_public_meanings(connection)
+        params = {
+            "categories": sorted(categories),
+            "meanings": list_meaning_keys(categories),
+            "since": now - CLOSED_SHOWN_FOR,
+        }
         still_open = CaseStore.fetch(connection, _OPEN.where(within).limit(MAX_OPEN + 1), params)
         closed = CaseStore.fetch(connection, _CLOSED.where(within).limit(MAX_CLOSED), params)
         # A case may be closed between the two statements.
@@ -70,8 +78,10 @@ def list_matters(database: Database, query: ListPublicMatters) -> PublicMatters:
 def get_matter(database: Database, query: GetPublicMatter) -> PublicMatters:
     """Return a public matter, or the one that it was merged into. Raises: NotFound."""
     with database.reading() as connection:
-        case, categories = reads.find_case(connection, query.case_id), list_public_codes(connection)
-        was_public = case is not None and case.category in categories and not case.restriction.is_private
+        case, categories = reads.find_case(connection, query.case_id), load_public_meanings(connection)
+        was_public = (
+            case is not None and has_public_category(case, categories) and not case.restriction.is_private
+        )
         if case is not None and was_public and (main_id := reads.find_main_id(connection, case)):
             case = reads.find_case(connection, main_id)
         if case is None or not is_public(case, categories):
@@ -102,18 +112,19 @@ def get_following(database: Database, principal: Principal, query: GetMatterFoll
 def get_categories(database: Database, _query: GetPublicCategories) -> PublicCategories:
     """Return the list of public categories."""
     with database.reading() as connection:
-        latest, eligible = load_latest_list(connection), list_eligible_codes(connection)
+        latest, eligible = load_latest_list(connection), list_eligible(connection)
     return PublicCategories(
         version=latest.version,
-        categories=tuple(each for each in eligible if each in latest.categories),
-        eligible=eligible,
+        categories=tuple(each.code for each in eligible if latest.includes(each)),
+        eligible=tuple(each.code for each in eligible),
+        dropped=latest.dropped,
         saved_at=latest.saved_at,
     )
 
 
 def _load_public_case(connection: Connection, case_id: UUID) -> Case:
     case = reads.find_case(connection, case_id)
-    if case is None or not is_public(case, list_public_codes(connection)):
+    if case is None or not is_public(case, load_public_meanings(connection)):
         raise NotFound
     return case
 

@@ -13,20 +13,19 @@ from sqlalchemy.dialects.postgresql import UUID as ID
 from chassis.data import bulk
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.data.sql import Query, equals_any, has_key, inline, is_one_of, text_at
+from chassis.data.sql import Query, has_key, inline, is_one_of, text_at
 from chassis.data.table_store import TableStore
-from services.intake.case.lists.expressions import IS_CONFIDENTIAL
+from contracts.categories import Flag
+from services.intake.case.lists.expressions import IS_CONFIDENTIAL, has_flag
 from services.intake.case.models import cases
 from services.intake.case.states import By, State
 from services.intake.recurring.problem import Problem
-from services.intake.reference.public_categories import list_eligible_codes
+from services.intake.reference.meanings import has_meaning, index_meanings, list_meaning_keys
+from services.intake.reference.repository import CategoryStore
 
 GROUPED_FOR = timedelta(days=730)
 # Fewer cases fit on one screen, and are not worth a process.
 MIN_CASES_TO_GROUP = 20
-# Noise, parking, property management, relocation, suggestions, shared grievances, buses and gas supply may
-# concern a household. Like unclassified cases, they are grouped only by a named place.
-_BY_NAME_ONLY = ("0502", "0506", "0604", "0606", "0701", "0705", "0283", "0380")
 
 metadata = sa.MetaData()
 problems = sa.Table(
@@ -51,15 +50,23 @@ def _select_eligible() -> sa.Subquery:
     A merged report counts, with the category of its main case. Cases from resolutions and watches do not
     count, because they are not reports. A case with a narrower audience counts only for the centre, and only
     if it is merely waiting for its category.
+
+    Both the case's traits and today's must allow the grouping. Cases that may concern a household, such as
+    noise, are grouped only by a named place, like unclassified ones; the others are `by_grid`.
     """
     c, main = cases.c, cases.alias("main")
     category = sa.func.coalesce(main.c.category, c.category)
+    traits = sa.case((main.c.category.is_not(None), main.c.stated_traits), else_=c.stated_traits)
+    meaning = text_at(traits, "meaning")
+    publishable, by_name = has_flag(Flag.PUBLISHABLE, traits), has_flag(Flag.GROUPED_BY_NAME, traits)
+    by_grid = sa.and_(has_meaning(category, meaning, "by_grid"), publishable, ~by_name)
     only_lacks_category = sa.and_(
         has_key(c.privacy, inline("unread")), ~sa.or_(c.danger, has_key(c.privacy, inline("inherited")))
     )
     return (
         sa.select(c.case_id, c.text, c.grid, c.community, c.building, c.reported_at, c.closed_at, c.aside_at)
         .add_columns(c.reporter_id, c.reported_by, c.address, category.label("category"))
+        .add_columns(by_grid.label("by_grid"))
         .outerjoin_from(cases, main, main.c.case_id == c.master_id)
         .where(
             ~IS_CONFIDENTIAL,
@@ -67,7 +74,9 @@ def _select_eligible() -> sa.Subquery:
             ~is_one_of(c.state, (State.CANCELLED, State.REFUSED)),
             ~is_one_of(c.reported_by, (By.GOVERNANCE, By.SYSTEM)),
             sa.or_(c.audience.is_(None), sa.and_(IS_CENTRE, only_lacks_category)),
-            sa.func.coalesce(equals_any(category, "categories"), sa.true()),
+            sa.or_(
+                category.is_(None), sa.and_(has_meaning(category, meaning, "grouped"), publishable | by_name)
+            ),
         )
         .subquery("eligible")
     )
@@ -90,10 +99,9 @@ def _select_reports() -> Query:
         order_by=(c.reported_at, c.case_id),
     )
     row = sa.select(ELIGIBLE, nth.label("nth")).where(_IS_RECENT).subquery("numbered").c
-    is_public = equals_any(row.category, "public")
     return (
         sa.select(row.case_id, sa.func.left(row.text, inline(400)), row.category)
-        .add_columns(sa.case((is_public, row.grid)), sa.case((is_public, text_at(row.building, "code"))))
+        .add_columns(sa.case((row.by_grid, row.grid)), sa.case((row.by_grid, text_at(row.building, "code"))))
         .where(sa.or_(row.nth == inline(1), is_one_of(row.reported_by, (By.HOTLINE, By.CLERK))))
         .order_by(row.reported_at, row.case_id)
     )
@@ -102,7 +110,7 @@ def _select_reports() -> Query:
 def _select_marker() -> Query:
     """Select the number of the cases to group, and a checksum of them."""
     c = ELIGIBLE.c
-    facts = sa.func.concat(c.case_id, c.category, c.grid, c.building, sa.func.octet_length(c.text))
+    facts = sa.func.concat(c.case_id, c.category, c.by_grid, c.grid, c.building, sa.func.octet_length(c.text))
     checksum = sa.func.coalesce(sa.func.sum(sa.func.hashtext(facts)), inline(0))
     return sa.select(sa.func.count(), checksum).where(_IS_RECENT)
 
@@ -131,11 +139,13 @@ class Marker(NamedTuple):
 
 def load_eligibility_params(connection: Connection) -> dict[str, object]:
     """Return the parameters of statements that use `ELIGIBLE`."""
-    public = list_eligible_codes(connection)
+    known = CategoryStore.read(connection, "", {})
+    by_name = [each for each in known if each.traits.has(Flag.GROUPED_BY_NAME)]
+    by_grid = [each for each in known if each.may_be_public and not each.traits.has(Flag.GROUPED_BY_NAME)]
     return {
         "centre": True,
-        "public": [each for each in public if each not in _BY_NAME_ONLY],
-        "categories": [*public, *_BY_NAME_ONLY],
+        "by_grid": list_meaning_keys(index_meanings(by_grid)),
+        "grouped": list_meaning_keys(index_meanings([*by_grid, *by_name])),
         "since": cell_now(connection) - GROUPED_FOR,
     }
 

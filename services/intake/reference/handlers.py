@@ -15,6 +15,7 @@ from contracts.registry.events import (
     WorkingHoursDefined,
 )
 from services.intake.reference.changes import GridChange
+from services.intake.reference.public_categories import drop_from_list
 from services.intake.reference.repository import CategoryStore, DepartmentStore, GridChanges, PlaceStore
 from services.intake.reference.values import Category, Department, Place
 
@@ -55,6 +56,9 @@ def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
         groups=event.groups or (event.parent,),
         street_leads=event.street_leads is True,
     )
+    earlier = uow.store(CategoryStore).get(category.code)
+    if earlier is not None and earlier.traits.meaning != category.traits.meaning:
+        drop_from_list(earlier, uow)
     uow.store(CategoryStore).put(category.code, category)
 
 

@@ -10,7 +10,10 @@ from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 from sqlalchemy.dialects.postgresql import UUID as ID
 
 from chassis.data.table_store import TableStore
+from chassis.data.unit_of_work import UnitOfWork
+from services.intake.reference.meanings import FIRST_MEANING, index_meanings
 from services.intake.reference.repository import CategoryStore, metadata
+from services.intake.reference.values import Category
 
 versions = sa.Table(
     "public_categories",
@@ -18,17 +21,33 @@ versions = sa.Table(
     sa.Column("version", sa.Integer, primary_key=True),
     sa.Column("categories", JSONB, nullable=False),
     sa.Column("saved_at", TIMESTAMP(timezone=True), nullable=False),
-    sa.Column("saved_by", ID, nullable=False),
+    sa.Column("saved_by", ID),
+    sa.Column("meanings", JSONB, nullable=False, server_default="{}"),
+    sa.Column("dropped", JSONB, nullable=False, server_default="[]"),
 )
+_LOCK = sa.text("LOCK TABLE public_categories IN SHARE ROW EXCLUSIVE MODE")
 
 
 class PublicList(msgspec.Struct, frozen=True, kw_only=True):
-    """One version of the list; the built-in one has no time and no author."""
+    """One version of the list; the built-in one has no time and no author.
+
+    `meanings` are those in which the categories were chosen; an earlier release stored none. `dropped` are
+    the codes that have left the list, by getting another meaning, since a person last saved it.
+    """
 
     version: int
     categories: tuple[str, ...]
     saved_at: datetime | None = None
     saved_by: UUID | None = None
+    meanings: dict[str, int] = {}
+    dropped: tuple[str, ...] = ()
+
+    def includes(self, category: Category) -> bool:
+        """Return whether a category was chosen in this meaning; the built-in list has only our own."""
+        traits = category.traits
+        is_chosen = traits.meaning == self.meanings.get(category.code, FIRST_MEANING)
+        is_foreign = self.saved_at is None and traits.resembles != category.code
+        return category.code in self.categories and is_chosen and not is_foreign
 
 
 # Rubbish, posters, municipal components, lifts and fallen trees: none of them points at a neighbour.
@@ -46,14 +65,43 @@ def load_latest_list(connection: Connection) -> PublicList:
     return next(iter(PublicLists.read(connection, "ORDER BY version DESC LIMIT 1", {})), BUILT_IN)
 
 
-def list_eligible_codes(connection: Connection) -> tuple[str, ...]:
+def lock_latest_list(uow: UnitOfWork) -> PublicList:
+    """Return the list in force, and block other changes until the transaction ends."""
+    uow.connection.execute(_LOCK)
+    latest = load_latest_list(uow.connection)
+    # Earlier messages of this batch are not in the table yet.
+    while newer := uow.store(PublicLists).get(latest.version + 1):
+        latest = newer
+    return latest
+
+
+def list_eligible(connection: Connection) -> list[Category]:
     """Return the categories that may be put on the list."""
-    return tuple(
-        each.code for each in CategoryStore.read(connection, "ORDER BY code", {}) if each.may_be_public
+    return [each for each in CategoryStore.read(connection, "ORDER BY code", {}) if each.may_be_public]
+
+
+def load_public_meanings(connection: Connection) -> dict[str, int]:
+    """Return the public categories, each with the meaning in which its cases are public."""
+    latest = load_latest_list(connection)
+    listed = CategoryStore.find(connection, latest.categories).values()
+    return index_meanings(each for each in listed if latest.includes(each) and each.may_be_public)
+
+
+def drop_from_list(earlier: Category, uow: UnitOfWork) -> None:
+    """Save a version without a category whose code gets another meaning.
+
+    The version records the change, and refuses the list of anybody who had opened it before.
+    """
+    latest = lock_latest_list(uow)
+    if not latest.includes(earlier):
+        return
+    others = (uow.store(CategoryStore).get(code) for code in latest.categories if code != earlier.code)
+    meanings = index_meanings(each for each in others if each is not None and latest.includes(each))
+    saved = PublicList(
+        version=latest.version + 1,
+        categories=tuple(meanings),
+        meanings=meanings,
+        dropped=(*latest.dropped, earlier.code),
+        saved_at=uow.now,
     )
-
-
-def list_public_codes(connection: Connection) -> frozenset[str]:
-    """Return the public categories, except any that became ineligible through a later redefinition."""
-    listed = CategoryStore.find(connection, load_latest_list(connection).categories)
-    return frozenset(code for code, each in listed.items() if each.may_be_public)
+    uow.store(PublicLists).put(saved.version, saved)

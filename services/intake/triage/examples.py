@@ -1,6 +1,5 @@
 """The cases that suggestions learn from: the district's own and its imported history, newest first."""
 
-from collections.abc import Collection
 from hashlib import sha256
 
 import sqlalchemy as sa
@@ -9,6 +8,7 @@ from sqlalchemy import Connection
 from chassis.data.clock import cell_now
 from chassis.local_time import to_local_day
 from services.intake.case.states import By, State, Step
+from services.intake.reference.meanings import Meanings, index_meanings, list_meaning_keys
 from services.intake.suggestion.linear import READ_CHARACTERS
 from services.intake.suggestion.suggesting import build_samples, load_categories_in_force
 
@@ -24,7 +24,8 @@ _PARAMETERS = {
 # Staff know the categories. A resident's choice counts once the work is done, and a program's never does.
 _CATEGORIES = sa.text("""
 (SELECT left(text, :characters), category FROM cases AS c
-WHERE category = ANY(:codes) AND aside_at IS NULL AND EXISTS (
+WHERE category = ANY(:codes) AND category || '/' || (stated_traits ->> 'meaning') = ANY(:meanings)
+AND aside_at IS NULL AND EXISTS (
     SELECT FROM case_timeline AS entry
     WHERE entry.case_id = c.case_id AND entry.detail ->> 'category' = c.category AND (
         entry.step = ANY(:choices) AND entry.role = ANY(:staff)
@@ -32,7 +33,8 @@ WHERE category = ANY(:codes) AND aside_at IS NULL AND EXISTS (
     )
 ) ORDER BY reported_at DESC LIMIT :most)
 UNION ALL
-(SELECT left(text, :characters), category_code FROM historical_case WHERE category_code = ANY(:codes)
+(SELECT left(text, :characters), category_code FROM historical_case
+WHERE category_code || '/' || meaning = ANY(:meanings)
 ORDER BY reported_on DESC NULLS LAST, key LIMIT :most)
 LIMIT :most
 """)
@@ -51,9 +53,10 @@ SELECT (
 """)
 
 
-def load_category_examples(connection: Connection, codes: Collection[str]) -> list[tuple[str, str]]:
-    """Return texts with their final category, if that is among `codes`."""
-    return [(row[0], row[1]) for row in connection.execute(_CATEGORIES, _PARAMETERS | {"codes": [*codes]})]
+def load_category_examples(connection: Connection, meanings: Meanings) -> list[tuple[str, str]]:
+    """Return texts with their final category, if they got it in one of `meanings`."""
+    params = _PARAMETERS | {"codes": [*meanings], "meanings": list_meaning_keys(meanings)}
+    return [(row[0], row[1]) for row in connection.execute(_CATEGORIES, params)]
 
 
 def load_department_examples(connection: Connection) -> list[tuple[str, str]]:
@@ -61,12 +64,13 @@ def load_department_examples(connection: Connection) -> list[tuple[str, str]]:
     return [(row[0], row[1]) for row in connection.execute(_DEPARTMENTS, _PARAMETERS)]
 
 
-def load_samples(connection: Connection) -> dict[str, str]:
-    """Return the sample words of the categories in force."""
-    return build_samples(load_categories_in_force(connection, to_local_day(cell_now(connection))).values())
+def load_labels(connection: Connection) -> tuple[dict[str, str], dict[str, int]]:
+    """Return the sample words and the meanings of the categories in force."""
+    categories = load_categories_in_force(connection, to_local_day(cell_now(connection))).values()
+    return build_samples(categories), index_meanings(categories)
 
 
 def compute_marker(connection: Connection) -> str | None:
-    """Return a value that changes with the examples and the sample words; None while there is no example."""
+    """Return a value that changes with the examples and the categories; None while there is no example."""
     latest = tuple(connection.execute(_LATEST, _PARAMETERS).one())
-    return sha256(repr((latest, load_samples(connection))).encode()).hexdigest() if any(latest) else None
+    return sha256(repr((latest, load_labels(connection))).encode()).hexdigest() if any(latest) else None

@@ -27,7 +27,7 @@ from services.intake.case.search.wording import Rarity, TextComparer
 from services.intake.case.states import Step
 from services.intake.case.steps.publicity import is_public
 from services.intake.case.views import build_excerpt
-from services.intake.reference.public_categories import list_public_codes
+from services.intake.reference.public_categories import load_public_meanings
 from services.intake.suggestion.suggesting import get_suggester
 
 MAX_RESULTS = 5
@@ -58,7 +58,7 @@ def list_nearby_cases(database: Database, principal: Principal, query: ListNearb
                 code for code, share in suggester.rank_by_sample_words(query.text) if share >= _MIN_SHARE
             )
             draft = draft._replace(suggested=frozenset(suggested))
-        public = list_public_codes(connection)
+        public = load_public_meanings(connection)
         cases = (
             _restrict_to_visible(each, principal)
             for each in reads.list_open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)

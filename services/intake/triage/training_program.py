@@ -1,5 +1,7 @@
 """The short-lived process that trains the suggestions; it reads the database's URL from its input."""
 
+from msgspec.structs import replace
+
 from chassis.data.engine import Database
 from chassis.jobs.child_process import run_program
 from services.intake.suggestion import repository
@@ -10,13 +12,13 @@ from services.intake.triage import examples
 def learn_all(database: Database) -> None:
     """Train on the present examples, and store the models."""
     with database.snapshot() as connection:
-        samples = examples.load_samples(connection)
+        samples, meanings = examples.load_labels(connection)
         marker = examples.compute_marker(connection)
         categories, departments = (
-            examples.load_category_examples(connection, samples),
+            examples.load_category_examples(connection, meanings),
             examples.load_department_examples(connection),
         )
-    models = train(categories, departments, samples)
+    models = replace(train(categories, departments, samples), meanings=meanings)
     with database.autocommitting() as connection:
         repository.save(connection, models, marker=marker or "")
 

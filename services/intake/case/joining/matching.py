@@ -33,7 +33,12 @@ def match_incident(
     found = [each for each in covering if each.incident_id == chosen]
     if not found and not _needs_manual_merge(case, timeline):
         category = case.category or _guess_category(case.text, suggester)
-        found = [each for each in covering if each.category == category and case.case_id not in each.excluded]
+        meaning = case.traits.meaning if case.category else suggester.get_meaning(category)
+        found = [
+            each
+            for each in covering
+            if each.is_about(category, meaning) and case.case_id not in each.excluded
+        ]
     return found[0] if len(found) == 1 and not suggester.suspects_wrongdoing(case.text) else None
 
 

@@ -11,9 +11,10 @@ from chassis.data import direct
 from chassis.data.store import Store
 from contracts.intake.views.incidents import IncidentState
 from services.intake.case.case import Case
+from services.intake.reference.meanings import FIRST_MEANING
 
 _OPEN = """
-SELECT incident_id, number, state, category, places, grids, excluded FROM incident
+SELECT incident_id, number, state, category, meaning, places, grids, excluded FROM incident
 WHERE ended_at IS NULL AND state = 'open' ORDER BY starts_at, incident_id
 """
 _NUMBER = sa.text("SELECT number FROM incident WHERE incident_id = :id")
@@ -26,16 +27,21 @@ class JoinTarget(msgspec.Struct, frozen=True, kw_only=True):
     """The part of an incident that decides which reports join it.
 
     `places` are the chosen communities, grids and buildings; `grids` are all grids that these places touch.
-    No rule attaches the `excluded` reports.
+    No rule attaches the `excluded` reports. `meaning` is the one that the `category` had when it was chosen.
     """
 
     incident_id: UUID
     number: str = ""
     state: IncidentState
     category: str
+    meaning: int = FIRST_MEANING
     places: tuple[str, ...]
     grids: tuple[str, ...]
     excluded: tuple[UUID, ...] = ()
+
+    def is_about(self, category: str | None, meaning: int | None) -> bool:
+        """Return whether the incident has a category, in the same meaning."""
+        return (self.category, self.meaning) == (category, meaning)
 
     def covers(self, case: Case) -> bool:
         """Return whether a case lies in the area: by its building if it has one, otherwise by its grid."""

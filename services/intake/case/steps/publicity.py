@@ -1,12 +1,12 @@
 """Public matters 身边事: following one, and releasing a photo of it. Pure."""
 
-from collections.abc import Collection
 from datetime import datetime
 
 import msgspec
 
 from chassis.principal import Principal, require_account_id
 from chassis.refusal import Forbidden, IllegalTransition, NotFound
+from contracts.categories import Flag
 from contracts.intake.commands.nearby import ReleasePicture, WithdrawPicture
 from contracts.intake.events import CaseFollowingChanged
 from contracts.vocabulary import MediaKind
@@ -19,20 +19,26 @@ from services.intake.case.lifecycle import roles_of
 from services.intake.case.permissions import authorize_actor, check_step
 from services.intake.case.states import SIX_STEPS, STILL_OPEN, By, State, Step
 from services.intake.case.steps.merging import MergeOutcome, SupportedCase, Supporter
+from services.intake.reference.meanings import Meanings
 
 # Before its classification nobody knows whether a case concerns others.
 PUBLIC_STATES = frozenset(state for state, step in SIX_STEPS.items() if step >= SIX_STEPS[State.CLASSIFIED])
 FOLLOWERS = roles_of(Step.SUPPORT, State.CLASSIFIED)
 
 
-def is_public(case: Case, categories: Collection[str]) -> bool:
+def has_public_category(case: Case, categories: Meanings) -> bool:
+    """Return whether a case got its category in the meaning that is public, and while it could be public."""
+    return categories.get(case.category or "") == case.traits.meaning and case.traits.has(Flag.PUBLISHABLE)
+
+
+def is_public(case: Case, categories: Meanings) -> bool:
     """Return whether a case is visible to the public, given the district's public categories."""
-    is_listed = case.category in categories and case.kind in VISIBLE_KINDS
+    is_listed = has_public_category(case, categories) and case.kind in VISIBLE_KINDS
     return is_listed and case.state in PUBLIC_STATES and not case.restriction.is_private
 
 
 def follow(
-    joined: SupportedCase, principal: Principal, categories: Collection[str], *, now: datetime
+    joined: SupportedCase, principal: Principal, categories: Meanings, *, now: datetime
 ) -> MergeOutcome | None:
     """关注: add the caller as a follower; None if the caller already gets news of the case.
 
@@ -73,7 +79,7 @@ def unfollow(joined: SupportedCase, principal: Principal, *, now: datetime) -> M
 
 
 def release_picture(
-    case: Case, command: ReleasePicture, principal: Principal, categories: Collection[str], *, now: datetime
+    case: Case, command: ReleasePicture, principal: Principal, categories: Meanings, *, now: datetime
 ) -> Outcome:
     """公开照片: show one photo to anybody.
 

@@ -19,6 +19,7 @@ from services.intake.case.steps import danger, inheritance, later_danger, splitt
 from services.intake.case.steps.classification import waits_for_dispatcher
 from services.intake.case.steps.splitting import SecondCase, SplitOutcome
 from services.intake.danger.recogniser import Recogniser, Recognition
+from services.intake.danger.routing import was_rescue
 from services.intake.reference.values import Category
 
 
@@ -42,12 +43,18 @@ def plan_rescue(
     category: Callable[[str], Category | None],
 ) -> RescuePlan:
     """Choose who rescues: the case's department, the danger rule's department, or the district's fallback."""
-    codes = (case.category, found and found.category, recogniser.other_category)
-    named, of_rule, other = (category(code) if code else None for code in codes)
+    codes = (case.category, found and found.category, recogniser.other_category, recogniser.general_rescue)
+    named, of_rule, other, last_resort = (category(code) if code else None for code in codes)
+    if named is not None and named.traits.meaning != case.traits.meaning:
+        named = None
     # The community answers a neighbour watch, whose address registry shows beside this case alone.
     is_made_for_it = case.reported_by is By.SYSTEM or case.danger.rescue_of is not None
-    has_rescuer = is_made_for_it or recogniser.is_rescue(case.category, found)
-    return RescuePlan(named, None if has_rescuer and (named or case.lead) else of_rule or other)
+    is_rescue = (
+        recogniser.is_rescue(named.code, found) if named else was_rescue(case.traits, found and found.rule)
+    )
+    if named is None and case.lead is None:
+        return RescuePlan(None, of_rule or other or last_resort)
+    return RescuePlan(named, None if is_made_for_it or is_rescue else of_rule or other)
 
 
 def rescue_in_own_case(step: Outcome, plan: RescuePlan, *, now: datetime) -> Outcome:

@@ -165,6 +165,7 @@ def _draft_incident(command: OpenIncident, uow: UnitOfWork) -> Incident:
         state=IncidentState.PLANNED,
         title=_require_text(terms.title, "title"),
         category=terms.category,
+        meaning=category.traits.meaning,
         lead=terms.lead,
         excluded=command.excluded,
         urgent=command.urgent,
@@ -222,7 +223,11 @@ def _check_lead(incident: Incident, uow: UnitOfWork) -> None:
 def _check_no_overlap(incident: Incident, uow: UnitOfWork) -> None:
     for other in uow.store(CurrentIncidents).all():
         is_rival = other.state is IncidentState.OPEN and other.incident_id != incident.incident_id
-        if is_rival and other.category == incident.category and areas_overlap(incident, other, uow):
+        if (
+            is_rival
+            and other.is_about(incident.category, incident.meaning)
+            and areas_overlap(incident, other, uow)
+        ):
             raise Invalid(
                 "an open incident of this category covers some of these places; change its area instead",
                 field="places",

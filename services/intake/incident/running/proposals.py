@@ -16,6 +16,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from chassis.principal import SYSTEM, Principal
 from chassis.refusal import Forbidden
+from contracts.categories import Flag
 from contracts.envelope import uuid7
 from contracts.intake.incident_events import IncidentNews
 from contracts.intake.incident_queries import ListIncidentProposals
@@ -28,7 +29,7 @@ from contracts.intake.views.incidents import (
 )
 from contracts.vocabulary import Role
 from services.intake.case.joining.members import HOUSEHOLD
-from services.intake.case.lists.expressions import IS_OPEN
+from services.intake.case.lists.expressions import IS_OPEN, MEANING, has_flag
 from services.intake.case.models import cases
 from services.intake.case.states import UNRESOLVED, By
 from services.intake.incident.incident import Incident
@@ -52,6 +53,8 @@ _SOURCE = sa.case(
 _RECENT = (
     sa.select(c.case_id, c.community, c.grid, c.signed, c.category, c.reported_at, _SOURCE.label("source"))
     .add_columns(text_at(c.building, "code").label("building"), sa.func.left(c.text, 200).label("excerpt"))
+    .add_columns(MEANING.label("meaning"))
+    .where(sa.or_(c.category.is_(None), has_flag(Flag.OUTAGE)))
     .where(IS_OPEN, c.reported_at >= sa.bindparam("since"), equals_any(c.state, UNRESOLVED))
     .where(c.incident_id.is_(None), ~c.danger, c.confidential_by.is_(None), c.accusation.is_(None))
     .where(~is_one_of(c.reported_by, (By.SYSTEM, By.GOVERNANCE)))
@@ -65,6 +68,7 @@ SELECT category, max(ended_at) FROM incident WHERE state = 'dismissed' AND ended
 
 class _Report(ProposedReport, frozen=True, kw_only=True):
     category: str | None
+    meaning: int | None
     reported_at: datetime
     source: str
 
@@ -131,7 +135,8 @@ def find_first_report_time(incident: Incident, uow: UnitOfWork) -> datetime:
     """
     found = _load_recent_reports(uow.connection, uow.now - _WINDOW)
     return min(
-        (each.reported_at for each in found if _is_part_of(incident, each, each.category)), default=uow.now
+        (each.reported_at for each in found if _is_part_of(incident, each, each.category, each.meaning)),
+        default=uow.now,
     )
 
 
@@ -143,8 +148,8 @@ def _load_recent_reports(connection: Connection, since: datetime) -> list[_Repor
     return fetch_values(connection, _Report, _RECENT, {"since": since})[::-1]
 
 
-def _is_part_of(incident: Incident, report: _Report, category: str | None) -> bool:
-    return incident.category == category and incident.covers_place(
+def _is_part_of(incident: Incident, report: _Report, category: str | None, meaning: int | None) -> bool:
+    return incident.is_about(category, meaning) and incident.covers_place(
         report.community, report.grid, report.building
     )
 
@@ -164,7 +169,7 @@ def _find_bursts(
     since = {row[0]: row[1] for row in connection.execute(_SETTLED, {"since": recently})} | since
     suggester.refresh(connection, to_local_day(now))
     eligible = {
-        code
+        code: each.traits.meaning
         for code, each in load_categories_in_force(connection, to_local_day(now)).items()
         if each.may_be_incident
     }
@@ -172,8 +177,9 @@ def _find_bursts(
     alike = defaultdict(list)
     for report in reports:
         code = report.category or _guess_category(report.excerpt, suggester)
-        is_new = code in eligible and report.reported_at >= since.get(code, recently)
-        if is_new and not any(_is_part_of(each, report, code) for each in running):
+        meaning = report.meaning if report.category else suggester.get_meaning(code)
+        is_new = (code, meaning) in eligible.items() and report.reported_at >= since.get(code, recently)
+        if is_new and not any(_is_part_of(each, report, code, meaning) for each in running):
             alike[code].append(report)
     return {code: burst for code, found in alike.items() if (burst := _select_burst(found))}
 
@@ -201,6 +207,7 @@ def _propose(code: str, reports: Sequence[_Report], uow: UnitOfWork) -> None:
         state=IncidentState.PROPOSED,
         title=category.name,
         category=code,
+        meaning=category.traits.meaning,
         lead=category.department,
         starts_at=reports[0].reported_at,
         **load_area((each.grid for each in reports), uow)._asdict(),

@@ -68,8 +68,8 @@ def _find_due_step(incident: Incident, main: Case | None, now: datetime) -> _Ste
     if main.closed_at is not None:
         return _end
     lead, category = main.lead or incident.lead, main.category or incident.category
-    if (lead, category) != (incident.lead, incident.category):
-        return partial(_copy_from_main_case, lead=lead, category=category)
+    if lead != incident.lead or not incident.is_about(category, main.traits.meaning):
+        return partial(_copy_from_main_case, lead=lead, category=category, meaning=main.traits.meaning)
     due_at, step = (
         (main.state_since, _ask_to_end)
         if main.state is State.ANSWERED
@@ -86,9 +86,8 @@ def _find_due_step(incident: Incident, main: Case | None, now: datetime) -> _Ste
 def _begin(incident: Incident, uow: UnitOfWork) -> None:
     """Open a planned incident, or dismiss it if its area, category or lead is no longer valid."""
     area, category = load_area(incident.places, uow), find_category(uow, incident.category)
-    if not (area.grids and category and category.may_be_incident) or find_unknown_departments(
-        uow, [incident.lead]
-    ):
+    is_valid = category and category.may_be_incident and category.traits.meaning == incident.meaning
+    if not (area.grids and is_valid) or find_unknown_departments(uow, [incident.lead]):
         steps.dismiss(incident, uow, role=SYSTEM, reason=_OUTDATED)
         return
     opened = steps.open_with_main_case(replace(incident, **area._asdict()), uow)
@@ -101,10 +100,15 @@ def _end(incident: Incident, uow: UnitOfWork) -> None:
     steps.end(incident, IncidentUpdate(at=uow.now, text=_CHECKED), uow, role=SYSTEM)
 
 
-def _copy_from_main_case(incident: Incident, uow: UnitOfWork, *, lead: str, category: str) -> None:
+def _copy_from_main_case(
+    incident: Incident, uow: UnitOfWork, *, lead: str, category: str, meaning: int
+) -> None:
     """Give an incident the lead and category that its main case now has."""
     save_with_log_entry(
-        replace(incident, lead=lead, category=category), IncidentLogKind.CHANGED, uow, role=SYSTEM
+        replace(incident, lead=lead, category=category, meaning=meaning),
+        IncidentLogKind.CHANGED,
+        uow,
+        role=SYSTEM,
     )
 
 

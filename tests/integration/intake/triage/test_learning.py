@@ -35,7 +35,8 @@ def _looks_each_time(monkeypatch):
 def learned(intake):
     with intake.database.reading() as connection:
         return [
-            code for _, code in examples.load_category_examples(connection, examples.load_samples(connection))
+            code
+            for _, code in examples.load_category_examples(connection, examples.load_labels(connection)[1])
         ]
 
 
