@@ -192,7 +192,7 @@ SIDE_COMMANDS: dict[Step, tuple[Principal, Move]] = {
     ),
     Step.RELEASE_PICTURE: (
         DISPATCHER,
-        asking(nearby.ReleasePicture, publicity.release_picture, {LAMP.code}, media_id=FILES[0].media_id),
+        asking(nearby.ReleasePicture, publicity.release_picture, {LAMP.code: 1}, media_id=FILES[0].media_id),
     ),
     Step.WITHDRAW_PICTURE: (DISPATCHER, asking(nearby.WithdrawPicture, publicity.withdraw_picture)),
     Step.WITHDRAW_SUPPORT: (NEIGHBOUR, _unfollow),
