@@ -49,7 +49,7 @@ const GROUPS = {
     'phone/ActiveAnnouncements.vue',
     'phone/Frame.vue',
     'phone/care/DoorwayPage.vue',
-    'phone/home/errand.ts',
+    'district/categories.ts',
     'place/neighbourhood.ts',
   ],
   controls: [

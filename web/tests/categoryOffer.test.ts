@@ -10,7 +10,7 @@ const options = table
   .split('\n')
   .map(line => line.split(','))
   .filter(([code]) => /^\d{4}$/.test(code!))
-  .map(([code, , zh, en]) => ({ code: code!, name_zh: zh!, name_en: en! }))
+  .map(([code, , zh, en]) => ({ code: code!, name_zh: zh!, name_en: en!, traits: { resembles: code! } }))
 
 async function offered(text: string, categories = options): Promise<string | undefined> {
   await waitUntil(() => likelyCategories('路灯', options).length)

@@ -6,7 +6,7 @@ const CATEGORIES = table
   .split('\n')
   .map(line => line.split(','))
   .filter(([code]) => /^\d{4}$/.test(code!))
-  .map(([code, , zh, en]) => ({ code: code!, name_zh: zh!, name_en: en! }))
+  .map(([code, , zh, en]) => ({ code: code!, name_zh: zh!, name_en: en!, traits: { resembles: code! } }))
 
 test.each([
   ['暖气', '0303'],
@@ -33,4 +33,12 @@ test("a district's own category is found by its name, and a closed one is not", 
   const own = { code: '9901', name_zh: '充电桩故障', name_en: 'charging point' }
   expect(rankCategories('充电桩坏了', [own])).toEqual(['9901'])
   expect(rankCategories('暖气', [own])).toEqual([])
+})
+
+test('a category gets the words of the one that it resembles, and none by its code', () => {
+  const own = [
+    { code: '0303', name_zh: '共享单车', name_en: '' },
+    { code: '61', name_zh: '集中供热', name_en: '', traits: { resembles: '0303' } },
+  ]
+  expect(rankCategories('暖气', own)).toEqual(['61'])
 })

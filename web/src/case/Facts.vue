@@ -21,7 +21,7 @@ const props = defineProps<{
 }>()
 
 /** A missed check-in has its address on the watch's card. */
-const WATCH_CATEGORY = '0890'
+const isWatchAlarm = ({ traits }: CaseView): boolean => !!traits?.purposes?.includes('watch_alarm')
 /** A report that was queued offline for longer than this also shows when it was written. */
 const NOTABLE_WAIT_MS = 5 * MINUTE_MS
 
@@ -71,7 +71,7 @@ const facts = computed(() => {
         <dd>{{ value }}</dd>
       </div>
     </dl>
-    <p v-if="isWorkOpen && hasPlace && view && !view.address && !view.decision && view.category !== WATCH_CATEGORY">
+    <p v-if="isWorkOpen && hasPlace && view && !view.address && !view.decision && !isWatchAlarm(view)">
       {{ view.answer || view.additions?.length ? t.placeMayBeAdded : t.noAddress }}
       {{ view.anonymous || view.confidential ? t.askTheCentre : t.askTheReporter }}
     </p>

@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { CodeRequestLimits, ReportCaseLimits } from '../api/lengths'
 import type { ReportCase } from '../api/types'
+import { selectableCategories } from '../district/categories'
 import { caseTitle } from '../district/title'
 import AppForm from '../forms/AppForm.vue'
 import CheckboxField from '../forms/CheckboxField.vue'
@@ -24,7 +25,7 @@ import {
 import PlaceField from '../place/PlaceField.vue'
 import { consumePrefill } from '../place/prefill'
 import { navigate, id } from '../router/router'
-import { account, categories, isOffered, hasRole, refreshReferenceData } from '../session/session'
+import { account, hasRole, refreshReferenceData } from '../session/session'
 import { isElder } from '../ui/elder'
 import Emergency from '../ui/Emergency.vue'
 import { usePageClass } from '../ui/pageClass'
@@ -33,7 +34,6 @@ import Sheet from '../ui/Sheet.vue'
 import { words } from '../words/words'
 import CategoryLine from './CategoryLine.vue'
 import Frame from './Frame.vue'
-import { ERRAND_CATEGORY } from './home/errand'
 
 // The form in which residents, guests and grid workers report a problem.
 
@@ -108,10 +108,9 @@ const hasPhoto = computed(() => files.evidence.length > 0)
 const hasRecording = computed(() => files.sounds.length > 0)
 const hasContent = computed(() => !!values.text || hasPhoto.value || hasRecording.value)
 
-const openCategories = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
-const category = computed(() => openCategories.value.find(({ code }) => code === values.category))
+const category = computed(() => selectableCategories.value.find(({ code }) => code === values.category))
 /** A category that was chosen offline may have been closed since. The report is then sent without one. */
-const isCategoryClosed = computed(() => !!values.category && openCategories.value.length > 0 && !category.value)
+const isCategoryClosed = computed(() => !!values.category && selectableCategories.value.length > 0 && !category.value)
 const maySettle = computed(() => hasRole('grid_worker') && !!category.value?.small)
 const isSettled = computed(() => values.settled && maySettle.value)
 const needsBeforeAndAfter = computed(() => isSettled.value && !!category.value?.photos)
@@ -243,7 +242,7 @@ usePageClass('has-sticky-buttons')
   <Frame :back="account ? '' : '/'">
     <slot />
     <AppForm :form="form" :action="submit" :submit-label="words.report" class="report">
-      <h1>{{ values.category === ERRAND_CATEGORY ? words.whichErrand : words.whatIsIt }}</h1>
+      <h1>{{ category?.traits?.purposes?.includes('errand') ? words.whichErrand : words.whatIsIt }}</h1>
       <ActiveIncidents
         :place="resolveGrid(place) ?? (defaultsToHome ? account?.grid : null)"
         :draft="values"
@@ -318,7 +317,7 @@ usePageClass('has-sticky-buttons')
       </div>
 
       <template v-if="!isElder && !values.complaint">
-        <CategoryLine v-model="values.category" :options="openCategories" :text="values.text" />
+        <CategoryLine v-model="values.category" :options="selectableCategories" :text="values.text" />
         <p v-if="isCategoryClosed" class="soft" role="status">{{ words.categoryClosed }}</p>
       </template>
       <CheckboxField v-if="maySettle" v-model="values.settled" :label="words.settled" />

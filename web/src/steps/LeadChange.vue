@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import { nameOfCode, readNames } from '../district/names'
+import { t as pickerWords } from '../district/pickers/words'
 import { categories } from '../session/session'
 import type { StepValues } from './schema'
 import { t } from './words'
@@ -16,19 +17,18 @@ const orders = useQuery(() => url('/cases/{case_id}/orders', { case_id: props.ca
 const isCurrentLeadDesignated = computed(() =>
   orders.value?.items.some(order => order.designated && order.department === props.lead),
 )
-const newLead = computed(
-  () =>
-    (props.answers.lead as string) || categories.value.find(({ code }) => code === props.answers.category)?.department,
-)
+const category = computed(() => categories.value.find(({ code }) => code === props.answers.category))
+const goesToStreet = computed(() => !props.answers.lead && !!category.value?.street_leads)
+const newLead = computed(() => (props.answers.lead as string) || category.value?.department)
 </script>
 
 <template>
-  <p v-if="newLead === lead" class="soft" role="status">{{ t.leadStays(nameOfCode(lead)) }}</p>
+  <p v-if="newLead === lead && !goesToStreet" class="soft" role="status">{{ t.leadStays(nameOfCode(lead)) }}</p>
   <div v-else-if="newLead" class="lead-change">
     <p role="status">
       <strong>
         {{ isCurrentLeadDesignated ? t.leadIsDesignated(nameOfCode(lead)) : '' }}
-        {{ t.leadChanges(nameOfCode(lead), nameOfCode(newLead)) }}
+        {{ t.leadChanges(nameOfCode(lead), goesToStreet ? pickerWords.streetOffice : nameOfCode(newLead)) }}
       </strong>
     </p>
     <button type="button" class="button" @click="emit('keep', lead)">{{ t.keepLead }}</button>

@@ -1,6 +1,7 @@
-<script setup lang="ts" generic="Item extends { key: string; name: string; hint: string }">
+<script setup lang="ts" generic="Item extends FinderItem">
 import { computed, ref } from 'vue'
 import Finder from '../ui/Finder.vue'
+import { labelItem, type FinderItem } from '../ui/finder/ranking'
 import Sheet from '../ui/Sheet.vue'
 import { t } from './words'
 
@@ -16,7 +17,7 @@ const props = defineProps<{
 const selectedKeys = defineModel<string[]>({ required: true })
 const isOpen = ref(false)
 
-const itemName = (key: string): string => props.items.find(item => item.key === key)?.name ?? key
+const itemName = (key: string): string => labelItem(props.items, key)
 const availableItems = computed(() =>
   props.items.filter(({ key }) => !props.several || !selectedKeys.value.includes(key)),
 )
@@ -44,7 +45,7 @@ function select({ key }: { key: string }) {
       {{ selectedKeys.length && !several ? t.change : t.choose }}
     </button>
     <Sheet v-model="isOpen" :title="label">
-      <Finder :items="availableItems" :label="label" :likely="likely ?? (() => [])" @chosen="select" />
+      <Finder :items="availableItems" :label="label" :likely="likely" @chosen="select" />
     </Sheet>
   </div>
 </template>

@@ -2,8 +2,10 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { useQuery } from '../api/query'
 import { url } from '../api/routes'
-import type { DepartmentView, Point, WorkItem } from '../api/types'
+import type { DepartmentView, PlaceView, Point, WorkItem } from '../api/types'
+import { selectableCategories } from '../district/categories'
 import { communities } from '../district/names'
+import { toCategoryItems, toDepartmentItems } from '../district/pickers/items'
 import { stepWordsOf } from '../district/procedures/steps/words'
 import ChoiceField from '../forms/ChoiceField.vue'
 import type { Option } from '../forms/field'
@@ -13,6 +15,7 @@ import TextField from '../forms/TextField.vue'
 import { account, isOffered, hasRole, places } from '../session/session'
 import type { MediaFile } from '../storage/store'
 import { localDay, toLocalMinute } from '../time/calendar'
+import type { FinderItem } from '../ui/finder/ranking'
 import { likelyCategories } from '../words/likely'
 import { nameOf } from '../words/words'
 import CaseField from './CaseField.vue'
@@ -23,7 +26,6 @@ import SavedRepliesButton from './SavedRepliesButton.vue'
 import { type FieldValue, type FieldSchema, type StepSubject } from './schema'
 import { t as valueWords } from './values/words'
 import { t } from './words'
-import { categoryPickerItems, selectableCategories } from './work'
 import WorkField from './WorkField.vue'
 
 /** Renders one field of a step's form with the control that suits its kind. */
@@ -98,24 +100,26 @@ function isSelectableDepartment({ code, removed, is_local }: DepartmentView) {
   return !removed && ![SANDBOX, account.value?.department].includes(code)
 }
 
-function placesOrDepartments() {
+function placesOrDepartments(): FinderItem[] {
   const { kind } = props.field
+  const toItem = (place: PlaceView) => ({ key: place.code, name: nameOf(place), number: place.number, hint: '' })
   if (kind === 'grid' || kind === 'building')
-    return places.value.filter(place => place.tier === kind && isOffered(place))
-  if (kind === 'communities') return communities.value.filter(place => isOffered(place) && !place.street_office)
-  return departments?.value?.items.filter(isSelectableDepartment) ?? []
+    return places.value.filter(place => place.tier === kind && isOffered(place)).map(toItem)
+  if (kind === 'communities')
+    return communities.value.filter(place => isOffered(place) && !place.street_office).map(toItem)
+  return toDepartmentItems(departments?.value?.items.filter(isSelectableDepartment) ?? [])
 }
 
 const pickerItems = computed(() => {
-  if (props.field.kind === 'category') return categoryPickerItems(departments?.value?.items ?? [])
+  if (props.field.kind === 'category')
+    return toCategoryItems(selectableCategories.value, { departments: departments?.value?.items })
   // Departments that returned the case get a hint and come last, so that Enter does not send it straight back.
-  return placesOrDepartments()
-    .map(item => ({
-      key: item.code,
-      name: nameOf(item),
-      hint: orders && hasReturnedCase(item.code) ? t.hasReturned : '',
-    }))
-    .sort((a, b) => Number(!!a.hint) - Number(!!b.hint))
+  const items = placesOrDepartments()
+  const returned = orders ? items.filter(({ key }) => hasReturnedCase(key)) : []
+  return [
+    ...items.filter(item => !returned.includes(item)),
+    ...returned.map(item => ({ ...item, hint: t.hasReturned })),
+  ]
 })
 
 const suggestCategories = (typed: string): string[] =>

@@ -2,11 +2,13 @@
 import { computed } from 'vue'
 import { useQuery } from '../api/query'
 import type { WorkItem } from '../api/types'
+import { selectableCategories } from '../district/categories'
+import { toCategoryItems } from '../district/pickers/items'
 import { likelyCategories } from '../words/likely'
 import { nameOf } from '../words/words'
 import PickField from './PickField.vue'
 import { t } from './words'
-import { categoryPickerItems, selectableCategories, communityGrids } from './work'
+import { communityGrids } from './work'
 
 /** Edits a list of tasks for departments. Each task becomes a case. */
 const props = defineProps<{
@@ -18,7 +20,9 @@ const items = defineModel<WorkItem[]>({ required: true })
 
 const departments = useQuery(() => '/reference/departments').data
 const gridName = (grid: string): string => nameOf(communityGrids.value.find(({ code }) => code === grid))
-const categoryItems = computed(() => categoryPickerItems(departments.value?.items ?? []))
+const categoryItems = computed(() =>
+  toCategoryItems(selectableCategories.value, { departments: departments.value?.items }),
+)
 const departmentName = (category: string): string => categoryItems.value.find(({ key }) => key === category)?.hint ?? ''
 const suggestCategories = (query: string): string[] => [
   ...categoryItems.value.filter(({ hint }) => hint.toLowerCase().includes(query)).map(({ key }) => key),

@@ -24,6 +24,3 @@ export const withOnlyPrivacySteps = (view: CaseView): CaseView => ({
   ...view,
   actions: (view.actions ?? []).filter(({ step }) => PRIVACY_STEPS.includes(step)),
 })
-
-/** The category of complaints about staff, which makes a report confidential. */
-export const WRONGDOING_CATEGORY = '0702'

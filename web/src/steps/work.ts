@@ -1,26 +1,13 @@
 import { computed } from 'vue'
 import { useQuery } from '../api/query'
-import type { DepartmentView, WorkItem } from '../api/types'
-import { account, categories, isOffered, places } from '../session/session'
+import type { WorkItem } from '../api/types'
+import { selectableCategories } from '../district/categories'
+import { account, isOffered, places } from '../session/session'
 import { likelyCategories } from '../words/likely'
-import { nameOf } from '../words/words'
 
 export const communityGrids = computed(() =>
   places.value.filter(place => place.tier === 'grid' && place.parent === account.value?.community && isOffered(place)),
 )
-export const selectableCategories = computed(() =>
-  categories.value.filter(category => category.parent && isOffered(category)),
-)
-
-/** Return the categories to choose from, each with the department that it goes to. */
-export function categoryPickerItems(departments: DepartmentView[]): { key: string; name: string; hint: string }[] {
-  const names = new Map(departments.map(department => [department.code, nameOf(department)]))
-  return selectableCategories.value.map(category => ({
-    key: category.code,
-    name: nameOf(category),
-    hint: names.get(category.department ?? '') ?? '',
-  }))
-}
 
 /** Return a function that suggests a task's grid and category from its text and the name of its owner. */
 export function useTaskSuggestion(): (text: string, owner: string) => Pick<WorkItem, 'grid' | 'category'> {

@@ -5,11 +5,15 @@ interface Category {
   code: string
   name_zh: string
   name_en: string
+  traits?: { resembles?: string | null }
 }
 
 const PHRASES_BY_CATEGORY = new Map(
   [...list.matchAll(/^(\w+) = "(.*)"/gm)].map(([, code, phrases]) => [code!, phrases!.split(' ')]),
 )
+/** Return the sample words of the standard category that a category resembles. Its own code says nothing. */
+const phrasesOf = ({ traits }: Category): string[] => PHRASES_BY_CATEGORY.get(traits?.resembles ?? '') ?? []
+
 /** Categories that score below this share of the best are dropped. */
 const MIN_SCORE_RATIO = 0.25
 
@@ -28,8 +32,9 @@ const overlapScore = (word: string, typed: string): number =>
 export function rankCategories(text: string, categories: Category[]): string[] {
   const typed = text.trim()
   if (!typed) return []
-  const candidates = categories.map(({ code, name_zh, name_en }) => {
-    const phrases = [name_zh, ...(PHRASES_BY_CATEGORY.get(code) ?? [])]
+  const candidates = categories.map(category => {
+    const { code, name_zh, name_en } = category
+    const phrases = [name_zh, ...phrasesOf(category)]
     return { code, phrases, tokens: tokenize([...phrases, name_en].join(' ')) }
   })
   // A token that many categories have says little about any of them.
@@ -89,8 +94,8 @@ function weigh(counts: Vector, rarities: Vector): Vector {
 }
 
 function buildModel(categories: Category[]): { rarities: Vector; samples: Vector[] } {
-  const counts = categories.map(({ code, name_zh }) =>
-    countFeatures([...new Set([name_zh, ...(PHRASES_BY_CATEGORY.get(code) ?? [])])].join(' ')),
+  const counts = categories.map(category =>
+    countFeatures([...new Set([category.name_zh, ...phrasesOf(category)])].join(' ')),
   )
   const uses: Vector = new Map()
   for (const feature of counts.flatMap(each => [...each.keys()])) uses.set(feature, (uses.get(feature) ?? 0) + 1)

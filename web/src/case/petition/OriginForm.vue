@@ -8,7 +8,6 @@ import { caseTitle } from '../../district/title'
 import AppForm from '../../forms/AppForm.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import { useForm } from '../../forms/form'
-import { categories } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { t } from './words'
@@ -29,9 +28,7 @@ const { data: results, error } = useSearch(
 )
 const disputes = computed(() =>
   (results.value?.items ?? [])
-    .filter(({ category }) =>
-      categories.value.some(({ code, kind, urgency }) => code === category && (kind === 'D' || urgency === 'M')),
-    )
+    .filter(({ traits }) => traits?.procedure === 'dispute')
     .slice(0, MAX_SHOWN)
     .map(each => ({ value: each.case_id, label: `${each.number} ${caseTitle(each.excerpt, each.category)}` })),
 )

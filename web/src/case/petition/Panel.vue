@@ -18,7 +18,6 @@ const LeaderForm = defineAsyncComponent(() => import('./LeaderForm.vue'))
 const OriginForm = defineAsyncComponent(() => import('./OriginForm.vue'))
 const ReviewForm = defineAsyncComponent(() => import('./ReviewForm.vue'))
 const NOTICE_DAYS = 15
-const BACKLOG = '0704'
 const UNANSWERED = ['reported', 'awaiting_reporter', 'classified', 'in_progress', 'suspended']
 void readNames()
 
@@ -77,7 +76,7 @@ const listeners = {
       v-else-if="openStep"
       :view="view"
       :accepts="openStep === 'accept_petition'"
-      :is-backlog="caseView.category === BACKLOG"
+      :is-backlog="!!caseView.traits?.flags?.includes('backlog')"
       v-on="listeners"
     />
     <div v-else class="wrap unprinted">

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { AppointmentGiven } from '../../api/types'
+import FindField from '../../district/pickers/FindField.vue'
+import { toDepartmentItems } from '../../district/pickers/items'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
 import { nameOf } from '../../words/words'
@@ -38,9 +40,7 @@ const dateModel = (name: 'first_day' | 'last_day') =>
   })
 const firstDay = dateModel('first_day')
 const lastDay = dateModel('last_day')
-const placeOptions = computed(() =>
-  placeKind.value === 'community' ? communities.value : departments.value.filter(({ removed }) => !removed),
-)
+const departmentItems = computed(() => toDepartmentItems(departments.value.filter(({ removed }) => !removed)))
 </script>
 
 <template>
@@ -49,7 +49,14 @@ const placeOptions = computed(() =>
       <option value="" disabled>{{ t.choosePlace }}</option>
       <option v-for="each in roleOptions" :key="each" :value="each">{{ formatRoles(each.split(' ')) }}</option>
     </SelectField>
-    <SelectField v-if="placeKind" v-model="place" :label="t.scopes[placeKind]!" required>
+    <FindField
+      v-if="placeKind === 'department'"
+      v-model="place"
+      :label="t.scopes[placeKind]!"
+      :items="departmentItems"
+      required
+    />
+    <SelectField v-else-if="placeKind" v-model="place" :label="t.scopes[placeKind]!" required>
       <option value="" disabled>{{ t.choosePlace }}</option>
       <template v-if="placeKind === 'grid'">
         <optgroup v-for="community in communities" :key="community.code" :label="nameOf(community)">
@@ -63,7 +70,7 @@ const placeOptions = computed(() =>
         </optgroup>
       </template>
       <template v-else>
-        <option v-for="each in placeOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+        <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </template>
     </SelectField>
     <TextField v-else :model-value="t.district" :label="t.scopes.district!" disabled />

@@ -3,12 +3,13 @@ import { computed } from 'vue'
 import { StartCanvassLimits as limits } from '../../api/lengths'
 import type { BuildingPremises, CanvassSummary } from '../../api/types'
 import { t as facts } from '../../care/facts/words'
+import CategoryField from '../../district/pickers/CategoryField.vue'
 import AppForm from '../../forms/AppForm.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
-import { account, categories, isOffered, places } from '../../session/session'
+import { account, isOffered, places } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
 import { emptyFilter, toPeopleFilter } from '../lists/filter'
@@ -38,7 +39,6 @@ const form = useForm({
 const { values } = form
 const placesIn = (code: string) => places.value.filter(each => each.parent === code && isOffered(each))
 const grids = computed(() => placesIn(account.value?.community ?? ''))
-const categoriesIn = (code: string | null) => categories.value.filter(each => each.parent === code && isOffered(each))
 
 async function start() {
   const { questions, place, people, category, ...terms } = values
@@ -84,11 +84,6 @@ async function start() {
       required
     />
     <TextField v-model="values.due_on" name="due_on" :label="t.dueOn" type="date" :min="localDay()" required />
-    <SelectField v-model="values.category" name="category" :label="t.category">
-      <option value="">{{ t.noCategory }}</option>
-      <optgroup v-for="group in categoriesIn(null)" :key="group.code" :label="nameOf(group)">
-        <option v-for="each in categoriesIn(group.code)" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-      </optgroup>
-    </SelectField>
+    <CategoryField v-model="values.category" name="category" :label="t.category" :none="t.noCategory" />
   </AppForm>
 </template>

@@ -6,17 +6,18 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { TableRow } from '../../api/types'
 import { departments } from '../../district/names'
+import CategoryField from '../../district/pickers/CategoryField.vue'
+import FindField from '../../district/pickers/FindField.vue'
+import { toDepartmentItems } from '../../district/pickers/items'
 import { caseTitle } from '../../district/title'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
 import { runConcurrently } from '../../lib/async'
-import { categories, isOffered } from '../../session/session'
 import { classifiedFirst, differences } from '../../steps/merging'
 import { t as stepWords } from '../../steps/words'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import { toOptions } from './filterState'
 import { t } from './words'
 
 export type BulkStep = keyof typeof t.steps
@@ -83,20 +84,13 @@ async function submit() {
     </template>
     <p v-else>{{ t.selected(rows.length) }}</p>
     <template v-if="step === 'classify'">
-      <SelectField
-        v-model="values.category"
-        :label="t.columns.category"
-        :options="toOptions(categories.filter(item => item.parent && isOffered(item)))"
-        required
-        autofocus
-      />
-      <SelectField
+      <CategoryField v-model="values.category" :label="t.columns.category" required autofocus />
+      <FindField
         v-model="values.lead"
         :label="t.columns.department"
-        :options="toOptions(departments.filter(item => !item.removed))"
-      >
-        <option value="">{{ t.usualLead }}</option>
-      </SelectField>
+        :items="toDepartmentItems(departments.filter(item => !item.removed))"
+        :none="t.usualLead"
+      />
     </template>
     <template v-if="colleaguesQuery">
       <SelectField

@@ -1,6 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { communities, departments, streets } from '../../district/names'
+import CategoryField from '../../district/pickers/CategoryField.vue'
+import FindField from '../../district/pickers/FindField.vue'
+import { toDepartmentItems } from '../../district/pickers/items'
 import type { Options } from '../../forms/field'
 import FormField from '../../forms/FormField.vue'
 import SelectField from '../../forms/SelectField.vue'
@@ -22,14 +25,14 @@ const dropdowns = computed(() => {
   const all: { name: keyof TableFilters; label: string; options: Options<string> }[] = [
     { name: 'state', label: t.columns.step, options: props.atTriage ? [] : words.states },
     { name: 'due', label: t.columns.due, options: props.atTriage ? [] : t.due },
-    { name: 'lead', label: t.columns.department, options: props.atTriage ? [] : toOptions(departments.value) },
-    { name: 'category', label: t.columns.category, options: toOptions(categories.value.filter(item => item.parent)) },
     { name: 'street', label: t.street, options: streets.value.map(name => ({ value: name, label: name })) },
     { name: 'community', label: t.columns.community, options: toOptions(streetCommunities) },
     { name: 'grid', label: t.columns.grid, options: community || grid ? toOptions(grids) : [] },
   ]
   return all.filter(({ options }) => Object.keys(options).length)
 })
+/** Ended categories are offered too, because old cases have them. */
+const usedCategories = computed(() => categories.value.filter(({ department }) => department))
 
 /** Changing a place clears the smaller places within it. */
 const DEPENDENT_FILTERS: Record<string, PartialFilters> = {
@@ -53,6 +56,24 @@ function setDay(name: 'since' | 'until', event: Event) {
 
 <template>
   <div class="filters">
+    <CategoryField
+      id="filter-category"
+      :model-value="filters.category ?? ''"
+      :label="t.columns.category"
+      :options="usedCategories"
+      with-groups
+      :none="t.any"
+      @update:model-value="setFilter('category', $event)"
+    />
+    <FindField
+      v-if="!atTriage"
+      id="filter-lead"
+      :model-value="filters.lead ?? ''"
+      :label="t.columns.department"
+      :items="toDepartmentItems(departments)"
+      :none="t.any"
+      @update:model-value="setFilter('lead', $event)"
+    />
     <SelectField
       v-for="{ name, label, options } in dropdowns"
       :id="`filter-${name}`"
@@ -83,7 +104,7 @@ function setDay(name: 'since' | 'until', event: Event) {
   gap: 0;
   grid-template-columns: minmax(0, 1fr);
 }
-.filters :deep(label) {
+.filters :deep(.field > label) {
   color: var(--ink-soft);
   font-size: var(--size-s);
   font-weight: 400;

@@ -2,12 +2,15 @@
 import { SaveCatalogueItemLimits as limits } from '../../api/lengths'
 import type { CatalogueItem } from '../../api/types'
 import { COMMUNITY } from '../../case/application/status'
-import { departments, nameOfCode } from '../../district/names'
+import { departments } from '../../district/names'
+import CategoryField from '../../district/pickers/CategoryField.vue'
+import FindField from '../../district/pickers/FindField.vue'
+import { toDepartmentItems } from '../../district/pickers/items'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import { useForm } from '../../forms/form'
-import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
+import { categories } from '../../session/session'
 import { t } from './words'
 
 /** Adds a service to the catalogue, or changes one. */
@@ -29,7 +32,6 @@ const form = useForm({
   },
 })
 const { values } = form
-const toOption = (value: string) => ({ value, label: nameOfCode(value) })
 
 async function save() {
   await form.post('/catalogue', {
@@ -55,18 +57,18 @@ async function save() {
       required
     />
     <TextField v-model="values.papers" name="papers" :label="t.papers" :hint="t.papersHint" rows="4" />
-    <SelectField
+    <CategoryField
       v-model="values.category"
       name="category"
       :label="t.category"
-      :options="categoryCodes.map(toOption)"
+      :options="categories.filter(({ code }) => categoryCodes.includes(code))"
       required
     />
-    <SelectField
+    <FindField
       v-model="values.department"
       name="department"
       :label="t.department"
-      :options="departments.map(each => toOption(each.code))"
+      :items="toDepartmentItems(departments)"
       required
     />
     <TextField v-model="values.working_days" name="working_days" :label="t.days" type="number" min="1" required />

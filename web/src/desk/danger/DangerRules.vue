@@ -6,6 +6,8 @@ import { api } from '../../api/client'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from '../../case/alarms/words'
+import { selectableCategories } from '../../district/categories'
+import { toCategoryItems } from '../../district/pickers/items'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import { useForm } from '../../forms/form'
@@ -13,10 +15,10 @@ import FormField from '../../forms/FormField.vue'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
 import { useChoice } from '../../router/choice'
-import { categories, isOffered, hasRole } from '../../session/session'
+import { hasRole } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
 import { formatDateTime } from '../../time/format'
-import { nameOf, words } from '../../words/words'
+import { words } from '../../words/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
 import { findIncompleteLine, parseRulesForm, toRulesForm, type RulesForm } from './rules'
@@ -51,11 +53,7 @@ watch(
   { deep: true },
 )
 
-const categoryOptions = computed(() =>
-  categories.value
-    .filter(each => each.parent && isOffered(each))
-    .map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
-)
+const categoryOptions = computed(() => toCategoryItems(selectableCategories.value))
 const rows = computed<Row[]>(() => [
   ...(edited.value?.rules ?? []).map((each, at) => ({
     key: `${at + 1}`,

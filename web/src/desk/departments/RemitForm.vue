@@ -3,11 +3,12 @@ import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CategoryView, DepartmentUse, DepartmentView } from '../../api/types'
+import FindField from '../../district/pickers/FindField.vue'
+import { toCategoryItems, toDepartmentItems } from '../../district/pickers/items'
 import AppForm from '../../forms/AppForm.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
-import SelectField from '../../forms/SelectField.vue'
 import { isOffered } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
@@ -50,15 +51,13 @@ const placeItems = computed(() => {
 })
 const loadError = computed(() => placeQueries.map(query => query.error.value).find(Boolean))
 const categoryItems = computed(() =>
-  categories
-    .filter(
+  toCategoryItems(
+    categories.filter(
       each => (isOffered(each) && permitted[values.kind]?.includes(each.code)) || values.categories.includes(each.code),
-    )
-    .map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
+    ),
+  ),
 )
-const bureaus = others
-  .filter(each => !each.is_local && each.code !== 'COM')
-  .map(each => ({ value: each.code, label: nameOf(each) }))
+const bureaus = toDepartmentItems(others.filter(each => !each.is_local && each.code !== 'COM'))
 
 async function save() {
   const { kind, ...rest } = values
@@ -78,13 +77,7 @@ async function save() {
       <FormField id="remit-categories" :label="t.leads">
         <PickField id="remit-categories" v-model="values.categories" :label="t.leads" :items="categoryItems" several />
       </FormField>
-      <SelectField
-        v-model="values.supervisor"
-        :label="t.supervisor"
-        :hint="t.supervisorHow"
-        :options="bureaus"
-        required
-      />
+      <FindField v-model="values.supervisor" :label="t.supervisor" :hint="t.supervisorHow" :items="bureaus" required />
       <p v-if="!values.places.length || !values.categories.length" class="soft">{{ t.getsNothing }}</p>
     </template>
   </AppForm>

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { url } from '../../api/routes'
 import type { DepartmentUse, DepartmentView } from '../../api/types'
+import FindField from '../../district/pickers/FindField.vue'
+import { toDepartmentItems } from '../../district/pickers/items'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
-import SelectField from '../../forms/SelectField.vue'
 import { inChinese, nameOf } from '../../words/words'
 import { t } from './words'
 
@@ -37,9 +38,13 @@ async function remove() {
     <AppForm v-if="categories.length" :form="form" :action="moveCategories" :submit-label="t.move">
       <p>{{ t.stillResponsible }}</p>
       <p class="soft">{{ categories.join(inChinese() ? '、' : ', ') }}</p>
-      <SelectField v-model="values.department" name="department" :label="t.heir" required>
-        <option v-for="each in others" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-      </SelectField>
+      <FindField
+        v-model="values.department"
+        name="department"
+        :label="t.heir"
+        :items="toDepartmentItems(others)"
+        required
+      />
     </AppForm>
     <AppForm v-else-if="!usage.open_orders" :form="form" :action="remove" :submit-label="t.reallyRemove">
       <p role="status">{{ t.removeHow }} {{ staffCount ? t.accountsStay(staffCount) : '' }}</p>

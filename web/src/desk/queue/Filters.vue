@@ -6,12 +6,13 @@ import { afterPageLoads } from '../../api/query'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
 import { communities, readNames, streets } from '../../district/names'
-import { account, categories, isOffered, places } from '../../session/session'
+import { account, isOffered, places } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 
+const CategoryField = defineAsyncComponent(() => import('../../district/pickers/CategoryField.vue'))
 const SaveFilterForm = defineAsyncComponent(() => import('./SaveFilterForm.vue'))
 
 /** Filters a queue by view, place and category, and manages the user's saved filters. */
@@ -45,7 +46,6 @@ const placeOptions = computed(() => {
     each => isOffered(each) && (!street.value || each.street === street.value),
   )
 })
-const categoryOptions = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
 const currentFilter = computed(() => ({
   ...(props.views[view.value] ?? props.views[defaultView]!).parameters,
   ...(place.value && { [props.by]: place.value }),
@@ -121,10 +121,7 @@ function clear() {
           <option value="">{{ by === 'community' ? t.everyCommunity : t.everyPlace }}</option>
           <option v-for="each in placeOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
-        <select v-model="category" class="input" :aria-label="t.category">
-          <option value="">{{ t.everyCategory }}</option>
-          <option v-for="each in categoryOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-        </select>
+        <CategoryField v-model="category" :label="t.category" hide-label with-groups :none="t.everyCategory" />
         <button v-if="hasCriteria" type="button" class="button plain clear" @click="clear">{{ t.clear }}</button>
       </div>
       <h3>{{ t.savedFilters }}</h3>

@@ -3,11 +3,11 @@ import { computed, ref } from 'vue'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { t as confidentialWords } from '../../case/confidential/words'
+import { procedureOf } from '../../district/procedures/procedureOf'
 import { preloadComponent } from '../../lib/preload'
 import ActionMenu from '../../ui/ActionMenu.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
-import { WRONGDOING_CATEGORY } from '../../steps/redaction'
 import { named } from '../../words/words'
 import type { DialogName } from './DecisionDialogs.vue'
 import { useTriage } from './state'
@@ -29,7 +29,9 @@ const suggestions = computed(() => {
   const report = decisions.targets.find(target => target === queue.currentReport) ?? decisions.targets[0]
   // An unlikely complaint is shown too, because any other category lets the accused read the report.
   return (
-    report?.suggestions?.filter(each => each.share >= MIN_CONFIDENCE || each.category === WRONGDOING_CATEGORY) ?? []
+    report?.suggestions?.filter(
+      each => each.share >= MIN_CONFIDENCE || procedureOf({ category: each.category }) === 'complaint',
+    ) ?? []
   )
 })
 const isConfident = computed(() => (suggestions.value[0]?.share ?? 0) >= HIGH_CONFIDENCE)

@@ -2,11 +2,10 @@
 import { computed } from 'vue'
 import { useQuery, refreshAll } from '../../api/query'
 import type { CaseSummary, CaseView, RefuseCase } from '../../api/types'
+import CategoryFinder from '../../district/pickers/CategoryFinder.vue'
 import { ActionForm } from '../../steps/lazyForm'
-import { categoryPickerItems, selectableCategories } from '../../steps/work'
 import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
-import { likelyCategories } from '../../words/likely'
 import { named } from '../../words/words'
 import { t as tableWords } from '../cases/words'
 import { leadOptions } from './leads'
@@ -28,7 +27,6 @@ const { queue, decisions, merge } = useTriage()
 
 const departments = useQuery(() => '/reference/departments').data
 const firstTarget = computed(() => decisions.targets[0])
-const categoryItems = computed(() => categoryPickerItems(departments.value?.items ?? []))
 const leads = computed(() => leadOptions(departments.value?.items ?? [], firstTarget.value?.departments ?? []))
 
 const close = () => (dialog.value = null)
@@ -68,12 +66,7 @@ function finishSplit() {
 
 <template>
   <Sheet v-bind="sheetProps('category')" :title="t.choose">
-    <Finder
-      :items="categoryItems"
-      :label="t.category"
-      :likely="query => likelyCategories(query, selectableCategories)"
-      @chosen="classify($event.key)"
-    />
+    <CategoryFinder :label="t.category" :departments="departments?.items ?? []" @chosen="classify" />
   </Sheet>
   <Sheet v-bind="sheetProps('lead')" :title="t.chooseLead">
     <Finder :items="leads" :label="tableWords.columns.department" @chosen="setLead" />

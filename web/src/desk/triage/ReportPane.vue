@@ -6,7 +6,6 @@ import { refusals } from '../../case/centre/triageDecisions'
 import CaseHold from '../../case/queue/CaseHold.vue'
 import { PlaceMap } from '../../map/placeMap'
 import { categories } from '../../session/session'
-import { WRONGDOING_CATEGORY } from '../../steps/redaction'
 import { nameOf } from '../../words/words'
 import StatusLabel from '../cases/StatusLabel.vue'
 import ConfidentialityPanel from '../confidential/ConfidentialityPanel.vue'
@@ -60,7 +59,7 @@ function classify(code: string) {
   const send = (reports: TriageItem[]) =>
     decisions.decide('classification', body, t.done.classification(summary), reports)
 
-  const needsRedaction = (report.confidential || code === WRONGDOING_CATEGORY) && !view.value?.redaction
+  const needsRedaction = (report.confidential || category?.procedure === 'complaint') && !view.value?.redaction
   const isUrgent = report.danger || category?.urgency === 'U'
   const mustRedactFirst = needsRedaction && !isUrgent && !selection.ids.size && !queue.isCurrentGone
   if (mustRedactFirst) void confidentiality.value?.openRedaction(version => send([{ ...targets[0]!, version }]))

@@ -1,4 +1,5 @@
-import { nameOf } from '../../words/words'
+import { toDepartmentItems } from '../../district/pickers/items'
+import type { FinderItem } from '../../ui/finder/ranking'
 import { t } from './words'
 
 interface Department {
@@ -6,16 +7,16 @@ interface Department {
   name_zh: string
   name_en: string
   removed?: boolean
+  number?: string
 }
 
 /** List the options for the lead: the `likely` departments, the category's default, then the rest. */
-export function leadOptions(
-  departments: readonly Department[],
-  likely: readonly string[],
-): { key: string; name: string; hint: string }[] {
-  const all = departments.filter(each => !each.removed).map(each => ({ key: each.code, name: nameOf(each), hint: '' }))
+export function leadOptions(departments: readonly Department[], likely: readonly string[]): FinderItem[] {
+  const all = toDepartmentItems(departments.filter(each => !each.removed))
   return [
-    ...likely.flatMap(code => all.filter(({ key }) => key === code)).map(each => ({ ...each, hint: t.likelyLead })),
+    ...likely
+      .flatMap(code => all.filter(({ key }) => key === code))
+      .map(each => ({ ...each, hint: `${each.hint} ${t.likelyLead}`.trim() })),
     { key: '', name: t.usualLead, hint: '' },
     ...all.filter(({ key }) => !likely.includes(key)),
   ]

@@ -7,6 +7,8 @@ import type { PlaceView } from '../../api/types'
 import { t as callWords } from '../../case/calls/words'
 import ComplaintField from '../../case/complaint/ComplaintField.vue'
 import DangerQuestion from '../../case/danger/DangerQuestion.vue'
+import { selectableCategories } from '../../district/categories'
+import { toCategoryItems } from '../../district/pickers/items'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
@@ -19,7 +21,7 @@ import { redactHomes } from '../../place/offlineLedger'
 import { resolveGrid, gridOf, emptyPlace, findPlace, resolvePoint } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
 import { navigateWithPrefill } from '../../place/prefill'
-import { account, categories, isOffered, hasRole } from '../../session/session'
+import { account, hasRole } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
 import { t as valueWords } from '../../steps/values/words'
 import { likelyCategories } from '../../words/likely'
@@ -92,14 +94,7 @@ const grid = computed(
     fallbackGrid.value ??
     (mentionedGrids.value.length === 1 ? mentionedGrids.value[0]! : null),
 )
-const activeCategories = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
-const categoryOptions = computed(() =>
-  activeCategories.value.map(each => ({
-    key: each.code,
-    name: nameOf(each),
-    hint: nameOf(categories.value.find(({ code }) => code === each.parent)),
-  })),
-)
+const categoryOptions = computed(() => toCategoryItems(selectableCategories.value))
 
 /** Select a household. It also becomes the matter's place, unless the clerk has chosen another. */
 function chooseHome(code: string | null) {
@@ -340,7 +335,7 @@ async function submit() {
                 v-model="values.category"
                 :label="callWords.category"
                 :items="categoryOptions"
-                :likely="typed => likelyCategories(typed, activeCategories)"
+                :likely="typed => likelyCategories(typed, selectableCategories)"
               />
             </FormField>
           </div>

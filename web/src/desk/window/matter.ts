@@ -1,5 +1,6 @@
 import { shallowRef, watch } from 'vue'
-import type { CaseReceipt, ReportCase } from '../../api/types'
+import type { CaseReceipt, Purpose, ReportCase } from '../../api/types'
+import { findCategoryServing } from '../../district/categories'
 import type { Form } from '../../forms/form'
 import { toRequestFields, emptyPlace, findPlace } from '../../place/place'
 import { navigateWithPrefill } from '../../place/prefill'
@@ -42,11 +43,17 @@ export interface MatterReceipt {
   isSecret: boolean
 }
 
-/** The fixed category of some kinds of matter. Others may have none; the dispatch centre then assigns one. */
-const CATEGORY_BY_KIND: Record<string, string> = { question: '0706', complaint: '1106' }
+/** The purposes that give some kinds of matter their category. Without one, the dispatch centre assigns it. */
+const PURPOSE_BY_KIND: Record<string, Purpose> = { question: 'general_enquiry', complaint: 'household_service' }
 const HELP_IN_DAYS = 3
 /** The kinds of matter that require a registered household. */
 export const HOUSEHOLD_KINDS = ['errand', 'help']
+
+function chooseCategory({ kind, category }: Matter): string | null {
+  if (kind === 'report') return category[0] ?? null
+  const purpose = PURPOSE_BY_KIND[kind]
+  return purpose ? findCategoryServing(purpose) : null
+}
 
 /** Settled matters go into the household's diary. Without a household, only questions can be settled. */
 export const canSettle = ({ kind, household }: Matter): boolean => kind === 'question' || !!household
@@ -98,7 +105,7 @@ function buildReport(matter: Matter, grid: string, caller: string | null, at: st
     ...(caller ? { caller } : { anonymous: true }),
     channel: matter.channel,
     text: matter.text.trim(),
-    category: (matter.kind === 'report' ? matter.category[0] : CATEGORY_BY_KIND[matter.kind]) ?? null,
+    category: chooseCategory(matter),
     occurred_at: at,
     ...(matter.complaint && { complaint: true, accused_role: matter.accused ?? null }),
     ...((matter.confidential || matter.anonymous) && { confidential: true }),

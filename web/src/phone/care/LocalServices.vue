@@ -4,6 +4,7 @@ import { useQuery } from '../../api/query'
 import type { Listing as DirectoryEntry, Point } from '../../api/types'
 import { listingDetails } from '../../care/listings'
 import { t } from '../../care/words'
+import { findCategoryServing } from '../../district/categories'
 import OnMap from '../../map/OnMap.vue'
 import { offsetInMetres, formatDirections, currentPosition } from '../../place/geolocation'
 import { navigateWithPrefill } from '../../place/prefill'
@@ -12,7 +13,6 @@ import Frame from '../Frame.vue'
 
 // The public directory of local services (便民服务), nearest first. The phone's position is never sent.
 
-const HOUSEHOLD_SERVICES_CATEGORY = '1106'
 const directoryQuery = useQuery(() => '/directory')
 const selectedKind = ref('shop')
 const position = ref<Point | null>(null)
@@ -56,7 +56,7 @@ const listings = computed(() =>
                 class="button plain"
                 @click="
                   navigateWithPrefill('/report', {
-                    category: HOUSEHOLD_SERVICES_CATEGORY,
+                    category: findCategoryServing('household_service'),
                     text: t.complaint(listing.name),
                   })
                 "

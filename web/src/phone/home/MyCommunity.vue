@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, type AsyncComponentLoader } from 'vue'
 import { afterPageLoads } from '../../api/query'
+import { findCategoryServing } from '../../district/categories'
 import Offices from '../../district/offices/Offices.vue'
 import { t } from '../../district/offices/words'
 import ActiveIncidents from '../../incident/ActiveIncidents.vue'
 import { neighbourhood } from '../../place/neighbourhood'
 import { navigateWithPrefill } from '../../place/prefill'
-import { account, categories, isOffered, places } from '../../session/session'
+import { account, places } from '../../session/session'
 import { words } from '../../words/words'
 import ActiveAnnouncements from '../ActiveAnnouncements.vue'
 import Frame from '../Frame.vue'
-import { ERRAND_CATEGORY } from './errand'
 import PendingReplies from './PendingReplies.vue'
 
 // The home page of residents and guests.
@@ -32,7 +32,12 @@ const areaCode = computed(() => {
   if (place?.tier === 'building') return place.parent!
   return places.value.length || isRegistered.value ? neighbourhood.value : ''
 })
-const offersErrands = computed(() => categories.value.some(each => each.code === ERRAND_CATEGORY && isOffered(each)))
+
+/** An errand is a report, which gives it an owner and a time limit. Without a category, its words say what it is. */
+function askForErrand() {
+  const category = findCategoryServing('errand')
+  navigateWithPrefill('/report', category ? { category } : { text: `${t.errand}${words.colon}` })
+}
 </script>
 
 <template>
@@ -61,12 +66,7 @@ const offersErrands = computed(() => categories.value.some(each => each.code ===
         <a v-if="isRegistered" class="button" href="/apply">{{ t.apply }}</a>
         <a class="button" href="/public/services">{{ t.catalogue }}</a>
         <a class="button" href="/near">{{ t.near }}</a>
-        <button
-          v-if="offersErrands"
-          type="button"
-          class="button"
-          @click="navigateWithPrefill('/report', { category: ERRAND_CATEGORY })"
-        >
+        <button type="button" class="button" @click="askForErrand">
           {{ t.errand }}
         </button>
         <a v-if="isRegistered" class="button" href="/volunteers">{{ t.volunteers }}</a>

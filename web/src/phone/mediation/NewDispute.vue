@@ -7,23 +7,23 @@ import ViolenceField from '../../case/proceedings/ViolenceField.vue'
 import { t } from '../../case/mediation/words'
 import { t as shared } from '../../case/proceedings/words'
 import DangerWarning from '../../danger/DangerWarning.vue'
+import { findCategoryServing, selectableCategories } from '../../district/categories'
+import CategoryField from '../../district/pickers/CategoryField.vue'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import { useForm } from '../../forms/form'
-import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
 import { readHomes } from '../../place/offlineLedger'
 import { emptyPlace, toRequestFields } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
 import { navigate } from '../../router/router'
-import { categories, hasRole, isOffered } from '../../session/session'
+import { hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 
 // Records a dispute, and its agreement if it was settled on the spot. A grid worker needs no network.
 
-const BETWEEN_NEIGHBOURS = '0602'
 const FOLLOW_UP_DAYS = 7
 
 const isAtDesk = hasRole('clerk') || (hasRole('committee') && !hasRole('grid_worker'))
@@ -32,7 +32,7 @@ const form = useForm({
   draft: 'dispute',
   initial: {
     text: '',
-    category: BETWEEN_NEIGHBOURS,
+    category: '',
     parties: [{ entry: emptyPerson() }, { entry: emptyPerson() }],
     place: emptyPlace(),
     violence: null as boolean | null,
@@ -43,11 +43,15 @@ const form = useForm({
 })
 const { values } = form
 const homes = hasRole('clerk') || hasRole('grid_worker') ? readHomes().data : null
-const kinds = computed(() =>
-  categories.value
-    .filter(each => each.kind === 'D' && isOffered(each))
-    .map(each => ({ value: each.code, label: nameOf(each) })),
-)
+const kinds = computed(() => selectableCategories.value.filter(({ procedure }) => procedure === 'dispute'))
+/** Between neighbours unless another is chosen. In a district without categories of disputes, the centre chooses. */
+const category = computed({
+  get: () =>
+    [values.category, findCategoryServing('neighbour_dispute')].find(code =>
+      kinds.value.some(each => each.code === code),
+    ) ?? '',
+  set: code => (values.category = code),
+})
 const homeOf = ({ household, isUnregistered }: PersonEntry) =>
   isUnregistered ? undefined : homes?.value?.items.find(({ code }) => code === household)
 /** The dispute's place is the first home among its parties. */
@@ -83,7 +87,7 @@ async function save() {
     : values.place
   const body = {
     ...(household.value ? { household: household.value } : toRequestFields(place)),
-    category: values.category,
+    category: category.value || null,
     text: values.text.trim() + (others.length ? t.partiesInText(others) : ''),
     parties: ids,
     violence: !!values.violence,
@@ -119,7 +123,14 @@ async function save() {
         required
       />
       <DangerWarning :text="values.text" />
-      <SelectField v-model="values.category" name="category" :label="t.category" :options="kinds" required />
+      <CategoryField
+        v-if="kinds.length"
+        v-model="category"
+        name="category"
+        :label="t.category"
+        :options="kinds"
+        required
+      />
       <CasePersonField
         v-for="(party, index) in values.parties"
         :key="index"

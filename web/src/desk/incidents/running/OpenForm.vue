@@ -5,13 +5,15 @@ import { refreshAll } from '../../../api/query'
 import type { IncidentProposal } from '../../../api/types'
 import UpdateFields from '../../../case/incident/UpdateFields.vue'
 import { departments, nameOfCode } from '../../../district/names'
+import CategoryField from '../../../district/pickers/CategoryField.vue'
+import FindField from '../../../district/pickers/FindField.vue'
+import { toDepartmentItems } from '../../../district/pickers/items'
 import AppForm from '../../../forms/AppForm.vue'
 import CheckboxField from '../../../forms/CheckboxField.vue'
 import { FieldErrors, useForm } from '../../../forms/form'
-import SelectField from '../../../forms/SelectField.vue'
 import TextField from '../../../forms/TextField.vue'
 import { navigate, path } from '../../../router/router'
-import { categories, isOffered } from '../../../session/session'
+import { categories } from '../../../session/session'
 import { toTimestamp } from '../../../time/calendar'
 import { placesOf, TIERS } from './area'
 import AreaField from './AreaField.vue'
@@ -46,9 +48,7 @@ const form = useForm({
   }),
 })
 const { values } = form
-const toOption = ({ code }: { code: string }) => ({ value: code, label: nameOfCode(code) })
-const categoryOptions = computed(() => categories.value.filter(each => each.parent && isOffered(each)).map(toOption))
-const leadOptions = computed(() => departments.value.filter(each => !each.removed && !each.is_local).map(toOption))
+const leadOptions = computed(() => toDepartmentItems(departments.value.filter(each => !each.removed && !each.is_local)))
 const included = computed({
   get: () => reports.value.map(each => each.case_id).filter(id => !values.excluded.includes(id)),
   set: ids => (values.excluded = reports.value.map(each => each.case_id).filter(id => !ids.includes(id))),
@@ -95,15 +95,14 @@ async function open() {
       </p>
     </AreaField>
     <div class="pair">
-      <SelectField
+      <CategoryField
         v-model="values.category"
         name="category"
         :label="t.category"
-        :options="categoryOptions"
         required
         @update:model-value="chooseUsualLead"
       />
-      <SelectField v-model="values.lead" name="lead" :label="t.lead" :options="leadOptions" required />
+      <FindField v-model="values.lead" name="lead" :label="t.lead" :items="leadOptions" required />
     </div>
     <TextField
       v-if="!proposal"
