@@ -19,6 +19,7 @@ from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
 from contracts.intake.views.cases import CaseSummary, PageOrder, Suggestion, TriageItem, TriagePage
+from contracts.procedures import Procedure
 from services.danger_order import DangerRank, rank_danger
 from services.intake.case import models, reads
 from services.intake.case.authority import get_location_visibility, get_visibility
@@ -200,8 +201,9 @@ def _suggest_categories(suggester: Suggester, case: Case) -> tuple[Suggestion, .
     community. A report that mentions a staff post may be a complaint however it is worded, so the category
     for complaints is added as its last suggestion.
     """
-    code = suggester.staff_complaint
-    guessed = () if case.is_complaint else suggester.suggest_categories(case.text, named=case.category)
+    named = case.category if suggester.get_meaning(case.category) == case.traits.meaning else None
+    code = named if named and case.traits.procedure is Procedure.COMPLAINT else suggester.staff_complaint
+    guessed = () if case.is_complaint else suggester.suggest_categories(case.text, named=named)
     if not (case.is_complaint or case.may_accuse_unread) or any(each.category == code for each in guessed):
         return guessed
     found = suggester.suggest_categories("", named=code)

@@ -211,6 +211,15 @@ def test_an_accusation_is_proposed_for_the_districts_own_category_of_complaints(
     assert (bus.suggestions[0].category, bus.confidential) == ("0702", False)
 
 
+def test_the_category_that_a_waiting_report_names_is_suggested_only_in_that_meaning(intake: Intake) -> None:
+    define(intake, "637", procedure=Procedure.COMPLAINT, purposes=(Purpose.STAFF_COMPLAINT,))
+    define(intake, "638", procedure=Procedure.COMPLAINT)
+    report(intake, category="638")
+    assert first_suggestion(intake) == "638"
+    define(intake, "638", "公交晚点", meaning=2)
+    assert first_suggestion(intake) == "637"
+
+
 def test_what_was_learned_for_an_earlier_meaning_is_forgotten_at_once(intake: Intake) -> None:
     def add_history(number: str) -> None:
         past = (HistoricalCase(number=number, text=UNUSUAL, category_code="637"),)

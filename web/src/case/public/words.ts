@@ -57,7 +57,9 @@ const zh = {
   urgedToday: '您今天已催办，办理人员和区指导中心都能看到。明天可以再催。',
   categories: '公开类别',
   categoriesHow:
-    '勾选的类别，已受理且不保密的案件会出现在“身边事”，任何人不登录就能看到类别、楼栋和进度，已有的案件也一样。私搭乱建、纠纷、信访、关爱等涉及个人的类别不能公开，这里不列出。',
+    '勾选的类别，已受理且不保密的案件会出现在“身边事”，任何人不登录就能看到类别、楼栋和进度，已有的案件也一样。新增的类别勾选后才公开。纠纷、信访、关爱等涉及个人的类别不能公开，这里不列出。',
+  categoriesDropped: (names: string[]) => `这些类别的编码换了含义，已不再公开：${names.join('、')}。重新勾选后，只公开按新含义受理的案件。`,
+  noPublishable: '还没有可以公开的类别。请先打开一个类别，把它设为可以公开。',
   save: '保存',
   saved: '已保存，几秒钟内生效。',
   savedAt: (when: string): string => `上次修改：${when}`,
@@ -121,7 +123,9 @@ const en: typeof zh = {
     'You have urged this today. Those handling it and the guidance centre can see that. You can do so again tomorrow.',
   categories: 'Public categories',
   categoriesHow:
-    'Accepted cases of the ticked categories appear at Nearby unless they are confidential, existing ones too. Anybody sees their category, building and progress without signing in. Illegal structures, disputes, petitions, care and other categories about particular people are never public, and are not listed here.',
+    'Accepted cases of the ticked categories appear at Nearby unless they are confidential, existing ones too. Anybody sees their category, building and progress without signing in. A new category is private until it is ticked. Disputes, petitions, care and other categories about particular people are never public, and are not listed here.',
+  categoriesDropped: (names: string[]) => `These categories are no longer public, because their codes got another meaning: ${names.join(', ')}. If you tick one again, only cases of the new meaning are shown.`,
+  noPublishable: 'No category may be public yet. Open a category and allow it there first.',
   save: 'Save',
   saved: 'Saved. It takes effect within seconds.',
   savedAt: when => `Last changed: ${when}`,

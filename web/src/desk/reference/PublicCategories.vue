@@ -11,7 +11,7 @@ import type { Option } from '../../forms/field'
 import { useForm } from '../../forms/form'
 import { formatDateTime } from '../../time/format'
 import { words } from '../../words/words'
-import { itemName } from './data'
+import { findItem, itemKey, itemName, items, parentCode } from './data'
 
 // 公开类别: the categories whose cases anybody may see.
 
@@ -19,14 +19,24 @@ const savedList = ref<PublicCategories>()
 const form = useForm({ draft: false, initial: { categories: [] as string[] }, keepValues: true })
 const isSaved = ref(false)
 
-const optionsByParent = computed(() => {
-  const groups = new Map<string, Option[]>()
+const categoryName = (code: string): string => itemName('category', code)
+const groupName = (code: string | null): string[] => (code ? [...groupName(parentCode(code)), categoryName(code)] : [])
+
+/** The choices by group. A closed category is shown only while it is on the list, for the sake of its cases. */
+const groups = computed(() => {
+  const found = new Map<string | null, Option[]>()
   for (const code of savedList.value?.eligible ?? []) {
-    const parent = code.slice(0, 2)
-    groups.set(parent, [...(groups.get(parent) ?? []), { value: code, label: itemName('category', code) }])
+    if (findItem('category', code)?.isClosed && !savedList.value?.categories.includes(code)) continue
+    const parent = parentCode(code)
+    found.set(parent, [...(found.get(parent) ?? []), { value: code, label: categoryName(code) }])
   }
-  return groups
+  const order = (parent: string | null) =>
+    items.value?.findIndex(each => each.key === itemKey('category', parent ?? ''))
+  return [...found]
+    .sort(([a], [b]) => (order(a) ?? 0) - (order(b) ?? 0))
+    .map(([parent, options]) => ({ key: parent ?? '', label: groupName(parent).join(' › '), options }))
 })
+const dropped = computed(() => (savedList.value?.dropped ?? []).map(categoryName))
 
 async function load() {
   savedList.value = await api.get('/public-categories')
@@ -55,12 +65,14 @@ async function save() {
       <h2>{{ t.categories }}</h2>
       <p class="soft">{{ t.categoriesHow }}</p>
     </header>
+    <p v-if="dropped.length" class="caution" role="alert">{{ t.categoriesDropped(dropped) }}</p>
+    <p v-if="savedList && !groups.length">{{ t.noPublishable }}</p>
     <AppForm :form="form" :action="save" :submit-label="savedList && t.save" @change="isSaved = false">
       <ChoiceField
-        v-for="[parent, options] in optionsByParent"
-        :key="parent"
+        v-for="{ key, label, options } in groups"
+        :key="key"
         v-model="form.values.categories"
-        :label="itemName('category', parent)"
+        :label="label"
         :options="options"
         list
       />
