@@ -94,13 +94,52 @@ REASONS = {
     ),
     "parent_has_task": Text(
         "stands below {parent}, which has a department and a limit; choose a group instead",
-        "的上级“{parent}”有责任部门和时限，下面不能再分类别；请另选一个大类或中类",
+        "上级“{parent}”有责任部门和时限，下面不能再分类别；请另选一个大类或中类",
     ),
     "fourth_level": Text(
         "would be on a fourth level; move it up", "已是第四级，类别最多分三级；请把它放到大类或中类下"
     ),
     "unfit_category_code": Text(
         "needs a code of up to 32 letters, digits and hyphens", "编码只能用字母、数字和连字符，最多32位"
+    ),
+    "unknown_standard": Text(
+        "resembles a standard category that does not exist; choose one from the list, or none",
+        "参照的标准类别不存在，请从列表中选择，或不选",
+    ),
+    "purpose_lost": Text(
+        "({name}) must stay until another category is there for {purpose}; "
+        "choose that purpose for another category first",
+        "“{name}”不能停用或去掉用途，否则没有类别负责{purpose_zh}；请先打开接手的类别，在“专门用途”里勾选",
+    ),
+    "purpose_redefined": Text(
+        "({name}) would get another meaning, and no category would be there for {purpose}; "
+        "choose that purpose for another category first, or say that it is only renamed",
+        "“{name}”改作他用后，没有类别负责{purpose_zh}；请先在接手类别的“专门用途”里勾选。"
+        "如果只是改名，请选“只是改名”，或在文件的“改作他用”一列填“否”",
+    ),
+    "purpose_twice": Text(
+        "and {other} would both be there for {purpose}; choose one of them",
+        "和“{other}”都选了“{purpose_zh}”，这个用途只能给一个类别；请去掉其中一个",
+    ),
+    "unfit_purpose": Text(
+        "is there for {purpose}; choose the procedure “{procedure}”, or give the purpose to another category",
+        "用于{purpose_zh}，办理程序须选“{procedure_zh}”；或者先把这个用途交给别的类别",
+    ),
+    "purpose_not_urgent": Text(
+        "is there for {purpose}; make it urgent, or give the purpose to an urgent category",
+        "用于{purpose_zh}，紧急程度须选“紧急”；或者先把这个用途交给别的紧急类别",
+    ),
+    "unfit_flag": Text(
+        "has the property “{flag}”; take that away, or choose the procedure “{procedure}”",
+        "选了“{flag_zh}”，这只适用于办理程序为“{procedure_zh}”的类别；请去掉它，或改选办理程序",
+    ),
+    "procedure_too_open": Text(
+        "is no ordinary matter by its kind or urgency; change those, or choose the procedure “{procedure}”",
+        "按类型或紧急程度不属于一般事项；请把办理程序改为“{procedure_zh}”，或改选类型和紧急程度",
+    ),
+    "complaint_led_locally": Text(
+        "is for complaints about staff, which no community or street office may lead; choose a bureau",
+        "用于投诉工作人员，不能由社区或街道主办；请选一个区直部门",
     ),
     "unknown_department": Text(
         "names a department that does not exist",

@@ -10,7 +10,9 @@ from uuid import UUID
 
 from msgspec import UNSET, UnsetType
 
+from contracts.categories import Flag, Purpose
 from contracts.limits import AnyDay, Code, described, limited
+from contracts.procedures import Procedure
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.events import Tier
 from contracts.registry.views.category_sheets import CategoryChoices
@@ -79,8 +81,9 @@ class RemovePlace(RegistryCommand[ReferenceChanges]):
 class DefineCategory(RegistryCommand[ReferenceChange]):
     """Add, change or close a category.
 
-    A new second-level category needs every field except `small` and `photos`. Without `code`, a category is
-    added under the next free code: below `parent`, or else on the first level.
+    A new category below a group needs a name, `kind`, `department`, `urgency` and `limit`; a group has only a
+    name. Without `code`, it is added under the next free code: below `parent`, or else on the first level.
+    The district always keeps a category for each rescue, for watch alarms and for complaints about staff.
     """
 
     method: ClassVar[str] = "define_category"
@@ -88,8 +91,8 @@ class DefineCategory(RegistryCommand[ReferenceChange]):
     code: (
         Annotated[
             str,
-            limited(minLength=2, maxLength=4),
-            described("Two digits for the first level, four below it."),
+            limited(minLength=1, maxLength=32),
+            described("Letters, digits and hyphens. Without `parent`, `0299` is added below `02`."),
         ]
         | None
     ) = None
@@ -110,7 +113,38 @@ class DefineCategory(RegistryCommand[ReferenceChange]):
     small: Annotated[bool, described("Whether it may be settled on the spot.")] | None = None
     photos: Annotated[bool, described("Whether photos before and after then show it.")] | None = None
     closed: _Closed | None = None
-    parent: Annotated[Code, described("The first level of a category without `code`.")] | UnsetType = UNSET
+    parent: (
+        Annotated[str, limited(maxLength=64), described("The group above it; empty for the first level.")]
+        | UnsetType
+    ) = UNSET
+    group: Annotated[bool, described("Whether it only gathers other categories.")] | UnsetType = UNSET
+    procedure: Procedure | UnsetType = UNSET
+    purposes: (
+        Annotated[
+            tuple[Purpose, ...],
+            limited(maxItems=30),
+            described("Each is taken from the category that had it."),
+        ]
+        | UnsetType
+    ) = UNSET
+    flags: Annotated[tuple[Flag, ...], limited(maxItems=30)] | UnsetType = UNSET
+    resembles: (
+        Annotated[str, limited(maxLength=32), described("The code of a standard category; empty for none.")]
+        | UnsetType
+    ) = UNSET
+    street_leads: (
+        Annotated[bool, described("Whether the street office of a case's place leads it.")] | UnsetType
+    ) = UNSET
+    new_meaning: (
+        Annotated[
+            bool,
+            described(
+                "Whether the code stands for another matter from now on, and so keeps only its task. "
+                "If it is left out, an unrelated name says so."
+            ),
+        ]
+        | UnsetType
+    ) = UNSET
 
 
 class DefineDepartment(RegistryCommand[ReferenceChange]):

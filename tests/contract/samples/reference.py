@@ -2,7 +2,8 @@
 
 from typing import Any
 
-from contracts.categories import Purpose
+from contracts.categories import Flag, Purpose
+from contracts.procedures import Procedure
 from contracts.registry.commands import reference
 from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.events import Tier
@@ -59,6 +60,14 @@ COMMANDS = (
         limit="3wd",
         small=False,
         photos=False,
+        parent="02",
+        group=False,
+        procedure=Procedure.REPAIR,
+        purposes=(Purpose.ERRAND,),
+        flags=(Flag.PUBLISHABLE,),
+        resembles="0202",
+        street_leads=True,
+        new_meaning=True,
     ),
     reference.RemovePlace(command_id=COMMAND, code="c01-g09"),
     reference.StartReferenceJob(

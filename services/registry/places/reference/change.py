@@ -1,6 +1,7 @@
 """Applies a command to a place, a category or a department. Pure."""
 
-from collections.abc import Iterable, Iterator
+import re
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from typing import Any, TypeVar
 
@@ -10,18 +11,20 @@ from chassis.refusal import Invalid
 from chassis.tables.cells import compact
 from contracts.registry.commands.reference import DefineCategory, DefineDepartment, DefinePlace
 from contracts.registry.events import Tier
-from services.registry.places.organisation.category import Category
+from services.registry.places.organisation.category import TASK, Category
 from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.meaning import has_new_meaning
 from services.registry.places.organisation.names import normalise_street_name
 from services.registry.places.organisation.numbers import normalise_own_number
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.version import Definition
+from services.registry.places.reference.category_change import TRAITS, revise_category
 from services.registry.places.reference.tables import normalise_limit
 
-_FIRST_LEVEL_DIGITS = 2
-# A department's task changes with these, and dispatch keeps which one held on which day.
-_TASK = ("kind", "department", "urgency", "limit")
+# Programs of release 0.4 and earlier name a new category's group by the first two of four digits.
+_IMPLIED_GROUP = re.compile(r"\d{2}(?=\d{2}$)")
 D = TypeVar("D", bound=Definition)
+S = TypeVar("S", bound=msgspec.Struct)
 
 
 def apply_to_place(before: Place | None, command: DefinePlace, code: str) -> Place:
@@ -40,20 +43,26 @@ def apply_to_place(before: Place | None, command: DefinePlace, code: str) -> Pla
     return msgspec.structs.replace(before, **provided, **_build_valid_to_change(command.closed, command.on))
 
 
-def apply_to_category(before: Category | None, command: DefineCategory, code: str) -> Category:
-    """Return a new or changed category. Raises: Invalid."""
-    provided = _get_provided_fields(command, *_TASK, "small", "photos") | _get_new_names(before, command)
+def apply_to_category(
+    before: Category | None, command: DefineCategory, code: str, known: Mapping[str, Category]
+) -> Category:
+    """Return a new or changed category. Raises: Invalid, UnclassifiableError."""
+    names = ("parent", "name_zh", "name_en", *TASK, "small", "photos", "street_leads", *TRAITS)
+    stated = _get_provided_fields(command, *names) | _build_valid_to_change(command.closed, command.on)
     if command.limit is not None:
-        provided["limit"] = normalise_limit(compact(command.limit))
-    if before is not None:
-        return msgspec.structs.replace(
-            before, **provided, **_build_valid_to_change(command.closed, command.on)
-        )
-    first = len(code) == _FIRST_LEVEL_DIGITS
-    _require_fields(provided, "name_zh", "name_en", *(() if first else _TASK))
-    empty = {"kind": None, "department": None, "urgency": None, "limit": None, "small": False}
-    parent = None if first else code[:_FIRST_LEVEL_DIGITS]
-    return Category(code=code, parent=parent, valid_from=command.on, **(empty | provided))
+        stated["limit"] = normalise_limit(compact(command.limit))
+    if "parent" in stated:
+        stated["parent"] = stated["parent"] or None
+    elif before is None and (implied := _IMPLIED_GROUP.match(code)):
+        stated["parent"] = implied[0]
+    if before is None:
+        _require_fields(stated, "name_zh")
+    if command.group is True:
+        stated |= dict.fromkeys(TASK) | {"small": False, "photos": False}
+    elif (before is None and stated.get("parent")) or (before and before.is_group and command.group is False):
+        _require_fields(stated, *TASK)
+    said = None if command.new_meaning is msgspec.UNSET else command.new_meaning
+    return revise_category(before, stated, code=code, on=command.on, known=known, new_meaning=said)
 
 
 def apply_to_department(before: Department, command: DefineDepartment) -> Department:
@@ -67,8 +76,8 @@ def apply_to_department(before: Department, command: DefineDepartment) -> Depart
 def make_next_version(new: D, old: D | None, *, on: date) -> D:
     """Return `new` as the next version of `old`, effective from the day `on`.
 
-    A place keeps its first day. A category's `valid_from` is reset if its kind, department, urgency or limit
-    changes. A department keeps its former names, its queue, and whether it is removed.
+    A place keeps its first day. A category's `valid_from` is reset if its kind, department, urgency, limit
+    or meaning changes. A department keeps its former names, its queue, and whether it is removed.
 
     Raises: Invalid.
     """
@@ -83,8 +92,15 @@ def make_next_version(new: D, old: D | None, *, on: date) -> D:
             street_office=old.street_office,
         )
     if isinstance(new, Category) and isinstance(old, Category):
-        changed = any(getattr(new, field) != getattr(old, field) for field in _TASK)
-        return msgspec.structs.replace(new, valid_from=on if changed else old.valid_from)
+        meaning = max(new.traits.meaning, old.traits.meaning + (new.is_group != old.is_group))
+        changed = meaning > old.traits.meaning or any(
+            getattr(new, each) != getattr(old, each) for each in TASK
+        )
+        return msgspec.structs.replace(
+            new,
+            valid_from=on if changed else old.valid_from,
+            traits=msgspec.structs.replace(new.traits, meaning=meaning),
+        )
     if isinstance(new, Department) and isinstance(old, Department):
         is_same = old.name_zh == new.name_zh
         former = old.former if old.name_zh in old.former else f"{old.former}, {old.name_zh}".lstrip(", ")
@@ -103,12 +119,27 @@ def rebase(later: D, old: D | None, new: D, *, on: date) -> D:
 
     Fields that the scheduled change sets itself keep their scheduled values.
     """
+    merged: Any = _merge(later, old, new)
+    if isinstance(later, Category) and isinstance(old, Category) and isinstance(new, Category):
+        if has_new_meaning(old, later):
+            traits = msgspec.structs.replace(later.traits, meaning=new.traits.meaning + 1)
+            merged = msgspec.structs.replace(later, traits=traits)
+        elif has_new_meaning(old, new):
+            # It was planned for another matter.
+            merged = new
+        else:
+            merged = msgspec.structs.replace(merged, traits=_merge(later.traits, old.traits, new.traits))
+    version: D = make_next_version(merged, new, on=on)
+    return version
+
+
+def _merge(later: S, old: S | None, new: S) -> S:
     changed = {
         field: getattr(new, field)
         for field in new.__struct_fields__
         if old is not None and getattr(later, field) == getattr(old, field)
     }
-    return make_next_version(msgspec.structs.replace(later, **changed), new, on=on)
+    return msgspec.structs.replace(later, **changed)
 
 
 def move_buildings(places: Iterable[Place], closed: Place) -> Iterator[Place]:
@@ -134,7 +165,7 @@ def _check_place_change(new: Place, old: Place) -> None:
             raise Invalid("close this place and add another instead", field=field)
 
 
-def _get_new_names(before: Place | Category | None, command: DefinePlace | DefineCategory) -> dict[str, Any]:
+def _get_new_names(before: Place | None, command: DefinePlace) -> dict[str, Any]:
     """Return the names that a command sets. Without an English name, the Chinese one is used for both."""
     provided = _get_provided_fields(command, "name_zh", "name_en")
     if "name_zh" in provided and (before is None or before.name_en == before.name_zh):
@@ -149,7 +180,9 @@ def _get_new_number(command: DefinePlace | DefineDepartment) -> dict[str, Any]:
 
 
 def _get_provided_fields(command: Any, *fields: str) -> dict[str, Any]:
-    return {field: value for field in fields if (value := getattr(command, field)) is not None}
+    return {
+        field: value for field in fields if (value := getattr(command, field)) not in (None, msgspec.UNSET)
+    }
 
 
 def _require_fields(provided: dict[str, Any], *fields: str) -> None:

@@ -20,6 +20,7 @@ from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.numbers import check_numbers
 from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.purposes import check_purposes
 from services.registry.places.organisation.version import (
     ALWAYS,
     KINDS,
@@ -31,6 +32,7 @@ from services.registry.places.organisation.version import (
 )
 from services.registry.places.organisation.version_repository import Versions, load_current_definitions
 from services.registry.places.reference import change as changing
+from services.registry.places.reference.category_change import add_consequences, iter_trimmed_remits
 from services.registry.places.reference.errors import InvalidReference
 from services.registry.places.reference.progress import Progress, iter_without_progress
 from services.registry.places.reference.publishing import publish_versions
@@ -83,7 +85,8 @@ class Draft:
 
         Raises: Invalid, InvalidReference.
         """
-        new = list(self._iter_new_versions(definitions))
+        named = list(definitions)
+        new = self._add_consequences(list(self._iter_new_versions(named)), {each.code for each in named})
         self._check_renamed([each.definition for each in new if isinstance(each.definition, Place)])
         self._check_numbers([each.definition for each in new])
         return self._validate_and_store(new)
@@ -120,6 +123,24 @@ class Draft:
         self._check_numbers(new)
         return self._validate_and_store([self._build_version(each, self._on) for each in new]) if new else []
 
+    def _add_consequences(self, new: list[Version], named: set[str]) -> list[Version]:
+        """Return the versions with those of the categories and remits that must change with them."""
+        changed = {each.code: each.definition for each in new if isinstance(each.definition, Category)}
+        if not changed:
+            return new
+        known = find_in_force(self._on, self._present.categories, Category, self._versions.values())
+        found = add_consequences(changed, known, named=named, on=self._on)
+        versions = {each.key: each for each in new}
+        following = (each for code, each in found.items() if each != changed.get(code))
+        versions |= {each.key: each for each in self._iter_new_versions(following)}
+        departments = find_in_force(
+            self._on, self._present.departments, Department, [*self._versions.values(), *new]
+        )
+        for each in iter_trimmed_remits(departments.values(), changed, known):
+            version = self._build_version(each, self._on)
+            versions[version.key] = version
+        return list(versions.values())
+
     def _validate_and_store(self, new: list[Version]) -> list[ReferenceChange]:
         """Check the new versions against all others, store them, and publish those that are in force."""
         befores = {each.key: self._find_previous_definition(each) for each in new}
@@ -128,6 +149,8 @@ class Draft:
         stored = {each.key: each for each in (*first, *later, *new)}
         try:
             check_versions(self._present, (self._versions | stored).values(), since=self._today)
+            if any(each.kind is ReferenceKind.CATEGORY for each in new):
+                self._check_purposes(stored.values())
         except ReferenceDataError as error:
             raise InvalidReference.from_error(error) from error
         # Before they are stored: one of them may replace the change with the last number.
@@ -137,6 +160,18 @@ class Draft:
         due = [each for each in new if each.since <= self._today]
         published = publish_versions(due, self._uow, last=last, progress=self._progress)
         return [published.get(each.key, each).to_view(befores[each.key]) for each in new]
+
+    def _check_purposes(self, stored: Iterable[Version]) -> None:
+        """Check the purposes on each day on which a category changes. Raises: ReferenceDataError."""
+        present, old = self._present.categories, list(self._versions.values())
+        new = list((self._versions | {each.key: each for each in stored}).values())
+        planned = [each for each in new if isinstance(each.definition, Category)]
+        categories: list[Any] = [*present.values(), *(each.definition for each in planned)]
+        days = {each.since for each in planned}
+        days |= {day for each in categories for day in (each.valid_from, each.valid_to) if day is not None}
+        for day in sorted({max(each, self._today) for each in days}):
+            before, after = (find_in_force(day, present, Category, each) for each in (old, new))
+            check_purposes(before, after, day)
 
     def _iter_new_versions(self, definitions: Iterable[Definition]) -> Iterator[Version]:
         """Yield a validated version for each changed definition, and for each building of a closed grid."""

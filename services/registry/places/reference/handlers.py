@@ -40,7 +40,7 @@ from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.hours import WorkingHours, is_hours
 from services.registry.places.organisation.place import ABOVE, Place
-from services.registry.places.organisation.repository import lock_definitions
+from services.registry.places.organisation.repository import CategoryStore, DepartmentStore, lock_definitions
 from services.registry.places.organisation.version import Definition
 from services.registry.places.organisation.version_repository import Versions, find_last_number, is_due
 from services.registry.places.outlines.formats import has_outlines
@@ -53,6 +53,7 @@ from services.registry.places.reference import (
     unit_files,
 )
 from services.registry.places.reference.adding import Tree, find_free_category_code
+from services.registry.places.reference.category_change import iter_trimmed_remits
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import InvalidReference
 from services.registry.places.reference.loaded import NOTHING, Loaded
@@ -153,18 +154,23 @@ def _list_empty_grids(place: Place, places: Mapping[str, Place]) -> list[Place]:
 def define_category(command: asks.DefineCategory, uow: UnitOfWork) -> ReferenceChange:
     """Add, change or close a category. Raises: Forbidden, Invalid, InvalidReference."""
     draft = _start_draft(uow, command.on)
-    code = command.code
-    if code is None:
-        known, parent, name = draft.list_definitions(Category), command.parent or None, command.name_zh or ""
-        with _convert_errors():
+    code, known = command.code, draft.list_definitions(Category)
+    with _convert_errors():
+        if code is None:
+            parent, name = command.parent or "", command.name_zh or ""
             if any(
-                (each.parent, each.name_zh, each.valid_to) == (parent, name, None) for each in known.values()
+                (each.parent or "", each.name_zh, each.valid_to) == (parent, name, None)
+                for each in known.values()
             ):
                 raise ReferenceDataError(name, "name_taken")
-            code = find_free_category_code(known, parent=parent or "", name=name)
-    return draft.change(
-        change.apply_to_category(draft.find_previous(ReferenceKind.CATEGORY, code), command, code)
-    )
+            code, command = (
+                find_free_category_code(known, parent=parent, name=name),
+                replace(command, parent=parent),
+            )
+        after = change.apply_to_category(
+            draft.find_previous(ReferenceKind.CATEGORY, code), command, code, known
+        )
+    return draft.change(after)
 
 
 def define_department(command: asks.DefineDepartment, uow: UnitOfWork) -> ReferenceChange:
@@ -261,7 +267,12 @@ def _parse_rows(table: Table, draft: Draft, *, on: date, progress: Progress) -> 
         return list(communities.build_places(entries, Tree(draft.list_definitions(Place), on)).items())
     departments = draft.list_definitions(Department).values()
     found = parse_definitions(
-        table, on=on, known=draft.find_previous, departments=departments, progress=progress
+        table,
+        on=on,
+        known=draft.find_previous,
+        departments=departments,
+        categories=draft.list_definitions(Category),
+        progress=progress,
     )
     return [(each, row) for row, each in found.items()]
 
@@ -294,7 +305,13 @@ def apply_due(database: Database) -> int:
         today = to_local_day(uow.now)
         versions = uow.store(Versions).load_all()
         due = [each for each in versions if each.number is None and each.since <= today]
-        return len(publish_versions(due, uow, last=find_last_number(versions)))
+        before = uow.store(CategoryStore).load_all()
+        published = publish_versions(due, uow, last=find_last_number(versions))
+        # A remit may have got a category since its new meaning was planned.
+        departments, after = uow.store(DepartmentStore).load_all(), uow.store(CategoryStore).load_all()
+        for each in iter_trimmed_remits(departments.values(), after, before):
+            Draft(uow, today).save_department(each)
+        return len(published)
 
 
 def _start_draft(uow: UnitOfWork, on: date, progress: Progress = iter_without_progress) -> Draft:

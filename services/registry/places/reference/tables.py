@@ -1,6 +1,7 @@
 """Reads reference data from a table, and writes it in the same columns.
 
-A row's code determines its kind: digits for a category, capitals for a department, otherwise a place.
+A row is a category if its code or its cells say so. Otherwise capitals are a department's code, and
+anything else is a place's.
 """
 
 import csv
@@ -9,8 +10,6 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from typing import Any
-
-from msgspec.structs import replace
 
 from chassis.spreadsheet import format_cell
 from chassis.tables.cells import compact
@@ -30,6 +29,15 @@ from services.registry.places.organisation.names import normalise_street_name
 from services.registry.places.organisation.numbers import normalise_own_number
 from services.registry.places.organisation.version import Definition
 from services.registry.places.reference import communities
+from services.registry.places.reference.category_rows import (
+    HEADINGS,
+    SHORT_CODE,
+    CodedRow,
+    build_category,
+    format_trait,
+    read_trait,
+    restore_codes,
+)
 from services.registry.places.reference.progress import Progress, iter_without_progress
 
 _PLACE = ("tier", "parent", "zh", "en", "fictional", "valid_from", "valid_to", "successor")
@@ -40,7 +48,7 @@ _CATEGORY = ("parent", "zh", "en", "kind", "dept", "urgency", "limit", "small", 
 COLUMNS: dict[ReferenceKind, tuple[str, ...]] = {
     ReferenceKind.PLACE: ("code", *_PLACE, *_POSITION, "street", "number"),
     ReferenceKind.DEPARTMENT: ("code", "zh", "en", "former", "number"),
-    ReferenceKind.CATEGORY: ("code", *_CATEGORY, "valid_from", "valid_to"),
+    ReferenceKind.CATEGORY: ("code", *_CATEGORY, "valid_from", "valid_to", *HEADINGS),
 }
 LAYOUT = Layout(
     {
@@ -64,16 +72,17 @@ LAYOUT = Layout(
         "limit": ("时限",),
         "small": ("可当场办结",),
         "photos": ("需前后照片",),
+        **{column: (heading,) for column, heading in HEADINGS.items()},
     },
     needed=("code",),
 )
 _MAX_ROWS, MAX_BYTES = 10_000, 5 * 1024 * 1024
 _NAMED_OTHERWISE = {"zh": "name_zh", "en": "name_en", "dept": "department"}
-_CATEGORY_CODE, _DEPARTMENT_CODE = re.compile(r"\d{1,4}"), re.compile(r"[A-Z]+")
+_DEPARTMENT_CODE = re.compile(r"[A-Z]+")
+_TASK = ("kind", "dept", "urgency", "limit")
 _READ: dict[ReferenceKind, Callable[[dict[str, str]], Definition]] = {
     ReferenceKind.PLACE: reference_data.parse_place,
     ReferenceKind.DEPARTMENT: reference_data.parse_department,
-    ReferenceKind.CATEGORY: reference_data.parse_category,
 }
 _DAYS, _FLAGS = ("valid_from", "valid_to"), ("fictional", "small", "photos")
 # Letters and codes that are stored as capitals; people type them either way.
@@ -169,13 +178,14 @@ def parse_definitions(
     on: date,
     known: Callable[[ReferenceKind, str], Definition | None],
     departments: Iterable[Department] = (),
+    categories: Mapping[str, Category] | None = None,
     progress: Progress = iter_without_progress,
 ) -> dict[int, Definition]:
     """Parse a table with codes into definitions, by the numbers of their rows.
 
     Missing columns keep the values of the existing definition, which `known(kind, code)` returns. New items
     start on the day `on`, unless their row gives another day. A category may name one of `departments` by its
-    Chinese name.
+    Chinese name; `categories` are all that there are so far.
 
     Raises: ReferenceDataError, which names the row.
     """
@@ -183,11 +193,24 @@ def parse_definitions(
     columns = [column.name for column in table.columns if column.name is not None]
     found: dict[int, Definition] = {}
     codes: set[str] = set()
+    tree = categories or {}
+    rows = _find_category_rows(table.lines, columns, known)
+    restored = restore_codes(rows.values(), tree)
     for line in progress(ImportState.CHECKING, table.lines):
-        definition = _parse_definition(line, columns, on=on, known=known)
-        if isinstance(definition, Category) and definition.department is not None:
-            typed = definition.department
-            definition = replace(definition, department=by_name.get(typed.removeprefix("区"), typed))
+        definition: Definition
+        if (row := rows.get(line.number)) is None:
+            definition = _parse_definition(line, columns, on=on, known=known)
+        else:
+            code = restored[row.code]
+            cells = {
+                each: _read_cell(line, each) for each in columns if each in COLUMNS[ReferenceKind.CATEGORY]
+            }
+            if "parent" in cells:
+                cells["parent"] = restored.get(row.parent, "")
+            if typed := cells.get("dept"):
+                cells["dept"] = by_name.get(typed.removeprefix("区"), typed)
+            before = known(ReferenceKind.CATEGORY, code)
+            definition = _parse_category(cells | {"code": code}, before, on=on, tree=tree)
         if definition.code in codes:
             raise ReferenceDataError(f"row {line.number}", "code_twice", code=definition.code)
         codes.add(definition.code)
@@ -199,7 +222,7 @@ def format_csv(kind: ReferenceKind, definitions: Iterable[Definition]) -> str:
     """Return definitions as CSV, which can be changed in a spreadsheet and loaded again."""
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\r\n")
-    writer.writerow(COLUMNS[kind])
+    writer.writerow(HEADINGS.get(column, column) for column in COLUMNS[kind])
     writer.writerows([_format_cell(each, column) for column in COLUMNS[kind]] for each in definitions)
     return file.getvalue()
 
@@ -226,24 +249,62 @@ def _parse_definition(
     is_untranslated = before is not None and "en" not in cells and row["en"] == _format_cell(before, "zh")
     if not row["en"] or is_untranslated:
         row["en"] = row["zh"]
-    found = _READ[kind](row | {"code": code})
-    if isinstance(found, Category) and isinstance(before, Category):
-        return replace(found, traits=before.traits, street_leads=before.street_leads)
-    return found
+    return _READ[kind](row | {"code": code})
+
+
+def _find_category_rows(
+    lines: Iterable[Line], columns: list[str], known: Callable[[ReferenceKind, str], Definition | None]
+) -> dict[int, CodedRow]:
+    """Return the rows that define categories, by their numbers."""
+    has_tasks = any(each in columns for each in _TASK)
+    named = [
+        (line, CodedRow(_read_code(line, "code"), _read_code(line, "parent"), _read_cell(line, "zh")))
+        for line in lines
+    ]
+    rows = [(line, row) for line, row in named if row.code and not _read_cell(line, "tier")]
+    parents = {row.parent for _, row in rows}
+
+    def is_category(line: Line, code: str) -> bool:
+        is_known = known(ReferenceKind.CATEGORY, code) is not None
+        if has_tasks and (is_known or code in parents or any(_read_cell(line, each) for each in _TASK)):
+            return True
+        return known(*_parse_code(code)) is None and (
+            has_tasks or is_known or bool(SHORT_CODE.fullmatch(code))
+        )
+
+    return {line.number: row for line, row in rows if is_category(line, row.code)}
+
+
+def _read_code(line: Line, column: str) -> str:
+    return compact(line.text(column) or "").lstrip("'")
+
+
+def _parse_category(
+    cells: dict[str, Any], before: Any, *, on: date, tree: Mapping[str, Category]
+) -> Category:
+    """Parse the cells of a category's row. Raises: ReferenceDataError."""
+    traits = {each: cells.pop(each) for each in HEADINGS if each in cells}
+    if not cells.get("valid_from", "x"):
+        del cells["valid_from"]
+    columns = [each for each in COLUMNS[ReferenceKind.CATEGORY] if each not in HEADINGS]
+    row = {each: "" if before is None else _format_cell(before, each) for each in columns}
+    read = reference_data.parse_category(row | {"valid_from": row["valid_from"] or on.isoformat()} | cells)
+    fields = [_NAMED_OTHERWISE.get(each, each) for each in cells if each != "code"]
+    return build_category(read, fields, traits, on=on, known=tree)
 
 
 def _parse_code(text: str) -> tuple[ReferenceKind, str]:
-    """Return a code's kind and the code, restoring the leading zero that spreadsheets drop from `0101`."""
+    """Return the kind and the code of a department or a place."""
     plain = compact(text).lstrip("'")
-    if _CATEGORY_CODE.fullmatch(plain):
-        return ReferenceKind.CATEGORY, plain.zfill(len(plain) + len(plain) % 2)
     if _DEPARTMENT_CODE.fullmatch(plain):
         return ReferenceKind.DEPARTMENT, plain
     return ReferenceKind.PLACE, normalise_code(plain)
 
 
-def _read_cell(line: Line, column: str) -> str:
+def _read_cell(line: Line, column: str) -> Any:
     try:
+        if column in HEADINGS:
+            return read_trait(column, line.text(column) or "")
         return _normalise_cell(column, line.text(column) or "")
     except Unreadable as error:
         raise UnreadableCellError(line.number, column, error.code) from error
@@ -303,6 +364,8 @@ def _normalise_yes_no(text: str) -> str:
 
 
 def _format_cell(definition: Any, column: str) -> str:
+    if column in HEADINGS:
+        return format_trait(definition, column)
     value = getattr(definition, _NAMED_OTHERWISE.get(column, column))
     if value is None or isinstance(value, bool):
         return "yes" if value else ""

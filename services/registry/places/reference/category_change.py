@@ -1,0 +1,176 @@
+"""Applies what a command or a row states to a category, and finds what follows for the others."""
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from datetime import date
+from typing import Any
+
+from msgspec.structs import replace
+
+from contracts.categories import Flag, Purpose, Traits
+from contracts.legacy_categories import infer_traits
+from contracts.vocabulary import Kind
+from services.registry.places.organisation.category import TASK, Category, list_groups
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.errors import UnclassifiableError
+from services.registry.places.organisation.meaning import has_new_meaning, is_same_matter
+from services.registry.places.organisation.traits import (
+    derive_procedure,
+    propose_traits,
+    set_procedure,
+    sort_flags,
+)
+from services.registry.places.standard_categories import load_standard_categories
+
+TRAITS = ("procedure", "purposes", "flags", "resembles")
+_OF_THINGS = (Kind.EVENT, Kind.COMPONENT)
+
+
+def revise_category(
+    before: Category | None,
+    stated: Mapping[str, Any],
+    *,
+    code: str,
+    on: date,
+    known: Mapping[str, Category],
+    new_meaning: bool | None = None,
+) -> Category:
+    """Return a category with the `stated` fields and traits; `known` are all categories so far.
+
+    A code with a new meaning keeps only its position and its task. Without `new_meaning`, the names decide.
+
+    Raises: UnclassifiableError.
+    """
+    fields = {name: value for name, value in stated.items() if name not in TRAITS}
+    blank = {"parent": None, "name_zh": "", "name_en": "", "small": False, "valid_from": on} | dict.fromkeys(
+        TASK
+    )
+    new = replace(before, **fields) if before else Category(code=code, **(blank | fields))
+    if stated.get("resembles") and _find_standard_traits(stated["resembles"]) is None:
+        raise UnclassifiableError(code, "unknown_standard")
+    if before is None:
+        is_stated = any(name in stated for name in ("procedure", "flags", "resembles"))
+        traits = _propose(new, stated) if is_stated else _infer_unstated(new, known)
+    elif is_new_meaning(before, new, stated=new_meaning):
+        # With nothing but another name, its cases must not become known to more people.
+        is_name_alone = new_meaning is None and not any(name in stated for name in TASK)
+        procedure = {"procedure": before.traits.procedure} if is_name_alone else {}
+        traits = replace(_propose(new, procedure | dict(stated)), meaning=before.traits.meaning + 1)
+        english = before.name_en if new.name_zh == before.name_zh else ""
+        reset = {"name_en": english, "small": False, "photos": False, "street_leads": False}
+        new = replace(new, **(reset | ({} if is_name_alone else {"valid_to": None}) | fields))
+    else:
+        traits = _follow_task(before, new, stated)
+        if "name_en" not in fields and before.name_en == before.name_zh:
+            new = replace(new, name_en="")
+    new = replace(new, name_en=new.name_en or new.name_zh)
+    if new.is_group:
+        return replace(new, traits=Traits(meaning=traits.meaning), street_leads=False)
+    return replace(new, traits=_apply_stated(traits, stated))
+
+
+def is_new_meaning(before: Category, new: Category, *, stated: bool | None) -> bool:
+    """Return whether a code gets another meaning. It does if it becomes a group or ceases to be one."""
+    if before.is_group != new.is_group:
+        return True
+    if stated is None:
+        return not is_same_matter(before, new)
+    # A file that is loaded twice gives the new meaning once.
+    return stated and any(
+        getattr(before, name) != getattr(new, name) for name in ("name_zh", "parent", *TASK)
+    )
+
+
+def _find_standard_traits(code: str | None) -> Traits | None:
+    standard = load_standard_categories().get(code or "")
+    return None if standard is None or standard.is_group else standard.traits
+
+
+def _propose(new: Category, stated: Mapping[str, Any]) -> Traits:
+    like = _find_standard_traits(stated.get("resembles"))
+    return propose_traits(new.kind, new.urgency, like, procedure=stated.get("procedure"))
+
+
+def _infer_unstated(new: Category, known: Mapping[str, Category]) -> Traits:
+    """Return the traits of a category that a program of release 0.4 or earlier may have added.
+
+    Its code counts only where it, or its group, is still the standard one.
+    """
+    standard = load_standard_categories()
+    if new.code in standard and is_same_matter(standard[new.code], new):
+        traits = propose_traits(new.kind, new.urgency, standard[new.code].traits)
+        taken = {purpose for each in known.values() for purpose in each.traits.purposes}
+        return replace(traits, purposes=tuple(set(standard[new.code].traits.purposes) - taken))
+    group = new.parent or ""
+    is_standard = group in standard and group in known and is_same_matter(standard[group], known[group])
+    inferred = infer_traits(group if is_standard else "", new.kind, new.urgency, new.name_zh)
+    return replace(set_procedure(inferred, inferred.procedure), resembles=None)
+
+
+def _follow_task(before: Category, new: Category, stated: Mapping[str, Any]) -> Traits:
+    """Return a category's traits, adjusted to a procedure, kind or urgency that changes."""
+    traits = before.traits
+    was, implied = (derive_procedure(each.kind, each.urgency) for each in (before, new))
+    procedure = stated.get("procedure") or (implied if traits.procedure is was else traits.procedure)
+    if procedure is not traits.procedure:
+        traits = set_procedure(traits, procedure)
+    if before.kind in _OF_THINGS and new.kind not in _OF_THINGS:
+        traits = replace(traits, flags=sort_flags(set(traits.flags) - {Flag.PUBLISHABLE}))
+    return traits
+
+
+def _apply_stated(traits: Traits, stated: Mapping[str, Any]) -> Traits:
+    purposes = stated.get("purposes", traits.purposes)
+    return replace(
+        traits,
+        purposes=tuple(each for each in Purpose if each in purposes),
+        flags=sort_flags(stated.get("flags", traits.flags)),
+        resembles=stated.get("resembles", traits.resembles) or None,
+    )
+
+
+def add_consequences(
+    changed: Mapping[str, Category], known: Mapping[str, Category], *, named: Collection[str], on: date
+) -> dict[str, Category]:
+    """Return the changed categories together with those that must change with them.
+
+    A purpose leaves its former category. What stood below a code with a new meaning is closed, unless the
+    same change has `named` it.
+    """
+    found = dict(changed)
+    redefined = {code for code, each in changed.items() if has_new_meaning(known.get(code), each)}
+    gained = {
+        code: set(each.traits.purposes) - set(known[code].traits.purposes if code in known else ())
+        for code, each in changed.items()
+    }
+    moving = set().union(*gained.values())
+    tree = {**known, **changed}
+    for code, each in tree.items():
+        kept = tuple(p for p in each.traits.purposes if p not in moving or p in gained.get(code, ()))
+        if kept != each.traits.purposes:
+            found[code] = replace(each, traits=replace(each.traits, purposes=kept))
+        is_orphan = code not in named and not redefined.isdisjoint(list_groups(each, tree))
+        if is_orphan and not each.is_closed_on(on):
+            found[code] = replace(found.get(code, each), valid_to=on)
+    return found
+
+
+def iter_trimmed_remits(
+    departments: Iterable[Department], changed: Mapping[str, Category], known: Mapping[str, Category]
+) -> Iterator[Department]:
+    """Yield the local departments that lose a category: it has a new meaning, or is no longer for them."""
+    for each in departments:
+        if (remit := each.remit) is None:
+            continue
+        lost = {
+            code
+            for code, new in changed.items()
+            if has_new_meaning(known.get(code), new)
+            or (
+                code in known
+                and known[code].traits != new.traits
+                and not remit.kind.may_lead(new.traits, new.urgency)
+            )
+        }
+        if not lost.isdisjoint(remit.categories):
+            kept = tuple(code for code in remit.categories if code not in lost)
+            yield replace(each, remit=replace(remit, categories=kept))
