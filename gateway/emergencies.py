@@ -29,9 +29,11 @@ def find_dangers(passages: Iterable[str]) -> set[str]:
 
 
 def get_current_places() -> PlaceNames:
-    """Return today's grids and buildings."""
+    """Return today's communities, grids and buildings."""
     return PlaceNames(
-        each for tier in (Tier.GRID, Tier.BUILDING) for each in send_query(ListPlaces(tier=tier))
+        each
+        for tier in (Tier.COMMUNITY, Tier.GRID, Tier.BUILDING)
+        for each in send_query(ListPlaces(tier=tier))
     )
 
 

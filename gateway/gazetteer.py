@@ -3,7 +3,10 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
+from msgspec import UnsetType
+
 from chassis.tables.addresses import make_searchable
+from chassis.tables.own_numbers import normalise_own_number
 
 
 class Gazetteer:
@@ -47,6 +50,21 @@ class Gazetteer:
                     end = start + length
                     yield name, self._codes[name]
                     break
+
+
+class NumberIndex:
+    """Finds codes by the district's own numbers. A cell must be the whole number, with its leading zeros."""
+
+    def __init__(self, numbers: Iterable[tuple[str | UnsetType, str]]) -> None:
+        self._codes: dict[str, set[str]] = defaultdict(set)
+        for number, code in numbers:
+            if number:
+                self._codes[normalise_own_number(number)].add(code)
+
+    def find(self, cell: str) -> str | None:
+        """Return the one code that has this number, or None."""
+        codes = self._codes.get(normalise_own_number(cell), ())
+        return next(iter(codes)) if len(codes) == 1 else None
 
 
 def _splits_number(text: str, at: int) -> bool:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from chassis.tables.addresses import BUILDING, make_searchable
 from contracts.registry.events import Tier
 from contracts.registry.views.reference import PlaceView
-from gateway.gazetteer import Gazetteer
+from gateway.gazetteer import Gazetteer, NumberIndex
 
 _ESTATE = "小区"
 _NUMBER = f"(?<![0-9])(?:[a-z]?[0-9]+|[a-z]){BUILDING}"
@@ -24,7 +24,10 @@ class PlaceNames:
     """The buildings and grids of the district, indexed by every name that people use for them."""
 
     def __init__(self, places: Iterable[PlaceView]) -> None:
-        self._places = {each.code: each for each in places}
+        given = list(places)
+        self._places = {each.code: each for each in given if each.tier != Tier.COMMUNITY}
+        self._numbered = NumberIndex((each.number, each.code) for each in given if each.tier == Tier.GRID)
+        self._only_grids = _OnlyGrids(given)
         self.grids = frozenset(code for code, each in self._places.items() if each.tier == Tier.GRID)
         self._by_number: dict[str, set[str]] = defaultdict(set)
         self._by_estate: dict[str, set[str]] = defaultdict(set)
@@ -63,6 +66,18 @@ class PlaceNames:
         grids = {get_grid_code(each) for each in self.find(texts)}
         return grids.pop() if len(grids) == 1 else None
 
+    def find_stated_grid(self, place: str, texts: Sequence[str]) -> str | None:
+        """Return the grid of a row whose column for a grid or community says `place`, or None.
+
+        That may be a grid's own code. If the `texts` name nothing, it may be a community with one grid.
+        """
+        numbered, only = self._numbered.find(place), self._only_grids.find(place)
+        # A community and a grid elsewhere may have the same code.
+        is_clear = only in (None, numbered) and not (only is None and self._only_grids.has_number(place))
+        if numbered and is_clear:
+            return numbered
+        return self.grid((place, *texts)) or (None if numbered else only)
+
     def guess_grid(self, texts: Sequence[str]) -> str:
         """Guess the grid of a danger in an unclear place: a grid that the texts may mean, or the first."""
         return next(map(get_grid_code, self.find(texts)), min(self.grids, default=""))
@@ -86,6 +101,28 @@ class PlaceNames:
         places = {code: self._places[code] for each in narrowest for code in _narrow(sorted(each), numbered)}
         inside = [code for code, place in places.items() if place.parent in places]
         return inside or list(places)
+
+
+class _OnlyGrids:
+    """The grids that are the only one of their community, by the community's name or own code."""
+
+    def __init__(self, places: Sequence[PlaceView]) -> None:
+        communities = [each for each in places if each.tier == Tier.COMMUNITY]
+        self._numbers = NumberIndex((each.number, each.code) for each in communities)
+        self._names = Gazetteer((name, each.code) for each in communities for name in _list_names(each))
+        self._grids = defaultdict[str | None, list[str]](list)
+        for each in places:
+            if each.tier == Tier.GRID and each.parent:
+                self._grids[each.parent].append(each.code)
+
+    def has_number(self, text: str) -> bool:
+        """Return whether a text is the own code of any community."""
+        return self._numbers.find(text) is not None
+
+    def find(self, text: str) -> str | None:
+        """Return the only grid of the community that a text names, or None."""
+        grids = self._grids.get(self._numbers.find(text) or self._names.find([text]), [])
+        return grids[0] if len(grids) == 1 else None
 
 
 def get_grid_code(place: PlaceView) -> str:

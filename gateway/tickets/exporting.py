@@ -7,9 +7,12 @@ from uuid import UUID
 from contracts.dispatch.queries import ListLatestResults
 from contracts.intake.hotline_queries import FindTicketResults
 from contracts.intake.views.hotline import TicketResults, normalise_ticket_number
-from gateway.app_services import app_services, send_query
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
+from gateway.app_services import send_query
 from gateway.emergencies import get_current_places
 from gateway.tickets import results, rows
+from gateway.tickets.labels import Labels, build_labels
 from gateway.tickets.numbers import find_clashes
 from gateway.tickets.plan import Placing, build_place_fault
 from gateway.tickets.sheet import Sheet
@@ -54,24 +57,24 @@ def export_day(day: date) -> bytes:
 
 def _build_cells(found: TicketResults) -> dict[str, tuple[str, ...]]:
     """Return the result cells of each ticket by its key, without results that were sent back for rework."""
-    names = app_services().names.get() or {}
+    labels = _fetch_labels()
     texts = _fetch_results(
         sorted({each.handled_as for each in found.items if each.state in results.WITH_RESULT})
     )
     cells = {}
     for ticket in found.items:
-        key, lead, text = (
-            normalise_ticket_number(ticket.ticket),
-            ticket.lead or "",
-            texts.get(ticket.handled_as, ""),
-        )
+        key, text = normalise_ticket_number(ticket.ticket), texts.get(ticket.handled_as, "")
         if withdrawal := found.withdrawals.get(ticket.case_id):
             cells[key] = results.format_withdrawal(ticket, withdrawal)
         else:
             result = text and "\n更正：".join((text, *ticket.corrections))
-            department = names[lead].zh if lead in names else lead
-            cells[key] = results.format_result(ticket, department=department, result=result)
+            cells[key] = results.format_result(ticket, labels, result=result)
     return cells
+
+
+def _fetch_labels() -> Labels:
+    grids = send_query(ListPlaces(tier=Tier.GRID, ended=True))
+    return build_labels(send_query(ListCategories()), send_query(ListDepartments()), grids)
 
 
 def _fetch_results(case_ids: Sequence[UUID]) -> dict[UUID, str]:

@@ -32,15 +32,16 @@ from contracts.intake.views.hotline import (
     normalise_ticket_number,
 )
 from contracts.limits import EXCERPT_CHARACTERS
+from contracts.procedures import Procedure
 from contracts.registry.commands.people import NoteCaller
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import GetCalendarYear, ListCategories, ListDepartments, ListPlaces
 from contracts.tables import TableMatch
 from gateway.app_services import app_services, send_command, send_query
 from gateway.emergencies import get_current_places
-from gateway.gazetteer import Gazetteer
 from gateway.http.headers import derived_id
 from gateway.tickets import dangers, rows
+from gateway.tickets.labels import CodeFinder
 from gateway.tickets.plan import Entry, Placing, Plan, plan_import
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 from gateway.tickets.sheet import Sheet, build_column_mapping
@@ -387,11 +388,7 @@ def _note_caller(ticket: TicketRow, caller_id: UUID, faults: list[SheetFault]) -
 
 def import_history(sheet: Sheet, *, key: UUID, import_id: UUID, start: int, dry_run: bool) -> SheetReport:
     """Add a sheet's cases to the history, skipping the first `start` readable cases."""
-    communities = Gazetteer(
-        (name, each.code)
-        for each in send_query(ListPlaces(tier=Tier.COMMUNITY))
-        for name in (each.name_zh, each.name_en, *(earlier.name_zh for earlier in each.earlier_names))
-    )
+    communities = CodeFinder(send_query(ListPlaces(tier=Tier.COMMUNITY)))
     cases, faults = rows.parse(sheet.lines, partial(rows.read_historical_case, community_of=communities.find))
     with_codes = _make_code_lookup()
     samples = tuple(
@@ -429,12 +426,24 @@ def import_history(sheet: Sheet, *, key: UUID, import_id: UUID, start: int, dry_
 
 
 def _make_code_lookup() -> Callable[[HistoricalCase], HistoricalCase]:
-    """Return a function that adds the codes of the category and the department that a case names."""
-    categories = Gazetteer((each.name_zh, each.code) for each in send_query(ListCategories()) if each.parent)
-    departments = Gazetteer((each.name_zh, each.code) for each in send_query(ListDepartments()))
-    return lambda case: msgspec.structs.replace(
-        case, category_code=categories.find([case.category]), lead=departments.find([case.department])
-    )
+    """Return a function that adds the codes of the category and the department that a case names.
+
+    A complaint about staff becomes confidential, since a category's number does not show what it is.
+    """
+    known = {each.code: each for each in send_query(ListCategories()) if each.department}
+    categories, departments = CodeFinder(known.values()), CodeFinder(send_query(ListDepartments()))
+
+    def add_codes(case: HistoricalCase) -> HistoricalCase:
+        category = known.get(categories.find([case.category]) or "")
+        is_complaint = category is not None and category.procedure is Procedure.COMPLAINT
+        return msgspec.structs.replace(
+            case,
+            category_code=None if category is None else category.code,
+            lead=departments.find([case.department]),
+            confidential=case.confidential or is_complaint,
+        )
+
+    return add_codes
 
 
 def _fetch_known_tickets(numbers: Sequence[str]) -> dict[str, TicketCase]:

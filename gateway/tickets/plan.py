@@ -23,7 +23,9 @@ class Placing(NamedTuple):
 
     def find_grid(self, ticket: TicketRow) -> str | None:
         """Return the grid of a ticket, if it is known."""
-        grid = self.chosen.get(str(ticket.row)) or self.names.grid(_get_place_texts(ticket))
+        grid = self.chosen.get(str(ticket.row)) or self.names.find_stated_grid(
+            ticket.place, (ticket.address, ticket.text)
+        )
         return grid if grid in self.names.grids else None
 
 

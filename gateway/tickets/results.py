@@ -14,12 +14,24 @@ from chassis.tables.cells import Cell
 from contracts.intake.views.hotline import TicketCase, TicketWithdrawal
 from contracts.states import CaseState
 from contracts.terms import TERMS
+from gateway.tickets.labels import Labels
 from gateway.tickets.rows import SheetCause
 from gateway.tickets.sheet import Sheet
 
 # The file goes to the city, so it is in Chinese whatever the reader's language.
 RESULT = "办理结果"
-HEADINGS = ("区案件编号", "区办理状态", "区承办部门", RESULT, "区结案时间", "区回访评分")
+HEADINGS = (
+    "区案件编号",
+    "区办理状态",
+    "区承办部门",
+    RESULT,
+    "区结案时间",
+    "区回访评分",
+    "区类别编码",
+    "区类别",
+    "区承办部门编号",
+    "区网格编码",
+)
 WITH_RESULT = frozenset({CaseState.ANSWERED, CaseState.CHECKED, CaseState.CLOSED, CaseState.ARCHIVED})
 _CAUSES = {
     SheetCause.NO_NUMBER: "没有编号",
@@ -45,21 +57,26 @@ _SHORT_NUMBER = 9
 _MIN_WIDTH, _MAX_WIDTH = 8, 50
 
 
-def format_result(ticket: TicketCase, *, department: str, result: str) -> tuple[str, ...]:
+def format_result(ticket: TicketCase, labels: Labels, *, result: str) -> tuple[str, ...]:
     """Return what a ticket's row says under `HEADINGS`."""
+    lead, category = ticket.lead or "", ticket.category or ""
     return (
         ticket.number,
         TERMS.life_cycles["case"].states[ticket.state].zh,
-        department,
+        labels.departments.get(lead, lead),
         f"不予受理：{REFUSALS[ticket.refusal]}" if ticket.refusal else result,
         _format_minute(ticket.closed_at),
         "" if ticket.score is None else str(ticket.score),
+        category,
+        labels.categories.get(category, ""),
+        labels.numbers.get(lead, ""),
+        labels.numbers.get(ticket.grid or "", ""),
     )
 
 
 def format_withdrawal(ticket: TicketCase, withdrawal: TicketWithdrawal) -> tuple[str, ...]:
     """Return what a ticket that the hotline has returned, answered or withdrawn says under `HEADINGS`."""
-    return (ticket.number, "热线已处理", "", withdrawal.text, _format_minute(withdrawal.at), "")
+    return _pad(ticket.number, "热线已处理", "", withdrawal.text, _format_minute(withdrawal.at))
 
 
 def _format_minute(at: datetime | None) -> str:
@@ -69,7 +86,11 @@ def _format_minute(at: datetime | None) -> str:
 def format_not_imported(cause: SheetCause | None) -> tuple[str, ...]:
     """Return what a row without a case says under `HEADINGS`."""
     reason = (_CAUSES.get(cause) if cause else None) or "待热线导入或登记"
-    return ("", f"未导入：{reason}", "", "", "", "")
+    return _pad("", f"未导入：{reason}")
+
+
+def _pad(*cells: str) -> tuple[str, ...]:
+    return cells + ("",) * (len(HEADINGS) - len(cells))
 
 
 def write_into_sheet(sheet: Sheet, results: Mapping[int, Sequence[str]]) -> bytes:

@@ -20,7 +20,8 @@ _BOTH = {
     "number": "工单编号 工单号 工单流水号 受理编号 诉求编号 案件编号 案件号 任务号 流水号 编号 ticket",
     "text": "诉求内容 工单内容 反映内容 来电内容 主要内容 问题描述 案件描述 事件描述 内容 description",
     "address": "事发地址 事发地点 问题地址 诉求地址 详细地址 地址 地点",
-    "place": "所属网格 网格 所属社区 社区 grid community",
+    "place": "所属网格 网格 网格名称 网格编码 网格代码 所属社区 社区 社区名称 社区编码 "
+    "grid community COMMUNITY_NAME COMMUNITY_ID",
     "reported": "来电时间 受理时间 上报时间 登记时间 创建时间 来电日期 受理日期 上报日期 received",
     "name": "来电人 来电人姓名 诉求人 诉求人姓名 反映人 市民姓名 联系人 姓名 caller",
     "confidential": "是否保密 保密 信息保密 是否要求保密 是否需要保密 保密要求 保密标识 是否匿名",
@@ -37,8 +38,10 @@ _USUAL = {
     },
     SheetKind.HISTORY: _BOTH
     | {
-        "category": "小类 问题类别 问题类型 案件类别 诉求类型 类别 分类",
-        "department": "承办单位 承办部门 处置部门 责任部门 主办单位 部门",
+        "category": "小类 问题类别 问题类型 案件类别 诉求类型 类别 分类 "
+        "小类名称 小类编码 类别编码 SUB_TYPE_NAME SUB_TYPE_ID",
+        "department": "承办单位 承办部门 处置部门 责任部门 主办单位 部门 "
+        "处置单位 单位编号 DISPOSE_UNIT_NAME DISPOSE_UNIT_ID",
         "closed": "结案时间 办结时间 结案日期 办结日期",
     },
 }

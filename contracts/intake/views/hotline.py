@@ -97,7 +97,8 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     a life may be in danger and no department has answered. `certain` is present only in that case, and is
     false while the danger is merely possible. `withheld` is true if the caller may not read the report, and
     `excerpt` is then not taken from the ticket's text. Otherwise `text_digest` is a hash of the text, for
-    detecting changes. `urgency` is worded as the city's platform words it.
+    detecting changes. `urgency` is worded as the city's platform words it. A confidential case has neither
+    `category` nor `grid`.
     """
 
     ticket: str
@@ -118,6 +119,8 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     text_digest: str | None = None
     confidential: bool | msgspec.UnsetType = msgspec.UNSET
     urgency: str | msgspec.UnsetType = msgspec.UNSET
+    category: str | msgspec.UnsetType = msgspec.UNSET
+    grid: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class TicketCases(msgspec.Struct, frozen=True, kw_only=True):

@@ -18,9 +18,10 @@ from services.intake.case.lists.reads import ListRow
 from services.intake.export import export as exports
 from services.intake.export import repository, table
 from services.intake.export.export import MAX_ROWS, Export
+from services.intake.reference.repository import CategoryStore, load_own_numbers
 
 log = structlog.get_logger()
-# A chunk of this many rows has at most 200 KB, and less than 270 KB when it is encoded in an answer.
+# A chunk of this many rows has about 300 KB at most, and a third more when it is encoded in an answer.
 ROWS_PER_CHUNK = 1_000
 # The pause between two chunks lets lists and commands go first.
 _PAUSE_S = 0.02
@@ -36,7 +37,11 @@ def _write_chunk(export: Export, uow: UnitOfWork, _database: Database) -> None:
         further=table.EXTRA_COLUMNS,
     )
     head = table.encode_header(export.language, export.encoding) if export.chunks == 0 else b""
-    content = head + table.encode_rows(lines, export.encoding, plain_codes=bool(export.plain_codes))
+    categories = {each.code: each for each in CategoryStore.read(uow.connection, "", {})}
+    reference = table.Reference(categories, load_own_numbers(uow.connection))
+    content = head + table.encode_rows(
+        lines, export.encoding, reference, plain_codes=bool(export.plain_codes)
+    )
     written = exports.add_chunk(
         export,
         rows=len(lines),

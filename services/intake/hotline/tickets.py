@@ -242,6 +242,7 @@ def _build_view(
     disclosure = find_disclosure(principal, case) or OF_OTHER_RESIDENTS
     seen = hide_unreadable(case, disclosure)
     withheld = disclosure.access is not Access.ORIGINAL
+    is_open = not (withheld or case.confidential or main.confidential)
     return TicketCase(
         ticket=ticket.number,
         due_at=ticket.due_at,
@@ -263,6 +264,8 @@ def _build_view(
         text_digest=None if withheld or BLACK in seen.text else hash_ticket_text(seen.text),
         confidential=case.confidential or msgspec.UNSET,
         urgency=ticket.urgency or msgspec.UNSET,
+        category=(is_open and main.category) or msgspec.UNSET,
+        grid=main.grid if is_open else msgspec.UNSET,
     )
 
 

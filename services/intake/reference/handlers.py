@@ -29,6 +29,7 @@ def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
         valid_from=event.valid_from,
         valid_to=event.valid_to,
         street=event.street or None,
+        number=event.number or None,
     )
     uow.store(PlaceStore).put(place.code, place)
 
@@ -65,7 +66,13 @@ def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
 def mirror_department(event: DepartmentDefined, uow: UnitOfWork) -> None:
     """Save the latest definition of a department."""
     remit = None if event.remit is msgspec.UNSET else event.remit
-    department = Department(code=event.code, removed=event.removed is True, name=event.name_zh, remit=remit)
+    department = Department(
+        code=event.code,
+        removed=event.removed is True,
+        name=event.name_zh,
+        remit=remit,
+        number=event.number or None,
+    )
     uow.store(DepartmentStore).put(event.code, department)
 
 

@@ -29,6 +29,7 @@ places = sa.Table(
     sa.Column("valid_from", sa.Date, nullable=False),
     sa.Column("valid_to", sa.Date),
     sa.Column("street", sa.Text),
+    sa.Column("number", sa.Text),
 )
 
 categories = sa.Table(
@@ -55,6 +56,7 @@ departments = sa.Table(
     sa.Column("removed", sa.Boolean, nullable=False, server_default="false"),
     sa.Column("name", sa.Text, nullable=False, server_default=""),
     sa.Column("remit", JSONB),
+    sa.Column("number", sa.Text),
 )
 
 grid_change = sa.Table(
@@ -70,7 +72,7 @@ grid_change = sa.Table(
 # In the order of a place's fields.
 _PLACES = (
     "SELECT place.code, place.tier, place.parent, place.valid_from, place.valid_to, above.parent, "
-    "place.street "
+    "place.street, place.number "
     "FROM places AS place LEFT JOIN places AS above ON above.code = place.parent "
     "WHERE place.code = ANY(%(codes)s)"
 )
@@ -94,6 +96,10 @@ _DISTRICT = sa.text(
     "ORDER BY valid_from DESC, code LIMIT 1"
 )
 _GRID_CODES = sa.text("SELECT code FROM places WHERE tier = 'grid'")
+_OWN_NUMBERS = sa.text(
+    "SELECT code, number FROM places WHERE number IS NOT NULL "
+    "UNION ALL SELECT code, number FROM departments WHERE number IS NOT NULL"
+)
 _NAMED_BY_CASES = ("category", "grid", "lead")
 _OPEN_CASES = sa.text("""
 SELECT category, grid, lead, count(*) FROM cases WHERE closed_at IS NULL AND aside_at IS NULL
@@ -145,6 +151,11 @@ def load_categories_with_leads(connection: Connection, codes: Iterable[str]) -> 
     """
     found = direct.values(connection, Category, _CATEGORIES, {"codes": list(codes)})
     return {each.code: each for each in found}
+
+
+def load_own_numbers(connection: Connection) -> dict[str, str]:
+    """Return the district's own numbers of places and departments, by their codes."""
+    return {row.code: row.number for row in connection.execute(_OWN_NUMBERS)}
 
 
 def load_grid_changes(connection: Connection) -> list[GridChange]:

@@ -38,6 +38,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     valid_to: date | None
     above: str | None = None
     street: str | None = None
+    number: str | None = None
 
     def as_grid(self, day: date) -> Grid | None:
         """Return this place as a grid, or None if it is not a grid that exists on `day`."""
@@ -114,3 +115,4 @@ class Department(msgspec.Struct, frozen=True, kw_only=True):
     removed: bool = False
     name: str = ""
     remit: Remit | None = None
+    number: str | None = None

@@ -22,6 +22,7 @@ from contracts.vocabulary import RefusalReason
 from gateway import emergencies
 from gateway.gazetteer import Gazetteer
 from gateway.tickets import exporting, importing, results, rows, sheet
+from gateway.tickets.labels import Labels
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 
 Rows = Sequence[Sequence[object]]
@@ -244,12 +245,14 @@ def test_a_grid_is_taken_only_where_the_names_agree(texts: tuple[str, ...], grid
 
 
 def test_results_stand_in_the_rows_of_their_tickets_as_text_and_replace_earlier_ones() -> None:
-    first = results.write_into_sheet(read(make_workbook(TITLED)), {6: ("N1", "处置中", "城管局", "", "", "")})
-    again = results.write_into_sheet(read(first), {6: ("N1", "已结案", "城管局", "=1+1", "", "5")})
+    first = results.write_into_sheet(read(make_workbook(TITLED)), {6: ("N1", "处置中", "城管局", *[""] * 7)})
+    again = results.write_into_sheet(
+        read(first), {6: ("N1", "已结案", "城管局", "=1+1", "", "5", "0101", "", "", "")}
+    )
     page = load_workbook(io.BytesIO(again)).worksheets[0]
     assert (page["A1"].value, page["B6"].value, page["A65"].value) == (TITLED[0][0], ROWS[2][1], "合计")
     assert [each.value for each in page[4]] == [*ROWS[0], *results.HEADINGS]
-    assert [each.value for each in page[6][8:]] == ["N1", "已结案", "城管局", "=1+1", None, "5"]
+    assert [each.value for each in page[6][8:15]] == ["N1", "已结案", "城管局", "=1+1", None, "5", "0101"]
     assert page["L6"].data_type == "s"
 
 
@@ -268,7 +271,9 @@ def test_the_remarks_count_as_part_of_the_text(remarks, text, confidential):
 
 
 def a_case(**changes):
-    empty = dict.fromkeys(("lead", "refusal", "closed_at", "score", "due_at", "text_digest", "urgency"))
+    empty = dict.fromkeys(
+        ("lead", "refusal", "closed_at", "score", "due_at", "text_digest", "urgency", "category", "grid")
+    )
     usual = {"ticket": "A1", "number": "N1", "state": "reported", "excerpt": "路灯不亮", "withheld": False}
     return SimpleNamespace(**empty | usual | {"case_id": None, "handled_as": None} | changes)
 
@@ -284,7 +289,7 @@ def answer_exports(monkeypatch, found, withdrawals=None, texts=None):
         return SimpleNamespace(items=found, withdrawals=withdrawals or {})
 
     monkeypatch.setattr(exporting, "send_query", answer)
-    monkeypatch.setattr(exporting, "app_services", lambda: SimpleNamespace(names=SimpleNamespace(get=dict)))
+    monkeypatch.setattr(exporting, "_fetch_labels", lambda: Labels({}, {}, {}))
     return asked
 
 

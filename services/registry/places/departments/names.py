@@ -4,8 +4,8 @@ import re
 from collections.abc import Collection
 
 from chassis.tables.cells import compact
+from chassis.tables.own_numbers import normalise_own_number
 from services.registry.places.organisation.department import Department
-from services.registry.places.organisation.numbers import normalise_own_number
 
 _OF_THE_DISTRICT = re.compile(r"^.{0,6}?[区县]")
 _SHORT_NAMES = {

@@ -5,9 +5,9 @@ from collections import defaultdict
 from collections.abc import Iterable
 
 from chassis.tables.cells import compact
+from chassis.tables.own_numbers import normalise_own_number
 from chassis.tables.values import normalise_name
 from contracts.registry.events import Tier
-from services.registry.places.organisation.numbers import normalise_own_number
 from services.registry.places.organisation.place import Place
 
 _OF_COMMUNITY = re.compile(r"(?<=.)(社区)?(居民委员会|居委会)?$")

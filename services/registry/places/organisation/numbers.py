@@ -1,16 +1,10 @@
 """The district's own numbers for its departments, communities and grids. Pure."""
 
-import re
 from collections.abc import Iterable
 from typing import Protocol
 
-from chassis.tables.cells import compact
+from chassis.tables.own_numbers import is_own_number
 from services.registry.places.organisation.errors import ReferenceDataError
-
-_NUMBER = re.compile(r"[^\W_][\w./-]{0,31}")
-_ROUNDED = re.compile(r"\d(\.\d+)?e\+\d+|\d\.\d+e\d+", re.IGNORECASE)
-_WRAPPED = re.compile(r"""^['‘’`]|^="|"$""")
-_WHOLE = re.compile(r"(\d+)\.0")
 
 
 class Numbered(Protocol):
@@ -23,17 +17,6 @@ class Numbered(Protocol):
     @property
     def number(self) -> str | None:
         """The district's own number for it."""
-
-
-def normalise_own_number(typed: str) -> str:
-    """Return a number without what spreadsheets put around it. Leading zeros count."""
-    plain = _WRAPPED.sub("", compact(typed)).upper()
-    return whole[1] if (whole := _WHOLE.fullmatch(plain)) else plain
-
-
-def is_own_number(number: str) -> bool:
-    """Return whether a normalised number is well-formed, and has not lost digits in a spreadsheet."""
-    return _NUMBER.fullmatch(number) is not None and _ROUNDED.fullmatch(number) is None
 
 
 def check_numbers(changed: Iterable[Numbered], others: Iterable[Numbered]) -> None:

@@ -9,13 +9,13 @@ import msgspec
 
 from chassis.refusal import Invalid
 from chassis.tables.cells import compact
+from chassis.tables.own_numbers import normalise_own_number
 from contracts.registry.commands.reference import DefineCategory, DefineDepartment, DefinePlace
 from contracts.registry.events import Tier
 from services.registry.places.organisation.category import TASK, Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.meaning import has_new_meaning
 from services.registry.places.organisation.names import normalise_street_name
-from services.registry.places.organisation.numbers import normalise_own_number
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.version import Definition
 from services.registry.places.reference.category_change import TRAITS, revise_category

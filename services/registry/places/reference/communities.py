@@ -12,12 +12,12 @@ from msgspec.structs import replace
 from chassis.spreadsheet import format_cell
 from chassis.tables.cells import compact
 from chassis.tables.heading import Column, Layout
+from chassis.tables.own_numbers import is_own_number, normalise_own_number
 from chassis.tables.reader import Line, Table
 from chassis.tables.values import normalise_name
 from contracts.registry.events import Tier
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.names import normalise_street_name
-from services.registry.places.organisation.numbers import is_own_number, normalise_own_number
 from services.registry.places.organisation.place import Place
 from services.registry.places.reference.adding import Tree
 

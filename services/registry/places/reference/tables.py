@@ -15,6 +15,7 @@ from chassis.spreadsheet import format_cell
 from chassis.tables.cells import compact
 from chassis.tables.errors import InvalidFile, Unreadable
 from chassis.tables.heading import Layout
+from chassis.tables.own_numbers import normalise_own_number
 from chassis.tables.reader import Line, Table, read
 from chassis.tables.values import normalise_code, normalise_name, normalise_number, parse_day
 from contracts.registry.events import Tier
@@ -26,7 +27,6 @@ from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableCellError
 from services.registry.places.organisation.names import normalise_street_name
-from services.registry.places.organisation.numbers import normalise_own_number
 from services.registry.places.organisation.version import Definition
 from services.registry.places.reference import communities
 from services.registry.places.reference.category_rows import (

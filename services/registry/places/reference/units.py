@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from chassis.tables.cells import compact
 from chassis.tables.heading import Layout
 from chassis.tables.matching import Match
+from chassis.tables.own_numbers import is_own_number, normalise_own_number
 from chassis.tables.reader import Line, Table
 from chassis.tables.values import normalise_name
 from contracts.registry.remits import Remit, RemitKind
@@ -20,7 +21,6 @@ from services.registry.places.departments.names import find_department, list_for
 from services.registry.places.departments.street_offices import find_street
 from services.registry.places.organisation.department import MAX_NAME_LENGTH, Department
 from services.registry.places.organisation.names import normalise_street_name
-from services.registry.places.organisation.numbers import is_own_number, normalise_own_number
 from services.registry.places.organisation.place import Place
 from services.wording import is_printable_line
 

@@ -13,10 +13,12 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.commands.exports import ExportFilters, Language, MakeExport
 from contracts.intake.views.cases import CaseSummary, PageOrder
 from contracts.intake.views.exports import Encoding, ExportState
+from contracts.vocabulary import Kind, Urgency
 from services.intake.case.lists.filters import Cursor
 from services.intake.export import export as exports
 from services.intake.export import table
 from services.intake.export.export import TooManyExports
+from services.intake.reference.values import Category
 from tests.unit.intake.builders import (
     ARCHIVIST,
     CLERK,
@@ -31,6 +33,18 @@ from tests.unit.intake.builders import (
 )
 
 INSPECTOR = somebody("inspector", "inspector")
+
+
+LAMPS = Category(
+    code="0202",
+    kind=Kind.COMPONENT,
+    department="CGJ",
+    urgency=Urgency.NORMAL,
+    valid_from=NOW.date(),
+    name="路灯",
+    groups=("5", "5-1"),
+)
+REFERENCE = table.Reference({LAMPS.code: LAMPS}, {"c01-g01": "007101", "CGJ": "1583"})
 
 
 def a_line(**fields: Any) -> tuple[CaseSummary, tuple[Any, ...]]:
@@ -128,7 +142,7 @@ def read(content: bytes, encoding: Encoding) -> list[list[str]]:
 
 @pytest.mark.parametrize("encoding", Encoding)
 def test_a_file_has_a_row_a_case_and_nothing_that_anybody_wrote(encoding: Encoding) -> None:
-    content = table.encode_header(Language.EN, encoding) + table.encode_rows([a_line()], encoding)
+    content = table.encode_header(Language.EN, encoding) + table.encode_rows([a_line()], encoding, REFERENCE)
     assert content.startswith(b"\xef\xbb\xbf") == (encoding is Encoding.UTF_8)
     names, row = read(content, encoding)
     assert dict(zip(names, row, strict=True)) == {
@@ -146,6 +160,12 @@ def test_a_file_has_a_row_a_case_and_nothing_that_anybody_wrote(encoding: Encodi
         "closed_at": "2026-03-03 09:30:00",
         "closure": "satisfied",
         "score": "5",
+        "category_name": "路灯",
+        "category_group": "5",
+        "category_subgroup": "5-1\t",
+        "community_number": "",
+        "grid_number": "007101\t",
+        "lead_number": "1583",
     }
     assert content.count(b"\r\n") == 2
 
@@ -155,31 +175,30 @@ def test_the_columns_are_named_in_chinese_unless_asked_otherwise(encoding: Encod
     assert begun().language is Language.ZH
     (names,) = read(table.encode_header(Language.ZH, encoding), encoding)
     assert names[:3] == ["案件编号", "状态", "步骤"]
-    assert len(set(names)) == 14
+    assert len(set(names)) == 20
 
 
 @pytest.mark.parametrize(("score", "written"), [(1, "rated"), (3, "rated"), (4, "satisfied")])
 def test_a_low_score_is_not_called_satisfied(score: int, written: str) -> None:
     summary, _ = a_line()
-    ((*_, closure, _score),) = read(
-        table.encode_rows([(summary, (NOW, "satisfied", score))], Encoding.UTF_8), Encoding.UTF_8
+    (row,) = read(
+        table.encode_rows([(summary, (NOW, "satisfied", score))], Encoding.UTF_8, REFERENCE), Encoding.UTF_8
     )
-    assert closure == written
+    assert row[12] == written
 
 
 def test_what_is_not_there_is_an_empty_cell() -> None:
     summary, _ = a_line(category=None, lead=None, urgency=None, due_at=None)
-    ((*_, closed_at, closure, score),) = read(
-        table.encode_rows([(summary, (None, None, None))], Encoding.UTF_8), Encoding.UTF_8
+    (row,) = read(
+        table.encode_rows([(summary, (None, None, None))], Encoding.UTF_8, REFERENCE), Encoding.UTF_8
     )
-    assert (closed_at, closure, score) == ("", "", "")
+    assert row[11:17] == [""] * 6
 
 
 @given(value=st.text(st.sampled_from("=+-@\t\r\"',\nab1"), min_size=1, max_size=8))
 def test_no_cell_is_a_formula_and_every_cell_is_read_back(value: str) -> None:
-    ((*_, lead, _urgency, _cycle, _reported, _due, _closed, _closure, _score),) = read(
-        table.encode_rows([a_line(lead=value)], Encoding.UTF_8), Encoding.UTF_8
-    )
+    (row,) = read(table.encode_rows([a_line(lead=value)], Encoding.UTF_8, REFERENCE), Encoding.UTF_8)
+    lead = row[6]
     assert lead in (value, f"'{value}")
     assert not lead.startswith(("=", "+", "-", "@", "\t", "\r"))
 

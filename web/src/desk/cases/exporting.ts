@@ -1,11 +1,14 @@
+import { computed } from 'vue'
 import { Problem } from '../../api/call'
 import { api, save } from '../../api/client'
-import type { ExportedCase } from '../../api/types'
+import type { CategoryView, ExportedCase } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
-import { nameOfCode, readNames } from '../../district/names'
+import { communities, departments, nameOfCode, readNames } from '../../district/names'
 import { sleep } from '../../lib/async'
+import { categories, places } from '../../session/session'
 import { caseStateLabel } from '../../steps/caseState'
 import { localDay } from '../../time/calendar'
+import { nameOf } from '../../words/words'
 import { t as archiveWords } from '../archive/words'
 import type { TableFilters } from './address'
 import { toRequestBody } from './filterState'
@@ -25,6 +28,15 @@ const closureLabel = ({ closure, score }: ExportedCase): string | undefined =>
 /** Exports get passed around, so they never contain confidential text. */
 export const exportableText = ({ text, confidential }: ExportedCase): string => (confidential ? t.notExported : text)
 
+const categoriesByCode = computed(() => new Map(categories.value.map(each => [each.code, each])))
+const placeNumbers = computed(() => new Map(places.value.map(each => [each.code, each.number])))
+
+/** Return the groups above a category, from the first level down. */
+function listGroups(code: string | null): CategoryView[] {
+  const parent = categoriesByCode.value.get(categoriesByCode.value.get(code ?? '')?.parent ?? '')
+  return parent ? [...listGroups(parent.code), parent] : []
+}
+
 const COLUMNS: [name: keyof typeof t.columns, width: number, cell: (row: ExportedCase) => Cell][] = [
   ['number', 25, row => row.number],
   ['text', 50, exportableText],
@@ -41,6 +53,12 @@ const COLUMNS: [name: keyof typeof t.columns, width: number, cell: (row: Exporte
   ['closed', 17, row => toDate(row.closed_at)],
   ['closure', 20, closureLabel],
   ['score', 8, row => row.score],
+  ['categoryCode', 12, row => row.category],
+  ['firstLevel', 16, row => nameOf(listGroups(row.category)[0])],
+  ['secondLevel', 16, row => nameOf(listGroups(row.category)[1])],
+  ['departmentNumber', 14, row => departments.value.find(each => each.code === row.lead)?.number],
+  ['communityNumber', 14, row => communities.value.find(each => each.code === row.community)?.number],
+  ['gridNumber', 16, row => placeNumbers.value.get(row.grid)],
 ]
 
 async function fetchCaseIds(filters: TableFilters): Promise<string[]> {

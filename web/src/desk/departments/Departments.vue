@@ -21,7 +21,7 @@ import { t } from './words'
 
 // The district's departments: add, rename, limit to places, remove and bring back.
 
-const emit = defineEmits<{ saved: [] }>()
+const emit = defineEmits<{ saved: []; import: [] }>()
 
 const usages = shallowRef<DepartmentUse[]>()
 const categoriesByCode = shallowRef(new Map<string, CategoryView>())
@@ -38,6 +38,16 @@ const loading = useAction({ concurrent: true })
 const restoring = useAction()
 
 const activeUsages = computed(() => (usages.value ?? []).filter(each => !each.department.removed))
+const search = ref('')
+const shownUsages = computed(() => {
+  const typed = search.value.trim().toLowerCase()
+  const isExact = ({ department }: DepartmentUse) => Number(department.number?.toLowerCase() === typed)
+  return activeUsages.value
+    .filter(({ department: { name_zh, name_en, former, number = '' } }) =>
+      `${name_zh} ${name_en} ${former} ${number}`.toLowerCase().includes(typed),
+    )
+    .sort((a, b) => isExact(b) - isExact(a))
+})
 const removedDepartments = computed(() =>
   (usages.value ?? []).map(each => each.department).filter(each => each.removed),
 )
@@ -56,6 +66,7 @@ const categoryNames = (usage: DepartmentUse) =>
   usage.categories.map(code => nameOf(categoriesByCode.value.get(code)) || code)
 const usageSummary = (usage: DepartmentUse) =>
   [
+    usage.department.number && t.numbered(usage.department.number),
     usage.remit && t.placeCount(usage.remit.places.length),
     t.categories((usage.remit ?? usage).categories.length),
     t.people(countStaff(usage.department)),
@@ -123,6 +134,9 @@ const restore = ({ code }: DepartmentView) =>
         {{ t.template }}
       </a>
     </p>
+    <p>
+      <button type="button" class="button" @click="emit('import')">{{ t.fromFile }}</button>
+    </p>
     <AppForm :form="form" :action="addDepartment" :submit-label="t.add" class="inline">
       <TextField v-model="values.name" :label="t.newName" v-bind="AddDepartmentLimits.name_zh" required />
     </AppForm>
@@ -136,8 +150,9 @@ const restore = ({ code }: DepartmentView) =>
       <button type="button" class="button" @click="load">{{ words.tryAgain }}</button>
     </div>
     <p v-else-if="!usages">{{ words.loading }}</p>
+    <input v-else v-model="search" class="input" type="search" :placeholder="t.find" :aria-label="t.find" />
     <ul>
-      <li v-for="each in activeUsages" :key="each.department.code">
+      <li v-for="each in shownUsages" :key="each.department.code">
         <p>
           <strong>{{ nameOf(each.department) }}</strong>
           {{ ' ' }}

@@ -5,8 +5,10 @@ import { t } from './words'
 /** The communities and grids that a file adds, by name. */
 defineProps<{ communities: CommunityAdditions[] }>()
 
-const shortName = (grid: string, community: string) =>
-  grid.startsWith(community) ? grid.slice(community.length) : grid
+function describeGrid(grid: string, { name_zh, numbers }: CommunityAdditions): string {
+  const name = grid.startsWith(name_zh) ? grid.slice(name_zh.length) : grid
+  return numbers?.[grid] ? `${name} ${numbers[grid]}` : name
+}
 </script>
 
 <template>
@@ -16,10 +18,14 @@ const shortName = (grid: string, community: string) =>
         <strong>{{ community.name_zh }}</strong>
         {{ ' ' }}
         <span class="soft">
-          {{ [community.street, community.is_new ? '' : t.existing].filter(Boolean).join(' · ') }}
+          {{
+            [community.numbers?.[community.name_zh], community.street, community.is_new ? '' : t.existing]
+              .filter(Boolean)
+              .join(' · ')
+          }}
         </span>
       </p>
-      <p>{{ community.grids.map(grid => shortName(grid, community.name_zh)).join(t.comma) || t.noGrids }}</p>
+      <p>{{ community.grids.map(grid => describeGrid(grid, community)).join(t.comma) || t.noGrids }}</p>
     </li>
   </ul>
 </template>

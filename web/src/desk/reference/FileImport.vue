@@ -11,6 +11,7 @@ import SelectField from '../../forms/SelectField.vue'
 import { canDownload } from '../../lib/capabilities'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
+import UnitRows from '../departments/UnitRows.vue'
 import AddedPlaces from './AddedPlaces.vue'
 import ChangeList from './ChangeList.vue'
 import { changeImpact } from './data'
@@ -164,6 +165,7 @@ async function applyImport() {
           {{ t.touches }}
           <strong>{{ t.cases(affectedCases) }}</strong>
         </p>
+        <UnitRows v-if="preview.units" :units="preview.units" />
         <ChangeList :changes="preview.others" show-names />
       </section>
     </AppForm>

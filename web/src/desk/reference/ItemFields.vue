@@ -72,6 +72,15 @@ function clearParents() {
     v-bind="DefinePlaceLimits.name_en"
   />
   <TextField
+    v-if="kind === 'place' || kind === 'department'"
+    id="own-number"
+    v-model="fields.number"
+    name="number"
+    :label="t.fields.number!"
+    :hint="t.numberHow"
+    v-bind="DefinePlaceLimits.number"
+  />
+  <TextField
     v-if="kind === 'place' && fields.tier === 'community'"
     id="street"
     v-model="fields.street"

@@ -54,7 +54,7 @@ async function save() {
       <h2>{{ item ? nameOf(item.value) : t.add }}</h2>
       <p class="soft">
         {{ t.kinds[kind] }}
-        <template v-if="item && kind !== 'place'">· {{ item.value.code }}</template>
+        <template v-if="item && kind === 'category'">· {{ item.value.code }}</template>
         <template v-if="item?.isClosed">· {{ t.closed }}</template>
       </p>
     </header>

@@ -91,7 +91,11 @@ const rows = computed<Row[]>(() => {
 })
 
 function rowHint(value: Item['value']): string {
-  if ('tier' in value) return value.street ?? (value.tier === 'grid' ? itemName('place', value.parent!) : '')
+  if ('tier' in value) {
+    const above = value.street ?? (value.tier === 'grid' && itemName('place', value.parent!))
+    return [value.number, above].filter(Boolean).join(' · ')
+  }
+  if ('former' in value) return value.number ?? ''
   const department = 'department' in value && value.department && itemName('department', value.department)
   const limit = 'limit' in value && value.limit && formatLimit(value.limit)
   return [value.code, department, limit].filter(Boolean).join(' · ')
@@ -181,7 +185,7 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
 
     <p v-if="!items || !isValidSelection" class="aside">{{ items ? t.choose : loading.error || words.loading }}</p>
     <FileImport v-else-if="chosen === FILE" @saved="load" />
-    <Departments v-else-if="chosen === DEPARTMENTS" @saved="load" />
+    <Departments @import="choose(FILE)" v-else-if="chosen === DEPARTMENTS" @saved="load" />
     <article v-else-if="chosen === OUTLINES" class="page">
       <header>
         <h2>{{ outlineWords.title }}</h2>

@@ -9,6 +9,8 @@ export interface Fields {
   tier: string
   parent: string
   street: string
+  /** The district's own number of a place or a department. */
+  number: string
   successor: string
   /** A category's kind of case, not the item's `Kind`. */
   kind: string
@@ -23,8 +25,8 @@ export interface Fields {
 
 const FIELDS_BY_KIND: Record<Kind, (keyof Fields)[]> = {
   category: ['parent', 'name_zh', 'name_en', 'kind', 'department', 'urgency', 'limit', 'small', 'photos', 'closed'],
-  department: ['name_zh', 'name_en'],
-  place: ['tier', 'parent', 'name_zh', 'name_en', 'street', 'successor', 'closed'],
+  department: ['name_zh', 'name_en', 'number'],
+  place: ['tier', 'parent', 'name_zh', 'name_en', 'street', 'number', 'successor', 'closed'],
 }
 const EMPTY: Fields = {
   name_zh: '',
@@ -32,6 +34,7 @@ const EMPTY: Fields = {
   tier: 'grid',
   parent: '',
   street: '',
+  number: '',
   successor: '',
   kind: '',
   department: '',
@@ -45,7 +48,7 @@ const EMPTY: Fields = {
 export function toFormFields(item?: Item): Fields {
   if (!item) return { ...EMPTY }
   const { name_zh, name_en } = item.value
-  const { tier, parent, street } = item.value as PlaceView
+  const { tier, parent, street, number } = item.value as PlaceView
   const { kind, department, urgency, limit, small, photos } = item.value as CategoryView
   return {
     ...EMPTY,
@@ -53,6 +56,7 @@ export function toFormFields(item?: Item): Fields {
     // A missing English name is stored as a copy of the Chinese one.
     name_en: name_en === name_zh ? '' : name_en,
     street: street ?? '',
+    number: number ?? '',
     tier: tier ?? '',
     parent: parent ?? '',
     kind: kind ?? '',
@@ -70,8 +74,8 @@ export function changedFields(kind: Kind, item: Item | undefined, fields: Fields
   const before = item && toFormFields(item)
   const changed = FIELDS_BY_KIND[kind].filter(name => {
     if (!before) return !!fields[name]
-    // Only the street can be cleared.
-    return fields[name] !== before[name] && (fields[name] !== '' || name === 'street')
+    // Only the street and the number can be cleared.
+    return fields[name] !== before[name] && (fields[name] !== '' || name === 'street' || name === 'number')
   })
   return Object.fromEntries(changed.map(name => [name, fields[name]]))
 }

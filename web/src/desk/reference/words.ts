@@ -34,6 +34,7 @@ const zh = {
   englishName: '英文名称（可不填）',
   firstLevel: '所属大类',
   newFirstLevel: '无，这是一个新的大类',
+  numberHow: '本区自己的编号，导入、导出和答复都用它。可不填。',
   streetHow: '用于筛选和统计。由区直管的社区不用填。',
   remove: '删除',
   removeHow: (name: string): string =>
@@ -54,6 +55,7 @@ const zh = {
     tier: '层级',
     parent: '上级',
     street: '所属街道',
+    number: '本区编号',
     kind: '类型',
     department: '责任部门',
     urgency: '紧急程度',
@@ -211,6 +213,7 @@ const en: typeof zh = {
   englishName: 'English name (optional)',
   firstLevel: 'First level',
   newFirstLevel: 'None: this is a new first level',
+  numberHow: 'Optional. Imports, exports and replies use the district’s own number.',
   streetHow: 'For filters and figures. Leave it empty if the district governs the community directly.',
   remove: 'Remove',
   removeHow: name =>
@@ -231,6 +234,7 @@ const en: typeof zh = {
     tier: 'Tier',
     parent: 'Part of',
     street: 'Street office',
+    number: 'Own number',
     kind: 'Kind',
     department: 'Department',
     urgency: 'Urgency',
