@@ -1,6 +1,7 @@
 """`./qiaotou bench --roster`: an operator checks and imports a roster by address, while others sign in.
 
-A roster of a tenth of the rows comes first, to show how the CPU time grows with the file.
+A roster of a tenth of the rows comes first, to show how the CPU time grows with the file. The long one
+is then undone, which must take no longer than importing it, without its check, did.
 """
 
 import sys
@@ -9,6 +10,7 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from threading import Event
+from typing import Any
 
 import msgspec
 
@@ -24,6 +26,7 @@ from services.registry.residents.imports.job import MAX_ROWS
 
 PERSONS = 20_000
 GOAL_S, GOAL_GROWTH, GOAL_SIGN_IN_S = 30.0, 12.0, 1.0
+GOAL_UNDO_RATIO = 1.0
 _JOBS = "/api/v1/people/import-jobs"
 _LOOK_S, _BETWEEN_SIGN_INS_S = 0.25, 0.5
 _WARM_UP = 100
@@ -37,6 +40,9 @@ class Import(msgspec.Struct, frozen=True, kw_only=True):
     persons: int
     seconds: float
     cpu_s: float
+    # The import alone, without the check.
+    import_s: float = 0.0
+    import_ids: tuple[str, ...] = ()
 
 
 class RosterFigures(msgspec.Struct, frozen=True, kw_only=True):
@@ -46,6 +52,12 @@ class RosterFigures(msgspec.Struct, frozen=True, kw_only=True):
     long: Import
     with_sign_ins: Import
     slowest_sign_in_s: float
+    undo_s: float
+
+    @property
+    def undo_ratio(self) -> float:
+        """How many times as long as importing the long roster it takes to undo it."""
+        return self.undo_s / self.long.import_s
 
     @property
     def growth(self) -> float:
@@ -54,9 +66,10 @@ class RosterFigures(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def meets_goals(self) -> bool:
-        """Whether the import is quick and linear, and lets people sign in."""
+        """Whether the import is quick and linear, lets people sign in, and is quickly undone."""
         imports = (self.short, self.long, self.with_sign_ins)
         is_quick = all(each.seconds <= GOAL_S for each in imports if each.persons <= PERSONS)
+        is_quick = is_quick and self.undo_ratio <= GOAL_UNDO_RATIO
         return is_quick and self.growth <= GOAL_GROWTH and self.slowest_sign_in_s < GOAL_SIGN_IN_S
 
 
@@ -65,6 +78,7 @@ def measure(cell: Cell, persons: int) -> RosterFigures:
     apart = (persons // _WARM_UP + 1) * _WARM_UP
     _import(cell, _WARM_UP, first=0)
     short, long = _import(cell, persons // 10, first=apart), _import(cell, persons, first=2 * apart)
+    undo_s = _undo(cell, long)
     # Hashing passwords takes CPU too, so it is kept out of the comparison.
     done = Event()
     with ThreadPoolExecutor(1) as pool:
@@ -73,7 +87,9 @@ def measure(cell: Cell, persons: int) -> RosterFigures:
             busy = _import(cell, min(persons, PERSONS), first=3 * apart)
         finally:
             done.set()
-    return RosterFigures(short=short, long=long, with_sign_ins=busy, slowest_sign_in_s=slowest.result())
+    return RosterFigures(
+        short=short, long=long, with_sign_ins=busy, slowest_sign_in_s=slowest.result(), undo_s=undo_s
+    )
 
 
 def show(figures: RosterFigures) -> None:
@@ -89,6 +105,8 @@ def show(figures: RosterFigures) -> None:
             ),
         )
     ]
+    remark = f"undone in {figures.undo_ratio:.2f} of the import's own time (goal: {GOAL_UNDO_RATIO:.0f})"
+    rows.append((f"{figures.long.persons:,}", f"{figures.undo_s:.1f}", "", remark))
     Display().table(
         f"Checked and imported (goal: {GOAL_S:.0f} s for {PERSONS:,})", ("persons", "s", "CPU s", ""), rows
     )
@@ -123,11 +141,36 @@ def _import(cell: Cell, persons: int, *, first: int) -> Import:
             (make_roster(size, _fetch_grids(client), first=first + at), size) for at, size in sizes.items()
         ]
         before, begun = cpu.measure_seconds(pids), time.monotonic()
+        ids, import_s = [], 0.0
         for content, size in files:
-            for dry_run in ("true", "false"):
-                _run_job(client, content, size, dry_run=dry_run)
+            _run_job(client, content, size, dry_run="true")
+            checked = time.monotonic()
+            ids.append(_run_job(client, content, size, dry_run="false"))
+            import_s += time.monotonic() - checked
         seconds, after = time.monotonic() - begun, cpu.measure_seconds(pids)
-    return Import(persons=persons, seconds=seconds, cpu_s=sum(after[name] - before[name] for name in pids))
+    cpu_s = sum(after[name] - before[name] for name in pids)
+    return Import(persons=persons, seconds=seconds, cpu_s=cpu_s, import_s=import_s, import_ids=tuple(ids))
+
+
+def _undo(cell: Cell, done: Import) -> float:
+    """Undo a roster's imports, newest first, and return the seconds that it took."""
+    with _open_client(cell) as client:
+        client.token = _sign_in(client, OPERATOR)
+        begun, removed = time.monotonic(), 0
+        for import_id in reversed(done.import_ids):
+            client.upload(_JOBS, None, b"", kind="persons", undoes=import_id)
+            while (undo := _fetch_undo(client, import_id))["state"] == "queued":
+                time.sleep(_LOOK_S)
+            removed += undo["counts"]["removed"] if undo["counts"] else 0
+    if removed != done.persons:
+        sys.exit(f"{removed} of {done.persons} persons were removed")
+    return time.monotonic() - begun
+
+
+def _fetch_undo(client: Client, import_id: str) -> Any:
+    # Asking for the one import would work out its preview each time.
+    (found,) = (each for each in client.get(_JOBS)["items"] if each["import_id"] == import_id)
+    return found["undos"][-1]
 
 
 def _fetch_grids(client: Client) -> Sequence[tuple[str, str]]:
@@ -138,9 +181,10 @@ def _fetch_grids(client: Client) -> Sequence[tuple[str, str]]:
     return [(names[each["parent"]], each["name_zh"]) for each in grids]
 
 
-def _run_job(client: Client, content: bytes, persons: int, *, dry_run: str) -> None:
+def _run_job(client: Client, content: bytes, persons: int, *, dry_run: str) -> str:
     job = client.upload(_JOBS, "roster.csv", content, kind="persons", dry_run=dry_run)
     while (view := client.get(f"{_JOBS}/{job['import_id']}"))["state"] in {"queued", "checking", "writing"}:
         time.sleep(_LOOK_S)
     if view["new"] != persons or view["new_places"]["homes"] != (persons + 1) // 2:
         sys.exit(f"{view['new']} of {persons} persons are new: {view['state']}, {view['faults'][:3]}")
+    return str(job["import_id"])

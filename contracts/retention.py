@@ -44,6 +44,14 @@ RETENTION = (
     ),
     Kept(
         database="registry",
+        table="import_entry",
+        holds="what an import wrote about a person or a home, and what it replaced, encrypted",
+        why="a wrong import can be undone",
+        period=30 * _DAY,
+        since="imported_at",
+    ),
+    Kept(
+        database="registry",
         table="reference_job",
         holds="a file of reference data, encrypted, until it is read; then what it changes",
         why="whoever handed it in reads the outcome",

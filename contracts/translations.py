@@ -174,6 +174,7 @@ SENTENCES = {
     "an Idempotency-Key has 1 to 255 visible ASCII characters": (
         "Idempotency-Key 应为1到255个可见的 ASCII 字符"
     ),
+    "an import is undone without a file or a dry run": "撤销导入时不能附带文件，也不能试导入",
     "an open ballot needs its household, a secret one only its number": (
         "记名选票请选择住户，无记名选票只填编号"
     ),
@@ -299,6 +300,12 @@ SENTENCES = {
         "名册已锁定；如需更改，须作废本次投票后重新发起"
     ),
     "there is a ruling on this person already; revoke it first": "对此人已有一项决定，请先撤销",
+    "this import corrected records; ask the community's service centre to undo it": (
+        "这次导入更正过居民资料，请联系社区服务中心撤销"
+    ),
+    "this import is more than 30 days old; correct the records one by one or by file": (
+        "这次导入已超过30天，请逐条更正或用文件更正"
+    ),
     "this name and birthday are on record without a number; ask the service centre to enter it": (
         "已有同名同生日的人登记在册，但没有证件号，请先让社区服务中心补录"
     ),

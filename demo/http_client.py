@@ -45,18 +45,26 @@ class Client:
         return self._send_with_retries("GET", path, None, token, {})
 
     def upload(
-        self, path: str, name: str, content: bytes, *, token: str = "", key: str = "", **fields: str
+        self, path: str, name: str | None, content: bytes, *, token: str = "", key: str = "", **fields: str
     ) -> dict[str, Any]:
-        """Upload a file as multipart form data with other fields, under an idempotency key as in `post`."""
+        """Upload a file as multipart form data with other fields, under an idempotency key as in `post`.
+
+        Without a `name`, only the fields are sent.
+        """
         boundary = uuid.uuid4().hex
         head = "".join(
             f'--{boundary}\r\nContent-Disposition: form-data; name="{field}"\r\n\r\n{value}\r\n'
             for field, value in fields.items()
-        ) + (
-            f'--{boundary}\r\nContent-Disposition: form-data; name="file"; filename="{name}"\r\n'
-            "Content-Type: application/octet-stream\r\n\r\n"
         )
-        body = head.encode() + content + f"\r\n--{boundary}--\r\n".encode()
+        file = (
+            (
+                f'--{boundary}\r\nContent-Disposition: form-data; name="file"; filename="{name}"\r\n'
+                "Content-Type: application/octet-stream\r\n\r\n"
+            ).encode()
+            + content
+            + b"\r\n"
+        )
+        body = head.encode() + (b"" if name is None else file) + f"--{boundary}--\r\n".encode()
         headers = {
             "Content-Type": f"multipart/form-data; boundary={boundary}",
             "Idempotency-Key": key or uuid.uuid4().hex,

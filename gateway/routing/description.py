@@ -188,10 +188,12 @@ def _add_file(entry: Document, schemas: Document) -> None:
     (content,) = entry["requestBody"]["content"].values()
     form = schemas.pop(content["schema"]["$ref"].rpartition("/")[2])
     file = {"type": "string", "format": "binary", "description": "The file."}
+    # A request that undoes an import has no file.
+    needed = [] if "undoes" in form["properties"] else ["file"]
     whole = {
         **form,
         "properties": {**form["properties"], "file": file},
-        "required": ["file", *form.get("required", [])],
+        "required": [*needed, *form.get("required", [])],
     }
     entry["requestBody"] = {"required": True, "content": {FORM: {"schema": whole}}}
 

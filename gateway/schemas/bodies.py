@@ -298,6 +298,10 @@ class ImportForm(_ListOfPeople):
 class LongImportForm(ImportForm, SheetForm):
     """The options of an import, whether to skip rows with errors, and the language of the result."""
 
+    undoes = Text(
+        validate=validate.Regexp(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\Z"),
+        metadata={"description": "The id of an import to undo, instead of a file to import."},
+    )
     skip_faulty = QueryFlag(load_default=False)
     grid = Text(
         validate=_make_length_validator(1, 80),

@@ -203,6 +203,9 @@ kinds:
   - rules: [registry.login_code, gateway.guest_counts]
     zh: "索取验证码和访客提交的次数，号码和网络地址不存原文：用于防止滥用。"
     en: "Counts of sign-in codes and of guests' submissions, with numbers and network addresses hashed, to prevent abuse."
+  - rules: [registry.import_entry]
+    zh: "表格导入时写入和替换的登记内容：用于撤销有误的导入。"
+    en: "What an imported table added to the register and what it replaced, to undo a wrong import."
   - rules: [registry.import_job, registry.reference_job]
     zh: "工作人员导入的表格及出错的行：用于核对和改正。"
     en: "Tables that staff import and their faulty rows, to check and correct them."

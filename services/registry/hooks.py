@@ -85,6 +85,9 @@ DELETE_ROWS = Hook[str](_SERVICE)
 # placeholder `%(rows)s`: a JSON array of objects with `person_id` and `cause`.
 SIGN_OUT = Hook[str](_SERVICE)
 
+# Statements that run when staff are about to name the persons with these `:ids` in a case.
+NAME_IN_CASE = Hook[str](_SERVICE)
+
 # Statements that run before the places with these `:codes` are removed.
 DELETE_PLACE_ROWS = Hook[str](_SERVICE)
 

@@ -24,6 +24,7 @@ from services.registry.reorganisation.feature import REORGANISATION
 from services.registry.residents.changes.feature import CHANGES
 from services.registry.residents.electors.feature import ELECTORS
 from services.registry.residents.imports.feature import IMPORTS
+from services.registry.residents.imports.undo.feature import IMPORT_UNDO
 from services.registry.residents.moves.feature import MOVES
 from services.registry.residents.people.feature import PEOPLE
 from services.registry.residents.property.feature import PROPERTY
@@ -55,6 +56,7 @@ FEATURES = (
     CHANGES,
     ELECTORS,
     IMPORTS,
+    IMPORT_UNDO,
     MOVES,
     PROPERTY,
     ROLLS,

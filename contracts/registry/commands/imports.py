@@ -35,3 +35,11 @@ class StartImport(RegistryCommand[ImportReceipt]):
     choice: TableChoice | UnsetType = UNSET
     grid: str | UnsetType = UNSET
     estates: dict[str, str] | UnsetType = UNSET
+
+
+class UndoImport(RegistryCommand[ImportReceipt]):
+    """撤销导入: undo an import in the background, as far as it lies in the caller's community."""
+
+    method: ClassVar[str] = "undo_import"
+    command_id: UUID
+    import_id: UUID

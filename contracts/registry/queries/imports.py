@@ -4,6 +4,7 @@ from typing import ClassVar
 from uuid import UUID
 
 from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.views.import_undo import RecentImports
 from contracts.registry.views.imports import ImportFile, ImportKey, ImportSample, ImportView
 from contracts.registry.views.people import ImportKind
 
@@ -34,3 +35,15 @@ class GetImportFile(RegistryQuery[ImportFile]):
     method: ClassVar[str] = "import_file"
     import_id: UUID
     reader: bytes
+
+
+class ListImports(RegistryQuery[RecentImports]):
+    """The imports that changed your community's register, newest first, and who has undone them.
+
+    With `import_id`, only that import is returned, with a preview of its undoing. `before` continues the list
+    after the import with that id.
+    """
+
+    method: ClassVar[str] = "list_imports"
+    import_id: UUID | None = None
+    before: UUID | None = None

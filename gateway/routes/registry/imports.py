@@ -8,8 +8,15 @@ from flask import Response, request
 
 from chassis.crypto.transit import Recipient, seal_for
 from chassis.refusal import Invalid, NotFound
-from contracts.registry.commands.imports import StartImport
-from contracts.registry.queries.imports import GetImport, GetImportFile, GetImportKey, GetImportSample
+from contracts.registry.commands.imports import StartImport, UndoImport
+from contracts.registry.queries.imports import (
+    GetImport,
+    GetImportFile,
+    GetImportKey,
+    GetImportSample,
+    ListImports,
+)
+from contracts.registry.views.import_undo import RecentImports
 from contracts.registry.views.imports import ImportReceipt, ImportView
 from contracts.registry.views.people import ImportKind
 from contracts.tables import NO_CHOICE
@@ -23,6 +30,7 @@ from gateway.http.responses import answer
 from gateway.routes.registry.people import explain_faults
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import LongImportForm
+from gateway.schemas.derived import query_of
 from gateway.schemas.tables import pop_choice
 from gateway.settings import MIB
 
@@ -58,7 +66,7 @@ def import_sample(kind: str) -> Response:
     form=LongImportForm,
     answer=ImportReceipt,
     status=202,
-    problems=("too_many_imports", "unsupported_media_type", "key_reused"),
+    problems=("too_many_imports", "unsupported_media_type", "key_reused", "not_found", "conflict"),
     headers=("Location",),
 )
 def start_import(form: dict[str, Any]) -> Response:
@@ -68,8 +76,16 @@ def start_import(form: dict[str, Any]) -> Response:
     imported, or none. With `skip_faulty`, the valid rows are imported and the others are returned in the
     result file. With `dry_run` nothing is imported. With `correct`, persons on record are updated where the
     file differs. An operator imports for the whole district, without `correct`.
+
+    With `undoes` and no file, that import is undone in the background, within 30 days and as far as it lies
+    in your community. `GET /people/import-jobs` shows what that would do, and afterwards what it did.
     """
     command = command_id(principal().subject)
+    if undoes := form.pop("undoes", None):
+        if request.files or form["dry_run"]:
+            raise Invalid("an import is undone without a file or a dry run", field="undoes")
+        receipt = send_command(UndoImport(command_id=command, import_id=UUID(undoes)))
+        return answer(receipt, status=202, location=f"/people/import-jobs?import_id={receipt.import_id}")
     key = send_query(GetImportKey())
     content = seal_for(key.public, get_only_file(request).stream.read())
     if len(content) > _MAX_PACKED_BYTES:
@@ -90,6 +106,23 @@ def _parse_estates(text: str) -> dict[str, str]:
         return msgspec.json.decode(text, type=dict[_EstateName, _EstateName])
     except msgspec.DecodeError as error:
         raise Invalid("give each misspelt estate with its right name", field="estates") from error
+
+
+@routes.view(
+    "GET",
+    "/people/import-jobs",
+    _EDITORS,
+    query=query_of(ListImports),
+    answer=RecentImports,
+    problems=("not_found",),
+)
+def list_imports(query: dict[str, Any]) -> Response:
+    """List the imports that changed your community's register, newest first, and who has undone them.
+
+    With `import_id`, only that import is returned, with what undoing it would do and what would stay.
+    `before` continues the list after the import with that id. An operator sees the whole district's imports.
+    """
+    return answer(send_query(ListImports(**query), timeout_s=_TIMEOUT_S))
 
 
 @routes.view("GET", _IMPORT, _EDITORS, answer=ImportView, problems=("not_found",))

@@ -4,7 +4,7 @@ from datetime import date
 
 from contracts.registry.commands import facts, sessions
 from contracts.registry.commands import people as callers
-from contracts.registry.commands.imports import StartImport
+from contracts.registry.commands.imports import StartImport, UndoImport
 from contracts.registry.commands.people import (
     CorrectPerson,
     ImportRows,
@@ -74,6 +74,7 @@ COMMANDS = (
     ),
     ImportRows(command_id=COMMAND, kind=people.ImportKind.PERSONS, content=b"a,b\n1,2\n"),
     callers.NoteCaller(command_id=COMMAND, caller_id=PERSON, phone="19900000001", name="王女士"),
+    UndoImport(command_id=COMMAND, import_id=UNIT),
     StartImport(command_id=COMMAND, import_id=UNIT, kind=people.ImportKind.PERSONS, content=b"encrypted"),
 )
 

@@ -373,6 +373,7 @@ QUERIES = (
     imports.GetImportKey(),
     imports.GetImportSample(kind=ImportKind.UNITS),
     imports.GetImport(import_id=WORKER),
+    imports.ListImports(import_id=WORKER, before=WORKER),
     imports.GetImportFile(import_id=WORKER, reader=b"a public key"),
     registry.CheckRows(kind=ImportKind.PERSONS, content=b"name", correct=True, present_rows=(2,)),
     notify.ListMessages(unread_only=True, votes=True, everything=True, **_PAGE),

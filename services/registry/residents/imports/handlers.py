@@ -23,6 +23,8 @@ from services.registry.residents.imports.addresses import repository as addresse
 from services.registry.residents.imports.changes import Change
 from services.registry.residents.imports.errors import BrokenRows
 from services.registry.residents.imports.plan import Plan, plan_import
+from services.registry.residents.imports.undo.entry import BY_FILE, Details, PersonWritten, UnitWritten
+from services.registry.residents.imports.undo.recording import Recorder
 from services.registry.residents.imports.units import Deed, ExistingProperty, Owner, find_owner_id
 from services.registry.residents.people.authority import require_managed_community
 from services.registry.residents.people.correction import Correction
@@ -40,7 +42,6 @@ from services.registry.residents.property.buildings import list_vacant_flats, ma
 from services.registry.residents.property.repository import OrganisationStore, Ownerships, UnitStore
 from services.registry.residents.property.unit import Ownership, Unit, derive_organisation_id, derive_unit_id
 
-_BY_FILE = "导入文件更正"
 _PERSON_BATCH_SIZE = 1000
 
 
@@ -62,22 +63,32 @@ def import_rows(message: ImportRows, uow: UnitOfWork) -> ImportReport:
     found = plan_import(uow.connection, message, community=community, today=today)
     if found.report.faults:
         raise BrokenRows(found.report.faults)
-    write(found, uow)
+    write(found, uow, import_id=message.command_id, correct=message.correct)
     return found.report
 
 
-def write(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Any]], Iterable[Any]] = iter) -> None:
-    """Apply the changes of an import plan."""
+def write(
+    plan: Plan,
+    uow: UnitOfWork,
+    pace: Callable[[Iterable[Any]], Iterable[Any]] = iter,
+    *,
+    import_id: UUID,
+    correct: bool,
+) -> None:
+    """Apply the changes of an import plan, and keep what is needed to undo them."""
+    recorder = Recorder(plan, uow)
     if plan.placed.directory is not None and plan.placed.directory.added:
         addresses.save(plan.placed.directory, uow, pace)
     _prefetch_persons([each.person.person_id for each in plan.changes], uow)
     _prefetch_persons([each.person.person_id for each in plan.newcomers], uow)
+    recorder.note_residents()
     _demote_changed_heads(plan.changes, uow)
     _save_corrections(pace(plan.changes), uow)
     _save_newcomers(pace(plan.newcomers), uow)
     _save_vacancies(plan, uow)
     if plan.deeds:
-        _save_deeds(plan, uow, pace)
+        _save_deeds(plan, uow, pace, recorder)
+    recorder.save(import_id, correct=correct, is_job=pace is not iter)
     uow.after_commit(lambda: metrics.IMPORTED.labels(plan.report.kind).inc(plan.report.new))
 
 
@@ -106,7 +117,7 @@ def _save_corrections(changes: Iterable[Change], uow: UnitOfWork) -> None:
             correction_id=uuid4(),
             person_id=person.person_id,
             corrected_by=uow.principal.subject,
-            reason=_BY_FILE,
+            reason=BY_FILE,
             earlier=earlier,
         )
         uow.store(Corrections).append(correction)
@@ -128,13 +139,22 @@ def _save_vacancies(plan: Plan, uow: UnitOfWork) -> None:
     mark_flats(plan.vacant, uow, is_vacant=True)
 
 
-def _save_deeds(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Deed]], Iterable[Deed]]) -> None:
+def _save_deeds(
+    plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Deed]], Iterable[Deed]], recorder: Recorder
+) -> None:
     """Add new units, and transfer the ownership of existing ones."""
     known = repository.load_property(uow.connection, plan.deeds, plan.placed.list_new_households())
     persons = dict(known.persons)
+    names = {owner.name for deed in plan.deeds for owner in deed.owners if owner.id_number is None}
+    organisations = {derive_organisation_id(name) for name in names}
+    uow.store(OrganisationStore).prefetch(organisations)
+    added = {each for each in organisations if uow.store(OrganisationStore).get(each) is None}
     for deed in pace(plan.deeds):
         for owner in deed.owners:
-            _ensure_owner(owner, persons, uow)
+            if person := _ensure_owner(owner, persons, uow):
+                recorder.add(
+                    PersonWritten(person_id=person.person_id, place=deed.place, after=Details.of(person))
+                )
         unit = known.units.get(deed.code)
         since = deed.since or known.began[deed.place]
         if unit is None:
@@ -144,8 +164,19 @@ def _save_deeds(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Deed]], It
         for each in before:
             if each.owner_id not in new:
                 uow.store(Ownerships).append(msgspec.structs.replace(each, valid_to=since))
+        after = [each for each in before if each.owner_id in new]
         for owner_id in new.keys() - {each.owner_id for each in before}:
-            uow.store(Ownerships).append(_build_ownership(deed, new[owner_id], owner_id, since=since))
+            after.append(_build_ownership(deed, new[owner_id], owner_id, since=since))
+            uow.store(Ownerships).append(after[-1])
+        written = UnitWritten(
+            unit_id=derive_unit_id(deed.code),
+            place=deed.place,
+            is_new=unit is None,
+            before=frozenset(before),
+            after=frozenset(after),
+            organisations=tuple(each.owner_id for each in after if each.owner_id in added),
+        )
+        recorder.add(written)
         owners = {each.person_id for each in before} ^ {
             persons.get(each.id_number or "") for each in deed.owners
         }
@@ -153,8 +184,8 @@ def _save_deeds(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Deed]], It
             queue_account_review(person_id, uow)
 
 
-def _ensure_owner(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> None:
-    """Add an owner who is not on record yet; owners who live elsewhere have no household here."""
+def _ensure_owner(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> Person | None:
+    """Add an owner who is not on record yet, and return them if they are a person. They get no household."""
     if owner.id_number is None:
         uow.store(OrganisationStore).put(derive_organisation_id(owner.name), owner.name)
     elif owner.id_number not in persons:
@@ -167,6 +198,8 @@ def _ensure_owner(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> No
         )
         uow.store(PersonStore).put(person.person_id, person)
         persons[owner.id_number] = person.person_id
+        return person
+    return None
 
 
 def _build_unit(deed: Deed, known: ExistingProperty) -> Unit:

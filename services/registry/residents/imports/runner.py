@@ -105,7 +105,7 @@ def _import_file(job: Job, uow: UnitOfWork, database: Database) -> Job:
     plan: Plan = compare(uow.connection, table, lines, options, track(ImportState.CHECKING))
     if not job.dry_run and (job.skip_faulty or not plan.report.faults):
         repository.prefer_indexes(uow.connection)
-        write(plan, uow, track(ImportState.WRITING))
+        write(plan, uow, track(ImportState.WRITING), import_id=job.import_id, correct=job.correct)
         mappings.save_column_mapping(uow.connection, match, job.choice, kind=job.kind, community=community)
     result = seal_for(
         get_person_settings().vault.recipient().public, build_result_file(table, lines, plan.report, job)

@@ -24,6 +24,7 @@ _STOCK = (
     "居民变动 an update to the register",
     "变更户主 a new head of household",
     "撤销误确认的变动 a mistaken update was undone",
+    "撤销导入 an import was undone",
     "名单：走访关怀 a list for visits and care",
     "名单：填报部门表格 a list for a bureau's form",
     "名单：应急联络 a list for an emergency",

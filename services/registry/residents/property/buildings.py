@@ -103,6 +103,13 @@ def mark_flats(buildings: Mapping[str, str], uow: UnitOfWork, *, is_vacant: bool
         _save_record(replace(record, vacant=vacant), uow)
 
 
+def restore_mark(building: str, flat: str, day: date | None, uow: UnitOfWork) -> None:
+    """Give a flat back its mark as empty of an earlier day; with None, remove its mark."""
+    record = _lock_record(building, uow)
+    others = {code: each for code, each in record.vacant.items() if code != flat}
+    _save_record(replace(record, vacant=others if day is None else others | {flat: day}), uow)
+
+
 def find_building(connection: Connection, household: str) -> str:
     """Return the code of a household's building."""
     return str(connection.scalar(_BUILDING_OF, {"place": household}))

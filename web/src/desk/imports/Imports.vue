@@ -1,8 +1,13 @@
 <script setup lang="ts">
+import { defineAsyncComponent, ref } from 'vue'
 import { hasRole } from '../../session/session'
 import Frame from '../Frame.vue'
 import Import from './Import.vue'
+import { clearImport } from './job'
 import { t } from './words'
+
+const RecentImports = defineAsyncComponent(() => import('./undo/RecentImports.vue'))
+const recent = ref<{ reload(): void }>()
 </script>
 
 <template>
@@ -10,7 +15,8 @@ import { t } from './words'
     <p v-if="hasRole('operator')" class="other">
       <a class="button plain" href="/desk/history">{{ t.history }}</a>
     </p>
-    <Import class="import" />
+    <Import class="import" @saved="recent?.reload()" />
+    <RecentImports ref="recent" @undone="clearImport" />
   </Frame>
 </template>
 
@@ -20,7 +26,6 @@ import { t } from './words'
   text-align: right;
 }
 .import {
-  min-height: 100%;
   padding-top: var(--gap-4);
 }
 </style>

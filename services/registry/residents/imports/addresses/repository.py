@@ -34,6 +34,7 @@ _SCHEDULED = sa.text(
     "SELECT code, definition->>'valid_to' IS NOT NULL FROM reference_version "
     "WHERE kind = 'place' AND number IS NULL"
 )
+_REMOVED = sa.text("SELECT code FROM removed_place")
 _ENDING = sa.text("SELECT code FROM place WHERE code = ANY(:codes) AND valid_to IS NOT NULL")
 _KNOWN = sa.text("SELECT code FROM place WHERE code = ANY(:codes)")
 _DWELLINGS = sa.text(
@@ -52,6 +53,8 @@ def load_directory(connection: Connection, today: date) -> Directory:
     scheduled = connection.execute(_SCHEDULED).all()
     closing = {code for code, closes in scheduled if closes}
     sites, taken, after = YieldingList[Site](), [code for code, _ in scheduled], ""
+    # Other services may still have cases at a building that was removed, so its code is not given again.
+    taken += connection.scalars(_REMOVED)
     while rows := connection.execute(_SITES, {"today": today, "after": after, "limit": _PAGE}).all():
         sites += (Site._make((*row[:6], row.ends or row.code in closing)) for row in rows if row.stands)
         taken += (row.code for row in rows)
