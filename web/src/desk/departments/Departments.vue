@@ -14,6 +14,7 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
 import { loadPlaces, loadStaff, staff } from '../accounts/staff'
+import FileImport from '../reference/FileImport.vue'
 import RemitForm from './RemitForm.vue'
 import RemoveDepartment from './RemoveDepartment.vue'
 import Rename from './Rename.vue'
@@ -21,7 +22,7 @@ import { t } from './words'
 
 // The district's departments: add, rename, limit to places, remove and bring back.
 
-const emit = defineEmits<{ saved: []; import: [] }>()
+const emit = defineEmits<{ saved: [] }>()
 
 const usages = shallowRef<DepartmentUse[]>()
 const categoriesByCode = shallowRef(new Map<string, CategoryView>())
@@ -33,6 +34,7 @@ const suspectedDuplicate = ref<string>()
 const notice = ref('')
 const dialog = ref<'rename' | 'remit' | 'remove'>('rename')
 const selectedCode = ref('')
+const isImporting = ref(false)
 const isDialogOpen = ref(false)
 const loading = useAction({ concurrent: true })
 const restoring = useAction()
@@ -134,8 +136,9 @@ const restore = ({ code }: DepartmentView) =>
         {{ t.template }}
       </a>
     </p>
-    <p>
-      <button type="button" class="button" @click="emit('import')">{{ t.fromFile }}</button>
+    <FileImport v-if="isImporting" only="units" @saved="onChanged" />
+    <p v-else>
+      <button type="button" class="button" @click="isImporting = true">{{ t.fromFile }}</button>
     </p>
     <AppForm :form="form" :action="addDepartment" :submit-label="t.add" class="inline">
       <TextField v-model="values.name" :label="t.newName" v-bind="AddDepartmentLimits.name_zh" required />

@@ -19,8 +19,8 @@ import EffectiveDateField from './EffectiveDateField.vue'
 import { isMapFile } from './mapFile'
 import { t } from './words'
 
-/** Previews a file of changes, then imports all of them or none. With `only`, it takes just a list of places. */
-const props = defineProps<{ only?: 'places' }>()
+/** Previews a file of changes, then imports all of them or none. With `only`, it takes just that kind of list. */
+const props = defineProps<{ only?: 'places' | 'units' }>()
 const emit = defineEmits<{ saved: [] }>()
 
 const UPLOAD_TIMEOUT_S = 180
@@ -113,10 +113,10 @@ async function applyImport() {
       :disabled="preview?.changed === 0"
     >
       <p v-if="!canDownload" class="soft">{{ t.downloadInBrowser }}</p>
-      <p v-else-if="only">
+      <p v-else-if="only === 'places'">
         <a :href="href(url('/reference/tables/{table}', { table: 'communities' }))" download>{{ t.template }}</a>
       </p>
-      <p v-else class="wrap">
+      <p v-else-if="!only" class="wrap">
         {{ t.present }}
         <a
           v-for="(name, table) in t.tables"
@@ -127,7 +127,11 @@ async function applyImport() {
           {{ name }}
         </a>
       </p>
-      <FormField v-slot="{ control }" :label="only ? t.placesFile : t.file" :hint="only ? t.placesHow : t.fileHow">
+      <FormField
+        v-slot="{ control }"
+        :label="only ? t[`${only}File`] : t.file"
+        :hint="only ? t[`${only}How`] : t.fileHow"
+      >
         <input
           v-bind="control"
           class="input"

@@ -185,7 +185,7 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
 
     <p v-if="!items || !isValidSelection" class="aside">{{ items ? t.choose : loading.error || words.loading }}</p>
     <FileImport v-else-if="chosen === FILE" @saved="load" />
-    <Departments @import="choose(FILE)" v-else-if="chosen === DEPARTMENTS" @saved="load" />
+    <Departments v-else-if="chosen === DEPARTMENTS" @saved="load" />
     <article v-else-if="chosen === OUTLINES" class="page">
       <header>
         <h2>{{ outlineWords.title }}</h2>

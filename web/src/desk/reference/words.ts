@@ -149,9 +149,11 @@ const zh = {
   downloadInBrowser: '要下载文件，请在浏览器中打开本页。',
   present: '下载现有数据，改好后再导入：',
   tables: { communities: '社区和网格', categories: '类别', departments: '部门', places: '地点（含编码）' },
+  unitsFile: '单位名单',
+  unitsHow: '表格或.csv文件，有“单位名称”一列即可，“单位编号”“所属街道”“主管部门”可有可无。重复的行不用删。',
   placesFile: '社区和网格名单',
   placesHow:
-    '表格（.xlsx、.xls、.et）或.csv文件，每个网格一行，有“社区”“网格”两列即可，“街道”一列可有可无。标题、序号和合并单元格不用改。',
+    '表格（.xlsx、.xls、.et）或.csv文件，每个网格一行，有“社区”“网格”两列即可，“街道”和编码可有可无。只有街道和社区的，每个社区先建一个网格。标题、序号和合并单元格不用改。',
   mapFile: '这像是边界文件，请在“网格边界”一步导入。这一步请选择社区和网格的名单（表格）；名单在压缩包里的，请先解压。',
   template: '下载模板（含已有的社区和网格）',
   changedFile: '文件在选择后改动过，请重新选择。',
@@ -333,9 +335,12 @@ const en: typeof zh = {
     departments: 'Departments',
     places: 'Places with codes',
   },
+  unitsFile: 'List of units',
+  unitsHow:
+    'A workbook or .csv file with the column 单位名称; 单位编号, 所属街道 and 主管部门 are optional. Repeated rows may stay.',
   placesFile: 'List of communities and grids',
   placesHow:
-    'A workbook (.xlsx, .xls, .et) or .csv file with a row for each grid and the columns 社区 and 网格; 街道 is optional. Titles, row numbers and merged cells may stay.',
+    'A workbook (.xlsx, .xls, .et) or .csv file with a row for each grid and the columns 社区 and 网格; 街道 and codes are optional. A list of streets and communities alone gives each community one grid. Titles, row numbers and merged cells may stay.',
   mapFile:
     'This looks like a file of outlines, which belongs in the step “Outlines”. Here, choose the table of communities and grids; if it is in a zip, unpack it first.',
   template: 'Download the template, with the places on record',
