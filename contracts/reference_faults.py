@@ -145,6 +145,13 @@ REASONS = {
         "names a department that does not exist",
         "责任部门不存在，请照部门列表填写名称或编码，或先添加这个部门",
     ),
+    "category_unnamed": Text("has no name for its category", "没有填写类别名称，请补上，或删去这一行"),
+    "group_unnamed": Text("names no group for its category", "没有填写所属的大类，请补上"),
+    "unfit_category_number": Text(
+        "has the number {number}; use up to 32 letters, digits and hyphens, or leave it empty",
+        "编号“{number}”不能用；编号由字母、数字和连字符组成，最多32位，没有编号可以不填",
+    ),
+    "not_in_sheet": Text("is no category of this sheet; choose another", "不是这张表里的类别，请另选一个"),
     "no_limit": Text("has a limit that is none", "时限请写成“2小时”“4个工作小时”“3个工作日”或“30天”"),
     # Departments
     "no_department_code": Text(

@@ -34,12 +34,14 @@ class CategoryChoice(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tr
 class CategoryChoices(msgspec.Struct, frozen=True, kw_only=True):
     """Corrections by the code of a group or category, and the code of the category for a purpose.
 
-    `close_replaced` closes the built-in categories; by default, only a whole list does that.
+    `close_replaced` closes the built-in categories; by default, only a whole list does that. An empty code
+    leaves a purpose where it is. `leads` has a lead for each of the preview's `unknown_leads`.
     """
 
     items: dict[str, CategoryChoice] = {}
     purposes: dict[Purpose, str] = {}
     close_replaced: bool | None = None
+    leads: dict[str, _Short] = {}
 
 
 class ListedState(StrEnum):
@@ -55,7 +57,7 @@ class ListedCategory(msgspec.Struct, frozen=True, kw_only=True):
     """A group or category as it will be; a group has no `traits`. `row` is the first row that names it.
 
     `number` is what the sheet calls it, `replaces` the name that its code has had, and `names` all its names
-    if the sheet has several. `proposed` lists the fields of `CategoryChoice` that nobody has stated.
+    if the sheet has several. `proposed` lists the fields of `CategoryChoice` that the sheet leaves open.
     """
 
     code: str
@@ -97,6 +99,7 @@ class CategoryPreview(msgspec.Struct, frozen=True, kw_only=True):
     """The sheet as a tree, each group before its members, and what becomes of the other categories.
 
     `closed` and `kept` are built-in categories. `standard` lists those that a category may resemble.
+    `unknown_leads` are what the sheet names as leads, but is not on record.
     """
 
     items: tuple[ListedCategory, ...]
@@ -105,3 +108,4 @@ class CategoryPreview(msgspec.Struct, frozen=True, kw_only=True):
     closed: tuple[NamedCategory, ...]
     kept: tuple[NamedCategory, ...]
     standard: tuple[NamedCategory, ...]
+    unknown_leads: tuple[str, ...]

@@ -1,12 +1,9 @@
 """Suggests categories and departments for reports, from sample words and the district's own cases."""
 
 import time
-import tomllib
 from collections.abc import Iterable
 from datetime import date, datetime
-from functools import cache
 from itertools import islice
-from pathlib import Path
 from weakref import WeakKeyDictionary
 
 from sqlalchemy import Connection, Engine
@@ -21,6 +18,7 @@ from services.intake.reference.values import Category, choose_holder
 from services.intake.suggestion import repository
 from services.intake.suggestion.linear import LinearModel, build_from_samples
 from services.intake.suggestion.repository import Models
+from services.sample_words import load_sample_words
 
 MAX_SUGGESTIONS = 3
 READ_AGAIN_S = 15.0
@@ -155,9 +153,3 @@ def build_samples(categories: Iterable[Category]) -> dict[str, str]:
         each.code: " ".join(dict.fromkeys([each.name, *words.get(each.traits.resembles or "", "").split()]))
         for each in categories
     }
-
-
-@cache
-def load_sample_words() -> dict[str, str]:
-    """Return the sample words of the standard categories by code."""
-    return tomllib.loads(Path(__file__).with_name("words.toml").read_text(encoding="utf-8"))

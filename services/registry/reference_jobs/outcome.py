@@ -6,6 +6,7 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from contracts.registry.events import Tier
+from contracts.registry.views.category_sheets import ListedState
 from contracts.registry.views.reference import (
     ChangeTotal,
     CommunityAdditions,
@@ -50,8 +51,14 @@ def summarise_changes(loaded: Loaded, places: Mapping[str, Place]) -> ReferenceO
     )
     if loaded.outcome.units:
         others = []
-    if loaded.outcome.categories:
-        others = [each for each in others if each.kind is not ReferenceKind.CATEGORY]
+    if preview := loaded.outcome.categories:
+        shown = {each.code for each in preview.items if each.state is not ListedState.CHANGED}
+        shown |= {each.code for each in preview.closed} | {
+            each.code for each in preview.kept if each.moved_from
+        }
+        others = [
+            each for each in others if each.kind is not ReferenceKind.CATEGORY or each.code not in shown
+        ]
     return replace(
         loaded.outcome,
         changed=len(loaded.changes),

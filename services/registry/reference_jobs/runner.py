@@ -18,6 +18,7 @@ from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import ReferenceJobView, ReferenceRefusal
 from services.registry.places.organisation.place import Place
 from services.registry.places.reference.draft import Draft
+from services.registry.places.reference.errors import InvalidRows
 from services.registry.places.reference.handlers import load_file
 from services.registry.places.reference.tables import MAX_BYTES
 from services.registry.reference_jobs import repository
@@ -26,6 +27,7 @@ from services.registry.reference_jobs.repository import KEPT_FOR, Job, Jobs
 from services.registry.residents.people.settings import get_person_settings
 
 T = TypeVar("T")
+_MAX_REFUSALS = 500
 
 
 def _run(job: Job, uow: UnitOfWork, database: Database) -> None:
@@ -59,12 +61,28 @@ def _load(job: Job, uow: UnitOfWork, database: Database) -> ReferenceJobView:
     try:
         loaded = load_file(msgspec.msgpack.decode(content, type=LoadReference), uow, track)
     except Refusal as error:
-        refusal = ReferenceRefusal(code=error.code, detail=error.detail, fields=error.fields)
-        return replace(job.view, state=ImportState.REFUSED, refusal=refusal)
+        return _refuse(job.view, error)
     changes = loaded.changes
     places = Draft(uow, changes[0].on).list_definitions(Place) if changes else {}
     outcome = summarise_changes(loaded, places)
     return replace(job.view, state=ImportState.DONE, outcome=outcome)
+
+
+def _refuse(view: ReferenceJobView, error: Refusal) -> ReferenceJobView:
+    """Return the view of a refused job, with its faulty rows."""
+
+    def show(each: Refusal) -> ReferenceRefusal:
+        return ReferenceRefusal(code=each.code, detail=each.detail, fields=each.fields)
+
+    view = replace(view, state=ImportState.REFUSED, refusal=show(error))
+    if not isinstance(error, InvalidRows):
+        return view
+    return replace(
+        view,
+        more_refusals=tuple(map(show, error.more[:_MAX_REFUSALS])),
+        unlisted_refusals=len(error.more[_MAX_REFUSALS:]),
+        unchecked=error.unchecked,
+    )
 
 
 REFERENCE_JOBS = JobRunner(

@@ -1,5 +1,5 @@
 /** Suggests categories from everyday words, using the same word list as the server. */
-import list from '../../../services/intake/suggestion/words.toml?raw'
+import list from '../../../services/sample_words.toml?raw'
 
 interface Category {
   code: string

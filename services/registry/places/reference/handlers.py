@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from datetime import date
+from functools import partial
 
 import msgspec
 from msgspec.structs import replace
@@ -27,6 +28,7 @@ from contracts.registry.views.reference import (
     ReferenceChange,
     ReferenceChanges,
     ReferenceKind,
+    ReferenceSheet,
 )
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
@@ -54,8 +56,10 @@ from services.registry.places.reference import (
 )
 from services.registry.places.reference.adding import Tree, find_free_category_code
 from services.registry.places.reference.category_change import iter_trimmed_remits
+from services.registry.places.reference.category_sheets.loading import CATEGORY_SHEET
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import InvalidReference
+from services.registry.places.reference.faulty_rows import load_or_list_faults
 from services.registry.places.reference.loaded import NOTHING, Loaded
 from services.registry.places.reference.progress import Progress, iter_without_progress
 from services.registry.places.reference.publishing import publish_versions
@@ -69,8 +73,6 @@ from services.registry.places.reference.tables import (
 
 # The tiers whose places people add and find by name.
 _NAMED = (Tier.COMMUNITY, Tier.GRID)
-# In the order in which a file is tried.
-_SHEETS: tuple[SheetKind, ...] = (unit_files.SHEET,)
 
 
 def define_place(command: asks.DefinePlace, uow: UnitOfWork) -> ReferenceChange:
@@ -237,10 +239,20 @@ def load_file(command: asks.LoadReference, uow: UnitOfWork, progress: Progress) 
     if has_outlines(command.content):
         return Loaded(_load_outlines(command, uow, on=on).items)
     draft = _start_draft(uow, on, progress)
-    with _convert_errors():
-        if (loaded := load_sheet(_SHEETS, command, draft, uow)) is not None:
-            return loaded
+    load_table = partial(_load_table, progress=progress)
+    # A list of places is recognised together with the tables that have codes, unless it is stated.
+    places = SheetKind(ReferenceSheet.COMMUNITIES, communities.LAYOUT, lambda _: False, load_table)
+    if (loaded := load_sheet((CATEGORY_SHEET, unit_files.SHEET, places), command, draft, uow)) is not None:
+        return loaded
     table = read_reference_table(command.content)
+    return load_or_list_faults(table, lambda rows: load_table(rows, command, draft, uow))
+
+
+def _load_table(
+    table: Table, command: asks.LoadReference, draft: Draft, uow: UnitOfWork, progress: Progress
+) -> Loaded:
+    """Load a table with codes, or a list of communities and grids. Raises: Invalid, InvalidReference."""
+    on = command.on or to_local_day(uow.now)
     with _convert_errors():
         found = _parse_rows(table, draft, on=on, progress=progress)
         if has_positions(table):

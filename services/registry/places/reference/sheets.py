@@ -13,6 +13,7 @@ from chassis.tables.reader import Table, build_aligned_table
 from contracts.registry.commands.reference import LoadReference
 from contracts.registry.views.reference import ReferenceSheet
 from services.registry.places.reference.draft import Draft
+from services.registry.places.reference.faulty_rows import load_or_list_faults
 from services.registry.places.reference.loaded import Loaded
 from services.registry.places.reference.tables import MAX_BYTES
 
@@ -47,6 +48,10 @@ def load_sheet(
         if command.choice.ask and not match.is_settled:
             loaded = Loaded()
         else:
-            loaded = kind.load(build_aligned_table(match, max_rows=kind.max_rows), command, draft, uow)
+            loaded = _load(kind, build_aligned_table(match, max_rows=kind.max_rows), command, draft, uow)
         return loaded._replace(outcome=replace(loaded.outcome, holds=kind.name, match=match.view()))
     return None
+
+
+def _load(kind: SheetKind, table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) -> Loaded:
+    return load_or_list_faults(table, lambda rows: kind.load(rows, command, draft, uow))

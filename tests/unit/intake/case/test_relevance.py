@@ -1,7 +1,7 @@
 import pytest
 
 from services.intake.case.search.relevance import interpret_search, score_relevance
-from services.intake.suggestion.suggesting import load_sample_words
+from services.sample_words import load_sample_words
 
 
 @pytest.mark.parametrize(

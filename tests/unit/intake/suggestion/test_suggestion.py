@@ -5,8 +5,8 @@ from sklearn.feature_extraction.text import TfidfVectorizer
 from sklearn.svm import LinearSVC
 
 from services.intake.suggestion.linear import LinearModel, build_from_samples, extract_features
-from services.intake.suggestion.suggesting import load_sample_words
 from services.intake.suggestion.training import train
+from services.sample_words import load_sample_words
 from tests.support.learning import calls
 
 

@@ -1,0 +1,1 @@
+"""Imports a district's own sheet of categories as it is."""

@@ -1,0 +1,46 @@
+"""Finds the departments that a sheet of categories names as leads. Pure."""
+
+import re
+from collections.abc import Collection, Iterable, Mapping
+from functools import cache
+
+from contracts.registry.views.category_sheets import STREET_OFFICE
+from services.registry.places.departments.names import find_department
+from services.registry.places.organisation.department import Department
+from services.registry.places.reference.category_sheets.reading import Entry
+
+_STREET = re.compile(r"属地|(属地|所在|所属|辖区|相关|各)?(街道|镇街|街镇|乡镇)(办|办事处|政府)?")
+_SEVERAL = re.compile(r"[、,;/]")
+
+
+def find_leads(
+    entries: Iterable[Entry], departments: Collection[Department], chosen: Mapping[str, str]
+) -> tuple[dict[Entry, str], dict[Entry, str]]:
+    """Return the leads that entries name, and what they have typed where that is no lead on record.
+
+    Of several in a cell, the first leads. A unit of one street stands for the street office of the place.
+    `chosen` has the operator's answers for what is not on record.
+    """
+    active = [each for each in departments if not each.removed]
+
+    @cache
+    def find(typed: str) -> str | None:
+        for text in (typed, _SEVERAL.split(typed)[0]):
+            if _STREET.fullmatch(text):
+                return STREET_OFFICE
+            if found := find_department(text, active):
+                if found.remit is None:
+                    return found.code
+                return STREET_OFFICE if found.remit.kind == STREET_OFFICE else None
+        return None
+
+    leads, unknown = {}, {}
+    for entry in entries:
+        typed = [each for each in (entry.stated.lead_number, entry.stated.lead) if each]
+        lead = next(filter(None, map(find, typed)), None)
+        if typed and lead is None:
+            unknown[entry] = typed[-1]
+            lead = chosen.get(typed[-1])
+        if lead:
+            leads[entry] = lead
+    return leads, unknown
