@@ -58,6 +58,7 @@ def test_a_category_is_added_and_planned_to_change(district: District, desk: Pag
     desk.get_by_role("heading", name="低空经济").wait_for()
     add_category(desk, "无人机起降点")
     desk.get_by_label("所属大类").select_option(label="低空经济")
+    desk.get_by_label("一般事项").check()
     desk.get_by_label("责任部门").select_option("CGJ")
     desk.get_by_label("类型").select_option("C")
     desk.get_by_label("紧急程度").select_option("N")

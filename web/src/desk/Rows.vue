@@ -8,6 +8,8 @@ export interface Row {
   state?: string
   /** Highlights the status, because somebody has to act. */
   waits?: boolean
+  /** How far the row is indented in a tree. */
+  level?: number
 }
 defineProps<{ rows: Row[]; chosen: string }>()
 const emit = defineEmits<{ choose: [key: string] }>()
@@ -15,7 +17,7 @@ const emit = defineEmits<{ choose: [key: string] }>()
 
 <template>
   <ul>
-    <li v-for="row in rows" :key="row.key">
+    <li v-for="row in rows" :key="row.key" :style="row.level ? { '--level': row.level } : undefined">
       <button type="button" :aria-current="row.key === chosen" @click="emit('choose', row.key)">
         <span class="name">{{ row.name }}</span>
         <span v-if="row.state" class="state" :class="{ waits: row.waits }">{{ row.state }}</span>
@@ -35,6 +37,7 @@ button {
   width: 100%;
   min-height: 3.75rem;
   padding: var(--gap-3) var(--gap-4);
+  padding-left: calc(var(--gap-4) * (1 + var(--level, 0)));
   border: 0;
   border-left: 3px solid transparent;
   background: none;

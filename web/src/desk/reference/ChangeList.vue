@@ -3,13 +3,16 @@ import type { ChangedField, PlaceView, ReferenceChange } from '../../api/types'
 import { formatFullDate } from '../../time/format'
 import { nameOf } from '../../words/words'
 import { staff } from '../accounts/staff'
-import { findItem, fullGridName, itemName } from './data'
+import { TRAIT_FORMATS } from './categories/format'
+import { t as categoryWords } from './categories/words'
+import { findItem, formatLimit, fullGridName, itemName } from './data'
 import { t } from './words'
 
 /** Lists changes to reference data, with each field's old and new value. */
 defineProps<{ changes: ReferenceChange[]; showNames?: boolean }>()
 
-const isFlag = (field: string) => ['small', 'photos', 'fictional', 'removed', 'browser_only'].includes(field)
+const isFlag = (field: string) =>
+  ['small', 'photos', 'fictional', 'removed', 'browser_only', 'street_leads'].includes(field)
 
 /** A place that leaves a grid is a building. */
 const isMove = ({ kind }: ReferenceChange, { field, before }: ChangedField) =>
@@ -27,14 +30,16 @@ function formatRemit(value: string): string {
   )
 }
 
-function formatValue(field: string, value: string | null): string {
+function formatValue({ kind }: ReferenceChange, field: string, value: string | null): string {
   if (!value) return t.none
+  if (field in TRAIT_FORMATS) return TRAIT_FORMATS[field]!(value)
   if (isFlag(field)) return t.yes
   const names = { urgency: t.urgencies, kind: t.caseKinds, tier: t.tiers }[field]
   if (names) return names[value] ?? value
   if (field === 'remit') return formatRemit(value)
   if (field === 'department') return itemName('department', value)
-  if (field === 'parent' || field === 'successor') return itemName('place', value)
+  if (field === 'parent' || field === 'successor') return itemName(kind, value)
+  if (field === 'limit') return formatLimit(value)
   return field === 'valid_to' ? formatFullDate(value) : value
 }
 const authorName = (id: string) =>
@@ -60,11 +65,14 @@ const authorName = (id: string) =>
         <div v-for="field in change.fields" :key="field.field">
           <dt class="soft">{{ isMove(change, field) ? t.tiers.grid : (t.fields[field.field] ?? field.field) }}</dt>
           <dd v-if="isMove(change, field)">{{ t.moves(fullGridName(field.before!), fullGridName(field.after!)) }}</dd>
+          <dd v-else-if="field.field === 'meaning'">
+            <strong>{{ categoryWords.redefined }}</strong>
+          </dd>
           <dd v-else>
-            <del v-if="field.before">{{ formatValue(field.field, field.before) }}</del>
+            <del v-if="field.before">{{ formatValue(change, field.field, field.before) }}</del>
             {{ ' ' }}
             <span class="unseen">{{ t.to }}</span>
-            {{ formatValue(field.field, field.after) }}
+            {{ formatValue(change, field.field, field.after) }}
           </dd>
         </div>
       </dl>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import AppForm from '../../forms/AppForm.vue'
-import { useForm } from '../../forms/form'
+import { FieldErrors, useForm } from '../../forms/form'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
 import { nameOf } from '../../words/words'
 import ChangeImpact from './ChangeImpact.vue'
 import ChangeList from './ChangeList.vue'
-import { changes, type Item, type Kind } from './data'
+import { changes, findItem, type Item, type Kind } from './data'
 import EffectiveDateField from './EffectiveDateField.vue'
 import ItemFields from './ItemFields.vue'
 import { changedFields, toFormFields } from './itemForm'
@@ -18,6 +18,7 @@ import { t } from './words'
 const props = defineProps<{ kind: Kind; item: Item | undefined }>()
 const emit = defineEmits<{ saved: [code: string]; removed: [] }>()
 
+const CategoryFields = defineAsyncComponent(() => import('./categories/CategoryFields.vue'))
 const PATHS = {
   category: '/reference/categories',
   department: '/reference/departments',
@@ -35,13 +36,25 @@ const changeHistory = computed(() =>
   changes.value.filter(each => each.kind === props.kind && each.code === props.item?.value.code),
 )
 
+/** Return the category that has a code, now or from a later day. */
+const findHolder = (code: string) =>
+  findItem('category', code)?.value ?? changes.value.find(each => each.kind === 'category' && each.code === code)
+
+// The question whether a new name is a new meaning has been answered for the name that is saved.
+watch(
+  () => props.item?.value.name_zh,
+  () => (values.meaning = ''),
+)
+
 async function save() {
   const changed = changedFields(props.kind, props.item, { ...values, street: values.street.trim() })
   const isUnchanged = !Object.keys(changed).length
   statusMessage.value = isUnchanged ? t.unchanged : ''
   if (isUnchanged) return
-  // The server assigns the code of a new item.
-  const code = props.item?.value.code
+  // The server assigns the code of a new item, unless the district gives a category its own.
+  const code = props.item?.value.code ?? (values.code.trim() || undefined)
+  const holder = !props.item && code && findHolder(code)
+  if (holder) throw new FieldErrors({ code: t.codeTaken(nameOf(holder)) })
   const saved = await form.post(PATHS[props.kind], { ...changed, code: code!, on: values.on })
   statusMessage.value = t.saved(formatFullDate(values.on))
   emit('saved', saved.code)
@@ -60,7 +73,8 @@ async function save() {
     </header>
     <ChangeImpact v-if="item" :kind="kind" :code="item.value.code" />
     <AppForm :form="form" :action="save" :submit-label="t.save">
-      <ItemFields :model-value="values" :kind="kind" :code="item?.value.code" />
+      <CategoryFields v-if="kind === 'category'" :model-value="values" :item="item" />
+      <ItemFields v-else :model-value="values" :kind="kind" :code="item?.value.code" />
       <EffectiveDateField v-model="values.on" />
       <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
     </AppForm>

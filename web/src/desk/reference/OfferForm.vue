@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Body } from '../../api/routes'
-import type { CategoryView, DepartmentView } from '../../api/types'
+import type { DepartmentView } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
@@ -15,14 +15,27 @@ const { offer } = defineProps<{ offer: Offer }>()
 const emit = defineEmits<{ added: [] }>()
 
 const departments = activeRecords<DepartmentView>('department').filter(each => !each.is_local)
-const existing = activeRecords<CategoryView>('category').find(({ code }) => code === offer.code)
+const existing = offer.own
 const departmentName = (code: string) => itemName('department', code)
 const suggested = departments.find(({ code }) => code === offer.department)
 const form = useForm({ draft: false, initial: { department: suggested?.code ?? '' }, keepValues: true })
 
 async function addCategory() {
+  const { name_zh, name_en, kind, urgency, limit, procedure, purposes, flags } = offer
+  const added = {
+    ...offer.place,
+    name_zh,
+    name_en,
+    kind,
+    urgency,
+    limit,
+    procedure,
+    purposes,
+    flags,
+    resembles: offer.code,
+  }
   const category = {
-    ...(existing ? { code: offer.code } : offer),
+    ...(existing ? { code: existing.code } : added),
     ...form.values,
     on: localDay(),
   } as Body<'/reference/categories'>

@@ -11,7 +11,7 @@ import { t } from './words'
 const offers = computed(() =>
   availableOffers(
     (items.value ?? []).filter(each => each.kind === 'category').map(each => each.value as CategoryView),
-    changes.value.filter(each => each.kind === 'category').map(each => each.code),
+    changes.value.filter(each => each.kind === 'category'),
   ),
 )
 const statusMessage = ref('')

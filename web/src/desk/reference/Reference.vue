@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
+import type { CategoryView } from '../../api/types'
 import { t as nearbyWords } from '../../case/public/words'
 import { useChoice } from '../../router/choice'
 import { formatFullDate } from '../../time/format'
@@ -12,18 +13,9 @@ import { t as districtWords } from '../district/words'
 import { t as outlineWords } from '../outlines/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
-import {
-  formatLimit,
-  changes,
-  findItem,
-  items,
-  itemKey,
-  itemName,
-  loadReference,
-  yearCalendars,
-  type Item,
-  type Kind,
-} from './data'
+import { describeCategory, describeVacancies } from './categories/rows'
+import { sortAsTree } from './categories/tree'
+import { changes, findItem, items, itemKey, itemName, loadReference, yearCalendars, type Item, type Kind } from './data'
 import FileImport from './FileImport.vue'
 import ItemPage from './ItemPage.vue'
 import PublicCategories from './PublicCategories.vue'
@@ -81,24 +73,28 @@ const plannedDays = computed(
 )
 const rows = computed<Row[]>(() => {
   const query = search.value.trim().toLowerCase()
+  const listed = (items.value ?? []).filter(each => each.kind === kind.value && (includeClosed.value || !each.isClosed))
   const candidates =
-    kind.value === 'time'
-      ? timeRows()
-      : (items.value ?? [])
-          .filter(each => each.kind === kind.value && (includeClosed.value || !each.isClosed))
-          .map(toRow)
-  return candidates.filter(each => `${each.name} ${each.hint} ${each.key}`.toLowerCase().includes(query))
+    kind.value === 'time' ? timeRows() : kind.value === 'category' ? categoryRows(listed, !query) : listed.map(toRow)
+  const isExact = ({ name, key }: Row) => [name, key.split('/')[1]].some(each => each?.toLowerCase() === query)
+  const found = candidates.filter(each => `${each.name} ${each.hint} ${each.key}`.toLowerCase().includes(query))
+  return [...found.filter(isExact), ...found.filter(each => !isExact(each))]
 })
+const vacancies = computed(() => (items.value && kind.value === 'category' ? describeVacancies() : ''))
+
+const categoryRows = (listed: Item[], isTree: boolean): Row[] =>
+  sortAsTree(listed.map(each => each.value as CategoryView)).map(({ category, groups }) => ({
+    ...toRow(findItem('category', category.code)!),
+    hint: describeCategory(category, isTree ? [] : groups),
+    level: isTree ? groups.length : 0,
+  }))
 
 function rowHint(value: Item['value']): string {
   if ('tier' in value) {
     const above = value.street ?? (value.tier === 'grid' && itemName('place', value.parent!))
     return [value.number, above].filter(Boolean).join(' · ')
   }
-  if ('former' in value) return value.number ?? ''
-  const department = 'department' in value && value.department && itemName('department', value.department)
-  const limit = 'limit' in value && value.limit && formatLimit(value.limit)
-  return [value.code, department, limit].filter(Boolean).join(' · ')
+  return ('former' in value && value.number) || ''
 }
 
 function toRow({ key, value, isClosed }: Item): Row {
@@ -166,6 +162,7 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
             <a class="button" href="/desk/danger-rules">{{ t.dangerRules }}</a>
           </ActionMenu>
         </div>
+        <p v-if="vacancies" class="fault" role="alert">{{ vacancies }}</p>
         <div class="count">
           <span class="soft" role="status">{{ items ? t.count(rows.length) : '' }}</span>
           <label class="soft">

@@ -93,7 +93,7 @@ export interface Impact {
 export function changeImpact(kind: string, code: string): Impact {
   const { total, categories, departments, grids } = openCases.value
   const isAffected = (each: string | null | undefined): boolean =>
-    !!each && (each === code || parentCode(each) === code)
+    !!each && (each === code || isAffected(parentCode(each, kind)))
   const sum = (counts: Record<string, number>) =>
     Object.entries(counts).reduce((subtotal, [key, count]) => subtotal + (isAffected(key) ? count : 0), 0)
   const people = (staff.value ?? [])
@@ -112,8 +112,8 @@ export function fullGridName(code: string): string {
   return grid.includes(community) ? grid : `${community} ${grid}`
 }
 
-export function parentCode(code: string): string | null {
-  const value = (findItem('category', code) ?? findItem('place', code))?.value
+export function parentCode(code: string, kind = 'category'): string | null {
+  const value = (findItem(kind, code) ?? findItem('place', code))?.value
   return value && 'parent' in value ? value.parent : null
 }
 

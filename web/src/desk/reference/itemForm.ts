@@ -1,4 +1,4 @@
-import type { CategoryView, PlaceView } from '../../api/types'
+import type { CategoryView, Flag, PlaceView, Procedure, Purpose } from '../../api/types'
 import { inChinese } from '../../words/words'
 import { formatLimit, type Item, type Kind } from './data'
 
@@ -21,10 +21,36 @@ export interface Fields {
   small: boolean
   photos: boolean
   closed: boolean
+  /** The code that the district gives a new category. */
+  code: string
+  /** A category only gathers others. */
+  group: boolean
+  /** Whether a renamed category is the same matter; empty until somebody says. */
+  meaning: '' | 'same' | 'other'
+  procedure: Procedure | ''
+  purposes: Purpose[]
+  flags: Flag[]
+  resembles: string
+  street_leads: boolean
 }
 
+// What a category has and a group lacks.
+const TASK: (keyof Fields)[] = [
+  'kind',
+  'department',
+  'urgency',
+  'limit',
+  'small',
+  'photos',
+  'street_leads',
+  'procedure',
+  'purposes',
+  'flags',
+  'resembles',
+]
+const CLEARABLE: (keyof Fields)[] = ['street', 'number', 'resembles']
 const FIELDS_BY_KIND: Record<Kind, (keyof Fields)[]> = {
-  category: ['parent', 'name_zh', 'name_en', 'kind', 'department', 'urgency', 'limit', 'small', 'photos', 'closed'],
+  category: ['parent', 'name_zh', 'name_en', 'closed'],
   department: ['name_zh', 'name_en', 'number'],
   place: ['tier', 'parent', 'name_zh', 'name_en', 'street', 'number', 'successor', 'closed'],
 }
@@ -43,13 +69,24 @@ const EMPTY: Fields = {
   small: false,
   photos: false,
   closed: false,
+  code: '',
+  group: false,
+  meaning: '',
+  procedure: '',
+  purposes: [],
+  flags: [],
+  resembles: '',
+  street_leads: false,
 }
 
+/** Return a time limit as it is typed in the page's language. */
+export const toLimitText = (limit: string): string => (inChinese() ? formatLimit(limit) : limit)
+
 export function toFormFields(item?: Item): Fields {
-  if (!item) return { ...EMPTY }
+  if (!item) return { ...EMPTY, purposes: [], flags: [] }
   const { name_zh, name_en } = item.value
   const { tier, parent, street, number } = item.value as PlaceView
-  const { kind, department, urgency, limit, small, photos } = item.value as CategoryView
+  const { kind, department, urgency, limit, small, photos, traits, street_leads } = item.value as CategoryView
   return {
     ...EMPTY,
     name_zh,
@@ -62,20 +99,47 @@ export function toFormFields(item?: Item): Fields {
     kind: kind ?? '',
     department: department ?? '',
     urgency: urgency ?? '',
-    limit: inChinese() ? formatLimit(limit ?? '') : (limit ?? ''),
+    limit: toLimitText(limit ?? ''),
     small: !!small,
     photos: !!photos,
     closed: item.isClosed,
+    group: item.kind === 'category' && !department,
+    procedure: (department && traits?.procedure) || '',
+    purposes: [...(traits?.purposes ?? [])],
+    flags: [...(traits?.flags ?? [])],
+    resembles: traits?.resembles ?? '',
+    street_leads: !!street_leads,
   }
 }
 
 /** Return the fields to send. Unchanged ones are omitted, so that they do not override scheduled changes. */
-export function changedFields(kind: Kind, item: Item | undefined, fields: Fields): Partial<Fields> {
+export function changedFields(kind: Kind, item: Item | undefined, fields: Fields): object {
   const before = item && toFormFields(item)
-  const changed = FIELDS_BY_KIND[kind].filter(name => {
+  return kind === 'category' ? changedCategory(before, fields) : pickChanged(FIELDS_BY_KIND[kind], before, fields)
+}
+
+function changedCategory(before: Fields | undefined, typed: Fields): object {
+  const fields = { ...typed, name_zh: typed.name_zh.trim(), group: typed.group || !typed.parent }
+  const isRenamed = !!before && fields.name_zh !== before.name_zh
+  const isRedefined = !!before && ((isRenamed && fields.meaning === 'other') || fields.group !== before.group)
+  const task = fields.group ? [] : TASK
+  // A new meaning inherits nothing, so all of it is sent.
+  const whole = Object.fromEntries(task.map(name => [name, fields[name]]))
+  return {
+    ...pickChanged(FIELDS_BY_KIND.category, before, fields),
+    ...(before && !isRedefined ? pickChanged(task, before, fields) : { ...whole, group: fields.group }),
+    // Without a parent, the server would read one from a code of four digits.
+    ...(fields.parent !== before?.parent && { parent: fields.parent }),
+    ...(isRedefined && { closed: fields.closed, ...(fields.name_en && { name_en: fields.name_en }) }),
+    ...(isRenamed && { new_meaning: isRedefined }),
+  }
+}
+
+function pickChanged(names: (keyof Fields)[], before: Fields | undefined, fields: Fields): Partial<Fields> {
+  const toText = (value: Fields[keyof Fields]) => [value].flat().sort().join()
+  const changed = names.filter(name => {
     if (!before) return !!fields[name]
-    // Only the street and the number can be cleared.
-    return fields[name] !== before[name] && (fields[name] !== '' || name === 'street' || name === 'number')
+    return toText(fields[name]) !== toText(before[name]) && (fields[name] !== '' || CLEARABLE.includes(name))
   })
   return Object.fromEntries(changed.map(name => [name, fields[name]]))
 }
