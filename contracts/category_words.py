@@ -29,7 +29,7 @@ PURPOSE_NAMES: Mapping[Purpose, Text] = {
 }
 FLAG_NAMES: Mapping[Flag, Text] = {
     Flag.PUBLISHABLE: Text("may be put on the public list", "可选入公开列表"),
-    Flag.OUTAGE: Text("may be announced as an incident", "可合并为集中事件"),
+    Flag.OUTAGE: Text("may be announced as an incident", "可合并为突发事件"),
     Flag.CATALOGUE: Text("stands in the catalogue", "列入办事指南"),
     Flag.ENQUIRY: Text("only asks a question", "只是咨询"),
     Flag.BACKLOG: Text("long-standing petition", "信访积案"),

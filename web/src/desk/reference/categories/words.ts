@@ -34,7 +34,7 @@ const zh = {
   streetLeadsHow: '交给事发地所在的街道办事处；没有街道的地方，仍交给上面选的部门。',
   flags: {
     publishable: '可选入公开列表',
-    outage: '可合并为集中事件',
+    outage: '可合并为突发事件',
     catalogue: '列入办事指南',
     enquiry: '只是咨询',
     backlog: '信访积案',
