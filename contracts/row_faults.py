@@ -254,6 +254,53 @@ REASONS = {
         "is not a household of your community on that day", "不是本社区的户编码，或那时还没有这一户"
     ),
     "unknown_place": Text("is not a place of your community", "不是本社区的位置编码"),
+    # Doubts
+    "alone_with_others": Text(
+        "is stated, but others live in this home; the row counts without it, unless you confirm it",
+        "这一户还有别人；未经确认不登记为独居，其余内容不受影响",
+    ),
+    "care_merged": Text(
+        "states a care need in a cell merged over several people; it counts only for those whom you confirm",
+        "关怀需求写在几个人的合并单元格里；只给确认过的人登记，其余内容不受影响",
+    ),
+    "misplaced_column": Text(
+        "is in a column that seems to hold something else; check whether columns are swapped or have slipped",
+        "这一列填的像是别的内容；请核对是不是两列对调或错位了",
+    ),
+    "not_a_name": Text(
+        "is a number or a date; check whether the cells of this row have slipped",
+        "填的是数字或日期；请核对这一行是不是错位了",
+    ),
+    "other_phone_left_out": Text(
+        "has another number that is not registered; enter it on the person's page if it is needed",
+        "另一个号码没有登记；需要的请到其页面补上",
+    ),
+    "phone_taken": Text(
+        "is on record for another resident too; check that it is in the right row",
+        "这个号码也登记在另一位居民名下；请核对有没有填错行",
+    ),
+    "phones_slipped": Text(
+        "may be in the wrong row, since the file gives many residents another resident's phone; "
+        "the row counts without it, unless you confirm it",
+        "文件里多人的电话登记在别人名下，这一列可能错行了；未经确认不登记这个号码，其余内容不受影响",
+    ),
+    "struck_cell": Text(
+        "is struck through; the row counts without it, unless you confirm it",
+        "画了删除线；未经确认不登记这一格，其余内容不受影响",
+    ),
+    "struck_row": Text(
+        "is struck through, so it is not imported; if it still counts, confirm it or remove the line",
+        "画了删除线，不导入；仍然有效的，请确认这一行，或去掉删除线",
+    ),
+    "two_phones": Text(
+        "has several numbers, and none is confirmed as this person's own, so none signs them in; "
+        "the first may become the emergency number. Ask them, and enter their own on their page",
+        "有几个号码，都没有确认是本人的，所以都不能用来登录；第一个可能记为紧急联系电话。问清后请到其页面补上本人电话",
+    ),
+    "unlikely_birthday": Text(
+        "looks like a stand-in, or makes this person older than 120; give the real date, or confirm it",
+        "像是随手填的占位日期，或者超过了120岁；请填写真实日期，确实无误的请确认",
+    ),
     # Addresses
     "address_is_a_date": Text(
         "was turned into a date by the spreadsheet; format the column as text and type it again",
@@ -318,6 +365,9 @@ REASONS = {
 }
 # Where a column has more to say than the general reason.
 _OF_COLUMN = {
+    ("birthday", "out_of_range"): Text(
+        "is in the future or too long ago; give the real date", "晚于今天或年代太早，请填写真实日期"
+    ),
     ("birthday", "required"): Text(
         "is missing; without an identity number it is needed for the rolls of adults",
         "没有填写；没有身份证号的须填写，选举和表决的名册只列年满18周岁的居民",

@@ -285,6 +285,7 @@ SENTENCES = {
     "finish or delete some uploads first": "请先完成或删除几个没传完的文件",
     "for representatives, who decide in an assembly": ("这条规则适用于居民代表，请召开居民代表会议表决"),
     "for {}": "这条规则与所选的投票人范围不符",
+    "give each question's key with its answer": "请为每个问题给出编号和答复",
     "give each misspelt estate with its right name": "请为每个写错的小区给出正确的名称",
     "give the day on which they began to work in this community": "请填写其开始在本社区工作的日期",
     "only the election committee rules on the roll; ask a member": (

@@ -311,6 +311,12 @@ class LongImportForm(ImportForm, SheetForm):
         validate=_make_length_validator(1, 20_000),
         metadata={"description": "A JSON object with the right name for each misspelt estate."},
     )
+    answers = Text(
+        validate=_make_length_validator(1, 200_000),
+        metadata={
+            "description": 'JSON with answers to `doubts`, by `key` or `code`: `{"struck_row": "yes"}`.'
+        },
+    )
     language = OneOf(Language, load_default=Language.ZH)
 
 

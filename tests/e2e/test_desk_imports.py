@@ -99,7 +99,7 @@ def test_an_operator_sees_which_buildings_a_roster_would_add(district: District,
     with open_desk(browser, district.base, "operator", "/desk/imports") as page:
         check_file(page, roster)
         page.get_by_role("heading", name="将新建2栋楼、2套住房").wait_for()
-        expect(page.get_by_role("row", name="示例花圆4号楼")).to_contain_text("与“示例花园”相似")
+        expect(page.get_by_role("row", name="与“示例花园”相似")).to_contain_text("示例花圆4号楼")
         expect(page.get_by_role("row", name="第4行 诸葛立春")).to_contain_text("缺少单元")
         check(page)
 
@@ -123,3 +123,29 @@ def test_a_predecessors_untidy_ledger_gets_in_sheet_by_sheet(desk: Page) -> None
     desk.get_by_label("工作表").select_option(label="西院")
     desk.locator(".result").get_by_role("button", name="导入", exact=True).click()
     desk.get_by_role("heading", name="已新建1栋楼、1套住房").wait_for()
+
+
+def test_swapped_columns_and_two_phones_are_settled_in_the_preview(
+    district: District, browser: Browser
+) -> None:
+    names = [f"上官{first}{second}" for first in "春夏秋冬东南西北" for second in "松竹梅兰菊桂荷柳"]
+    phones = [f"120876510{at:02}" for at in range(len(names))]
+    phones[1] += "/12087652000"
+    roster = [
+        "网格,住址,姓名,出生日期,电话,是否独居",
+        *(
+            f"1,对调里1-1-{101 + at // 2},{phone},{BORN},{name},{'是' if at in {2, 4} else ''}"
+            for at, (name, phone) in enumerate(zip(names, phones, strict=True))
+        ),
+    ]
+    with open_desk(browser, district.base, "clerk-c02", "/desk/imports") as page:
+        check_file(page, roster)
+        page.get_by_text("“电话”一列填的像是姓名").wait_for()
+        check(page)
+        page.get_by_role("button", name="按内容调整各列").click()
+        page.get_by_text("第二个", exact=True).click()
+        check(page)
+        page.get_by_role("button", name="确认并重新检查").click()
+        expect(page.get_by_role("row", name="120****2000")).to_contain_text("紧急联系电话：120****1001")
+        page.get_by_role("button", name="下一页").click()
+        page.get_by_text("第51至64条，共64条").wait_for()

@@ -10,6 +10,7 @@ from msgspec import UNSET, UnsetType
 
 from contracts.intake.commands.exports import Language
 from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.views.import_previews import ImportAnswer
 from contracts.registry.views.imports import ImportReceipt
 from contracts.registry.views.people import ImportKind
 from contracts.tables import TableChoice
@@ -35,6 +36,7 @@ class StartImport(RegistryCommand[ImportReceipt]):
     choice: TableChoice | UnsetType = UNSET
     grid: str | UnsetType = UNSET
     estates: dict[str, str] | UnsetType = UNSET
+    answers: dict[str, ImportAnswer] | UnsetType = UNSET
 
 
 class UndoImport(RegistryCommand[ImportReceipt]):

@@ -1,9 +1,12 @@
 """Queries about background imports of long files."""
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 from uuid import UUID
 
+from msgspec import Meta
+
 from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.views.import_previews import PreviewList
 from contracts.registry.views.import_undo import RecentImports
 from contracts.registry.views.imports import ImportFile, ImportKey, ImportSample, ImportView
 from contracts.registry.views.people import ImportKind
@@ -23,10 +26,12 @@ class GetImportSample(RegistryQuery[ImportSample]):
 
 
 class GetImport(RegistryQuery[ImportView]):
-    """The progress of one of your imports, and the faults in its rows."""
+    """The progress of one of your imports, the faults in its rows, and a page of its preview."""
 
     method: ClassVar[str] = "get_import"
     import_id: UUID
+    rows: PreviewList | None = None
+    offset: Annotated[int, Meta(ge=0, le=1_000_000)] | None = None
 
 
 class GetImportFile(RegistryQuery[ImportFile]):

@@ -8,6 +8,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.limits import described
+from contracts.registry.views.import_previews import ImportQuestions, MisplacedColumn, PreviewPage
 from contracts.registry.views.people import ColumnRead, ImportKind, NewPlaces, RowFault
 from contracts.tables import TableMatch
 
@@ -84,6 +85,11 @@ class ImportView(msgspec.Struct, frozen=True, kw_only=True):
     mentions: tuple[RowMention, ...] = ()
     quotes: tuple[RowQuote, ...] = ()
     match: TableMatch | None = None
+    preview: Annotated[PreviewPage | None, described("Only an import with `ask` has one.")] = None
+    doubts: Annotated[tuple[ImportQuestions, ...], described("The questions that `answers` settles.")] = ()
+    misplaced: Annotated[
+        tuple[MisplacedColumn, ...], described("Choose other columns, or confirm `misplaced_column`.")
+    ] = ()
 
 
 class ImportFile(msgspec.Struct, frozen=True, kw_only=True):

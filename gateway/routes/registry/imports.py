@@ -16,6 +16,7 @@ from contracts.registry.queries.imports import (
     GetImportSample,
     ListImports,
 )
+from contracts.registry.views.import_previews import ImportAnswer
 from contracts.registry.views.import_undo import RecentImports
 from contracts.registry.views.imports import ImportReceipt, ImportView
 from contracts.registry.views.people import ImportKind
@@ -39,6 +40,7 @@ routes = Routes("imports", "Background imports of people and property units.")
 _IMPORT = "/people/import-jobs/<uuid:import_id>"
 _EDITORS = only(Role.COMMITTEE, Role.CLERK, Role.OPERATOR)
 _EstateName = Annotated[str, msgspec.Meta(pattern=r"^[^\x00-\x1f]{1,200}$")]
+_QuestionKey = Annotated[str, msgspec.Meta(pattern=r"^(\d{1,7}\.[a-z_]{1,40}\.)?[a-z_]{1,40}$")]
 _CSV = "text/csv"
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 # Registry reads the file before it answers.
@@ -94,6 +96,8 @@ def start_import(form: dict[str, Any]) -> Response:
         form["choice"] = choice
     if estates := form.pop("estates", None):
         form["estates"] = _parse_estates(estates)
+    if answers := form.pop("answers", None):
+        form["answers"] = _parse_answers(answers)
     message = StartImport(
         command_id=command, import_id=derived_id(command, "import"), content=content, **form
     )
@@ -106,6 +110,13 @@ def _parse_estates(text: str) -> dict[str, str]:
         return msgspec.json.decode(text, type=dict[_EstateName, _EstateName])
     except msgspec.DecodeError as error:
         raise Invalid("give each misspelt estate with its right name", field="estates") from error
+
+
+def _parse_answers(text: str) -> dict[str, ImportAnswer]:
+    try:
+        return msgspec.json.decode(text, type=dict[_QuestionKey, ImportAnswer])
+    except msgspec.DecodeError as error:
+        raise Invalid("give each question's key with its answer", field="answers") from error
 
 
 @routes.view(
@@ -125,10 +136,23 @@ def list_imports(query: dict[str, Any]) -> Response:
     return answer(send_query(ListImports(**query), timeout_s=_TIMEOUT_S))
 
 
-@routes.view("GET", _IMPORT, _EDITORS, answer=ImportView, problems=("not_found",))
-def get_import(import_id: UUID) -> Response:
-    """Return the progress of one of your imports, and the errors in its rows."""
-    found = send_query(GetImport(import_id=import_id))
+@routes.view(
+    "GET",
+    _IMPORT,
+    _EDITORS,
+    query=query_of(GetImport, without={"import_id"}),
+    answer=ImportView,
+    problems=("not_found",),
+)
+def get_import(query: dict[str, Any], import_id: UUID) -> Response:
+    """Return the progress of one of your imports, and the errors in its rows.
+
+    `rows` and `offset` choose the page of the preview.
+    """
+    found = send_query(GetImport(import_id=import_id, **query))
+    if (page := found.preview) is not None:
+        rows = tuple(msgspec.structs.replace(each, notes=explain_faults(each.notes)) for each in page.items)
+        found = msgspec.structs.replace(found, preview=msgspec.structs.replace(page, items=rows))
     faults, warnings = explain_faults(found.faults), explain_faults(found.warnings)
     return answer(msgspec.structs.replace(found, faults=faults, warnings=warnings))
 

@@ -32,6 +32,7 @@ from contracts.registry.queries.reference import (
     ListPlaces,
 )
 from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, SignInByCode
+from contracts.registry.views.import_previews import PreviewList
 from contracts.registry.views.lists import CareNeed, ListColumn, ListPurpose, PeopleFilter
 from contracts.registry.views.people import ImportKind, Revealable
 from contracts.traces import ListReceived, ListSent
@@ -372,7 +373,7 @@ QUERIES = (
     ),
     imports.GetImportKey(),
     imports.GetImportSample(kind=ImportKind.UNITS),
-    imports.GetImport(import_id=WORKER),
+    imports.GetImport(import_id=WORKER, rows=PreviewList.CHANGED, offset=50),
     imports.ListImports(import_id=WORKER, before=WORKER),
     imports.GetImportFile(import_id=WORKER, reader=b"a public key"),
     registry.CheckRows(kind=ImportKind.PERSONS, content=b"name", correct=True, present_rows=(2,)),

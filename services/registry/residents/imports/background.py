@@ -1,5 +1,7 @@
 """The command that queues an import, and the queries for its progress and result."""
 
+import msgspec
+
 from chassis.crypto.transit import seal_for
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
@@ -10,6 +12,7 @@ from chassis.refusal import NotFound
 from chassis.tables.reader import build_aligned_table
 from contracts.registry.commands.imports import StartImport
 from contracts.registry.queries.imports import GetImport, GetImportFile, GetImportKey
+from contracts.registry.views.import_previews import PreviewList
 from contracts.registry.views.imports import (
     ImportFile,
     ImportKey,
@@ -18,7 +21,7 @@ from contracts.registry.views.imports import (
 )
 from contracts.tables import NO_CHOICE
 from services.registry.residents.imports import job as imports
-from services.registry.residents.imports import job_repository, mappings
+from services.registry.residents.imports import job_repository, mappings, preview
 from services.registry.residents.imports.errors import NotFinished
 from services.registry.residents.imports.excerpts import open_excerpts
 from services.registry.residents.imports.job import MAX_BYTES, MAX_ROWS
@@ -57,9 +60,13 @@ def get_import(database: Database, principal: Principal, query: GetImport) -> Im
         job = job_repository.find_job(connection, query.import_id, principal.subject)
         if job is None:
             raise NotFound
-        return imports.build_view(
-            job, job_repository.load_progress(connection, query.import_id), open_excerpts(job.excerpts)
-        )
+        progress = job_repository.load_progress(connection, query.import_id)
+    excerpts = open_excerpts(job.excerpts)
+    view = imports.build_view(job, progress, excerpts)
+    if excerpts.rows is None:
+        return view
+    page = preview.select_page(excerpts.rows, query.rows or PreviewList.ALL, query.offset or 0)
+    return msgspec.structs.replace(view, preview=page, doubts=preview.group_questions(excerpts.questions))
 
 
 def get_import_file(database: Database, principal: Principal, query: GetImportFile) -> ImportFile:

@@ -1,13 +1,14 @@
 """Parses the cells of imported rows and collects their faults. Pure."""
 
 import re
-from collections.abc import Callable
-from typing import TypeVar
+from collections.abc import Callable, Mapping
+from typing import NamedTuple, TypeVar
 
 from chassis.tables.cells import compact
 from chassis.tables.errors import Unreadable
 from chassis.tables.reader import Line
 from chassis.tables.values import normalise_id_number
+from contracts.registry.views.import_previews import ImportAnswer
 from contracts.registry.views.people import IdKind, RowFault, UnitUse
 from services.registry.residents.imports.facts import FACT_COLUMNS
 from services.registry.residents.people import documents
@@ -32,10 +33,23 @@ _LOST = re.compile("[?\ufffd]")
 _NAMES = frozenset({"name", "address", "owner_name", "owner_organisation"})
 
 
-class Faults:
-    """Collects the faults and warnings in a file. A row with only warnings is still imported."""
+class Asked(NamedTuple):
+    """A question about a cell, and the answer that came with the file."""
 
-    def __init__(self) -> None:
+    row: int
+    column: str
+    code: str
+    answer: ImportAnswer | None
+
+
+class Faults:
+    """Collects the faults, warnings and questions in a file. A row with only warnings is still imported.
+
+    `answers` are by the key of a question in `asked`, or by the code of all like questions.
+    """
+
+    def __init__(self, answers: Mapping[str, ImportAnswer] | None = None) -> None:
+        self.answers, self.asked = answers or {}, dict[str, Asked]()
         self.found: list[RowFault] = []
         self._warnings: list[RowFault] = []
         self._rows, self._cells = set[int](), set[tuple[int, str]]()
@@ -50,6 +64,25 @@ class Faults:
     def warn(self, row: int, column: str, code: str) -> None:
         """Record a warning: the row is imported, but a cell is ignored or should be checked."""
         self._warnings.append(RowFault(row=row, column=column, code=code))
+
+    def ask(self, row: int, column: str, code: str) -> ImportAnswer | None:
+        """Record a question, and return its answer if it has one."""
+        key = f"{row}.{column}.{code}"
+        answer = self.answers.get(key) or self.answers.get(code)
+        self.asked[key] = Asked(row, column, code, answer)
+        return answer
+
+    def confirm(self, row: int, column: str, code: str) -> bool:
+        """Return whether a doubtful cell is confirmed; if not, warn that it is left out."""
+        is_confirmed = self.ask(row, column, code) is ImportAnswer.YES
+        if not is_confirmed:
+            self.warn(row, column, code)
+        return is_confirmed
+
+    def confirm_row(self, row: int, column: str, code: str) -> None:
+        """Record a fault for a doubtful row, unless it is confirmed."""
+        if self.ask(row, column, code) is not ImportAnswer.YES:
+            self.add(row, column, code)
 
     def list_warnings(self) -> tuple[RowFault, ...]:
         """Return the warnings about rows without a fault. Those about ordinary remarks come last."""

@@ -10,6 +10,12 @@ from chassis.principal import Principal
 from chassis.refusal import Refusal
 from contracts.intake.commands.exports import Language
 from contracts.registry.commands.imports import StartImport
+from contracts.registry.views.import_previews import (
+    ImportAnswer,
+    ImportQuestion,
+    MisplacedColumn,
+    PreviewList,
+)
 from contracts.registry.views.imports import ImportReceipt, ImportState, ImportView, RowMention, RowQuote
 from contracts.registry.views.people import ImportKind, ImportReport
 from contracts.retention import get_period
@@ -28,12 +34,30 @@ class TooManyImports(Refusal):
     code: ClassVar[str] = "too_many_imports"
 
 
+class KeptRow(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """A row of a preview. `view` stays encoded until it is shown; a deletion searches `words`."""
+
+    lists: tuple[PreviewList, ...]
+    words: str
+    view: msgspec.Raw
+
+
+class KeptQuestion(msgspec.Struct, frozen=True, array_like=True):
+    """A question of a preview, and its kind."""
+
+    code: str
+    question: ImportQuestion
+
+
 class Excerpts(msgspec.Struct, frozen=True, kw_only=True):
     """What the preview quotes from a file. It is stored encrypted, like the result."""
 
     match: TableMatch | None = None
     mentions: tuple[RowMention, ...] = ()
     quotes: tuple[RowQuote, ...] = ()
+    rows: tuple[KeptRow, ...] | None = None
+    questions: tuple[KeptQuestion, ...] = ()
+    misplaced: tuple[MisplacedColumn, ...] = ()
 
 
 class Job(msgspec.Struct, frozen=True, kw_only=True):
@@ -59,6 +83,7 @@ class Job(msgspec.Struct, frozen=True, kw_only=True):
     choice: TableChoice = NO_CHOICE
     grid: str | None = None
     estates: dict[str, str] = {}
+    answers: dict[str, ImportAnswer] = {}
     excerpts: bytes | None = None
     report: ImportReport | None = None
     content: bytes | None = None
@@ -104,6 +129,7 @@ def create_job(
         choice=command.choice or NO_CHOICE,
         grid=command.grid or None,
         estates=command.estates or {},
+        answers=command.answers or {},
         content=command.content,
     )
 
@@ -159,6 +185,7 @@ def build_view(job: Job, progress: Progress, excerpts: Excerpts) -> ImportView:
         match=excerpts.match,
         mentions=excerpts.mentions,
         quotes=excerpts.quotes,
+        misplaced=excerpts.misplaced,
         columns=report.columns,
         passed_over=report.passed_over,
         other_phones=report.other_phones,

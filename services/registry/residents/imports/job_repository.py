@@ -37,6 +37,7 @@ jobs = sa.Table(
     sa.Column("choice", JSONB, nullable=False),
     sa.Column("grid", sa.Text),
     sa.Column("estates", JSONB, nullable=False),
+    sa.Column("answers", JSONB, nullable=False),
     sa.Column("excerpts", BYTEA),
     sa.Column("report", JSONB),
     sa.Column("content", BYTEA),

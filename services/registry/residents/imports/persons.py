@@ -32,13 +32,14 @@ class Outcome(NamedTuple):
 
     `other_phones` lists the rows whose phone number differs from the record and is not imported.
     `completions` are changes that only add missing facts; a community may make them without choosing to
-    correct records.
+    correct records. `matches` has the person on record for each row that names one.
     """
 
     newcomers: list[RegisteredPerson]
     changes: list[Change]
     other_phones: list[int]
     completions: list[Change]
+    matches: dict[int, RegisteredPerson | None]
 
 
 def compare_with_register(
@@ -61,6 +62,7 @@ def compare_with_register(
     other_phones: list[int] = []
     done = set[UUID]()
     completions: dict[UUID, Change] = {}
+    matches: dict[int, RegisteredPerson | None] = {}
     doubts = AmbiguityResolver(newcomers, known.register, known.households, correct=correct)
     for each in newcomers:
         if faults.has_fault(each.row):
@@ -69,6 +71,7 @@ def compare_with_register(
         found = _find_match(each, known.register, done, faults, doubts)
         if faults.has_fault(each.row):
             continue
+        matches[each.row] = found
         if fault := _find_match_fault(each, found, done, doubts):
             faults.add(each.row, *fault)
         elif found is not None and (found.household is not None or found.person.died_on is not None):
@@ -97,7 +100,7 @@ def compare_with_register(
     related = fresh.keys() | {row for row, each in changes.items() if each.residence != each.before}
     for rows in iter_yielding(_group_by_home(newcomers)):
         _check_relatives(rows, related, known, faults, is_previewed=is_previewed)
-    return Outcome([*fresh.values()], [*changes.values()], other_phones, [*completions.values()])
+    return Outcome([*fresh.values()], [*changes.values()], other_phones, [*completions.values()], matches)
 
 
 def warn_of_occupied_homes(rows: Sequence[Newcomer], register: Register, faults: Faults) -> None:

@@ -13,15 +13,17 @@ from chassis.tables.values import normalise_code
 from chassis.yielding import YieldingList
 from contracts.registry.commands.people import ImportRows
 from contracts.registry.queries.people import CheckRows
+from contracts.registry.views.import_previews import ImportAnswer
 from contracts.registry.views.people import ColumnRead, ImportKind, ImportReport, RowFault
-from services.registry.residents.imports import persons, repository, units
+from services.registry.residents.imports import contradictions, persons, plausibility, repository, units
 from services.registry.residents.imports.addresses.merged import fill_addresses
 from services.registry.residents.imports.addresses.preview import preview_new_places
 from services.registry.residents.imports.addresses.rows import Placed, place_rows
 from services.registry.residents.imports.changes import Change
-from services.registry.residents.imports.columns import Faults
+from services.registry.residents.imports.columns import Asked, Faults
 from services.registry.residents.imports.layouts import LAYOUTS
 from services.registry.residents.imports.merged import fill_households
+from services.registry.residents.imports.misplaced import question_columns
 from services.registry.residents.imports.newcomer import Newcomer, parse_newcomer
 from services.registry.residents.imports.persons import ExistingRecords
 from services.registry.residents.imports.presence import get_column_role
@@ -46,7 +48,8 @@ class ImportOptions(NamedTuple):
     Without a community, the file may be about the whole district. `present_rows` are the rows whose people
     are confirmed to be present, whatever a remark mentions. `is_previewed` means that somebody reads the
     warnings before the import. In that case remarks and incomplete cells are used, and people on record get
-    the facts that they lack. `estates` maps each misspelt estate name to the right one.
+    the facts that they lack. `estates` maps each misspelt estate name to the right one. `answers` settle
+    the questions about doubtful cells. With `keeps_rows`, the plan has what a preview shows of each row.
     """
 
     kind: ImportKind
@@ -56,10 +59,16 @@ class ImportOptions(NamedTuple):
     present_rows: frozenset[int] = frozenset()
     is_previewed: bool = False
     estates: Mapping[str, str] = {}
+    answers: Mapping[str, ImportAnswer] = {}
+    keeps_rows: bool = False
 
 
 class Plan(NamedTuple):
-    """The changes that a file would make."""
+    """The changes that a file would make, and the questions that it raises.
+
+    The last three fields are for a preview: the rows of persons, the persons on record by row, and the masked
+    owners on record by unit.
+    """
 
     report: ImportReport
     newcomers: list[RegisteredPerson]
@@ -67,6 +76,10 @@ class Plan(NamedTuple):
     deeds: list[Deed]
     placed: Placed
     vacant: Mapping[str, str] = {}
+    asked: Mapping[str, Asked] = {}
+    understood: Sequence[Newcomer] = ()
+    matches: Mapping[int, RegisteredPerson | None] = {}
+    former_owners: Mapping[str, str] = {}
 
 
 def plan_import(
@@ -91,7 +104,7 @@ def compare_rows(
     connection: Connection, table: Table, lines: Sequence[Line], terms: ImportOptions, pace: Pace[Line] = iter
 ) -> Plan:
     """Compare rows with the data on record and return the plan."""
-    faults = Faults()
+    faults = Faults(terms.answers)
     placed = place_rows(
         connection,
         lines,
@@ -102,7 +115,7 @@ def compare_rows(
         estates=terms.estates,
     )
     compare = _compare_units if terms.kind is ImportKind.UNITS else _compare_persons
-    found = compare(connection, table, placed, terms, faults, pace=pace)
+    found = compare(connection, table, placed, terms, faults, pace=pace)._replace(asked=faults.asked)
     if placed.directory is None or found.report.faults:
         return found
     return found._replace(
@@ -120,12 +133,21 @@ def _compare_units(
     pace: Pace[Line],
 ) -> Plan:
     """Parse rows of property units, compare them with the records, and return the plan."""
-    lines = screen_owners(pace(placed.lines), table.columns, faults, present_rows=terms.present_rows)
+    lines = plausibility.question_struck_cells(pace(placed.lines), faults)
+    lines = screen_owners(lines, table.columns, faults, present_rows=terms.present_rows)
     parsed = units.parse_deeds(lines, faults, demo=get_person_settings().demo, today=terms.today)
     deeds = YieldingList(each._replace(place=placed.homes.get(each.place, each.place)) for each in parsed)
     known = repository.load_property(connection, deeds, placed.list_new_households())
     fresh = units.compare_deeds(deeds, known, faults, community=terms.community)
-    return Plan(_build_report(table, len(fresh), len(deeds), faults, terms), [], [], fresh, placed)
+    report = _build_report(table, len(fresh), len(deeds), faults, terms)
+    sold = [each.code for each in fresh if terms.keeps_rows and each.code in known.units]
+    # An operator may not read the register.
+    owners = (
+        repository.describe_owners(connection, sold)
+        if sold and terms.community
+        else dict.fromkeys(sold, "****")
+    )
+    return Plan(report, [], [], fresh, placed, former_owners=owners)
 
 
 def _compare_persons(
@@ -139,16 +161,7 @@ def _compare_persons(
 ) -> Plan:
     """Parse rows of persons, compare them with the register, and return the plan."""
     today, demo = terms.today, get_person_settings().demo
-    lines = screen_residents(
-        pace(placed.lines),
-        table.columns,
-        faults,
-        present_rows=terms.present_rows,
-        demo=demo,
-        takes_contacts=terms.is_previewed and not terms.correct,
-    )
-    if terms.is_previewed:
-        lines = salvage(lines, table.columns, faults, correct=terms.correct)
+    lines = _screen_roster(pace(placed.lines), table, terms, faults, demo=demo)
     parsed = (parse_newcomer(line, faults, demo=demo, today=today) for line in lines)
     newcomers = YieldingList(
         each._replace(household=placed.homes.get(each.household, each.household)) for each in parsed
@@ -156,7 +169,9 @@ def _compare_persons(
     known = _load_existing(connection, newcomers, placed.list_new_households())
     if terms.is_previewed:
         persons.warn_of_occupied_homes(newcomers, known.register, faults)
-    new, changes, other_phones, completions = persons.compare_with_register(
+    contradictions.question_living_alone(newcomers, known.register, faults)
+    contradictions.question_phones(newcomers, known.register, faults, correct=terms.correct)
+    new, changes, other_phones, completions, matches = persons.compare_with_register(
         newcomers,
         known,
         faults,
@@ -172,7 +187,28 @@ def _compare_persons(
     report = msgspec.structs.replace(report, other_phones=tuple(other_phones), passed_over=passed_over)
     if not report.faults:
         report = msgspec.structs.replace(report, completed=len(completions), vacant=len(vacant))
-    return Plan(report, new, changes + completions, [], placed, vacant)
+    plan = Plan(report, new, changes + completions, [], placed, vacant)
+    return plan._replace(understood=newcomers, matches=matches) if terms.keeps_rows else plan
+
+
+def _screen_roster(
+    lines: Iterable[Line], table: Table, terms: ImportOptions, faults: Faults, *, demo: bool
+) -> Iterable[Line]:
+    """Return the rows of a roster without the cells that are unusable or doubtful."""
+    lines = screen_residents(
+        plausibility.question_struck_cells(question_columns(lines, table, faults), faults),
+        table.columns,
+        faults,
+        present_rows=terms.present_rows,
+        demo=demo,
+        takes_contacts=terms.is_previewed and not terms.correct,
+        asks_phones=terms.is_previewed,
+    )
+    lines = plausibility.question_care_needs(lines, table.columns, faults, reads_remarks=terms.is_previewed)
+    if terms.is_previewed:
+        lines = salvage(lines, table.columns, faults, correct=terms.correct)
+    stand_ins = plausibility.find_stand_in_birthdays(YieldingList(table.lines))
+    return plausibility.question_identities(lines, stand_ins, faults, today=terms.today)
 
 
 def compare_valid_rows(
@@ -180,6 +216,7 @@ def compare_valid_rows(
 ) -> Plan:
     """Return the plan for the valid rows only; its report lists the faults of the skipped rows."""
     found: list[RowFault] = []
+    asked: dict[str, Asked] = {}
     while True:
         part = compare_rows(connection, table, lines, terms, pace)
         if not part.report.faults:
@@ -190,9 +227,12 @@ def compare_valid_rows(
             rest = _find_other_rows_of_faulty_units(part.placed.lines, faulty)
             found += [RowFault(row=row, column="code", code="rest_of_unit") for row in rest]
             faulty |= rest
+        asked |= {key: each for key, each in part.asked.items() if each.row in faulty}
         lines = [line for line in lines if line.number not in faulty]
     faults = tuple(sorted(found, key=lambda each: (each.row, each.column)))
-    return part._replace(report=msgspec.structs.replace(part.report, faults=faults))
+    return part._replace(
+        report=msgspec.structs.replace(part.report, faults=faults), asked={**asked, **part.asked}
+    )
 
 
 def _find_other_rows_of_faulty_units(lines: Sequence[Line], faulty: set[int]) -> set[int]:

@@ -12,7 +12,9 @@ from sqlalchemy import Connection
 
 from services.registry.residents.imports.units import Deed, ExistingProperty
 from services.registry.residents.people import repository as people
+from services.registry.residents.people.masking import mask_name
 from services.registry.residents.people.person import Household
+from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import get_person_settings
 from services.registry.residents.property.unit import Ownership, Unit
 
@@ -22,6 +24,7 @@ _PLACES = sa.text(
     "SELECT code, place_above(code, 'community'), valid_from FROM place "
     "WHERE code = ANY(:codes) AND tier IN ('household', 'building')"
 )
+_NAMES = sa.text("SELECT code, name_zh FROM place WHERE code = ANY(:codes)")
 _UNITS = sa.text(
     "SELECT unit_id, code, place, use, area_hundredths_m2, valid_from, valid_to FROM property_unit "
     "WHERE code = ANY(:codes)"
@@ -29,6 +32,12 @@ _UNITS = sa.text(
 _OWNERSHIPS = sa.text(
     "SELECT unit_id, person_id, organisation_id, valid_from, valid_to FROM ownership "
     "WHERE unit_id = ANY(:ids) AND valid_to IS NULL ORDER BY unit_id, owner_id"
+)
+
+_OWNERS = sa.text(
+    "SELECT u.code, g.name, p.person_id, p.name FROM property_unit u JOIN ownership o USING (unit_id) "
+    "LEFT JOIN person p USING (person_id) LEFT JOIN organisation_owner g USING (organisation_id) "
+    "WHERE u.code = ANY(:codes) AND o.valid_to IS NULL"
 )
 
 
@@ -74,6 +83,20 @@ def load_property(
         persons=find_owner_ids(connection, deeds),
         began={code: standing.began for code, standing in places.items()},
     )
+
+
+def load_place_names(connection: Connection, codes: Iterable[str]) -> dict[str, str]:
+    """Return the Chinese names of places, by code."""
+    return {row[0]: row[1] for row in connection.execute(_NAMES, {"codes": _filter_well_formed_codes(codes)})}
+
+
+def describe_owners(connection: Connection, codes: Iterable[str]) -> dict[str, str]:
+    """Return the masked names of the present owners of those units that are on record, by code."""
+    names, vault = defaultdict[str, list[str]](list), get_person_settings().vault
+    rows = connection.execute(_OWNERS, {"codes": _filter_well_formed_codes(codes)})
+    for code, organisation, person_id, name in rows:
+        names[code].append(organisation or mask_name(decrypt_column(name, person_id, "name", vault)))
+    return {code: ", ".join(sorted(each)) for code, each in names.items()}
 
 
 def find_owner_ids(connection: Connection, deeds: Sequence[Deed]) -> dict[str, UUID]:

@@ -18,16 +18,17 @@ from chassis.refusal import Invalid
 from chassis.tables.errors import InvalidFile
 from chassis.tables.matching import Forms, Match, match_file
 from chassis.tables.reader import build_aligned_table
-from contracts.registry.views.imports import ImportState, RowMention, RowQuote
+from contracts.registry.views.imports import ImportState
 from contracts.registry.views.people import ImportKind
-from contracts.tables import TableChoice
+from contracts.tables import TableChoice, TableMatch
 from services.registry.residents.imports import job as imports
 from services.registry.residents.imports import job_repository, mappings, repository
-from services.registry.residents.imports.excerpts import collect_quotes, seal_excerpts
+from services.registry.residents.imports.excerpts import collect_excerpts, seal_excerpts
 from services.registry.residents.imports.handlers import write
 from services.registry.residents.imports.job import MAX_BYTES, MAX_ROWS, Excerpts, Job
 from services.registry.residents.imports.job_repository import Jobs
 from services.registry.residents.imports.layouts import LAYOUTS
+from services.registry.residents.imports.misplaced import find_needed_field
 from services.registry.residents.imports.plan import (
     ImportOptions,
     Plan,
@@ -37,7 +38,6 @@ from services.registry.residents.imports.plan import (
 )
 from services.registry.residents.imports.presence import get_column_role
 from services.registry.residents.imports.result_file import build_result_file
-from services.registry.residents.imports.screening import QUESTION, collect_mentions
 from services.registry.residents.people.authority import require_import_community
 from services.registry.residents.people.settings import get_person_settings
 
@@ -89,7 +89,7 @@ def _import_file(job: Job, uow: UnitOfWork, database: Database) -> Job:
     remembered = mappings.load_column_mappings(uow.connection, job.choice, kind=job.kind, community=community)
     match = match_encrypted_file(job.content, job.kind, job.choice, remembered)
     if not match.is_settled:
-        return imports.refuse(_add_excerpts(job, match))
+        return _ask_for_choice(job, match.view(get_column_role))
     table = build_aligned_table(match, max_rows=MAX_ROWS)
     lines = fill_lines(table, job.kind, grid=job.grid)
     options = ImportOptions(
@@ -100,9 +100,13 @@ def _import_file(job: Job, uow: UnitOfWork, database: Database) -> Job:
         frozenset(job.present_rows),
         is_previewed=job.choice.ask,
         estates=job.estates,
+        answers=job.answers,
+        keeps_rows=job.choice.ask and job.dry_run,
     )
     compare = compare_valid_rows if job.skip_faulty else compare_rows
     plan: Plan = compare(uow.connection, table, lines, options, track(ImportState.CHECKING))
+    if job.choice.ask and (field := find_needed_field(table, plan.report.faults)):
+        return _ask_for_choice(job, msgspec.structs.replace(match.view(get_column_role), missing=(field,)))
     if not job.dry_run and (job.skip_faulty or not plan.report.faults):
         repository.prefer_indexes(uow.connection)
         write(plan, uow, track(ImportState.WRITING), import_id=job.import_id, correct=job.correct)
@@ -110,19 +114,18 @@ def _import_file(job: Job, uow: UnitOfWork, database: Database) -> Job:
     result = seal_for(
         get_person_settings().vault.recipient().public, build_result_file(table, lines, plan.report, job)
     )
-    asked = {*job.present_rows, *(each.row for each in plan.report.faults if each.code == QUESTION)}
-    mentions = collect_mentions(table, job.kind, asked) if job.dry_run else ()
     ended = imports.finish(job, plan.report, result, now=uow.now)
-    return _add_excerpts(ended, match, mentions, collect_quotes(table, lines, ended.report or plan.report))
-
-
-def _add_excerpts(
-    job: Job, match: Match, mentions: tuple[RowMention, ...] = (), quotes: tuple[RowQuote, ...] = ()
-) -> Job:
-    """Add the encrypted excerpts for the preview to a job, if its caller asked for a preview."""
     if not job.choice.ask:
-        return job
-    excerpts = Excerpts(match=match.view(get_column_role), mentions=mentions, quotes=quotes)
+        return ended
+    return _add_excerpts(ended, collect_excerpts(uow.connection, ended, match, table, lines, plan=plan))
+
+
+def _ask_for_choice(job: Job, view: TableMatch) -> Job:
+    """Return a job as refused, with the sheets and columns to choose from if its caller asked for them."""
+    return imports.refuse(_add_excerpts(job, Excerpts(match=view)) if job.choice.ask else job)
+
+
+def _add_excerpts(job: Job, excerpts: Excerpts) -> Job:
     return msgspec.structs.replace(job, excerpts=seal_excerpts(excerpts))
 
 

@@ -3,11 +3,12 @@
 import re
 from collections.abc import Container, Iterable, Iterator, Sequence
 
-from chassis.tables.cells import Cell, compact
+from chassis.tables.cells import Cell, compact, to_half_width
 from chassis.tables.errors import Unreadable
 from chassis.tables.heading import Column
 from chassis.tables.reader import Line, Table
 from chassis.tables.values import is_phone, normalise_phone
+from contracts.registry.views.import_previews import ImportAnswer
 from contracts.registry.views.imports import RowMention
 from contracts.registry.views.people import ImportKind
 from services.registry.residents.imports.columns import Faults
@@ -25,6 +26,7 @@ SOMEBODY_ELSE = re.compile(_OTHERS)
 _BORROWED = re.compile(rf"({_OTHERS}|非本人)的?(电话|手机|号码)|(电话|手机号?|号码)[是为系]其?({_OTHERS})")
 _HOLDER = re.compile(rf"\(?([大二三小外]?(?:{_OTHERS}))的?(?:电话|手机|号码)?[:)]?")
 _NUMBER = re.compile(r"\d{7,}")
+_PHONES = re.compile(r"1\d\d[- ]?\d{4}[- ]?\d{4}|0\d{2,3}[-) ]?\d{7,8}")
 
 
 def screen_owners(
@@ -46,11 +48,12 @@ def screen_residents(
     present_rows: Container[int],
     demo: bool,
     takes_contacts: bool = False,
+    asks_phones: bool = False,
 ) -> Iterator[Line]:
     """Yield the rows of a roster with unusable phones and relations removed; record faults and warnings.
 
     With `takes_contacts`, a phone that is marked as a relative's becomes the row's emergency contact, unless
-    the row already has one.
+    the row already has one. With `asks_phones`, a cell with several phones is a question.
     """
     reader = PresenceReader(columns, RESIDENTS)
     of_others = [
@@ -67,8 +70,11 @@ def screen_residents(
         if (cell := cells.pop("phone", None)) is not None:
             phone = _parse_phone_or_none(cell.text, demo=demo)
             is_borrowed = _is_borrowed(line, phone, reader, of_others)
+            several = [] if phone else [each for each in list_phones(cell.text) if is_phone(each, demo=demo)]
             if phone is not None and not is_borrowed:
                 cells["phone"] = Cell(phone)
+            elif len(several) > 1 and asks_phones and cells.keys() & {"id_number", "birthday"}:
+                _choose_phone(line.number, several, cells, faults, takes_contacts=takes_contacts)
             elif "id_number" in cells or "birthday" in cells:
                 code = "phone_of_another" if is_borrowed else "phone_left_out"
                 contact = _parse_contact(cell.text, demo=demo) if takes_contacts and is_borrowed else {}
@@ -81,6 +87,27 @@ def screen_residents(
                 # Nothing else identifies this person, so the parser reports what is wrong with the phone.
                 cells["phone"] = cell
         yield line._replace(cells=cells)
+
+
+def list_phones(text: str) -> list[str]:
+    """Return the different phone numbers in a text, as digits."""
+    return [*dict.fromkeys(re.sub(r"\D", "", each) for each in _PHONES.findall(to_half_width(text)))]
+
+
+def _choose_phone(
+    row: int, phones: list[str], cells: dict[str, Cell], faults: Faults, *, takes_contacts: bool
+) -> None:
+    """Keep the phone that is said to be the person's own, and the next one as the emergency number.
+
+    A warning keeps the row in the result file if any number finds no place.
+    """
+    answer = faults.ask(row, "phone", "two_phones")
+    if answer in {ImportAnswer.FIRST, ImportAnswer.SECOND}:
+        cells["phone"] = Cell(phones.pop(0 if answer is ImportAnswer.FIRST else 1))
+    if takes_contacts and cells.keys().isdisjoint({"emergency_name", "emergency_phone"}):
+        cells["emergency_phone"] = Cell(phones.pop(0))
+    if phones:
+        faults.warn(row, "phone", "other_phone_left_out" if "phone" in cells else "two_phones")
 
 
 def collect_mentions(table: Table, kind: ImportKind, rows: Container[int]) -> tuple[RowMention, ...]:

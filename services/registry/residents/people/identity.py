@@ -68,6 +68,10 @@ class Register:
         """Return a household's current residents with this birthday."""
         return self._by_age.get((household, birthday), ())
 
+    def list_residents(self) -> list[RegisteredPerson]:
+        """Return the indexed persons who have a home now."""
+        return [each for found in self._by_age.values() for each in found]
+
     def list_households(self) -> set[str]:
         """Return the current households of the indexed persons."""
         return {household for household, _ in self._by_age}

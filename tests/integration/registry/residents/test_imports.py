@@ -335,7 +335,7 @@ def test_a_file_is_not_kept_nor_a_hash_of_it(estate: Database) -> None:
 def test_thousands_of_persons_are_taken_at_once(estate: Database) -> None:
     doors = [row[0] for row in rows(estate, "SELECT code FROM place WHERE tier = 'household' ORDER BY code")]
     lines = [
-        (doors[number % 3000], "其他", "王小花", "", "1970-01-01", f"120{number:08d}", "")
+        (doors[number % 3000], "其他", "王小花", "", "1970-02-01", f"120{number:08d}", "")
         for number in range(3_000)
     ]
     assert taken(estate, a_workbook(PERSONS, *lines))["new"] == 3_000

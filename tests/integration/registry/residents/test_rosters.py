@@ -267,7 +267,7 @@ class TestAPredecessorsLedger:
         self, estate: Database, head: str, his: tuple[str, str], hers: str, codes: list[str]
     ) -> None:
         imported(estate, a_csv(self.HEADING, (AT_HOME, head, "1950-01-01", "户主")), CLERK)
-        others = [(f"四矿小区1-1-90{n}", f"李{x}", "1970-01-01", "其他") for n, x in enumerate("甲乙丙丁")]
+        others = [(f"四矿小区1-1-90{n}", f"李{x}", "1970-02-01", "其他") for n, x in enumerate("甲乙丙丁")]
         content = a_csv(self.HEADING, (AT_HOME, "郝守田", *his), ("", "乔改兰", "1942-06-01", hers), *others)
         found = imported(estate, content, CLERK, choice=ASK, skip_faulty=True)
         assert ([each.code for each in found.faults], found.new) == (codes, 6 - len(codes))

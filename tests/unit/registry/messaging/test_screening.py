@@ -85,7 +85,7 @@ def test_other_words_raise_nothing(cells):
         ({"电话": f"{PHONE}（非本人）"}, "phone_left_out"),
         ({"电话": "停机"}, "phone_left_out"),
         ({"电话": "7071234"}, "phone_left_out"),
-        ({"关系": "夫妻"}, "relation_left_out"),
+        ({"关系": "父子"}, "relation_left_out"),
         ({"关系": "媳妇"}, "relation_left_out"),
     ],
 )

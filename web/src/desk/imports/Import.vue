@@ -82,6 +82,13 @@ function onOptionChange() {
   if (source.value && job.value?.dry_run !== false) void importing.run(() => check(source.value!))
 }
 
+/** Read columns as other fields. A column has one field, so its earlier choice goes. */
+function remap(columns: Record<string, string>) {
+  const headings = Object.values(columns)
+  const kept = Object.entries(source.value!.columns).filter(([, heading]) => !headings.includes(heading))
+  return check({ ...source.value!, columns: { ...Object.fromEntries(kept), ...columns } })
+}
+
 async function checkAgain(answers: ImportAnswers) {
   await startImport({ ...checkedFile.value!, ...answers }, { dry_run: true, skip_faulty: true })
   void pollImport(polling.signal)
@@ -143,9 +150,11 @@ async function importCheckedFile() {
           :has-file="!!checkedFile"
           :present-rows="checkedFile?.presentRows ?? []"
           :estates="checkedFile?.estates"
+          :answers="checkedFile?.answers"
           :busy="importing.busy"
           :is-unanswered="isUnanswered"
           @confirm="importing.run(importCheckedFile)"
+          @remap="columns => importing.run(() => remap(columns))"
           @answer="answers => importing.run(() => checkAgain(answers))"
         />
       </ImportFlow>

@@ -9,6 +9,9 @@ import { t as frameWords } from '../frame/words'
 import type { ImportAnswers } from './job'
 import NewPlaces from './NewPlaces.vue'
 import { groupRowsByError, missingColumns, rowErrors } from './preview'
+import Doubts from './roster/Doubts.vue'
+import PreviewRows from './roster/PreviewRows.vue'
+import { t as rosterWords } from './roster/words'
 import RowQuestions from './RowQuestions.vue'
 import { t } from './words'
 
@@ -19,14 +22,23 @@ const props = defineProps<{
   /** The rows that had been confirmed when the file was checked. */
   presentRows: number[]
   estates?: Record<string, string> | undefined
+  answers?: Record<string, string> | undefined
   busy: boolean
   /** The real import was sent but has had no response, so `job` is still the dry run. */
   isUnanswered: boolean
 }>()
-const emit = defineEmits<{ confirm: []; answer: [answers: ImportAnswers] }>()
+const emit = defineEmits<{ confirm: []; answer: [answers: ImportAnswers]; remap: [columns: Record<string, string>] }>()
 
 const tickedRows = ref([...props.presentRows])
 const chosenEstates = ref<Record<string, string>>({ ...props.estates })
+const chosenAnswers = ref<Record<string, string>>({ ...props.answers })
+const canAnswer = computed(() => props.job.dry_run && props.hasFile)
+/** A doubt about a whole column must be settled; single cells are left out if nobody answers. */
+const hasOpenColumns = computed(
+  () =>
+    (!!props.job.misplaced?.length && props.answers?.misplaced_column !== 'yes') ||
+    !!props.job.doubts?.some(({ code, unanswered }) => code === 'phones_slipped' && unanswered),
+)
 /** Each doubtful name with the one that it resembles. Corrected names stay, so that the answer can be changed. */
 const similarEstates = computed(() => {
   const similar = new Map(Object.entries(props.estates ?? {}).filter(([written, meant]) => written !== meant))
@@ -39,13 +51,15 @@ const hasOpenEstates = computed(() => [...similarEstates.value.keys()].some(each
 const hasNewAnswers = computed(
   () =>
     Object.entries(chosenEstates.value).some(([written, meant]) => props.estates?.[written] !== meant) ||
+    JSON.stringify(chosenAnswers.value) !== JSON.stringify(props.answers ?? {}) ||
     tickedRows.value.length !== props.presentRows.length ||
     tickedRows.value.some(row => !props.presentRows.includes(row)),
 )
 const questions = computed(() =>
   (props.job.mentions ?? []).map(({ row, name, words }) => ({ row, label: t.mention(row, name, words) })),
 )
-const rowsByWarning = computed(() => groupRowsByError(props.job.warnings ?? []))
+const isAsked = (code: string) => canAnswer.value && props.job.doubts?.some(each => each.code === code)
+const rowsByWarning = computed(() => groupRowsByError((props.job.warnings ?? []).filter(({ code }) => !isAsked(code))))
 
 const heading = computed(() => {
   const { state, dry_run: isDryRun, faulty } = props.job
@@ -67,13 +81,14 @@ const hasChanges = computed(() =>
 const canImport = computed(() => props.job.dry_run && props.job.state === 'done' && hasChanges.value)
 const MAX_ROWS_PER_ERROR = 5
 const MAX_LISTED_ROWS = 50
-/** Whether some faulty rows are not shown, because the server or this page cut the list short. */
-const hasMoreErrors = computed(
-  () =>
-    new Set(props.job.faults.map(({ row }) => row)).size < props.job.faulty ||
-    [...rowsByError.value.values()].some(rows => rows.length > MAX_ROWS_PER_ERROR),
-)
-const formatRows = (rows: readonly number[]): string => rows.join(inChinese() ? '、' : ', ')
+/** Count the rows that a summary by message does not name. */
+const countUnnamed = (rowsByText: Map<string, number[]>, total = 0): number =>
+  total - new Set([...rowsByText.values()].flatMap(rows => rows.slice(0, MAX_ROWS_PER_ERROR))).size
+const moreErrors = computed(() => countUnnamed(rowsByError.value, props.job.faulty))
+const moreWarnings = computed(() => countUnnamed(rowsByWarning.value, props.job.warned))
+const formatRows = (rows: readonly number[]): string =>
+  rows.slice(0, MAX_LISTED_ROWS).join(inChinese() ? '、' : ', ') +
+  (rows.length > MAX_LISTED_ROWS ? t.andMore(rows.length - MAX_LISTED_ROWS) : '')
 /** Name the first rows that have a message, each with its person and cell. */
 function quoteRows(text: string, rows: number[]): string[] {
   const { faults, warnings = [], quotes = [] } = props.job
@@ -84,11 +99,7 @@ function quoteRows(text: string, rows: number[]): string[] {
   })
   return rows.length > labels.length ? [...labels, '…'] : labels
 }
-const skippedRowsText = computed(
-  () =>
-    formatRows(props.job.passed_over.slice(0, MAX_LISTED_ROWS)) +
-    (props.job.passed_over.length > MAX_LISTED_ROWS ? '…' : ''),
-)
+const skippedRowsText = computed(() => formatRows(props.job.passed_over))
 </script>
 
 <template>
@@ -101,6 +112,7 @@ const skippedRowsText = computed(
       </p>
       <p v-for="each in missingColumnNames" :key="each" class="fault">{{ t.missing[each] }}</p>
       <p v-if="canImport && hasFile && hasOpenEstates" class="fault">{{ t.mayBeMisspelt }}</p>
+      <p v-if="canAnswer && hasOpenColumns" class="fault">{{ rosterWords.answerFirst }}</p>
     </div>
     <p v-if="job.state === 'failed'">{{ t.failedHow }}</p>
     <dl v-else class="counts">
@@ -109,8 +121,16 @@ const skippedRowsText = computed(
         <dd>{{ job[each] }}</dd>
       </div>
     </dl>
+    <Doubts
+      v-if="canAnswer"
+      v-model="chosenAnswers"
+      :doubts="job.doubts ?? []"
+      :misplaced="job.misplaced ?? []"
+      :disabled="busy"
+      @remap="emit('remap', $event)"
+    />
     <p v-if="job.other_phones?.length">
-      {{ t.otherPhones(job.other_phones.length, formatRows(job.other_phones.slice(0, MAX_LISTED_ROWS))) }}
+      {{ t.otherPhones(job.other_phones.length, formatRows(job.other_phones)) }}
     </p>
     <div v-if="job.warned">
       <p>
@@ -120,6 +140,7 @@ const skippedRowsText = computed(
         <p>{{ text }}</p>
         <p v-for="each in quoteRows(text, rows)" :key="each" class="soft">{{ each }}</p>
       </template>
+      <p v-if="moreWarnings > 0">{{ t.more(moreWarnings) }}</p>
       <p v-if="canDownload">
         <a :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ t.downloadWarned }}</a>
       </p>
@@ -142,6 +163,14 @@ const skippedRowsText = computed(
         @update:model-value="chosenEstates[written] = $event"
       />
     </template>
+    <PreviewRows
+      v-if="job.preview?.items.length"
+      :key="job.import_id"
+      :import-id="job.import_id"
+      :first="job.preview"
+      :is-roster="job.kind === 'persons'"
+      :is-dry-run="job.dry_run"
+    />
     <NewPlaces v-if="job.new_places" :places="job.new_places" :is-saved="!job.dry_run" />
     <div class="actions">
       <button
@@ -149,12 +178,14 @@ const skippedRowsText = computed(
         type="button"
         class="button main"
         :disabled="busy"
-        @click="emit('answer', { presentRows: tickedRows, estates: { ...chosenEstates } })"
+        @click="
+          emit('answer', { presentRows: tickedRows, estates: { ...chosenEstates }, answers: { ...chosenAnswers } })
+        "
       >
         {{ t.checkAgain }}
       </button>
       <button
-        v-else-if="canImport && hasFile && !hasOpenEstates"
+        v-else-if="canImport && hasFile && !hasOpenEstates && !hasOpenColumns"
         type="button"
         class="button main"
         :disabled="busy"
@@ -188,7 +219,7 @@ const skippedRowsText = computed(
           </tr>
         </tbody>
       </table>
-      <p v-if="hasMoreErrors">{{ t.more }}</p>
+      <p v-if="moreErrors > 0">{{ t.more(moreErrors) }}</p>
     </template>
     <p v-if="skippedRowsText" class="soft">{{ t.passedOver(skippedRowsText) }}</p>
   </section>

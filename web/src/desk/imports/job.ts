@@ -20,9 +20,11 @@ export interface ImportFile {
   presentRows?: number[]
   /** The right name of each doubtful estate; its own, if it is really new. */
   estates?: Record<string, string>
+  /** The answers about doubtful cells, by a question's key or by the code of all like questions. */
+  answers?: Record<string, string>
 }
 
-export type ImportAnswers = Pick<ImportFile, 'presentRows' | 'estates'>
+export type ImportAnswers = Pick<ImportFile, 'presentRows' | 'estates' | 'answers'>
 
 const POLL_MS = 1000
 const UPLOAD_TIMEOUT_S = 180
@@ -70,12 +72,13 @@ export async function restoreImport(): Promise<void> {
 
 /** Upload a file and start its job. Throws: Problem, Unreachable. */
 export async function startImport(upload: ImportFile, mode: { dry_run: boolean; skip_faulty: boolean }): Promise<void> {
-  const { source, presentRows, estates = {}, ...options } = upload
+  const { source, presentRows, estates = {}, answers = {}, ...options } = upload
   const body = buildUpload(source, {
     ...options,
     ...mode,
     present_rows: presentRows,
     estates: JSON.stringify(estates),
+    answers: JSON.stringify(answers),
     language: inChinese() ? 'zh' : 'en',
   })
   const previousId = submittedDryRunId.value

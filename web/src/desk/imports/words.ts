@@ -82,7 +82,9 @@ const zh = {
   faults: '有错误的行',
   row: '哪一行',
   wrong: '原因',
-  more: '这里只列出一部分，其余在下载的表格中。',
+  more: (count: number): string => `另有${count}行，见“逐行核对”或下载的表格。`,
+  andMore: (count: number): string => `及另外${count}`,
+  tickAll: '全部勾选',
   otherPhones: (count: number, rows: string): string =>
     `有${count}人的电话与登记的不同，没有改动，请核对这些行：${rows}。要以文件为准，请由社区勾选“更正已登记的内容”后重新导入。`,
   passedOver: (rows: string): string => `第${rows}行是合计、备注或空户等，没有当作居民或房屋。`,
@@ -213,7 +215,9 @@ const en: typeof zh = {
   faults: 'Rows with errors',
   row: 'Row',
   wrong: 'What is wrong',
-  more: 'These are only some. The others are in the table that you can download.',
+  more: count => `${count} more: see the list of rows, or the table that you can download.`,
+  andMore: count => ` and ${count} more`,
+  tickAll: 'Tick all',
   otherPhones: (count, rows) =>
     `Phones that differ from the record and were not changed: ${count}. See rows ${rows}. To take them, the community imports the file again with corrections.`,
   passedOver: rows => `Rows that are no person or flat, such as totals, notes and vacant homes: no. ${rows}`,

@@ -93,7 +93,11 @@ def place_rows(
 
 def _is_vacant(line: Line) -> bool:
     name = line.text("name")
-    return (name and name.strip("()（）")) in _NOBODY and not line.hidden and line.cells.keys() <= _OF_A_HOME
+    return (
+        (name and name.strip("()（）")) in _NOBODY
+        and not (line.hidden or line.struck)
+        and line.cells.keys() <= _OF_A_HOME
+    )
 
 
 def _read_code(line: Line, columns: Sequence[str]) -> str:
