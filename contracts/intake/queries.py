@@ -85,7 +85,7 @@ class ListCases(IntakeQuery[CasePage]):
     state: Code | None = None
     community: Code | None = None
     grid: Code | None = None
-    category: Code | None = None
+    category: Annotated[Code, described("A category, or a group of any level.")] | None = None
     lead: Code | None = None
     mine: bool = False
     archivable: Annotated[bool, described("Closed, and the archivist can archive it now.")] = False

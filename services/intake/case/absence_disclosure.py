@@ -9,8 +9,9 @@ from contracts.vocabulary import Role
 from services.intake.case.absences import is_secret, list_absences
 from services.intake.case.case import Case
 from services.intake.case.disclosure import Access, find_department_disclosure, find_disclosure
+from services.intake.case.own_category import is_responsible_for
 from services.intake.case.steps.reaching import is_kept_from_department
-from services.intake.reference.repository import CategoryStore, DepartmentStore
+from services.intake.reference.repository import DepartmentStore
 
 
 def may_tell_department(connection: Connection, case: Case, department: str | None) -> bool:
@@ -20,11 +21,10 @@ def may_tell_department(connection: Connection, case: Case, department: str | No
     if department == COMMUNITY_WORK:
         return not is_secret(case)
     known = DepartmentStore.find(connection, [department]).get(department)
-    categories = CategoryStore.find(connection, [case.category or ""]).values()
     return not is_kept_from_department(
         case,
         department_name="" if known is None else known.name,
-        is_responsible=any(each.department == department for each in categories),
+        is_responsible=is_responsible_for(connection, department, case),
     )
 
 

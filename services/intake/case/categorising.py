@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from services.intake.case.case import Case
 from services.intake.reference.values import Category
 
 CATEGORY_FIELDS = ("category", "kind", "urgency", "stated_traits", "traits_for")
@@ -19,3 +20,13 @@ def copy_category(category: Category | None) -> dict[str, Any]:
 def copy_traits(category: Category) -> dict[str, Any]:
     """Return the fields in which a case keeps the traits of its category."""
     return {"stated_traits": category.traits, "traits_for": category.code}
+
+
+def is_category_of(case: Case, category: Category | None) -> bool:
+    """Return whether a category is still the one that a case got: in its code, meaning and procedure."""
+    if category is None or category.code != case.category:
+        return False
+    return (category.traits.meaning, category.traits.procedure) == (
+        case.traits.meaning,
+        case.traits.procedure,
+    )

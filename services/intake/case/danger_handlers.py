@@ -23,6 +23,7 @@ from contracts.vocabulary import Role
 from services.intake.case import models
 from services.intake.case.authority import is_staff_for
 from services.intake.case.case import Case
+from services.intake.case.categorising import is_category_of
 from services.intake.case.lists.expressions import DANGER_RANK, IS_OPEN
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
@@ -103,6 +104,8 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
 def _dismiss(case: Case, dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
     code = case.category if case.danger.former_routing is None else case.danger.former_routing.category
     named, is_only_rescue = find_category(uow, code), get_recogniser(uow).is_only_rescue(code)
+    if code == case.category and not is_category_of(case, named):
+        named = None
     outcome = danger.dismiss(
         case, dismissal, uow.principal, named, is_only_rescue=is_only_rescue, now=uow.now
     )

@@ -113,7 +113,7 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
 
 
 def _is_complaint_category(code: str | None, uow: UnitOfWork) -> bool:
-    """Return whether a code is for complaints about staff, even if it was retired while the report waited."""
+    """Return whether a code is for complaints about staff, even a retired one, which a danger may name."""
     named = uow.store(CategoryStore).get(code) if code is not None and is_code(code) else None
     return named is not None and named.traits.procedure is Procedure.COMPLAINT
 

@@ -64,12 +64,14 @@ from services.intake.case.guard_input import Related
 from services.intake.case.joining.members import count_members, list_latest_members
 from services.intake.case.lifecycle import CASE, RELEASERS
 from services.intake.case.lists import reads as list_reads
+from services.intake.case.lists.category_groups import expand_group
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import find_handled_cases
 from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
 from services.intake.case.lists.own_reports import find_joined_in_secret
 from services.intake.case.lists.related import add_matches, build_scope, find_related_cases, read_meaning
 from services.intake.case.outcome.repository import find_awaiting_answer
+from services.intake.case.own_category import is_responsible_for
 from services.intake.case.permissions import find_role
 from services.intake.case.records import get_application, get_decision
 from services.intake.case.states import UNRESOLVED, Step
@@ -89,7 +91,6 @@ from services.intake.case.views import (
     list_visible_evidence_with_stages,
 )
 from services.intake.reference.public_categories import load_public_meanings
-from services.intake.reference.repository import CategoryStore
 
 WAIT_S = 2.0
 _LOOK_AGAIN_S = 0.03
@@ -176,9 +177,8 @@ def get_reporter_for_department(
         case = reads.find_case(connection, query.case_id)
         if case is None or find_department_disclosure(principal, case) is None:
             raise NotFound
-        categories = CategoryStore.find(connection, [case.category or ""]).values()
+        is_responsible = is_responsible_for(connection, principal.department, case)
         timeline = reads.load_timeline(connection, case.case_id)
-    is_responsible = any(each.department == principal.department for each in categories)
     account = get_reporter_to_ring(case, department_name=query.department_name, is_responsible=is_responsible)
     return ReporterToCall(
         account_id=account, number=case.number, stated_phone=find_stated_phone(case, timeline)
@@ -311,8 +311,10 @@ def _read_page(
     )
     if filters.related:
         with database.snapshot() as connection:
+            listing = expand_group(connection, listing)
             return _read_page_with_related(connection, principal, listing, cursor=cursor, limit=limit)
     with database.reading() as connection:
+        listing = expand_group(connection, listing)
         found = list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
         cases = reads.find_cases(connection, (line.summary.case_id for line in found))
         asked = find_awaiting_answer(connection, cases.values(), principal.account)

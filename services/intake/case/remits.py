@@ -9,6 +9,7 @@ from chassis.refusal import Invalid
 from contracts.intake.views.cases import CaseReceipt
 from services.intake.case.advancing import Actor
 from services.intake.case.case import Case
+from services.intake.case.own_category import find_own_category
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import MergedStore
 from services.intake.case.states import UNRESOLVED, By, State
@@ -84,7 +85,7 @@ def _reassign(case: Case, uow: UnitOfWork, *, to: str | None = None) -> bool:
 
     The default is the lead for the case's place.
     """
-    category = find_category(uow, case.category)
+    category = find_own_category(uow, case)
     if category is None or case.state not in _WITH_A_LEAD:
         return False
     lead = to or choose_lead(case, category)

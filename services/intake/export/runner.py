@@ -13,6 +13,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.jobs.runner import JobRunner
 from contracts.intake.views.cases import PageOrder
 from services.intake.case.lists import reads
+from services.intake.case.lists.category_groups import expand_group
 from services.intake.case.lists.filters import Cursor
 from services.intake.case.lists.reads import ListRow
 from services.intake.export import export as exports
@@ -31,7 +32,7 @@ def _write_chunk(export: Export, uow: UnitOfWork, _database: Database) -> None:
     """Write an export's next chunk, and end the export if that was the last or it has too many rows."""
     lines = reads.read_page(
         uow.connection,
-        export.listing,
+        expand_group(uow.connection, export.listing),
         behind=export.behind,
         limit=ROWS_PER_CHUNK,
         further=table.EXTRA_COLUMNS,

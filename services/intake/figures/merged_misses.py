@@ -16,6 +16,7 @@ import sqlalchemy as sa
 
 from chassis.context import Context
 from chassis.data.engine import Database
+from contracts.categories import Flag
 from services.intake.case import reads
 from services.intake.case.advancing import Actor, Entry, Outcome, advance, chain_step
 from services.intake.case.case import Case
@@ -27,6 +28,7 @@ from services.intake.figures.tally import NO_PLACE, Tally
 
 # No limit is missed during a suspension, so a suspended case takes one over once it is resumed.
 _TAKING_OVER = STILL_OPEN - {State.SUSPENDED}
+_COUNTED_APART = [Flag.COUNTED_AS_DISPUTE.value, Flag.COUNTED_AS_PETITION.value]
 # The published times would tie a confidential report to the place of its main case. Disputes and petitions
 # are not in the on-time rate.
 _NOT_CARRIED = sa.text("""
@@ -40,7 +42,7 @@ WITH RECURSIVE members AS (
 SELECT DISTINCT ON (m.main_id) m.main_id, m.case_id
 FROM members AS m JOIN figure_case AS f USING (case_id) JOIN figure_case AS main ON main.case_id = m.main_id
 WHERE f.department IS NOT NULL AND :no_place NOT IN (f.grid, main.grid)
-AND left(f.category, 2) NOT IN ('06', '07')
+AND NOT (SELECT stated_traits -> 'flags' ?| :apart FROM cases WHERE case_id = m.case_id)
 AND NOT coalesce(main.tally -> 'missed_by', '[]') @> (f.tally -> 'missed_by')
 LIMIT 100
 """)
@@ -57,7 +59,7 @@ class _Miss(NamedTuple):
 def carry_over_misses(database: Database) -> None:
     """Copy the limits that merged reports missed to their open main cases, once for each department."""
     with database.writing(Context.for_system()) as uow:
-        found = uow.connection.execute(_NOT_CARRIED, {"no_place": NO_PLACE})
+        found = uow.connection.execute(_NOT_CARRIED, {"no_place": NO_PLACE, "apart": _COUNTED_APART})
         late_report: dict[UUID, UUID] = {row.main_id: row.case_id for row in found}
         for locked in uow.store(CaseStore).lock_unlocked(list(late_report)) if late_report else ():
             main, entries = locked, uow.store(Timeline).timeline_of(locked)

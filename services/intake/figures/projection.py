@@ -3,7 +3,6 @@
 from collections import defaultdict
 from uuid import UUID
 
-import msgspec
 from sqlalchemy import Connection
 
 from chassis.context import Context
@@ -77,7 +76,7 @@ def update_tallies(
         tally = after.get(entry.case_id) or Tally.start(entry, community=place.community, grid=place.grid)
         after[entry.case_id] = tally.with_entry(entry)
     # A place may have been corrected or made secret since.
-    return {key: msgspec.structs.replace(tally, **places[key]._asdict()) for key, tally in after.items()}
+    return {key: tally.with_attribution(places[key]) for key, tally in after.items()}
 
 
 def compute_deltas(before: dict[UUID, Tally], after: dict[UUID, Tally]) -> Deltas:

@@ -1,7 +1,7 @@
 """Query handlers for figures and rankings."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 from uuid import UUID
@@ -107,11 +107,18 @@ def _load_figures(database: Database, scope: Scope, query: GetFigures | RankComm
 
 
 def compute_figures(
-    connection: Connection, scope: Scope, period: Period, *, now: datetime, cut_on: date | None = None
+    connection: Connection,
+    scope: Scope,
+    period: Period,
+    *,
+    now: datetime,
+    cut_on: date | None = None,
+    transfers: Mapping[str, Mapping[str, int]] | None = None,
 ) -> views.Figures:
     """Compute all figures for each group of a scope, using the given connection and time.
 
-    With `cut_on`, cases are grouped by the community that their grid belonged to on that day.
+    With `cut_on`, cases are grouped by the community that their grid belonged to on that day. `transfers`
+    are added to the groups' counters.
     """
     calendar = read_calendar(connection)
     working_days = count_working_days(period.since, period.last, calendar)
@@ -120,6 +127,8 @@ def compute_figures(
     counted = reads.sum_counters(connection, summed, period)
     for group, number in reads.count_overdue(connection, summed, period, now).items():
         counted.setdefault(group, {})[OVERDUE] = number
+    if transfers:
+        counted = _apply_transfers(counted, transfers)
     for group, grids in _count_grids(summed, counted, communities).items():
         counted.setdefault(group, {})[CAPACITY] = grids * working_days
     if cut_on is not None:
@@ -142,6 +151,16 @@ def compute_figures(
         provisional=calendar.is_provisional(period.since, period.last),
         groups=groups,
     )
+
+
+def _apply_transfers(
+    counted: dict[str, dict[str, int]], transfers: Mapping[str, Mapping[str, int]]
+) -> dict[str, dict[str, int]]:
+    """Add to the counters of groups, and leave out the groups that have no cases afterwards."""
+    found = defaultdict[str, Counter[str]](Counter)
+    for group, counts in (*counted.items(), *transfers.items()):
+        found[group].update(counts)
+    return {group: dict(counts) for group, counts in found.items() if any(counts.values())}
 
 
 def _sum_by_community(

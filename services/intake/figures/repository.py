@@ -11,13 +11,17 @@ from sqlalchemy import Connection
 
 from chassis.data import bulk
 from chassis.data.sql import equals_any
+from contracts.categories import Purpose, Traits
+from contracts.procedures import Procedure
 from services.intake.case import models
 from services.intake.case.advancing import Entry
 from services.intake.case.lists.expressions import IS_COMPLAINT, IS_CONFIDENTIAL
 from services.intake.case.repository import Timeline
 from services.intake.case.timeline_feed import TimelineReader
+from services.intake.figures.cohorts import CountedAs
 from services.intake.figures.models import cases, cursor, months, sums
 from services.intake.figures.tally import COUNTERS, NO_PLACE, Attribution, Scope, Tally, compute_counters
+from services.intake.reference.repository import CategoryStore
 
 _ENTRIES = (
     "JOIN unnest(%(ids)s::uuid[], %(positions)s::int[]) AS counted (id, last) "
@@ -25,9 +29,9 @@ _ENTRIES = (
 )
 _TALLIES = sa.text("SELECT tally::text FROM figure_case WHERE case_id = ANY(:ids)")
 c = models.cases.c
-_PLACES = sa.select(c.case_id, c.community, c.grid, IS_CONFIDENTIAL, IS_COMPLAINT).where(
-    equals_any(c.case_id, "ids")
-)
+_PLACES = sa.select(
+    c.case_id, c.community, c.grid, IS_CONFIDENTIAL, IS_COMPLAINT.label("is_complaint"), c.stated_traits
+).where(equals_any(c.case_id, "ids"))
 _OUTDATED = sa.text("SELECT case_id FROM figure_case WHERE outdated LIMIT :limit")
 _LOCK = sa.text("SELECT FROM figure_cursor FOR UPDATE")
 _KEEP_CASE = "ON CONFLICT (case_id) DO UPDATE SET " + ", ".join(
@@ -55,18 +59,29 @@ def load_tallies(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID,
 
 
 def load_attributions(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, Attribution]:
-    """Return the place for which each case counts.
+    """Return what each case counts for.
 
     A confidential case counts for no place, because a place's daily count would show where its reporter
     lives.
     """
-    found = connection.execute(_PLACES, {"ids": list(case_ids)})
-    return {
-        case_id: Attribution(NO_PLACE, NO_PLACE, is_complaint)
-        if is_confidential or is_complaint
-        else Attribution(community, grid)
-        for case_id, community, grid, is_confidential, is_complaint in found
-    }
+    rows = connection.execute(_PLACES, {"ids": list(case_ids)}).all()
+    common = find_common_complaint_code(connection) if any(row.is_complaint for row in rows) else None
+    found = {}
+    for case_id, community, grid, is_confidential, is_complaint, stated_traits in rows:
+        traits = msgspec.convert(stated_traits or {}, Traits)
+        found[case_id] = Attribution(
+            *((NO_PLACE, NO_PLACE) if is_confidential else (community, grid)),
+            district_only=is_complaint,
+            counted_as=CountedAs.of(traits),
+            common_category=common if traits.procedure is Procedure.COMPLAINT else None,
+        )
+    return found
+
+
+def find_common_complaint_code(connection: Connection) -> str | None:
+    """Return the code under which all complaints about staff are counted: that of their default category."""
+    known = CategoryStore.read(connection, "ORDER BY valid_to DESC, valid_from DESC, code", {})
+    return next((each.code for each in known if each.traits.serves(Purpose.STAFF_COMPLAINT)), None)
 
 
 def list_outdated(connection: Connection, *, limit: int) -> list[UUID]:

@@ -9,9 +9,11 @@ from uuid import UUID
 import msgspec
 
 from chassis.local_time import to_local_day
+from contracts.legacy_categories import infer_traits
 from contracts.vocabulary import SATISFIED_FROM
 from services.intake.case.advancing import Entry
 from services.intake.case.states import By, State, Step
+from services.intake.figures.cohorts import CountedAs
 
 _BEGINNINGS = frozenset({Step.REPORT, Step.SETTLE_ON_SPOT, Step.RESOLUTION_CERTIFIED})
 _REWORKS = frozenset({Step.FAIL_CHECK, Step.RECORD_DISSATISFIED, Step.REOPEN, Step.RESOLUTION_ADOPTED})
@@ -32,7 +34,7 @@ class Cohort(StrEnum):
     SPOT = "spot"  # 当场解决
 
 
-_GROUPS_APART = {"06": Cohort.DISPUTE, "07": Cohort.PETITION}
+_APART = {CountedAs.DISPUTE: Cohort.DISPUTE, CountedAs.PETITION: Cohort.PETITION}
 
 
 # The community and the grid of a case that counts for neither.
@@ -40,14 +42,17 @@ NO_PLACE = "-"
 
 
 class Attribution(NamedTuple):
-    """The place for which a case is counted.
+    """What a case is counted for, as far as its timeline does not say it.
 
-    A `district_only` case is not counted for its department either.
+    A `district_only` case is not counted for its department either. A complaint about staff counts for the
+    `common_category` of all complaints, because its own may tell which department it is about.
     """
 
     community: str
     grid: str
     district_only: bool = False
+    counted_as: CountedAs | None = None
+    common_category: str | None = None
 
 
 class Tally(msgspec.Struct, frozen=True, kw_only=True):
@@ -55,6 +60,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 
     `missed_by` lists the departments that were overdue when they returned the case or it was recalled.
     `contact_kept` is true if `contacted_in_time` comes from an earlier answer, not from the latest one.
+    `counted_as` is None in a tally that an earlier release wrote.
     """
 
     case_id: UUID
@@ -82,6 +88,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
     satisfied: int = 0
     missed_by: tuple[str, ...] = ()
     district_only: bool = False
+    counted_as: CountedAs | None = None
 
     @classmethod
     def start(cls, entry: Entry, *, community: str, grid: str) -> Self:
@@ -99,6 +106,16 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         """Return the tally with one more entry counted; a late fact only advances the position."""
         changes = {} if entry.late else self._compute_changes(entry)
         return msgspec.structs.replace(self, position=entry.position, state=entry.state, **changes)
+
+    def with_attribution(self, attribution: Attribution) -> Self:
+        """Return the tally with what its case is counted for now."""
+        changes = attribution._asdict()
+        common = changes.pop("common_category")
+        if self.category is None:
+            changes["counted_as"] = None
+        elif common is not None:
+            changes["category"] = common
+        return msgspec.structs.replace(self, **changes)
 
     def _compute_changes(self, entry: Entry) -> dict[str, object]:
         """Return the changes that a timeline entry makes to the tally's fields."""
@@ -187,9 +204,9 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         """The cohort in which the case is counted."""
         if self.begun_by is Step.SETTLE_ON_SPOT:
             return Cohort.SPOT
-        apart = _GROUPS_APART.get((self.category or "")[:2])
-        if apart is not None:
-            return apart
+        counted_as = self.counted_as or CountedAs.of(infer_traits(self.category, None, None))
+        if counted_as in _APART:
+            return _APART[counted_as]
         return Cohort.HEADLINE if self.role is By.GRID_WORKER else Cohort.OTHERS
 
     @property

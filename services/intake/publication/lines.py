@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Mapping
 from datetime import UTC, datetime
+from types import MappingProxyType
 from typing import NamedTuple
 
 from contracts.intake.views import figures as views
@@ -14,13 +15,17 @@ Facts = Callable[[Mapping[str, str], "Origin"], Line]
 
 
 class Origin(NamedTuple):
-    """The fields of a case that are published with its first entry; `district_only` hides its departments."""
+    """The fields of a case that are published with its first entry; `district_only` hides its departments.
+
+    `published_codes` has the published form of each category that is not published under its own code.
+    """
 
     number: str
     community: str
     grid: str
     anonymous: bool
     district_only: bool = False
+    published_codes: Mapping[object, str] = MappingProxyType({})
 
 
 def _build_report_fields(detail: Mapping[str, str], origin: Origin) -> Line:
@@ -117,6 +122,8 @@ def build_case_lines(entries: Iterable[Entry], origin: Origin) -> list[Line]:
 def _collect_facts(entry: Entry, origin: Origin) -> Line:
     fields = _FACTS.get(entry.step)
     facts = {} if fields is None or entry.late else fields(entry.detail, origin)
+    if facts.get("category") in origin.published_codes:
+        facts["category"] = origin.published_codes[facts["category"]]
     return facts | {"lead": None} if origin.district_only and "lead" in facts else facts
 
 

@@ -5,12 +5,15 @@ from collections.abc import Iterator
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
-from chassis.data.sql import Condition, bigint, equals_any, fetch_values, inline
+from chassis.data.sql import Condition, bigint, equals_any, fetch_values, inline, text_at
 from chassis.processing.queries import answer_anyone
+from contracts.categories import Flag
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import PublishedCase, PublishedCases
-from services.intake.case.lists.expressions import HIDES_PLACE, IS_PRIVATE, IS_WITHHELD
+from services.intake.case.lists.expressions import HIDES_PLACE, IS_PRIVATE, IS_WITHHELD, MEANING, has_flag
 from services.intake.case.models import cases
+from services.intake.reference.meanings import FIRST_MEANING, has_meaning, list_meaning_keys
+from services.intake.reference.public_categories import load_public_meanings
 
 MAX_PAGE_SIZE = 1_000
 c = cases.c
@@ -24,6 +27,11 @@ _CASES = sa.select(
     *(sa.case((~IS_WITHHELD, each)).label(each.name) for each in (c.category, c.lead, c.due_at)),
     sa.func.coalesce(_ENDED_AT, c.updated_at).label("updated_at"),
 ).order_by(c.reported_at.desc(), c.case_id.desc())
+# The standard categories, and those of earlier releases, are their own models. Any other must be chosen.
+_IS_LISTED_CATEGORY = sa.or_(
+    sa.and_(text_at(c.stated_traits, "resembles") == c.category, inline(FIRST_MEANING) == MEANING),
+    sa.and_(has_meaning(c.category, MEANING, "meanings"), has_flag(Flag.PUBLISHABLE)),
+)
 
 
 def list_published_cases(database: Database, query: ListPublishedCases) -> PublishedCases:
@@ -31,7 +39,8 @@ def list_published_cases(database: Database, query: ListPublishedCases) -> Publi
     page = _CASES.where(*_list_conditions(query))
     page = page.limit(max(0, min(query.limit, MAX_PAGE_SIZE))).offset(bigint(max(0, query.offset)))
     with database.reading() as connection:
-        return PublishedCases(items=tuple(fetch_values(connection, PublishedCase, page)))
+        params = {"meanings": list_meaning_keys(load_public_meanings(connection))}
+        return PublishedCases(items=tuple(fetch_values(connection, PublishedCase, page, params)))
 
 
 def _list_conditions(query: ListPublishedCases) -> Iterator[Condition]:
@@ -43,6 +52,7 @@ def _list_conditions(query: ListPublishedCases) -> Iterator[Condition]:
     if query.numbers or query.case_ids:
         return
     yield ~IS_PRIVATE
+    yield _IS_LISTED_CATEGORY
     if query.since is not None:
         yield c.reported_at >= query.since
     if query.until is not None:

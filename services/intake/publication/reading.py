@@ -1,5 +1,6 @@
 """SQL that reads the content of a publication, all from one snapshot."""
 
+from collections import ChainMap
 from collections.abc import Iterator, Mapping
 from datetime import datetime
 from itertools import groupby
@@ -8,23 +9,32 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data.sql import text_at
+from chassis.data.sql import equals_any, text_at
 from chassis.local_time import SHANGHAI
+from contracts.procedures import Procedure
 from services.intake.archive.log import format_time
 from services.intake.case import models
 from services.intake.case.advancing import Entry
 from services.intake.case.lists.expressions import HIDES_PLACE, IS_COMPLAINT
 from services.intake.figures import models as figures
-from services.intake.figures.reads import Period
+from services.intake.figures.cohorts import CountedAs
+from services.intake.figures.reads import IS_IN_PERIOD, Period
+from services.intake.figures.repository import find_common_complaint_code
 from services.intake.figures.tally import NO_PLACE, Tally
+from services.intake.publication.counted_codes import build_counted_code
 from services.intake.publication.lines import Line, Origin, build_case_lines
+from services.intake.reference.repository import CategoryStore
+from services.intake.reference.values import Category
 
 c, _ENTRY, _SEAL, _FIGURE = models.cases.c, models.timeline.c, models.seals.c, figures.cases.c
 _IN_PERIOD = sa.and_(c.reported_at >= sa.bindparam("begin"), c.reported_at < sa.bindparam("end"))
+_COUNTED_AS = text_at(_FIGURE.tally, "counted_as")
 _LIVES = (
     sa.select(c.number, c.community, c.grid, c.reporter_id.is_(None), IS_COMPLAINT, HIDES_PLACE)
+    .add_columns(c.category, _FIGURE.category, _COUNTED_AS)
     .add_columns(*(_ENTRY[name] for name in Entry.__struct_fields__))
     .join_from(models.cases, models.timeline, _ENTRY.case_id == c.case_id)
+    .join(figures.cases, _FIGURE.case_id == c.case_id)
     .where(_IN_PERIOD)
     .order_by(c.number, _ENTRY.position)
 )
@@ -32,6 +42,9 @@ _UNPLACED = (
     sa.select(sa.cast(_FIGURE.tally, sa.Text))
     .join_from(models.cases, figures.cases, _FIGURE.case_id == c.case_id)
     .where(_IN_PERIOD, HIDES_PLACE)
+)
+_COUNTED_CODES = (
+    sa.select(_FIGURE.category, _COUNTED_AS).where(IS_IN_PERIOD, _COUNTED_AS.is_not(None)).distinct()
 )
 _BEHIND = (
     sa.select(sa.func.count())
@@ -49,7 +62,6 @@ _SECOND_FORMAT = sa.text(
     "AND (missed_by <> '[]' OR tally ->> 'contact_kept' = 'true'))"
 )
 _LOG = sa.text("SELECT log_index, case_id, seal FROM case_seal WHERE log_index < :size ORDER BY log_index")
-_CATEGORIES = sa.text("SELECT code, kind FROM categories ORDER BY code")
 
 
 def _to_time_bounds(period: Period) -> dict[str, datetime]:
@@ -71,19 +83,36 @@ def needs_second_format(connection: Connection, period: Period) -> bool:
 
 def read_events(connection: Connection, period: Period, communities: Mapping[str, str]) -> Iterator[Line]:
     """Yield the entries of the period's cases by number and position; `communities` is keyed by grid."""
+    usual_codes: dict[object, str] = {each.code: code for each, code in _list_published_codes(connection)}
     fields, rows = Entry.__struct_fields__, connection.execute(_LIVES, _to_time_bounds(period))
     for of_case, life in groupby(rows, key=lambda row: row[: -len(fields)]):
-        number, community, grid, anonymous, is_complaint, hides_place = of_case
+        number, community, grid, anonymous, is_complaint, hides_place, own, counted, counted_as = of_case
+        codes: Mapping[object, str] = usual_codes
+        if counted is not None:
+            # The case keeps its way of being counted, whatever its code stands for by now.
+            code = build_counted_code(counted, counted_as and CountedAs(counted_as))
+            codes = ChainMap(dict.fromkeys({own or counted, counted}, code), usual_codes)
         community, grid = (NO_PLACE, NO_PLACE) if hides_place else (communities.get(grid, community), grid)
         entries = (
             msgspec.convert(dict(zip(fields, row[-len(fields) :], strict=True)), Entry) for row in life
         )
-        yield from build_case_lines(entries, Origin(number, community, grid, anonymous, is_complaint))
+        yield from build_case_lines(entries, Origin(number, community, grid, anonymous, is_complaint, codes))
 
 
 def load_unplaced_tallies(connection: Connection, period: Period) -> list[Tally]:
     """Return the tallies of the period's cases whose place is not published."""
     found = connection.scalars(_UNPLACED, _to_time_bounds(period))
+    return [msgspec.json.decode(each, type=Tally) for each in found]
+
+
+def load_prefixed_tallies(connection: Connection, period: Period) -> list[Tally]:
+    """Return the tallies of the period's cases whose category may be published with a prefix."""
+    used = connection.execute(_COUNTED_CODES, period._asdict())
+    codes = {code for code, counted_as in used if build_counted_code(code, CountedAs(counted_as)) != code}
+    query = sa.select(sa.cast(_FIGURE.tally, sa.Text)).where(
+        IS_IN_PERIOD, equals_any(_FIGURE.category, codes)
+    )
+    found = connection.scalars(query, period._asdict()) if codes else ()
     return [msgspec.json.decode(each, type=Tally) for each in found]
 
 
@@ -106,6 +135,15 @@ def read_log(connection: Connection, size: int) -> Iterator[Line]:
 
 
 def read_categories(connection: Connection) -> Iterator[Line]:
-    """Yield every category with the group in which it is counted."""
-    for code, kind in connection.execute(_CATEGORIES):
-        yield {"code": code, "kind": kind, "group": code[:2]}
+    """Yield every category with its group of the first level, and with its counted code if that differs."""
+    for each, code in _list_published_codes(connection):
+        line: Line = {"code": each.code, "kind": each.kind, "group": next(iter(each.groups), None)}
+        yield line if code == each.code else line | {"counted_code": code}
+
+
+def _list_published_codes(connection: Connection) -> Iterator[tuple[Category, str]]:
+    """Yield every category with the code under which its new cases are published."""
+    common = find_common_complaint_code(connection)
+    for each in CategoryStore.read(connection, "ORDER BY code", {}):
+        code = common if common and each.traits.procedure is Procedure.COMPLAINT else each.code
+        yield each, build_counted_code(code, CountedAs.of(each.traits))

@@ -22,10 +22,14 @@ def sum_by_group(tallies: Iterable[Tally], group_of: Mapping[str, str], *, now: 
     """Add up the counters of cases; `group_of` gives the group of each grid."""
     found = defaultdict[str, Counter[str]](Counter)
     for tally in tallies:
-        is_overdue = tally.runs and tally.due_at is not None and tally.due_at < now
-        lateness = MISSED if tally.misses else {OVERDUE: int(is_overdue)}
-        found[group_of.get(tally.grid, NO_PLACE)].update(compute_counters(tally) | lateness)
+        found[group_of.get(tally.grid, NO_PLACE)].update(count_at(tally, now))
     return found
+
+
+def count_at(tally: Tally, now: datetime) -> dict[str, int]:
+    """Return what a case adds to the counters of its places and its category at a time."""
+    is_overdue = tally.runs and tally.due_at is not None and tally.due_at < now
+    return compute_counters(tally) | (MISSED if tally.misses else {OVERDUE: int(is_overdue)})
 
 
 def move_to_no_place(found: Figures, tallies: Iterable[Tally], places: Mapping[str, str]) -> Figures:

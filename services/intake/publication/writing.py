@@ -20,6 +20,7 @@ from services.intake.figures.formulas import RANKED
 from services.intake.figures.reads import Period
 from services.intake.figures.tally import NO_PLACE, Scope
 from services.intake.publication import lines, reading, unplaced
+from services.intake.publication.counted_codes import compute_transfers
 from services.intake.publication.lines import Line
 from services.intake.reference.repository import find_district_code
 
@@ -70,8 +71,13 @@ def _write_publication(
     now = cell_now(connection)
     # The format gives each grid one community: that of the last day.
     cut = {Scope.COMMUNITY: period.last}
+    transfers = {
+        Scope.CATEGORY: compute_transfers(reading.load_prefixed_tallies(connection, period), now=now)
+    }
     found = {
-        each: queries.compute_figures(connection, each, period, now=now, cut_on=cut.get(each))
+        each: queries.compute_figures(
+            connection, each, period, now=now, cut_on=cut.get(each), transfers=transfers.get(each)
+        )
         for each in Scope
     }
     places = reads.load_grid_communities(connection, period, on=period.last)

@@ -16,6 +16,7 @@ from contracts.intake.table import TableQuery
 from contracts.intake.views.cases import PageOrder
 from services.intake.case.authority import Visibility, get_location_visibility, get_visibility
 from services.intake.case.lists import conditions, workload
+from services.intake.case.lists.category_groups import expand_group
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.expressions import IS_CURRENT_WAIT, IS_DUE_BY_DEPARTMENT, IS_OPEN, NEXT_DUE_AT
 from services.intake.case.lists.filters import parse_filters
@@ -71,7 +72,7 @@ def build_selection(
     """Return the SQL for the cases of a view that the caller may see. Raises: Forbidden, Invalid."""
     if (query.figure or query.work) and not get_visibility(principal).district:
         raise Forbidden
-    listing = _build_listing(principal, query)
+    listing = expand_group(connection, _build_listing(principal, query))
     tables: sa.FromClause = cases
     counts: Expression = sa.null()
     terms = [conditions.passes_filters(listing), *_list_progress_conditions(query, now=now)]

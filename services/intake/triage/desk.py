@@ -28,6 +28,7 @@ from services.intake.case.disclosure import Disclosure
 from services.intake.case.lifecycle import roles_of
 from services.intake.case.lists import conditions
 from services.intake.case.lists import reads as list_reads
+from services.intake.case.lists.category_groups import expand_group
 from services.intake.case.lists.expressions import DANGER_RANK
 from services.intake.case.lists.filters import Cursor, parse_filters
 from services.intake.case.queries import MAX_PAGE_SIZE
@@ -144,6 +145,7 @@ def _read_page_ids(
         filters=msgspec.structs.replace(parse_filters(principal, message), at_window=False),
         order=order,
     )
+    listing = expand_group(connection, listing)
     after = behind and Cursor(
         behind.reported_at, behind.case_id, order, behind.danger, behind.due_at, rank=behind.rank
     )

@@ -216,6 +216,8 @@ def collect_column_filters(filters: Filters) -> dict[str, Any]:
 def _list_value_conditions(filters: Filters) -> Iterator[Condition]:
     """Yield the conditions on single columns, the report time and the place."""
     yield from (equals(c[name], value) for name, value in collect_column_filters(filters).items())
+    if filters.categories:
+        yield equals_any(c.category, filters.categories)
     if filters.since is not None:
         yield c.reported_at >= filters.since
     if filters.until is not None:

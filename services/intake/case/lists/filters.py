@@ -27,7 +27,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     """The filters of a case list.
 
     `mine` selects the caller's own cases. `sought` holds the terms of a text search. `since` (inclusive) and
-    `until` (exclusive) limit the report time.
+    `until` (exclusive) limit the report time. `categories` are those of a group; see `expand_group`.
 
     `unfinished` selects cases that are neither closed nor set aside. `archivable` selects cases that the
     archivist can archive now. `handed_to` selects cases last handed over to that colleague. `follow_up`
@@ -45,6 +45,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     community: str | None = None
     grid: str | None = None
     category: str | None = None
+    categories: tuple[str, ...] = ()
     lead: str | None = None
     mine: bool = False
     sought: SearchTerms | None = None

@@ -112,6 +112,8 @@ def has_search_keys(listing: Listing, within: TimeRange | None = None) -> Condit
     always = [] if within is None else [KEYS.overlap(within.tags)]
     if filter_tags := _list_filter_tags(listing.filters):
         always.append(KEYS.contains(filter_tags))
+    if categories := listing.filters.categories:
+        always.append(KEYS.overlap([build_tag("category", each) for each in categories]))
     in_text = sa.and_(*always, KEYS.contains(list(listing.sought.keys)))
     in_address = sa.and_(
         *always,

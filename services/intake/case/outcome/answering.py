@@ -15,6 +15,7 @@ from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.case import guards, remits
 from services.intake.case.advancing import Actor
 from services.intake.case.case import Case
+from services.intake.case.categorising import is_category_of
 from services.intake.case.confidentiality_handlers import wrap_with_secrecy_check
 from services.intake.case.correction_handlers import leave_master
 from services.intake.case.disclosure import find_disclosure
@@ -134,7 +135,7 @@ def _dispatch(case: Case, main: Case, uow: UnitOfWork) -> None:
     if any("guest" in each.detail for each in uow.store(Timeline).timeline_of(case)):
         return
     category = remits.find_category_for(case, main.category or "", uow)
-    if category is None or main.lead is None or find_unknown_departments(uow, [main.lead]):
+    if not is_category_of(main, category) or main.lead is None or find_unknown_departments(uow, [main.lead]):
         return
     # A local body's remit may not cover this home.
     lead = None if remits.is_local(main.lead, uow) else main.lead

@@ -13,7 +13,7 @@ from contracts.vocabulary import Urgency
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
-from services.intake.case.categorising import copy_category
+from services.intake.case.categorising import copy_category, is_category_of
 from services.intake.case.errors import PrivateCategory
 from services.intake.case.guard_input import Classification
 from services.intake.case.permissions import authorize_actor, check_step
@@ -154,11 +154,7 @@ def _apply_correction(
         tuple(each for each in case.co_handlers if each != chosen) if co_handlers is None else co_handlers
     )
     same_departments = (chosen, set(helpers)) == (case.lead, set(case.co_handlers))
-    same_category = category is not None and (category.code, category.traits.meaning) == (
-        case.category,
-        case.traits.meaning,
-    )
-    unchanged = same_departments and same_category
+    unchanged = same_departments and is_category_of(case, category)
     row = check_step(
         case, Step.CORRECT_CATEGORY, actor, text=reason, request=choice._replace(changes_nothing=unchanged)
     )

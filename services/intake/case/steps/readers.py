@@ -3,7 +3,6 @@
 from datetime import datetime
 from operator import attrgetter
 
-from msgspec import UNSET
 from msgspec.structs import replace
 
 from contracts.intake.events import (
@@ -12,7 +11,7 @@ from contracts.intake.events import (
     CaseConfidentialityChanged,
     ReadersChange,
 )
-from contracts.procedures import UNRESTRICTED
+from contracts.restriction_in_events import state_restriction
 from services.intake.case.advancing import Outcome, build_event
 from services.intake.case.case import Case
 from services.intake.case.steps.screening import screen_step
@@ -31,7 +30,7 @@ def update_readers(step: Outcome, before: Case, *, now: datetime) -> Outcome:
     if case is step.case and _DECISIVE(case) == _DECISIVE(before):
         return step
     restriction = case.restriction
-    latest = UNSET if restriction == UNRESTRICTED else restriction
+    latest = state_restriction(restriction, case.category, case.kind, case.urgency)
     if case is not step.case:
         events = tuple(replace(each, restriction=latest) for each in events)
     is_told = any(isinstance(each, _RESTRICTING) and each.restriction == latest for each in events)

@@ -32,6 +32,7 @@ from services.intake.case.case import Case
 from services.intake.case.disclosure import is_kept_from_session
 from services.intake.case.handlers import check_id_unused, load_report_context
 from services.intake.case.lists.expressions import IS_OPEN
+from services.intake.case.own_category import find_own_category
 from services.intake.case.permissions import is_window
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.records import get_application, get_decision
@@ -40,7 +41,7 @@ from services.intake.case.states import UNRESOLVED
 from services.intake.case.time_limits import Wait
 from services.intake.danger.repository import get_recogniser
 from services.intake.proceedings.application import catalogue, sending, steps
-from services.intake.reference.repository import find_category, find_unknown_departments
+from services.intake.reference.repository import find_unknown_departments
 
 c = models.cases.c
 _LISTED = CaseStore.select().where(c.proceeding.is_not(None)).order_by(c.reported_at.desc()).limit(500)
@@ -99,7 +100,7 @@ def supply(command: SupplyPapers, uow: UnitOfWork) -> CaseReceipt:
         return save(sending.send_papers(case, command, uow.principal, now=uow.now), uow)
     application = get_application(case)
     is_routable = application is not None and not find_unknown_departments(uow, [application.item.department])
-    category = find_category(uow, case.category) if is_routable else None
+    category = find_own_category(uow, case) if is_routable else None
     destination = steps.Destination(category, uow.store(WorkingYears).calendar)
     return save(steps.supply(case, command, uow.principal, destination, now=uow.now), uow)
 

@@ -17,10 +17,10 @@ from contracts.vocabulary import Role
 from services.intake.case import reads
 from services.intake.case.case import Case
 from services.intake.case.disclosure import Access, find_department_disclosure, find_disclosure
+from services.intake.case.own_category import is_responsible_for
 from services.intake.case.permissions import is_window
 from services.intake.case.states import STILL_OPEN
 from services.intake.case.steps.reaching import is_kept_from_department
-from services.intake.reference.repository import CategoryStore
 
 _WITH_PERSONS = frozenset({Procedure.APPLICATION, Procedure.DISPUTE, Procedure.PETITION})
 
@@ -82,8 +82,7 @@ def get_case_persons(database: Database, principal: Principal, query: GetCasePer
         case = reads.find_case(connection, query.case_id)
         if case is None:
             raise NotFound
-        categories = CategoryStore.find(connection, [case.category or ""]).values()
-    is_responsible = any(each.department == principal.department for each in categories)
+        is_responsible = is_responsible_for(connection, principal.department, case)
     return list_visible_parties(
         case, principal, department_name=query.department_name, is_responsible=is_responsible
     )
