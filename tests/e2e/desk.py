@@ -8,7 +8,7 @@ from io import BytesIO
 from pathlib import Path
 
 import openpyxl
-from playwright.sync_api import Browser, Download, Page
+from playwright.sync_api import Browser, Download, Locator, Page
 
 from tests.e2e.district import PASSWORD, eventually, new_session
 from tests.e2e.phone import check_by_axe, handset
@@ -72,6 +72,14 @@ def reload_with_draft(page: Page, text: str) -> None:
     """Load the page again once the device has stored this text: a test is quicker than any hand."""
     eventually(lambda: page.evaluate(_DRAFTS), lambda drafts: text in drafts)
     page.reload()
+
+
+def pick(field: Locator, typed: str) -> None:
+    """Choose a category or a department in a field that opens a search, by its name or number."""
+    field.click()
+    dialog = field.page.get_by_role("dialog").last
+    dialog.get_by_role("combobox").fill(typed)
+    dialog.get_by_role("option").first.click()
 
 
 def exported_rows(download: Download) -> list[dict[str, object]]:

@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 
 from demo.life import canvass
 from demo.life.setting import Days
-from tests.e2e.desk import check, exported_rows
+from tests.e2e.desk import check, exported_rows, pick
 from tests.e2e.district import a_photo, eventually
 from tests.e2e.phone import add_photos, handset, has_no_barriers
 from tests.e2e.planting import posted
@@ -104,7 +104,7 @@ def test_a_persons_failed_answer_is_one_confidential_case(district, sit_down) ->
     desk.get_by_text("符合条件的居民").click()
     desk.get_by_label("年龄从").fill("80")
     desk.get_by_label("排查项目").fill("屋里够暖和\n")
-    desk.get_by_label("发现的问题归哪一类").select_option("0202")
+    pick(desk.get_by_label("发现的问题归哪一类"), "0202")
     check(desk)
     desk.get_by_role("button", name="发给网格员").click()
     desk.get_by_role("heading", name="高龄老人取暖").wait_for()

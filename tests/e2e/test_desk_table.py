@@ -6,7 +6,7 @@ from uuid import uuid4
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check, exported_rows
+from tests.e2e.desk import check, exported_rows, pick
 from tests.e2e.district import WORKER, a_report, a_word
 from tests.e2e.phone import WAIT_MS
 from tests.e2e.walking import Trail
@@ -35,7 +35,7 @@ def test_conditions_are_saved_under_a_name_without_the_words(district: District,
     page = sit_down("dispatcher", "/desk/search")
     page.wait_for_url("**/desk/cases")
     page.get_by_role("searchbox").fill("张秀英")
-    page.get_by_label("类别").select_option("0202")
+    pick(page.get_by_label("类别"), "0202")
     page.get_by_text("管理视图").click()
     page.get_by_role("button", name="保存视图").click()
     page.get_by_label("名称").fill(name)
@@ -44,10 +44,10 @@ def test_conditions_are_saved_under_a_name_without_the_words(district: District,
     page.reload()
     expect(page.get_by_role("searchbox")).to_have_value("张秀英")
     page.locator(".bar a[href='/desk/cases']").click()
-    expect(page.get_by_label("类别")).to_have_value("")
+    expect(page.get_by_label("类别")).to_have_value("全部")
     expect(page.get_by_role("searchbox")).to_have_value("")
     page.get_by_role("button", name=name, exact=False).first.click()
-    expect(page.get_by_label("类别")).to_have_value("0202")
+    expect(page.get_by_label("类别")).to_have_value("路灯故障")
     check(page)
     dispatcher = district.person("dispatcher")
     saved = next(each for each in dispatcher.get("/me/filters").json()["items"] if each["name"] == name)
@@ -71,8 +71,8 @@ def test_a_range_is_classified_at_once_and_exported_with_its_texts_as_they_were_
     boxes.nth(2).click(modifiers=["Shift"])
     page.keyboard.press("c")
     dialog = page.get_by_role("dialog")
-    dialog.get_by_label("类别").select_option("0202")
-    dialog.get_by_label("主办部门").select_option("ZJJ")
+    pick(dialog.get_by_label("类别"), "0202")
+    pick(dialog.get_by_label("主办部门"), "ZJJ")
     check(page)
     trail.take("dispatcher", chosen[2], "refusal", {"reason": "not_public", "channel": "legal_aid"})
     dialog.get_by_role("button", name="分类").click()

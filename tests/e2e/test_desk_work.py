@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check
+from tests.e2e.desk import check, pick
 from tests.e2e.district import CLERK, WORKER, a_word
 from tests.e2e.walking import DISPATCHER, PHONE, REASON, RESIDENT, Trail
 
@@ -198,7 +198,7 @@ def test_a_department_saves_what_it_looks_for(sit_down: SitDown) -> None:
     views = desk.get_by_role("combobox", name="筛选")
     views.select_option("signed")
     desk.get_by_role("button", name="筛选").click()
-    desk.get_by_label("类别").select_option("0202")
+    pick(desk.get_by_label("类别"), "0202")
     desk.get_by_label("存为常用筛选").fill(name)
     check(desk)
     desk.get_by_role("button", name="存为常用筛选").click()
