@@ -56,6 +56,18 @@ def test_confirmed_rows_and_estates_reach_registry(cell: Cell, clerk: str) -> No
     assert hand_in(cell, clerk, FILE, present_rows="3,", path="/people/import-jobs").status_code == 422
 
 
+def test_an_import_is_undone_without_a_file_and_never_by_a_dry_run(cell: Cell, clerk: str) -> None:
+    cell.rpc.tell(
+        "registry", "undo_import", ImportReceipt(import_id=IMPORT_ID, state=ImportState.QUEUED, rows=1)
+    )
+    form = {"path": "/people/import-jobs", "undoes": str(IMPORT_ID)}
+    assert hand_in(cell, clerk, FILE, **form).status_code == 422
+    assert hand_in(cell, clerk, None, dry_run="true", **form).status_code == 422
+    assert hand_in(cell, clerk, None, **form | {"undoes": "the last"}).status_code == 422
+    assert hand_in(cell, clerk, None, **form).status_code == 202
+    assert [each.command.import_id for each in cell.rpc.asked if each.command is not None] == [IMPORT_ID]
+
+
 def test_a_file_that_is_too_large_for_the_broker_is_refused_at_once(cell: Cell, clerk: str) -> None:
     cell.rpc.tell("registry", "import_key", ImportKey(public=Recipient().public))
     noise = Random(1).randbytes(6 * MIB)

@@ -374,6 +374,14 @@ def test_an_operator_undoes_no_correction_and_nobody_an_old_import(estate: Datab
     assert list(persons(estate)) == ["安润莲"]
 
 
+def test_an_operator_reads_neither_names_nor_visits_from_a_clerks_import(estate: Database) -> None:
+    import_id = imported(estate, a_row(0))
+    _visit_home(estate, uuid4())
+    preview = listed(estate, import_id, OPERATOR).preview
+    assert preview is not None
+    assert [(each.name, each.reason) for each in preview.kept] == [(None, KeptReason.IN_USE)]
+
+
 def test_an_interrupted_undoing_changes_nothing_and_starts_again(
     estate: Database, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -110,10 +110,12 @@ def _restore_units(plan: UndoPlan, uow: UnitOfWork) -> None:
 def _remove_persons(person_ids: Collection[UUID], uow: UnitOfWork) -> None:
     """Delete persons whom no other record names. The access log keeps what was disclosed about them."""
     # Without a residence, deleting a person leaves the household's earlier diary alone.
-    for statement in (_DELETE_RESIDENCES, _UNQUEUE):
-        execute_for(uow.connection, statement, person_ids)
-    for text in DELETE_ROWS.collect():
-        execute_for(uow.connection, sa.text(text), person_ids, callers=[])
+    statements = (_DELETE_RESIDENCES, _UNQUEUE, *map(sa.text, DELETE_ROWS.collect()))
+    for part in iter_batches(person_ids):
+        # Converting a list for each statement would cost more than most of them take.
+        params = {"ids": "{" + ",".join(map(str, part)) + "}", "callers": "{}"}
+        for statement in statements:
+            uow.connection.execute(statement, params)
     for (person_id,) in select_for(uow.connection, _KNOWN_ELSEWHERE, person_ids):
         subject = f"deletion:{person_id}"
         uow.outbox.event(

@@ -10,6 +10,7 @@ from chassis.processing.queries import answer
 from chassis.refusal import NotFound
 from contracts.registry.queries.imports import ListImports
 from contracts.registry.views.import_undo import (
+    KeptReason,
     KeptRecord,
     RecentImport,
     RecentImports,
@@ -61,6 +62,8 @@ def list_imports(database: Database, principal: Principal, query: ListImports) -
         preview = None
         if query.import_id in open_ids:
             preview = _build_preview(connection, plan_undo(connection, records[0], buildings))
+            if community is None:
+                preview = _withhold(preview, is_own=records[0].imported_by == principal.subject)
     items = tuple(
         RecentImport(
             import_id=each.import_id,
@@ -98,6 +101,19 @@ def _build_preview(connection: Connection, plan: UndoPlan) -> UndoPreview:
         counts=plan.count(),
         kept=tuple(_describe(each, plan, addresses.get(each.content.place, "")) for each in kept),
     )
+
+
+def _withhold(preview: UndoPreview, *, is_own: bool) -> UndoPreview:
+    """Return the preview for an operator, who learns neither who is cared for nor others' files' names."""
+    kept = (
+        msgspec.structs.replace(
+            each,
+            name=each.name if is_own else None,
+            reason=KeptReason.IN_USE if each.reason is KeptReason.VISITED else each.reason,
+        )
+        for each in preview.kept
+    )
+    return msgspec.structs.replace(preview, kept=tuple(kept))
 
 
 def _describe(entry: Entry, plan: UndoPlan, address: str) -> KeptRecord:
