@@ -70,7 +70,8 @@ def load_attributions(connection: Connection, case_ids: Sequence[UUID]) -> dict[
     for case_id, community, grid, is_confidential, is_complaint, stated_traits in rows:
         traits = msgspec.convert(stated_traits or {}, Traits)
         found[case_id] = Attribution(
-            *((NO_PLACE, NO_PLACE) if is_confidential else (community, grid)),
+            community=NO_PLACE if is_confidential else community,
+            grid=NO_PLACE if is_confidential else grid,
             district_only=is_complaint,
             counted_as=CountedAs.of(traits),
             common_category=common if traits.procedure is Procedure.COMPLAINT else None,

@@ -23,6 +23,7 @@ from contracts.intake.views.cases import CaseReceipt, CaseView
 from contracts.legacy_categories import infer_traits
 from contracts.procedures import Procedure
 from contracts.vocabulary import Kind, Urgency
+from devtools.compatibility.baselines import list_baselines
 from services.intake.case.queries import get_case, list_cases
 from services.intake.publication.queries import list_published_cases
 from tests.integration.intake.district import (
@@ -156,7 +157,7 @@ def test_released_verifiers_accept_the_publication_of_a_district_with_its_own_co
     assert [figures["*", each][1] for each in ("reporting", "disputes", "petitions")] == [3, 2, 0]
 
     assert_verified(folder := published(intake, tmp_path))
-    for each in released.list_baselines():
+    for each in list_baselines():
         released.verify(each, "publication", folder)
     lines = map(json.loads, (folder / "figures.jsonl").read_text().splitlines())
     groups = {each["group"] for each in lines if each["scope"] == "category"}
@@ -194,7 +195,9 @@ def test_the_database_infers_the_same_traits_for_earlier_rows_as_the_code_does(i
         urgencies=[each.value for each in Urgency],
     )
     assert inferred
-    assert not [row for row in inferred if msgspec.convert(row[4], Traits) != infer_traits(*row[:4])]
+    assert not [
+        given for *given, stored in inferred if msgspec.convert(stored, Traits) != infer_traits(*given)
+    ]
 
 
 def test_rows_of_an_earlier_release_get_the_traits_that_their_codes_stood_for(intake: Intake) -> None:
