@@ -226,3 +226,20 @@ def test_a_year_is_read_from_a_pasted_notice_and_published(district: District, d
         lambda found: not found["provisional"],
     )
     assert published["holidays"][0] < day.isoformat() < published["holidays"][-1]
+
+def test_the_districts_units_come_by_file_and_are_found_by_number(district: District, desk: Page) -> None:
+    sheet = "处置单位,单位编号\n-,-\n民政局,01510\n城建办,9444\n城建办,9466\n"
+    desk.goto(f"{district.base}/reference#departments")
+    desk.get_by_role("button", name="导入本区的单位名单").click()
+    desk.get_by_label("单位名单").set_input_files(
+        {"name": "单位.csv", "mimeType": "text/csv", "buffer": sheet.encode()}
+    )
+    form = desk.locator("form").filter(has=desk.get_by_label("单位名单"))
+    form.get_by_role("button", name="检查文件").click()
+    for said in ("跳过1行", "就是现有的“民政局”", "新增2个单位"):
+        expect(form).to_contain_text(said)
+    check(desk)
+    form.get_by_role("button", name="全部导入").click()
+    desk.get_by_role("searchbox", name="名称或编号").last.fill("9466")
+    expect(desk.get_by_role("button", name="改名 城建办")).to_have_count(1)
+    expect(desk.get_by_role("button", name="改名 城建办（9466）")).to_be_visible()
