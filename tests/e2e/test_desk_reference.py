@@ -227,6 +227,7 @@ def test_a_year_is_read_from_a_pasted_notice_and_published(district: District, d
     )
     assert published["holidays"][0] < day.isoformat() < published["holidays"][-1]
 
+
 def test_the_districts_units_come_by_file_and_are_found_by_number(district: District, desk: Page) -> None:
     sheet = "处置单位,单位编号\n-,-\n民政局,01510\n城建办,9444\n城建办,9466\n"
     desk.goto(f"{district.base}/reference#departments")

@@ -46,6 +46,8 @@ LAYOUT = Layout(
 )
 WITHOUT_GRIDS = Layout(LAYOUT.columns, needed=("community",))
 _MAX_NAME_LENGTH = 50
+# A column of people, or of grids under a heading that is not known.
+_NOT_OF_COMMUNITIES = re.compile("姓名|网格(?![数员长])")
 _FIRST_GRID = "第一网格"
 # Grids are often counted from 1 in each community, which does not make a code.
 _MAX_ORDINAL_LENGTH = 3
@@ -74,7 +76,7 @@ class Entry(NamedTuple):
 def is_list_of_communities(table: Table) -> bool:
     """Return whether a table without grids lists communities, and not something that lies in them."""
     headings = [each for each in table.columns if compact(each.heading) != "序号"]
-    if any("姓名" in each.heading for each in headings):
+    if any(_NOT_OF_COMMUNITIES.search(each.heading) for each in headings):
         return False
     return len(headings) == 1 or any(each.name in ("street", "community_number") for each in headings)
 

@@ -241,7 +241,7 @@ def load_file(command: asks.LoadReference, uow: UnitOfWork, progress: Progress) 
     draft = _start_draft(uow, on, progress)
     load_table = partial(_load_table, progress=progress)
     # A list of places is recognised together with the tables that have codes, unless it is stated.
-    places = SheetKind(ReferenceSheet.COMMUNITIES, communities.LAYOUT, lambda _: False, load_table)
+    places = SheetKind(ReferenceSheet.COMMUNITIES, communities.WITHOUT_GRIDS, lambda _: False, load_table)
     if (loaded := load_sheet((CATEGORY_SHEET, unit_files.SHEET, places), command, draft, uow)) is not None:
         return loaded
     table = read_reference_table(command.content)
