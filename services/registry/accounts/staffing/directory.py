@@ -7,8 +7,8 @@ from difflib import get_close_matches
 from chassis.tables.cells import compact
 from contracts.registry.events import Tier
 from services.registry.accounts.staffing.faults import RowError
-from services.registry.places.departments.names import find_department
 from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.department_names import find_department
 from services.registry.places.organisation.names import PlaceNames
 from services.registry.places.organisation.place import Place
 

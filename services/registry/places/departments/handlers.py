@@ -28,11 +28,11 @@ from contracts.registry.views.reference import (
 )
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
-from services.registry.places.departments.codes import make_code
-from services.registry.places.departments.names import find_similar_department
 from services.registry.places.departments.remits import check_remit, list_allowed_categories, list_supervised
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import MAX_NAME_LENGTH, Department
+from services.registry.places.organisation.department_codes import make_code
+from services.registry.places.organisation.department_names import find_similar_department
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.repository import (
     CategoryStore,

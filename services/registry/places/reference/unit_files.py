@@ -12,10 +12,10 @@ from chassis.tables.reader import Table
 from contracts.registry.commands.reference import LoadReference
 from contracts.registry.events import Tier
 from contracts.registry.views.reference import ReferenceChange, ReferenceSheet
-from services.registry.places.departments.street_offices import follow_streets
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.street_offices import follow_streets
 from services.registry.places.reference import units
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.loaded import NOTHING, Loaded

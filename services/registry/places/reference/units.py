@@ -16,12 +16,16 @@ from chassis.tables.reader import Line, Table
 from chassis.tables.values import normalise_name
 from contracts.registry.remits import Remit, RemitKind
 from contracts.registry.views.units import SkipReason, UnitRow, UnitVerdict
-from services.registry.places.departments.codes import make_code
-from services.registry.places.departments.names import find_department, list_former_names, make_name_key
-from services.registry.places.departments.street_offices import find_street
 from services.registry.places.organisation.department import MAX_NAME_LENGTH, Department
+from services.registry.places.organisation.department_codes import make_code
+from services.registry.places.organisation.department_names import (
+    find_department,
+    list_former_names,
+    make_name_key,
+)
 from services.registry.places.organisation.names import normalise_street_name
 from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.street_offices import find_street
 from services.wording import is_printable_line
 
 _UNIT = ("单位", "部门", "机构", "处置单位", "处置部门", "承办单位", "承办部门", "责任单位")

@@ -9,7 +9,7 @@ from contracts.registry.commands.reference import DefineDepartment, DefinePlace,
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import ExportCommunities, ExportReference
 from contracts.registry.views.reference import ReferenceKind
-from services.registry.places.departments.names import find_department
+from services.registry.places.organisation.department_names import find_department
 from services.registry.places.organisation.names import PlaceNames
 from services.registry.places.organisation.repository import list_all_departments, list_places_on
 from services.registry.places.reference import handlers, queries

@@ -1,7 +1,7 @@
 import pytest
 
-from services.registry.places.departments.names import find_similar_department
 from services.registry.places.organisation.department import Department, check_departments
+from services.registry.places.organisation.department_names import find_similar_department
 from services.registry.places.organisation.errors import InvalidDepartmentError
 
 

@@ -5,8 +5,8 @@ from collections.abc import Collection, Iterable, Mapping
 from functools import cache
 
 from contracts.registry.views.category_sheets import STREET_OFFICE
-from services.registry.places.departments.names import find_department
 from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.department_names import find_department
 from services.registry.places.reference.category_sheets.reading import Entry
 
 _STREET = re.compile(r"属地|(属地|所在|所属|辖区|相关|各)?(街道|镇街|街镇|乡镇)(办|办事处|政府)?")
