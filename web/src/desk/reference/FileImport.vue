@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onUnmounted, ref } from 'vue'
+import { computed, defineAsyncComponent, onUnmounted, ref, shallowRef } from 'vue'
 import { api } from '../../api/client'
 import { pollJob } from '../../api/poll'
 import { href, url } from '../../api/routes'
@@ -12,12 +12,19 @@ import { canDownload } from '../../lib/capabilities'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
 import UnitRows from '../departments/UnitRows.vue'
+import ColumnChoice from '../imports/flow/ColumnChoice.vue'
+import { buildUpload, isSettled, type ImportSource } from '../imports/flow/source'
 import AddedPlaces from './AddedPlaces.vue'
 import ChangeList from './ChangeList.vue'
 import { changeImpact } from './data'
 import EffectiveDateField from './EffectiveDateField.vue'
 import { isMapFile } from './mapFile'
+import { noChoices, type Choices } from './sheet/choices'
+import FaultyRows from './sheet/FaultyRows.vue'
+import { t as ofSheets } from './sheet/words'
 import { t } from './words'
+
+const CategorySheet = defineAsyncComponent(() => import('./sheet/CategorySheet.vue'))
 
 /** Previews a file of changes, then imports all of them or none. With `only`, it takes just that kind of list. */
 const props = defineProps<{ only?: 'places' | 'units' }>()
@@ -26,14 +33,17 @@ const emit = defineEmits<{ saved: [] }>()
 const UPLOAD_TIMEOUT_S = 180
 const RUNNING_STATES = ['queued', 'checking', 'writing']
 
-const form = useForm({ draft: false, initial: { on: localDay(), coordinates: 'wgs-84' }, keepValues: true })
+const form = useForm({ draft: false, initial: { on: localDay(), coordinates: 'wgs-84', holds: '' }, keepValues: true })
 const { values } = form
 const file = ref<File>()
 const job = ref<ReferenceJobView>()
-const preview = ref<ReferenceOutcome>()
+const preview = shallowRef<ReferenceOutcome>()
 const statusMessage = ref('')
 /** A copy of the previewed file, so that later edits on disk are not imported unchecked. */
-let checkedFile: File
+const source = shallowRef<ImportSource>()
+/** The latest outcome. It stays during a check and after a refusal, so that another choice can be made. */
+const sheet = shallowRef<ReferenceOutcome>()
+const choices = shallowRef(noChoices())
 const polling = new AbortController()
 onUnmounted(() => polling.abort())
 
@@ -41,9 +51,15 @@ const affectedCases = computed(() =>
   (preview.value?.others ?? []).reduce((sum, { kind, code }) => sum + changeImpact(kind, code).cases, 0),
 )
 
+function forgetSheet() {
+  preview.value = sheet.value = source.value = job.value = undefined
+  choices.value = noChoices()
+}
+
 function onFileChange(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
-  preview.value = undefined
+  if (props.only) values.holds = ''
+  forgetSheet()
   form.error = statusMessage.value = ''
 }
 
@@ -68,20 +84,42 @@ function trackProgress(latest: ReferenceJobView): boolean {
   return RUNNING_STATES.includes(latest.state)
 }
 
-/** Upload the checked file and wait for the result. */
-async function runJob({ dryRun }: { dryRun: boolean }): Promise<ReferenceOutcome> {
+/** Upload the checked file with the choices made so far, and wait for the end of its job. */
+async function runJob({ dryRun }: { dryRun: boolean }): Promise<ReferenceJobView> {
   preview.value = job.value = undefined
-  const body = new FormData()
-  if (!props.only) body.append('on', values.on)
-  body.append('dry_run', String(dryRun))
-  body.append('coordinates', values.coordinates)
-  body.append('file', checkedFile)
+  const body = buildUpload(source.value!, {
+    on: props.only ? undefined : values.on,
+    dry_run: dryRun,
+    coordinates: values.coordinates,
+    holds: values.holds || (props.only === 'units' ? 'units' : sheet.value?.holds),
+    categories: JSON.stringify(choices.value),
+  })
   // Not `form.post`: after a failed job, the same file must start a new one.
   const started = await api.post('/reference/jobs', body, { timeoutS: UPLOAD_TIMEOUT_S })
   const reload = () => api.get(url('/reference/jobs/{job_id}', started))
-  const { outcome, refusal } = await pollJob(started, reload, { isRunning: trackProgress, signal: polling.signal })
-  if (!outcome) throw new Error(refusal?.detail ?? t.failed)
-  return outcome
+  return pollJob(started, reload, { isRunning: trackProgress, signal: polling.signal })
+}
+
+const lacksColumn = ({ refusal }: ReferenceJobView): boolean => refusal?.fields.file === 'column_missing'
+
+function requireOutcome(ended: ReferenceJobView): ReferenceOutcome {
+  const { outcome, refusal, more_refusals: more = [], unlisted_refusals: unlisted = 0 } = ended
+  if (outcome) return outcome
+  if (more.length) throw new Error(ofSheets.faults(1 + more.length + unlisted))
+  throw new Error(
+    [refusal?.detail ?? t.failed, lacksColumn(ended) && !props.only ? ofSheets.sayWhat : ''].join(' ').trim(),
+  )
+}
+
+async function check() {
+  let ended = await runJob({ dryRun: true })
+  if (props.only === 'places' && lacksColumn(ended)) {
+    values.holds = 'communities'
+    ended = await runJob({ dryRun: true })
+  }
+  const outcome = requireOutcome(ended)
+  sheet.value = outcome
+  if (isSettled(outcome.match)) preview.value = outcome
 }
 
 async function previewImport() {
@@ -89,12 +127,25 @@ async function previewImport() {
   if (props.only && isMapFile(file.value!.name)) throw new Error(t.mapFile)
   const bytes = await file.value!.arrayBuffer().catch(() => null)
   if (!bytes) throw new Error(t.changedFile)
-  checkedFile = new File([bytes], file.value!.name)
-  preview.value = await runJob({ dryRun: true })
+  source.value = { columns: {}, ...source.value, file: new File([bytes], file.value!.name) }
+  await check()
+}
+
+/** Check again with another sheet or column. The codes may differ then, so the choices about them go. */
+function chooseColumns(chosen: ImportSource) {
+  source.value = chosen
+  choices.value = noChoices()
+  void form.submit(check)
+}
+
+function chooseCategories(chosen: Choices) {
+  choices.value = chosen
+  void form.submit(check)
 }
 
 async function applyImport() {
-  const outcome = await runJob({ dryRun: false })
+  const outcome = requireOutcome(await runJob({ dryRun: false }))
+  forgetSheet()
   const { places, others } = summarize(outcome)
   statusMessage.value = places && !others ? t.added(places) : t.applied(outcome.changed, formatFullDate(values.on))
   emit('saved')
@@ -144,6 +195,15 @@ async function applyImport() {
       </FormField>
       <template v-if="!only">
         <SelectField
+          id="holds"
+          v-model="values.holds"
+          :label="ofSheets.holds"
+          :hint="ofSheets.holdsHow"
+          :options="ofSheets.sheets"
+          @change="forgetSheet"
+        />
+        <SelectField
+          v-if="!sheet?.holds"
           id="coordinates"
           v-model="values.coordinates"
           :label="t.coordinatesOf"
@@ -153,6 +213,23 @@ async function applyImport() {
         />
         <EffectiveDateField v-model="values.on" @change="preview = undefined" />
       </template>
+      <ColumnChoice
+        v-if="source && sheet?.match"
+        :source="source"
+        :match="sheet.match"
+        :field-names="ofSheets.columns"
+        :title="ofSheets.columnsTitle"
+        :busy="form.busy"
+        @check="chooseColumns"
+      />
+      <CategorySheet
+        v-if="sheet?.categories"
+        :preview="sheet.categories"
+        :choices="choices"
+        :busy="form.busy"
+        @choose="chooseCategories"
+      />
+      <FaultyRows v-if="job && (job.more_refusals?.length || job.unchecked)" :job="job" />
       <div v-if="form.busy" role="status">
         <p>{{ job?.dry_run === false ? t.importing : t.checking }}</p>
         <progress :value="job?.rows ? job.handled : undefined" :max="job?.rows || 1" :aria-label="t.progress" />
@@ -164,13 +241,21 @@ async function applyImport() {
           <AddedPlaces :communities="preview.communities" />
         </template>
         <h3 v-if="summary.others || !summary.places">{{ t.wouldChange(summary.others) }}</h3>
-        <p v-if="preview.unused_columns?.length">{{ t.unused(preview.unused_columns) }}</p>
+        <template v-if="summary.others">
+          <p v-for="{ kind, added, changed, closed } in preview.totals" :key="kind">
+            {{ ofSheets.total(ofSheets.kinds[kind] ?? kind, added, changed, closed) }}
+          </p>
+        </template>
+        <p v-if="preview.unused_columns?.length">
+          {{ (preview.categories || preview.units ? ofSheets : t).unused(preview.unused_columns) }}
+        </p>
         <p v-if="affectedCases">
           {{ t.touches }}
           <strong>{{ t.cases(affectedCases) }}</strong>
         </p>
         <UnitRows v-if="preview.units" :units="preview.units" />
         <ChangeList :changes="preview.others" show-names />
+        <p v-if="preview.unlisted">{{ ofSheets.unlisted(preview.unlisted) }}</p>
       </section>
     </AppForm>
   </article>

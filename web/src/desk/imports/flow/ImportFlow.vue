@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef, watch } from 'vue'
-import type { MatchedColumn, TableMatch } from '../../../api/types'
-import SelectField from '../../../forms/SelectField.vue'
+import { ref, shallowRef, watch } from 'vue'
+import type { TableMatch } from '../../../api/types'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
-import { isSettled, withColumn, type ImportSource } from './source'
+import ColumnChoice from './ColumnChoice.vue'
+import { isSettled, type ImportSource } from './source'
 import { t } from './words'
 
 /**
@@ -28,16 +28,6 @@ watch(
   match => (shown.value = match ?? shown.value),
 )
 const fileError = ref('')
-const sheet = computed(() => props.source?.sheet ?? shown.value?.sheet ?? -1)
-const nameOfField = (field: string): string => props.fieldNames[field] ?? t.notes[field] ?? field
-const fieldOf = ({ heading, field }: MatchedColumn): string =>
-  Object.entries(props.source?.columns ?? {}).find(([, chosen]) => chosen === heading)?.[0] ?? field ?? ''
-const needsReview = computed(
-  () =>
-    !isSettled(shown.value) ||
-    Object.keys(props.source?.columns ?? {}).length > 0 ||
-    !!shown.value?.columns.some(each => !each.field),
-)
 
 async function onFileChange(event: Event) {
   const input = event.target as HTMLInputElement
@@ -74,42 +64,14 @@ async function onFileChange(event: Event) {
       <p id="sheet-how" class="soft">{{ hint }}</p>
     </div>
     <slot name="urgent" />
-    <template v-if="source && shown">
-      <SelectField
-        v-if="shown.sheets.length > 1"
-        :model-value="sheet"
-        :label="t.sheet"
-        :hint="t.sheetHow(shown.sheets.length)"
-        :disabled="busy"
-        @update:model-value="emit('check', { file: source.file, sheet: $event, columns: {} })"
-      >
-        <option :value="-1" disabled>{{ t.chooseSheet }}</option>
-        <option v-for="(name, index) in shown.sheets" :key="index" :value="index">
-          {{ name || t.unnamedSheet(index + 1) }}
-        </option>
-      </SelectField>
-      <template v-if="sheet === shown.sheet">
-        <p v-if="shown.missing.length" class="fault" role="alert">{{ t.missing(shown.missing.map(nameOfField)) }}</p>
-        <details :open="needsReview">
-          <summary>{{ t.columns }}</summary>
-          <div class="columns">
-            <SelectField
-              v-for="(column, index) in shown.columns"
-              :key="index"
-              :model-value="fieldOf(column)"
-              :label="column.heading"
-              :disabled="busy"
-              @update:model-value="emit('check', withColumn(source, shown, column, $event))"
-            >
-              <option value="">{{ t.unused }}</option>
-              <option v-for="field in new Set([...shown.missing, ...shown.fields])" :key="field" :value="field">
-                {{ nameOfField(field) }}
-              </option>
-            </SelectField>
-          </div>
-        </details>
-      </template>
-    </template>
+    <ColumnChoice
+      v-if="source && shown"
+      :source="source"
+      :match="shown"
+      :field-names="fieldNames"
+      :busy="busy"
+      @check="emit('check', $event)"
+    />
     <ErrorMessage :error="fileError || error" />
     <slot v-if="isSettled(match)" />
     <p v-if="busy" class="soft" role="status">{{ t.working }}</p>
@@ -130,15 +92,5 @@ async function onFileChange(event: Event) {
   flex-wrap: wrap;
   align-items: center;
   gap: var(--gap-3);
-}
-summary {
-  padding: var(--gap-2) 0;
-  cursor: pointer;
-}
-.columns {
-  display: grid;
-  align-items: end;
-  gap: var(--gap-3);
-  grid-template-columns: repeat(auto-fill, minmax(13rem, 1fr));
 }
 </style>

@@ -1,0 +1,171 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { CategoryPreview, ListedCategory, PurposeHolder } from '../../../api/types'
+import CheckboxField from '../../../forms/CheckboxField.vue'
+import SelectField from '../../../forms/SelectField.vue'
+import TextField from '../../../forms/TextField.vue'
+import { nameOf } from '../../../words/words'
+import CategoryBranch from './CategoryBranch.vue'
+import { leadName, listLeads, withChoice, type Choice, type Choices } from './choices'
+import { t } from './words'
+
+/** Shows how a district's sheet of categories was understood, and takes corrections of what is proposed. */
+const props = defineProps<{ preview: CategoryPreview; choices: Choices; busy: boolean }>()
+const emit = defineEmits<{ choose: [choices: Choices] }>()
+
+const MAX_JOINED_NOTES = 20
+const PROCEDURES: Record<string, string> = {
+  staff_complaint: 'complaint',
+  general_enquiry: 'application',
+  neighbour_dispute: 'dispute',
+}
+
+const leaves = computed(() => props.preview.items.filter(each => each.traits))
+const byCode = computed(() => new Map(props.preview.items.map(each => [each.code, each])))
+const severalNames = computed(() => props.preview.items.filter(each => each.names?.length))
+const notes = computed(() => {
+  const { items, kept } = props.preview
+  const joined = items.filter(each => each.number && each.number !== each.code && each.state === 'new')
+  return [
+    ...items.flatMap(each => (each.replaces ? t.redefined(each.code, each.replaces, each.name_zh) : [])),
+    ...kept.flatMap(each => (each.moved_from ? t.moved(nameOf(each), each.moved_from, each.code) : [])),
+    ...(joined.length > MAX_JOINED_NOTES
+      ? [t.allJoined(joined.length, joined[0]!.code)]
+      : joined.map(each => t.joined(each.name_zh, each.number!, each.code))),
+  ]
+})
+
+const search = ref('')
+const filter = ref('')
+const passes = ({ traits }: ListedCategory, wanted: string): boolean =>
+  !wanted || traits?.procedure === wanted || !!traits?.flags?.some(each => each === wanted)
+const filters = computed(() =>
+  Object.entries({ '': t.all, ...t.procedures, publishable: t.fields.publishable }).map(([value, name]) => ({
+    value,
+    label: t.counted(name, leaves.value.filter(each => passes(each, value)).length),
+  })),
+)
+const listPath = (item: ListedCategory | undefined): ListedCategory[] =>
+  item ? [...listPath(byCode.value.get(item.parent ?? '')), item] : []
+/** The codes of the categories that are looked for, with those of their groups. */
+const found = computed(() => {
+  const text = search.value.trim()
+  if (!text && !filter.value) return undefined
+  const paths = leaves.value.filter(each => passes(each, filter.value)).map(listPath)
+  const matching = paths.filter(path => path.some(each => each.code === text || each.name_zh.includes(text)))
+  return new Set(matching.flat().map(each => each.code))
+})
+const tops = computed(() => props.preview.items.filter(each => !each.parent && (found.value?.has(each.code) ?? true)))
+
+const listCandidates = ({ purpose, fallback }: PurposeHolder) => [
+  ...(fallback ? [{ value: '', label: t.keep(nameOf(fallback)) }] : []),
+  ...leaves.value
+    .filter(each => each.traits?.procedure === (PROCEDURES[purpose] ?? 'repair'))
+    .map(each => ({ value: each.code, label: `${each.name_zh} ${each.code}` })),
+]
+
+const chooseItem = (code: string, choice: Choice) =>
+  emit('choose', withChoice(props.choices, props.preview.items, code, choice))
+const chooseIn = (part: 'purposes' | 'leads', key: string, value: string) =>
+  emit('choose', { ...props.choices, [part]: { ...props.choices[part], [key]: value } })
+</script>
+
+<template>
+  <fieldset class="stack" :disabled="busy">
+    <legend>
+      <h3>{{ t.read(preview.items.length - leaves.length, leaves.length) }}</h3>
+    </legend>
+    <p class="soft">{{ t.readHow }}</p>
+
+    <template v-if="notes.length || severalNames.length || preview.unknown_leads.length">
+      <h4>{{ t.check }}</h4>
+      <SelectField
+        v-for="name in preview.unknown_leads"
+        :key="name"
+        :model-value="choices.leads[name] ?? ''"
+        :label="t.unknownLead(name)"
+        :options="[{ value: '', label: t.asProposed }, ...listLeads()]"
+        @update:model-value="chooseIn('leads', name, $event)"
+      />
+      <SelectField
+        v-for="item in severalNames"
+        :key="item.code"
+        :model-value="item.name_zh"
+        :label="t.severalNames(item.number ?? item.code)"
+        :options="item.names?.map(name => ({ value: name, label: name }))"
+        @update:model-value="emit('choose', withChoice(choices, [], item.code, { name_zh: $event }))"
+      />
+      <ul>
+        <li v-for="note in notes" :key="note">{{ note }}</li>
+      </ul>
+    </template>
+
+    <h4>{{ t.purposesTitle }}</h4>
+    <p class="soft">{{ t.purposesHow }}</p>
+    <div class="columns">
+      <SelectField
+        v-for="holder in preview.purposes"
+        :key="holder.purpose"
+        :model-value="byCode.has(holder.code) ? holder.code : ''"
+        :label="t.purposes[holder.purpose] ?? holder.purpose"
+        :hint="t.ledBy(leadName(holder.lead))"
+        :options="listCandidates(holder)"
+        @update:model-value="chooseIn('purposes', holder.purpose, $event)"
+      />
+    </div>
+
+    <CheckboxField
+      :model-value="preview.close_replaced"
+      :label="t.closeReplaced"
+      :hint="t.closeHow"
+      @update:model-value="emit('choose', { ...choices, close_replaced: $event })"
+    />
+    <template v-for="part in ['closed', 'kept'] as const" :key="part">
+      <details v-if="preview[part].length">
+        <summary>{{ t[part](preview[part].length) }}</summary>
+        <p>{{ preview[part].map(each => nameOf(each)).join(t.comma) }}</p>
+      </details>
+    </template>
+
+    <h4>{{ t.tree }}</h4>
+    <div class="columns">
+      <SelectField v-model="filter" :label="t.show" :options="filters" />
+      <TextField v-model="search" :label="t.find" type="search" @keydown.enter.prevent />
+    </div>
+    <ul>
+      <CategoryBranch
+        v-for="item in tops"
+        :key="item.code"
+        :item="item"
+        :preview="preview"
+        :found="found"
+        @choose="chooseItem"
+      />
+    </ul>
+    <p v-if="!tops.length">{{ t.none }}</p>
+  </fieldset>
+</template>
+
+<style scoped>
+fieldset {
+  min-width: 0;
+  margin: 0;
+  padding: 0;
+  border: 0;
+}
+h3,
+h4 {
+  margin: var(--gap-2) 0 0;
+  font-size: var(--size-m);
+}
+.columns {
+  display: grid;
+  align-items: start;
+  gap: var(--gap-3);
+  grid-template-columns: repeat(auto-fill, minmax(13rem, 1fr));
+}
+summary {
+  padding: var(--gap-1) 0;
+  cursor: pointer;
+}
+</style>

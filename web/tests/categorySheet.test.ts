@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest'
+import { nextTick } from 'vue'
+import type { ListedCategory } from '../src/api/types'
+import FileImport from '../src/desk/reference/FileImport.vue'
+import CategorySheet from '../src/desk/reference/sheet/CategorySheet.vue'
+import { noChoices, withChoice } from '../src/desk/reference/sheet/choices'
+import { mount } from './pages'
+import { fakeServer, json } from './server'
+import { waitFor } from './waiting'
+
+const ITEMS = [
+  { code: '10', parent: null, name_zh: '文体', state: 'redefined', replaces: '人力社保' },
+  { code: '5', parent: '10', name_zh: '场馆', state: 'new', limit: '5wd', traits: {}, proposed: ['limit'] },
+] as ListedCategory[]
+const newPage = () => document.body.appendChild(document.createElement('div'))
+const press = (page: Element, text: string) =>
+  [...page.querySelectorAll('button')].find(each => each.textContent.includes(text))!.click()
+
+async function checkFile(job: object): Promise<Element> {
+  fakeServer(() => json({ job_id: 'j', dry_run: true, ...job }))
+  const page = newPage()
+  mount(page, FileImport)
+  const input = page.querySelector<HTMLInputElement>('[type=file]')!
+  input.required = false
+  Object.defineProperty(input, 'files', { value: [new File(['a'], 'a.csv')] })
+  input.dispatchEvent(new Event('change'))
+  page.querySelector('form')!.dispatchEvent(new Event('submit'))
+  return page
+}
+
+test('a preview says how many changes it does not list', async () => {
+  const page = await checkFile({ state: 'done', outcome: { changed: 7, communities: [], others: [], unlisted: 7 } })
+  await waitFor(() => expect(page.textContent).toContain('另有7项变更没有列出'))
+})
+
+test('a refused file shows each faulty row, and counts the rest', async () => {
+  const [refusal, other] = ['第2行', '第9行'].map(detail => ({ detail, fields: {} }))
+  const page = await checkFile({ state: 'refused', refusal, more_refusals: [other], unlisted_refusals: 3 })
+  await waitFor(() => expect(page.textContent).toMatch(/第2行.*第9行.*另有3处.*有5处错误/s))
+})
+
+test('a number with a new meaning is pointed out, and a whole group gets one time limit', async () => {
+  const page = newPage()
+  const chosen: unknown[] = []
+  const preview = { close_replaced: true, items: ITEMS, purposes: [], closed: [], kept: [], standard: [], unknown_leads: [] }
+  mount(page, CategorySheet, { preview, choices: noChoices(), busy: false, onChoose: (each: unknown) => chosen.push(each) })
+  expect(page.textContent).toContain('编号10原来是“人力社保”，今后是“文体”')
+  press(page, '整组修改')
+  await nextTick()
+  const limit = page.querySelector<HTMLSelectElement>('[role=group] select')!
+  limit.value = '3wd'
+  limit.dispatchEvent(new Event('change'))
+  press(page, '更新预览')
+  expect(chosen).toEqual([{ ...noChoices(), items: { 10: { limit: '3wd' } } }])
+})
+
+test('a choice for a group replaces earlier ones for its rows, in that field alone', () => {
+  const before = withChoice(noChoices(), ITEMS, '5', { limit: '2h', lead: 'street' })
+  expect(withChoice(before, ITEMS, '10', { limit: '3wd' }).items).toEqual({ 5: { lead: 'street' }, 10: { limit: '3wd' } })
+})
