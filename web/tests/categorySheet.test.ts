@@ -42,8 +42,21 @@ test('a refused file shows each faulty row, and counts the rest', async () => {
 test('a number with a new meaning is pointed out, and a whole group gets one time limit', async () => {
   const page = newPage()
   const chosen: unknown[] = []
-  const preview = { close_replaced: true, items: ITEMS, purposes: [], closed: [], kept: [], standard: [], unknown_leads: [] }
-  mount(page, CategorySheet, { preview, choices: noChoices(), busy: false, onChoose: (each: unknown) => chosen.push(each) })
+  const preview = {
+    close_replaced: true,
+    items: ITEMS,
+    purposes: [],
+    closed: [],
+    kept: [],
+    standard: [],
+    unknown_leads: [],
+  }
+  mount(page, CategorySheet, {
+    preview,
+    choices: noChoices(),
+    busy: false,
+    onChoose: (each: unknown) => chosen.push(each),
+  })
   expect(page.textContent).toContain('编号10原来是“人力社保”，今后是“文体”')
   press(page, '整组修改')
   await nextTick()
@@ -56,5 +69,8 @@ test('a number with a new meaning is pointed out, and a whole group gets one tim
 
 test('a choice for a group replaces earlier ones for its rows, in that field alone', () => {
   const before = withChoice(noChoices(), ITEMS, '5', { limit: '2h', lead: 'street' })
-  expect(withChoice(before, ITEMS, '10', { limit: '3wd' }).items).toEqual({ 5: { lead: 'street' }, 10: { limit: '3wd' } })
+  expect(withChoice(before, ITEMS, '10', { limit: '3wd' }).items).toEqual({
+    5: { lead: 'street' },
+    10: { limit: '3wd' },
+  })
 })

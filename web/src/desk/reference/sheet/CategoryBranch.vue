@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import type { CategoryPreview, ListedCategory } from '../../../api/types'
 import { nameOf } from '../../../words/words'
+import { t as ofTraits } from '../categories/words'
 import { formatLimit } from '../data'
 import { t as reference } from '../words'
 import ChoiceEditor from './ChoiceEditor.vue'
@@ -44,7 +45,10 @@ const facts = computed(() => {
 })
 const marks = computed(() => {
   const { procedure = 'repair', purposes = [] } = props.item.traits ?? {}
-  const names = [procedure !== 'repair' && t.procedures[procedure], ...purposes.map(each => t.purposes[each])]
+  const names = [
+    procedure !== 'repair' && ofTraits.procedures[procedure],
+    ...purposes.map(each => ofTraits.purposes[each]),
+  ]
   return new Set([...names, t.states[props.item.state]].filter(Boolean) as string[])
 })
 

@@ -5,6 +5,7 @@ import CheckboxField from '../../../forms/CheckboxField.vue'
 import SelectField from '../../../forms/SelectField.vue'
 import TextField from '../../../forms/TextField.vue'
 import { nameOf } from '../../../words/words'
+import { t as ofTraits } from '../categories/words'
 import CategoryBranch from './CategoryBranch.vue'
 import { leadName, listLeads, withChoice, type Choice, type Choices } from './choices'
 import { t } from './words'
@@ -40,7 +41,7 @@ const filter = ref('')
 const passes = ({ traits }: ListedCategory, wanted: string): boolean =>
   !wanted || traits?.procedure === wanted || !!traits?.flags?.some(each => each === wanted)
 const filters = computed(() =>
-  Object.entries({ '': t.all, ...t.procedures, publishable: t.fields.publishable }).map(([value, name]) => ({
+  Object.entries({ '': t.all, ...ofTraits.procedures, publishable: t.fields.publishable }).map(([value, name]) => ({
     value,
     label: t.counted(name, leaves.value.filter(each => passes(each, value)).length),
   })),
@@ -107,7 +108,7 @@ const chooseIn = (part: 'purposes' | 'leads', key: string, value: string) =>
         v-for="holder in preview.purposes"
         :key="holder.purpose"
         :model-value="byCode.has(holder.code) ? holder.code : ''"
-        :label="t.purposes[holder.purpose] ?? holder.purpose"
+        :label="ofTraits.purposes[holder.purpose]"
         :hint="t.ledBy(leadName(holder.lead))"
         :options="listCandidates(holder)"
         @update:model-value="chooseIn('purposes', holder.purpose, $event)"

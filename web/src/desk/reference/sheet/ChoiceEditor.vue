@@ -4,6 +4,7 @@ import type { ListedCategory, NamedCategory } from '../../../api/types'
 import type { Options } from '../../../forms/field'
 import SelectField from '../../../forms/SelectField.vue'
 import { nameOf } from '../../../words/words'
+import { t as ofTraits } from '../categories/words'
 import { formatLimit } from '../data'
 import { t as reference } from '../words'
 import { listLeads, type Choice } from './choices'
@@ -26,7 +27,7 @@ const initial: Record<string, string | boolean | null | undefined> = traits
 const values = reactive({ ...initial })
 
 const options = computed<Record<Field, Options<unknown>>>(() => ({
-  procedure: t.procedures,
+  procedure: ofTraits.procedures,
   lead: listLeads(),
   limit: [...new Set([...LIMITS, ...(limit ? [limit] : [])])].map(value => ({ value, label: formatLimit(value) })),
   kind: reference.caseKinds,

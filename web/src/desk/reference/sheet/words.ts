@@ -89,27 +89,6 @@ const zh = {
   no: '不可以',
   use: '更新预览',
   cancel: '取消',
-  procedures: {
-    repair: '一般事项',
-    dispute: '矛盾纠纷',
-    application: '申请办事',
-    petition: '信访',
-    complaint: '投诉工作人员',
-  } as Record<string, string>,
-  purposes: {
-    gas_leak: '燃气泄漏救援',
-    lift_rescue: '电梯困人救援',
-    fire: '火灾爆炸救援',
-    disaster: '洪涝坍塌救援',
-    violence: '暴力轻生走失处置',
-    rescue: '其他紧急救援',
-    watch_alarm: '守望未见平安',
-    staff_complaint: '投诉工作人员',
-    general_enquiry: '窗口咨询',
-    errand: '民事代办',
-    household_service: '家政服务投诉',
-    neighbour_dispute: '邻里纠纷',
-  } as Record<string, string>,
 }
 
 const en: typeof zh = {
@@ -204,27 +183,6 @@ const en: typeof zh = {
   no: 'No',
   use: 'Update the preview',
   cancel: 'Cancel',
-  procedures: {
-    repair: 'Ordinary matter',
-    dispute: 'Dispute',
-    application: 'Application',
-    petition: 'Petition',
-    complaint: 'Complaint about staff',
-  },
-  purposes: {
-    gas_leak: 'Gas leaks',
-    lift_rescue: 'People trapped in lifts',
-    fire: 'Fires and explosions',
-    disaster: 'Floods and collapses',
-    violence: 'Violence and missing people',
-    rescue: 'Other rescues',
-    watch_alarm: 'Alarms of neighbour watches',
-    staff_complaint: 'Complaints about staff',
-    general_enquiry: 'Enquiries at the window',
-    errand: 'Errands',
-    household_service: 'Complaints about household services',
-    neighbour_dispute: 'Disputes between neighbours',
-  },
 }
 
 /** The texts of the preview of a file of reference data. */
