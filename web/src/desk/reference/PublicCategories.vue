@@ -65,7 +65,7 @@ async function save() {
       <h2>{{ t.categories }}</h2>
       <p class="soft">{{ t.categoriesHow }}</p>
     </header>
-    <p v-if="dropped.length" class="caution" role="alert">{{ t.categoriesDropped(dropped) }}</p>
+    <p v-if="dropped.length" class="card" role="alert">{{ t.categoriesDropped(dropped) }}</p>
     <p v-if="savedList && !groups.length">{{ t.noPublishable }}</p>
     <AppForm :form="form" :action="save" :submit-label="savedList && t.save" @change="isSaved = false">
       <ChoiceField
