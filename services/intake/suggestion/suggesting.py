@@ -25,6 +25,8 @@ READ_AGAIN_S = 15.0
 # Once the department is known, its own categories count as so many times likelier.
 _OWN_CATEGORY = 5
 _SUSPICIOUS_SHARE = 0.1
+# Several categories may borrow the same sample words. Their names must outweigh those to tell them apart.
+_NAME_REPEATS = 2
 
 
 class Suggester:
@@ -143,13 +145,13 @@ def load_categories_in_force(connection: Connection, today: date) -> dict[str, C
 
 
 def build_samples(categories: Iterable[Category]) -> dict[str, str]:
-    """Return the name and the sample words of each category, by code.
+    """Return the name and the sample words of each category, by code."""
+    return {each.code: _build_sample(each) for each in categories}
 
-    The words are those of the standard category that it resembles. If several resemble the same one, their
-    names tell them apart.
-    """
-    words = load_sample_words()
-    return {
-        each.code: " ".join(dict.fromkeys([each.name, *words.get(each.traits.resembles or "", "").split()]))
-        for each in categories
-    }
+
+def _build_sample(category: Category) -> str:
+    """Return a category's name, and the words of the standard category that it resembles."""
+    standard = category.traits.resembles
+    words = dict.fromkeys([category.name, *load_sample_words().get(standard or "", "").split()])
+    repeats = 0 if standard in (None, category.code) else _NAME_REPEATS
+    return " ".join([*words, *[category.name] * repeats])

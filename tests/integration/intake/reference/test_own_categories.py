@@ -201,6 +201,13 @@ def test_sample_words_come_through_the_resemblance_and_names_tell_siblings_apart
     assert [each.suggestions[0].category for each in triage(intake)] == ["637", "636"]
 
 
+def test_a_name_outweighs_the_words_that_its_category_borrows(intake: Intake) -> None:
+    define(intake, "636", "工地扬尘", resembles="0105")
+    define(intake, "637", "工地")
+    report(intake, text="工地扬尘")
+    assert first_suggestion(intake) == "636"
+
+
 def test_an_accusation_is_proposed_for_the_districts_own_category_of_complaints(intake: Intake) -> None:
     define(intake, "0702", "公交晚点")
     define(intake, "637", procedure=Procedure.COMPLAINT, purposes=(Purpose.STAFF_COMPLAINT,))
