@@ -38,6 +38,8 @@ ANSWERS = (
     nearby.MatterFollowing(
         mine=False, affected=True, follows=True, may_unfollow=True, may_urge=False, urged_today=False
     ),
-    nearby.PublicCategories(version=2, categories=("0202",), eligible=("0101", "0202"), saved_at=AT),
+    nearby.PublicCategories(
+        version=2, categories=("0202",), eligible=("0101", "0202"), saved_at=AT, dropped=("0101",)
+    ),
     nearby.PublicCategoriesReceipt(version=2),
 )
