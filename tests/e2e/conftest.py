@@ -26,9 +26,14 @@ class District(RunningCell):
     def __init__(self, cell: Cell, folder: Path) -> None:
         super().__init__(cell)
         self._people: dict[str, Person] = {}
+        self.own_codes: dict[str, str] = {}
         self._document = Document(self.base)
         self.photo = folder / "after.jpg"
         self.photo.write_bytes(a_photo("yellow"))
+
+    def code_of(self, standard: str) -> str:
+        """Return this district's code for one of the standard categories."""
+        return self.own_codes.get(standard, standard)
 
     def person(self, login: str) -> Person:
         """Return somebody who is signed in, once for the whole run."""
