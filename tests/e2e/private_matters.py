@@ -118,7 +118,9 @@ class PrivateMatters(Scene):
 
     def _plant_unread_reports(self) -> None:
         unclassified = self._private_report("unclassified", "不给她买水果就不给我报修。", AT_CENTRE)
-        named = self._private_report("names a post", "路灯不亮，网格员来看过。", AT_CENTRE, category=self.district.code_of(CATEGORY))
+        named = self._private_report(
+            "names a post", "路灯不亮，网格员来看过。", AT_CENTRE, category=self.district.code_of(CATEGORY)
+        )
         for case in (unclassified, named):
             self._cleanup.callback(self._reporter.post, f"/cases/{case['case_id']}/withdrawal", {})
 
@@ -170,7 +172,11 @@ class PrivateMatters(Scene):
 
         repair = self._repair()
         self._split(repair, "split before its first case became private")
-        correction = {"category": self.district.code_of(PETITION), "lead": LEAD, "reason": "核实后属于信访事项。"}
+        correction = {
+            "category": self.district.code_of(PETITION),
+            "lead": LEAD,
+            "reason": "核实后属于信访事项。",
+        }
         posted(self._centre, f"/cases/{repair}/category", correction)
 
     def _split(self, case_id: str, name: str) -> str:
@@ -229,7 +235,12 @@ class PrivateMatters(Scene):
 
     def _plant_incident(self) -> None:
         """Its page lists the area's reports and dangers. It ends, or other tests' reports would join it."""
-        terms = {"title": "换热站故障停暖", "category": self.district.code_of(HEATING), "lead": LEAD, "places": [GRID]}
+        terms = {
+            "title": "换热站故障停暖",
+            "category": self.district.code_of(HEATING),
+            "lead": LEAD,
+            "places": [GRID],
+        }
         incident = posted(self._centre, "/incidents", {"terms": terms, "text": "正在抢修。"})["incident_id"]
         self.ids["incident_id"].append(incident)
         self._note(incident)
@@ -238,7 +249,11 @@ class PrivateMatters(Scene):
         posted(self._centre, f"/incidents/{incident}/notes", {"text": f"{note}，早班请接着送电暖器。"})
 
         joining = a_report(
-            grid=GRID, category=self.district.code_of(HEATING), text="家里暖气不热。", incident=incident, separate=False
+            grid=GRID,
+            category=self.district.code_of(HEATING),
+            text="家里暖气不热。",
+            incident=incident,
+            separate=False,
         )
         joined = posted(self._reporter, "/cases", joining)
         assert joined["incident_id"] == incident

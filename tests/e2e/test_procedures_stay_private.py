@@ -79,7 +79,9 @@ class Procedures(PrivateMatters):
                 {"accused_role": restriction.accused_role, "accused_department": ACCUSED},
             )
         posted(
-            centre, f"{path}/classification", {"category": self.district.code_of(CATEGORIES[restriction.procedure]), "lead": LEAD}
+            centre,
+            f"{path}/classification",
+            {"category": self.district.code_of(CATEGORIES[restriction.procedure]), "lead": LEAD},
         )
         order_id, files = self.complete(centre, case["case_id"], result)
         self.ids["case_id"].append(case["case_id"])
@@ -153,7 +155,9 @@ def test_open311_tells_nobody_the_place_or_the_kind_of_a_danger_to_a_person(scen
         answer = http_client.get(f"{scene.district.base}/open311/v2/requests/{case['number']}.json")
         assert answer.ok
         assert not [
-            each for each in (COMMUNITY, "网格", scene.district.code_of("0590"), "暴力", RESCUER) if each in str(answer.json())
+            each
+            for each in (COMMUNITY, "网格", scene.district.code_of("0590"), "暴力", RESCUER)
+            if each in str(answer.json())
         ]
 
 
