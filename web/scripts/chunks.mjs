@@ -40,7 +40,7 @@ const GROUPS = {
     'ui/elder.ts',
     'ui/pageClass.ts',
   ],
-  reporting: ['media/Photos.vue', 'place/PlaceField.vue', 'words/likely.ts'],
+  reporting: ['district/categories.ts', 'media/Photos.vue', 'place/PlaceField.vue', 'words/likely.ts'],
   phone: [
     'district/SiteFooter.vue',
     'district/offices/Offices.vue',
@@ -49,7 +49,6 @@ const GROUPS = {
     'phone/ActiveAnnouncements.vue',
     'phone/Frame.vue',
     'phone/care/DoorwayPage.vue',
-    'district/categories.ts',
     'place/neighbourhood.ts',
   ],
   controls: [

@@ -6,8 +6,10 @@ import CategoryField from '../src/district/pickers/CategoryField.vue'
 import CategoryFinder from '../src/district/pickers/CategoryFinder.vue'
 import { toCategoryItems, toDepartmentItems } from '../src/district/pickers/items'
 import { categories } from '../src/session/session'
-import { labelItem, rankItems } from '../src/ui/finder/ranking'
+import { labelItem } from '../src/ui/finder/item'
+import { rankItems } from '../src/ui/finder/ranking'
 import { mount } from './pages'
+import { waitUntil } from './waiting'
 
 const group = (code: string, parent: string | null, name: string) =>
   ({ code, parent, name_zh: name, name_en: name }) as CategoryView
@@ -38,7 +40,7 @@ function show(component: typeof CategoryField | typeof CategoryFinder, props: Re
 }
 
 async function type(page: Element, text: string) {
-  const input = page.querySelector<HTMLInputElement>('[type=search]')!
+  const input = await waitUntil(() => page.querySelector<HTMLInputElement>('[type=search]'))
   input.value = text
   input.dispatchEvent(new Event('input'))
   await nextTick()

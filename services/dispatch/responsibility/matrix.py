@@ -36,6 +36,7 @@ class Assignment(msgspec.Struct, frozen=True, kw_only=True):
     urgency: str
     limit: str
     stated_traits: Traits | None = None
+    groups: tuple[str, ...] = ()
 
     @property
     def traits(self) -> Traits:
@@ -59,6 +60,7 @@ def build_assignment(event: CategoryDefined) -> Assignment:
         urgency=event.urgency.value,
         limit=event.limit,
         stated_traits=event.get_traits(),
+        groups=event.groups or (event.parent,),
     )
 
 

@@ -25,6 +25,7 @@ responsibility = sa.Table(
     sa.Column("urgency", sa.Text, nullable=False),
     sa.Column("limit", sa.Text, nullable=False),
     sa.Column("stated_traits", JSONB),
+    sa.Column("groups", JSONB, nullable=False, server_default="[]"),
 )
 
 department = sa.Table(
@@ -39,7 +40,7 @@ department = sa.Table(
 )
 
 _MATRIX = """
-SELECT category, valid_from, department, kind, urgency, "limit", stated_traits FROM responsibility
+SELECT category, valid_from, department, kind, urgency, "limit", stated_traits, groups FROM responsibility
 WHERE category = ANY(%(keys)s) ORDER BY category, valid_from
 """
 _WITHOUT_QUEUE = "SELECT code FROM department WHERE browser_only"
@@ -47,7 +48,7 @@ _DELETE_UNSENT = sa.text("DELETE FROM outbox WHERE sent_at IS NULL AND destinati
 _ASSIGN = (
     "ON CONFLICT (category, valid_from) DO UPDATE SET department = EXCLUDED.department, "
     'kind = EXCLUDED.kind, urgency = EXCLUDED.urgency, "limit" = EXCLUDED."limit", '
-    "stated_traits = EXCLUDED.stated_traits"
+    "stated_traits = EXCLUDED.stated_traits, groups = EXCLUDED.groups"
 )
 _FORGET = sa.text("DELETE FROM responsibility WHERE category = :category AND valid_from <> ALL(:kept)")
 
@@ -75,6 +76,13 @@ class Responsibilities(Store[str, Matrix]):
             if change.old is None or each not in change.old.assignments
         ]
         bulk.insert(self.connection, responsibility, rows, on_conflict=_ASSIGN)
+
+
+def select_categories_in(group: str) -> sa.Select[tuple[str]]:
+    """Select the categories that their latest assignment puts below a group of any level."""
+    own, later = responsibility, responsibility.alias("later")
+    is_replaced = sa.exists().where(later.c.category == own.c.category, later.c.valid_from > own.c.valid_from)
+    return sa.select(own.c.category).where(own.c.groups.has_key(group), ~is_replaced)
 
 
 class Department(msgspec.Struct, frozen=True):

@@ -17,6 +17,7 @@ from contracts.legacy_categories import LEGACY_COMPLAINT
 from contracts.procedures import PROCEDURES, CaseAudience, Procedure
 from contracts.vocabulary import Evidence, Role
 from services.danger_order import build_rank
+from services.dispatch.responsibility.repository import select_categories_in
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.models import (
     supervision,
@@ -273,7 +274,9 @@ def _build_sort_key(position: PagePosition, order: PageOrder) -> sa.Tuple:
 
 def _build_filters(filters: OrderFilters) -> Iterator[Condition]:
     """Yield a condition for each filter that is set."""
-    equal = {_order.c[name]: value for name, value in filters.case.items()}
+    equal = {_order.c[name]: value for name, value in filters.case.items() if name != "category"}
+    if isinstance(category := filters.case.get("category"), str):
+        yield (_order.c.category == category) | _order.c.category.in_(select_categories_in(category))
     equal |= {
         _part.c.department: filters.department,
         _order.c.state: filters.state,

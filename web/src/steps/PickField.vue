@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="Item extends FinderItem">
 import { computed, ref } from 'vue'
-import Finder from '../ui/Finder.vue'
-import { labelItem, type FinderItem } from '../ui/finder/ranking'
+import { preloadComponent } from '../lib/preload'
+import { labelItem, type FinderItem } from '../ui/finder/item'
 import Sheet from '../ui/Sheet.vue'
 import { t } from './words'
 
@@ -15,6 +15,7 @@ const props = defineProps<{
   likely?: (typed: string) => string[]
 }>()
 const selectedKeys = defineModel<string[]>({ required: true })
+const Finder = preloadComponent(() => import('../ui/Finder.vue'))
 const isOpen = ref(false)
 
 const itemName = (key: string): string => labelItem(props.items, key)

@@ -73,3 +73,11 @@ def test_a_case_gets_the_limit_of_its_code_only_in_the_same_meaning(database, me
     define(database, SECOND_MEANING)
     hear(database, classified(meaning=meaning))
     assert rows(database, 'SELECT "limit" FROM work_order') == [(limit,)]
+
+
+@pytest.mark.parametrize(("code", "count"), [("0202", 1), ("A", 1), ("A1", 1), ("02", 0)])
+def test_orders_are_filtered_by_a_category_or_by_a_group_of_any_level(database, code, count) -> None:
+    moved = msgspec.structs.replace(a_category("CGJ", date(2012, 2, 1)), parent="A1", groups=("A", "A1"))
+    define(database, a_category("CGJ", date(2012, 1, 1)), moved)
+    hear(database, classified())
+    assert len(list_orders(database, DISPATCHER, ListOrders(category=code)).items) == count

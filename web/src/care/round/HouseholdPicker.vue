@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { preloadComponent } from '../../lib/preload'
 import { matchesAddress } from '../../place/address'
 import { readHomes } from '../../place/offlineLedger'
-import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
 import { t } from './words'
@@ -11,6 +11,7 @@ import { t } from './words'
 const props = defineProps<{ noneLabel?: string; label?: string }>()
 const household = defineModel<string | null>({ required: true })
 
+const Finder = preloadComponent(() => import('../../ui/Finder.vue'))
 const homesQuery = readHomes()
 const isChoosing = ref(false)
 const selectedHome = computed(() => homesQuery.data.value?.items.find(({ code }) => code === household.value))

@@ -1,5 +1,5 @@
 import { toDepartmentItems } from '../../district/pickers/items'
-import type { FinderItem } from '../../ui/finder/ranking'
+import type { FinderItem } from '../../ui/finder/item'
 import { t } from './words'
 
 interface Department {

@@ -2,8 +2,8 @@
 import { computed, ref, watch } from 'vue'
 import type { FieldProps } from '../../forms/field'
 import FormField from '../../forms/FormField.vue'
-import Finder from '../../ui/Finder.vue'
-import { labelItem, type FinderItem } from '../../ui/finder/ranking'
+import { preloadComponent } from '../../lib/preload'
+import { labelItem, type FinderItem } from '../../ui/finder/item'
 import Sheet from '../../ui/Sheet.vue'
 import { t } from './words'
 
@@ -18,6 +18,7 @@ const { items, none, likely, ...field } = defineProps<
   }
 >()
 const selectedKey = defineModel<string>({ required: true })
+const Finder = preloadComponent(() => import('../../ui/Finder.vue'))
 const isOpen = ref(false)
 const input = ref<HTMLInputElement>()
 

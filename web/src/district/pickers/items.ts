@@ -1,6 +1,6 @@
 import type { CategoryView, DepartmentView } from '../../api/types'
 import { categories } from '../../session/session'
-import type { FinderItem } from '../../ui/finder/ranking'
+import type { FinderItem } from '../../ui/finder/item'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 

@@ -1,13 +1,12 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, type AsyncComponentLoader } from 'vue'
 import { afterPageLoads } from '../../api/query'
-import { findCategoryServing } from '../../district/categories'
 import Offices from '../../district/offices/Offices.vue'
 import { t } from '../../district/offices/words'
 import ActiveIncidents from '../../incident/ActiveIncidents.vue'
 import { neighbourhood } from '../../place/neighbourhood'
 import { navigateWithPrefill } from '../../place/prefill'
-import { account, places } from '../../session/session'
+import { account, categories, isOffered, places } from '../../session/session'
 import { words } from '../../words/words'
 import ActiveAnnouncements from '../ActiveAnnouncements.vue'
 import Frame from '../Frame.vue'
@@ -35,7 +34,8 @@ const areaCode = computed(() => {
 
 /** An errand is a report, which gives it an owner and a time limit. Without a category, its words say what it is. */
 function askForErrand() {
-  const category = findCategoryServing('errand')
+  // `district/categories` would be one more file for the phone's first page.
+  const category = categories.value.find(each => each.traits?.purposes?.includes('errand') && isOffered(each))?.code
   navigateWithPrefill('/report', category ? { category } : { text: `${t.errand}${words.colon}` })
 }
 </script>

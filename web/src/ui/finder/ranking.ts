@@ -1,16 +1,6 @@
 import { initials } from '../../words/pinyin'
 import { abbreviates } from '../abbreviation'
-
-/** An entry of a searchable list. */
-export interface FinderItem {
-  key: string
-  name: string
-  hint: string
-  /** The district's own number, by which it is found too. */
-  number?: string | undefined
-  /** The names of the groups above it, from the first level down. */
-  path?: string[]
-}
+import type { FinderItem } from './item'
 
 export interface Matchers {
   /** An additional test for a direct match. */
@@ -48,12 +38,4 @@ export function rankItems<Item extends FinderItem>(items: Item[], text: string, 
   const suggestions = matchers.likely?.(typed).flatMap(key => items.filter(item => item.key === key)) ?? []
   const all = [...new Set([...matches, ...suggestions])]
   return all.length ? all : items.filter(({ name }) => abbreviates(typed, name))
-}
-
-/** Return what a chosen item is called: its name, with its groups or number if another has the same name. */
-export function labelItem(items: FinderItem[], key: string): string {
-  const item = items.find(each => each.key === key)
-  if (!item) return key
-  if (!items.some(each => each !== item && each.name === item.name)) return item.name
-  return item.path?.length ? [...item.path, item.name].join(' › ') : `${item.name} ${item.number ?? ''}`.trim()
 }

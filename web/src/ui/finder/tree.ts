@@ -1,4 +1,4 @@
-import type { FinderItem } from './ranking'
+import type { FinderItem } from './item'
 
 export interface Group {
   /** Tells it from its namesakes in other groups. */
