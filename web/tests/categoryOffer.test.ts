@@ -38,6 +38,6 @@ test('the form offers from the share that was measured as right four times in fi
 })
 
 test("a district's only category is not offered for a text that has nothing of it", async () => {
-  const own = [{ code: '9901', name_zh: '充电桩故障', name_en: 'charging point' }]
+  const own = [{ code: '9901', name_zh: '充电桩故障', name_en: 'charging point', traits: { resembles: '' } }]
   expect([await offered('充电桩坏了', own), await offered('暖气不热', own)]).toEqual(['充电桩故障', undefined])
 })
