@@ -74,7 +74,8 @@ def _build_cells(found: TicketResults) -> dict[str, tuple[str, ...]]:
 
 def _fetch_labels() -> Labels:
     grids = send_query(ListPlaces(tier=Tier.GRID, ended=True))
-    return build_labels(send_query(ListCategories()), send_query(ListDepartments()), grids)
+    categories, departments = send_query(ListCategories()), send_query(ListDepartments())
+    return build_labels(categories, departments, grids)
 
 
 def _fetch_results(case_ids: Sequence[UUID]) -> dict[UUID, str]:

@@ -388,7 +388,8 @@ def _note_caller(ticket: TicketRow, caller_id: UUID, faults: list[SheetFault]) -
 
 def import_history(sheet: Sheet, *, key: UUID, import_id: UUID, start: int, dry_run: bool) -> SheetReport:
     """Add a sheet's cases to the history, skipping the first `start` readable cases."""
-    communities = CodeFinder(send_query(ListPlaces(tier=Tier.COMMUNITY)))
+    places = send_query(ListPlaces(tier=Tier.COMMUNITY))
+    communities = CodeFinder(places)
     cases, faults = rows.parse(sheet.lines, partial(rows.read_historical_case, community_of=communities.find))
     with_codes = _make_code_lookup()
     samples = tuple(
@@ -431,7 +432,8 @@ def _make_code_lookup() -> Callable[[HistoricalCase], HistoricalCase]:
     A complaint about staff becomes confidential, since a category's number does not show what it is.
     """
     known = {each.code: each for each in send_query(ListCategories()) if each.department}
-    categories, departments = CodeFinder(known.values()), CodeFinder(send_query(ListDepartments()))
+    units = send_query(ListDepartments())
+    categories, departments = CodeFinder(known.values()), CodeFinder(units)
 
     def add_codes(case: HistoricalCase) -> HistoricalCase:
         category = known.get(categories.find([case.category]) or "")
