@@ -161,3 +161,9 @@ def test_an_account_of_violence_is_kept_out_of_the_dispute(intake: Intake) -> No
         True,
         True,
     ]
+
+
+def test_a_dispute_without_a_category_waits_for_the_centre(intake: Intake) -> None:
+    case = recorded(intake, CLERK, category=None)
+    assert case.state == "reported"
+    assert get_case(intake.database, DISPATCHER, GetCase(case_id=case.case_id)).category is None

@@ -74,8 +74,8 @@ async function identifyParties() {
     const id =
       isAtDesk && !values.violence ? await resolvePerson(entry, form.post) : !entry.isUnregistered && entry.person
     if (id) ids.push(id)
-    else if (description) others.push(description)
-    else if (!values.violence) throw new Error(t.needsParties)
+    if (description && (!id || !category.value)) others.push(description)
+    else if (!id && !values.violence) throw new Error(t.needsParties)
   }
   return { ids, others }
 }
@@ -85,10 +85,12 @@ async function save() {
   const place = home.value
     ? { ...emptyPlace(), grid: home.value.building ?? home.value.grid, home: home.value }
     : values.place
+  // Only a dispute shows its parties and terms, so a case that has no category yet needs them in its text.
+  const termsInText = values.settled && !category.value ? `\n${values.terms}` : ''
   const body = {
     ...(household.value ? { household: household.value } : toRequestFields(place)),
     category: category.value || null,
-    text: values.text.trim() + (others.length ? t.partiesInText(others) : ''),
+    text: values.text.trim() + (others.length ? t.partiesInText(others) : '') + termsInText,
     parties: ids,
     violence: !!values.violence,
     ...(values.settled && { terms: values.terms, follow_up_on: values.followUpOn }),
