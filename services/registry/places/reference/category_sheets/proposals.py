@@ -95,7 +95,7 @@ class Proposer:
         else:
             meaning = before.traits.meaning + 1 if before else 1
             task: dict[str, Any] = dict.fromkeys(Task._fields)
-            names = {"code": entry.code, "parent": parent, "name_zh": name, "name_en": name}
+            names: dict[str, Any] = {"code": entry.code, "parent": parent, "name_zh": name, "name_en": name}
             category = Category(**names, **task, small=False, valid_from=on, traits=Traits(meaning=meaning))
             is_new = True
         if entry.is_group:
