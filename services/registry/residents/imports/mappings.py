@@ -33,13 +33,18 @@ def load_column_mappings(
 def save_column_mapping(
     connection: Connection, match: Match, choice: TableChoice, *, kind: str, community: str | None = None
 ) -> None:
-    """Save the mapping of an imported file's unusual headings for the next import."""
-    if (
-        choice.ask
-        and match.overrides
-        and not any(_PERSONAL.search(each.heading) for each in match.heading.columns)
-    ):
-        columns = msgspec.json.encode(match.overrides).decode()
+    """Save the mapping of an imported file's unusual headings for the next import.
+
+    Swapped columns are a mistake of one file, and are not remembered.
+    """
+    overrides = {
+        field: heading
+        for field, heading in match.overrides.items()
+        if (usual := match.layout.find_column(heading)) in {None, field}
+        or not match.overrides.get(usual or "")
+    }
+    if choice.ask and overrides and not any(_PERSONAL.search(each.heading) for each in match.heading.columns):
+        columns = msgspec.json.encode(overrides).decode()
         connection.execute(
             _SAVE,
             {

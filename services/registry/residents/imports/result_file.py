@@ -27,6 +27,9 @@ _NUMBER, _WRONG = Text("row of the file", "原文件行号"), Text("what is wron
 _READ_AS = Text("read as", "这一列读作")
 _IGNORED = Text("(not used)", "（未使用）")
 _QUOTED = Text("“{}”", "“{}”")
+# A text file has no struck or merged cells, and too few rows to show a slip. The note raises a question.
+_UNSEEN_IN_TEXT = frozenset({"care_merged", "phones_slipped", "struck_cell"})
+_STRUCK = "（原表已划掉，是否去世或迁出）"
 _DONE = Text(
     "Rows: {rows}. New: {new}, corrected: {corrected}, on record before: {known}, not imported: {faulty}",
     "共{rows}行：新登记{new}，更正{corrected}，原已登记{known}，未导入{faulty}",
@@ -54,7 +57,8 @@ def build_result_file(table: Table, lines: Iterable[Line], report: ImportReport,
             wrong = ("；" if chinese else "; ").join(
                 describe_row_fault(each.column, each.code, chinese=chinese) for each in faults[line.number]
             )
-            write([line.number, wrong, *(_get_cell_text(line, column) for column in table.columns)])
+            texts = (_keep_doubt(line, column, faults[line.number]) for column in table.columns)
+            write([line.number, wrong, *texts])
     return (_MARK + stream.getvalue()).encode()
 
 
@@ -68,6 +72,15 @@ def _describe_column(column: Column, *, chinese: bool) -> str:
     if (name := get_column_role(column)) is None:
         return _IGNORED[chinese]
     return _QUOTED[chinese].format(COLUMNS[name][chinese])
+
+
+def _keep_doubt(line: Line, column: Column, faults: Sequence[RowFault]) -> str:
+    """Return a cell's text, marked so that importing this file does not take an unconfirmed value."""
+    text, role = _get_cell_text(line, column), get_column_role(column)
+    if text and role in {"name", "owner_name"} and any(each.code == "struck_row" for each in faults):
+        return text + _STRUCK
+    is_doubted = any(each.column == role and each.code in _UNSEEN_IN_TEXT for each in faults)
+    return f"？{text}" if text and is_doubted else text
 
 
 def _get_cell_text(line: Line, column: Column) -> str:

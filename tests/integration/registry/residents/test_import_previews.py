@@ -12,8 +12,10 @@ from contracts.registry.queries.imports import GetImport
 from contracts.registry.views.import_previews import PreviewList, PreviewRow
 from contracts.registry.views.imports import ImportView
 from contracts.registry.views.people import ImportKind
+from contracts.tables import TableChoice
 from services.registry.residents.imports.background import get_import
 from services.registry.residents.imports.excerpts import erase_mentions
+from tests.integration.registry.residents.test_import_jobs import result
 from tests.integration.registry.residents.test_imports import CLERK, WIFE, a_csv
 from tests.integration.registry.residents.test_rosters import ASK, imported
 from tests.support.messages import rows
@@ -190,3 +192,18 @@ def test_an_unknown_column_that_every_row_needs_is_asked_for(founded: Database) 
         job = checked(founded, a_csv(heading, ("017", home(0), "王小花", "1950-03-02")), grid="c02-g01")
         assert job.match is not None
         assert (job.match.missing, job.faults) == ((needed,), ())
+
+
+def test_the_result_file_does_not_bring_in_what_was_struck_or_merged(founded: Database) -> None:
+    people = [(1, home(0), name, f"195{at}-03-02", "残疾") for at, name in enumerate(NAMES[:3])]
+    job = checked(founded, workbook((*HEADING[:4], "备注"), *people, struck=("C4",), merged=("E2:E3",)))
+    again = checked(founded, a_csv(*result(founded, {"import_id": str(job.import_id)})))
+    assert [each.code for each in again.faults] == ["may_be_gone"]
+    assert column(founded, again, "has_disability") == [None, None, None]
+
+
+def test_a_swap_that_put_one_file_right_is_not_applied_to_the_next(founded: Database) -> None:
+    content = a_csv(HEADING, (1, home(3), phone(3), "1950-03-02", NAMES[3]))
+    choice = TableChoice(ask=True, columns={"name": "电话", "phone": "姓名"})
+    assert imported(founded, content, CLERK, choice=choice).new == 1
+    assert checked(founded, roster([0])).new == 1
