@@ -55,7 +55,8 @@ _QUOTES_HOME = frozenset({"row", "lives_alone"})
 
 def get_name(line: Line) -> str:
     """Return the name of a row's resident or owner."""
-    return (line.text("name") or line.text("owner_name") or "")[:MAX_QUOTE_LENGTH]
+    name = line.text("name") or line.text("owner_name") or ""
+    return _LONG_NUMBER.sub(r"\1****\2", name)[:MAX_QUOTE_LENGTH]
 
 
 def quote_cell(table: Table, line: Line, column: str) -> str:
@@ -126,9 +127,7 @@ def collect_rows(
         lists = [PreviewList.ALL, *([PreviewList.CHANGED] if row.changes and not only_noted else [])]
         if noted:
             lists.append(PreviewList.FAULTY if line.number in faulty else PreviewList.WARNED)
-            row.values["owner_name" if "owner_name" in line.cells else "name"] = _LONG_NUMBER.sub(
-                r"\1****\2", get_name(line)
-            )
+            row.values["owner_name" if "owner_name" in line.cells else "name"] = get_name(line)
             quotes = {each.column: quote_cell(table, line, each.column) for each in noted}
             row = msgspec.structs.replace(row, notes=noted, quotes=quotes)
         known = plan.matches.get(line.number)
@@ -182,7 +181,9 @@ class _Describer:
             outcome, person, residence = result
             assert residence is not None, "an import changes only people whom it gives a home"
             home = None if outcome is RowOutcome.NEW else known.latest
-            before = self._list_values(known.person, home and home.household, home and home.relation)
+            before = self._list_values(
+                known.person, *((home.household, home.relation) if home else (None, None))
+            )
             after = self._list_values(person, residence.household, residence.relation)
             changes = tuple(
                 FieldChange(
@@ -223,4 +224,7 @@ def _mask_all(values: Mapping[str, object]) -> dict[str, str]:
 def _mask(field: str, value: object) -> str | None:
     if value is None or isinstance(value, bool):
         return None if value is None else str(value).lower()
+    if field in {"phone", "id_number"} and not any(map(str.isdigit, str(value))):
+        # The cell of a faulty row holds no number to hide.
+        return str(value)[:MAX_QUOTE_LENGTH]
     return mask_value(_MASKED_AS.get(field, field), str(value)[:MAX_QUOTE_LENGTH])

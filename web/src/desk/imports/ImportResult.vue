@@ -140,7 +140,7 @@ const skippedRowsText = computed(() => formatRows(props.job.passed_over))
         <p>{{ text }}</p>
         <p v-for="each in quoteRows(text, rows)" :key="each" class="soft">{{ each }}</p>
       </template>
-      <p v-if="moreWarnings > 0">{{ t.more(moreWarnings) }}</p>
+      <p v-if="rowsByWarning.size && moreWarnings > 0">{{ t.more(moreWarnings) }}</p>
       <p v-if="canDownload">
         <a :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ t.downloadWarned }}</a>
       </p>

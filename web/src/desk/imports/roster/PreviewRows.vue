@@ -143,6 +143,9 @@ th {
   white-space: nowrap;
 }
 .long {
-  min-width: 9rem;
+  min-width: 7rem;
+}
+td:last-child {
+  min-width: 16rem;
 }
 </style>
