@@ -95,7 +95,7 @@ function listDetails({ values }: PreviewRow): string[] {
               </p>
               <p v-for="{ field, before, after } in each.changes" :key="field">
                 <strong>
-                  {{ t.pair(nameOf(field), `${format(field, before) || t.empty} → ${format(field, after)}`) }}
+                  {{ t.pair(nameOf(field), t.change(format(field, before), format(field, after))) }}
                 </strong>
               </p>
               <p v-for="note in each.notes" :key="note.column + note.code" class="soft">

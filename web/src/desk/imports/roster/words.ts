@@ -24,7 +24,7 @@ const zh = {
   } as Record<string, string>,
   pair: (name: string, value: string): string => `${name}：${value}`,
   quoted: (text: string, words: string): string => (words ? `${text}（“${words}”）` : text),
-  empty: '（空）',
+  change: (before: string, after: string): string => `${before || '（空）'} → ${after}`,
   values: {
     head: '户主',
     spouse: '配偶',
@@ -117,7 +117,7 @@ const en: typeof zh = {
   },
   pair: (name, value) => `${name}: ${value}`,
   quoted: (text, words) => (words ? `${text} (“${words}”)` : text),
-  empty: '(empty)',
+  change: (before, after) => `${before || '(empty)'} → ${after}`,
   values: {
     head: 'head',
     spouse: 'spouse',
