@@ -2,17 +2,17 @@
 
 from collections.abc import Set as AbstractSet
 from enum import StrEnum
-from functools import cache, lru_cache
+from functools import cache
 
 import msgspec
 from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
 
-from contracts.vocabulary import WRONGDOING, Kind, Role, Urgency
+from contracts.vocabulary import Role, Urgency
 
 
 class Procedure(StrEnum):
-    """The kind of matter that a case is. It follows from the category."""
+    """The kind of matter that a case is. Its category says which."""
 
     REPAIR = "repair"  # 一般事项
     DISPUTE = "dispute"  # 矛盾纠纷
@@ -128,31 +128,11 @@ PROCEDURES = {
     ),
     Procedure.COMPLAINT: replace(_HIDDEN, verifier=Role.INSPECTOR, caller=Role.INSPECTOR),
 }
-# Allowances, registrations and enquiries.
-APPLICATIONS = (
-    *("0706", "0801", "0802", "0804", "0805", "0806", "0880", "0901", "0902", "0904"),
-    *("1001", "1002", "1004", "1005", "1006", "1102", "1204"),
-)
-ENQUIRY = "0706"
-PETITIONS = "07"
 # 信访工作条例 34.
 PETITION_EXTENSION_DAYS = 30
 GUIDANCE_CENTRE, _COMMUNITY = "DDC", "COM"
 # Each role of the centre stands in when the other is accused.
 STAND_INS = {Role.DISPATCHER: Role.INSPECTOR, Role.INSPECTOR: Role.DISPATCHER}
-
-
-@lru_cache(maxsize=1024)
-def procedure_of(category: str | None, kind: str | None, urgency: str | None) -> Procedure:
-    """Return the procedure of a category; a report without one is treated as a repair."""
-    if category == WRONGDOING:
-        return Procedure.COMPLAINT
-    if category in APPLICATIONS:
-        return Procedure.APPLICATION
-    if kind == Kind.DISPUTE or urgency == Urgency.MEDIATION:
-        return Procedure.DISPUTE
-    is_petition = urgency == Urgency.PETITION or (category or "").startswith(PETITIONS)
-    return Procedure.PETITION if is_petition else Procedure.REPAIR
 
 
 @cache

@@ -7,10 +7,6 @@ import msgspec
 
 # The lowest score, of 1 to 5, that means satisfied 满意.
 SATISFIED_FROM = 4
-# 检举控告: the category whose cases are always confidential.
-WRONGDOING = "0702"
-# The categories of a rescue that is no fire, of violence, and of a neighbour watch's alarm.
-EMERGENCY, VIOLENCE, WATCH = "0490", "0590", "0890"
 
 
 class Kind(StrEnum):

@@ -16,7 +16,7 @@ import psycopg
 import structlog
 from psycopg.rows import class_row
 
-from contracts.procedures import APPLICATIONS, ENQUIRY
+from contracts.categories import Flag
 from demo.http_client import Client, RefusedError
 from demo.pictures import get_file_name, render_picture
 from demo.plans.matters import Matters
@@ -28,6 +28,7 @@ from ops.runtime.department_settings import read_settings
 from ops.servers.department_queues import DepartmentQueues
 from ops.servers.servers import Servers
 from services.registry.places import reference_data
+from services.registry.places.standard_categories import load_standard_categories
 
 log = structlog.get_logger()
 
@@ -135,7 +136,8 @@ class AutoReplies:
             # An incident stays open until a visitor completes its order.
             if order.signed_at is None or _is_incident(client, order):
                 return
-            if order.category in set(APPLICATIONS) - {ENQUIRY} and not order.co_handlers:
+            category = load_standard_categories().get(order.category)
+            if category and category.traits.has(Flag.CATALOGUE) and not order.co_handlers:
                 client.post(
                     f"{API}/cases/{client.get(path)['case_id']}/conclusion",
                     _APPROVAL,

@@ -2,10 +2,10 @@
 
 from typing import Any
 
-from contracts.vocabulary import WRONGDOING
 from demo.actors import Actors
 from demo.life.setting import DISPATCHER, Days, get_elder_id, get_head_id, get_home_code
 from demo.pictures import PAPER
+from demo.plans.matters import WRONGDOING
 from services.registry.demo import CLERK, COMMITTEE, HOME_GRID, WORKER
 
 _BEGUN, _CONCLUDED = -21, -19

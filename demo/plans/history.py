@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from chassis import working_time
 from chassis.working_calendar import Calendar
-from contracts.procedures import APPLICATIONS, Remedy
+from contracts.procedures import Procedure, Remedy
 from demo.plans.locations import draw_location, list_grids
 from demo.plans.matters import Matter, Matters, draw
 from demo.plans.moments import Moments
@@ -59,7 +59,7 @@ def plan_history(moments: Moments, data: ReferenceData) -> Iterator[Turn]:
 
 def _choose_step(matter: Matter, name: str) -> str:
     """Return the step for a matter: an application ends with a decision."""
-    return "approve" if name == "complete" and matter.code in APPLICATIONS else name
+    return "approve" if name == "complete" and matter.traits.procedure is Procedure.APPLICATION else name
 
 
 def _iter_report_times(moments: Moments) -> Iterator[datetime]:

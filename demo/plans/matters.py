@@ -9,18 +9,15 @@ from random import Random
 import msgspec
 
 from chassis.working_time import Limit
-from contracts.procedures import (
-    PROCEDURES,
-    Rules,
-    procedure_of,
-)
+from contracts.categories import Traits
+from contracts.procedures import PROCEDURES, Rules
 from contracts.vocabulary import Kind, Urgency
 from services.registry.places.organisation.category import Category
 
 _FILE = Path(__file__).with_name("matters.csv")
 _ALL_YEAR = range(1, 13)
 DISPUTES, PETITIONS = "06", "07"
-BACKLOG = "0704"
+BACKLOG, WRONGDOING = "0704", "0702"
 
 
 class Matter(msgspec.Struct, frozen=True, kw_only=True):
@@ -37,6 +34,7 @@ class Matter(msgspec.Struct, frozen=True, kw_only=True):
     limit: Limit
     department: str
     small: bool
+    traits: Traits
     weight: int
     months: range
     picture: str
@@ -52,7 +50,7 @@ class Matter(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def rules(self) -> Rules:
         """The rules of the matter's procedure."""
-        return PROCEDURES[procedure_of(self.code, self.kind, self.urgency)]
+        return PROCEDURES[self.traits.procedure]
 
     @property
     def urgent(self) -> bool:
@@ -108,6 +106,7 @@ def _parse_matter(row: dict[str, str], category: Category) -> Matter:
         limit=Limit.parse(limit),
         department=department,
         small=category.small,
+        traits=category.traits,
         weight=int(row["weight"]),
         months=_parse_month_range(row["months"]),
         picture=row["picture"],

@@ -10,7 +10,6 @@ from uuid import UUID, uuid4
 import pytest
 from qiaotou_department import Contact, Department, Settings, demonstration, steps
 
-from contracts.vocabulary import WATCH
 from demo.district.company import COMPANY
 from devtools.compatibility import cells
 from devtools.compatibility.baselines import Baseline, list_baselines
@@ -24,6 +23,7 @@ from tests.e2e.conftest import District
 from tests.e2e.district import Person, a_report, eventually
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.support import clock
+from tests.support.categories import WATCH
 from tests.support.cells import own_cell, start
 from tests.support.released import verify
 

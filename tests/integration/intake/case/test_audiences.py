@@ -11,7 +11,7 @@ from contracts.intake import queries as q
 from contracts.intake.commands import cases as asks
 from contracts.intake.commands.corrections import AddText, CorrectCategory
 from contracts.intake.hotline_queries import FindProgress
-from contracts.vocabulary import VIOLENCE, WRONGDOING, Kind, Urgency
+from contracts.vocabulary import Kind, Urgency
 from services.intake.case.queries import find_calls, list_cases
 from services.intake.hotline.progress import find_progress
 from services.intake.publication.queries import list_published_cases
@@ -43,6 +43,7 @@ from tests.integration.intake.district import (
     somebody,
 )
 from tests.integration.intake.incident.test_incident_joining import PLAIN, members_after_timer, opened
+from tests.support.categories import VIOLENCE, WRONGDOING
 
 LOCAL = (WORKER, CLERK, COMMITTEE)
 FRUIT, BEATEN = f"网格员说不给她买水果就不给{NAME}报修路灯", f"我是{NAME}，我老公正在打我，救命"

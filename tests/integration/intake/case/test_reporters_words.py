@@ -15,7 +15,7 @@ from contracts.intake.commands import cases as asks
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.views.cases import CaseReceipt, CaseView
 from contracts.registry.events import CategoryDefined
-from contracts.vocabulary import WRONGDOING, Kind, Point, Urgency
+from contracts.vocabulary import Kind, Point, Urgency
 from services.intake.case.disclosure import NOT_REDACTED_YET
 from services.intake.case.lists.department_search import find_handled_cases
 from services.intake.case.lists.own_reports import list_own_reports
@@ -58,6 +58,7 @@ from tests.integration.intake.district import (
     somebody,
 )
 from tests.integration.intake.running import Intake
+from tests.support.categories import WRONGDOING
 
 NAME, FLAT, PHONE, IDENTITY = "赵示例", "3栋502", "138-0000-0000", "110101199003070011"
 TEXT = f"我是{NAME}，电话{PHONE}，身份证{IDENTITY}，楼下的路灯不亮。"

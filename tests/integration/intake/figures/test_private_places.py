@@ -14,7 +14,7 @@ from qiaotou_verifier.check import verify
 from contracts.dispatch.events import WorkOrderOffered
 from contracts.intake.commands.cases import ClassifyCase, MergeCase
 from contracts.intake.queries import GetCase, ListFigureRows, ListPublicMatters, ListPublishedCases
-from contracts.vocabulary import WRONGDOING, Kind
+from contracts.vocabulary import Kind
 from services.intake import migrations
 from services.intake.case.queries import get_case
 from services.intake.figures.rows import list_figure_rows
@@ -32,6 +32,7 @@ from tests.integration.intake.district import (
 )
 from tests.integration.intake.figures.test_figures import PERIOD, archived, assert_verified, found, published
 from tests.integration.intake.running import Intake
+from tests.support.categories import WRONGDOING
 
 DISPUTE, ALLOWANCE = "0601", "0804"
 

@@ -13,7 +13,7 @@ from contracts.intake.commands.cases import ClassifyCase, MarkConfidential
 from contracts.intake.commands.recurring import DecideProblem, LinkProblemTopic, RejoinProblem, SplitProblem
 from contracts.intake.queries import CountDesks
 from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
-from contracts.vocabulary import WRONGDOING, Kind
+from contracts.vocabulary import Kind
 from services.intake.desk_counts import count_desks
 from services.intake.recurring import grouping_program, repository
 from services.intake.recurring.feature import GROUPING
@@ -32,6 +32,7 @@ from tests.integration.intake.district import (
     reported,
     somebody,
 )
+from tests.support.categories import WRONGDOING
 
 SMOKE, SOOT = "翠柳新城的烧烤摊油烟呛人", "翠柳新城的烧烤摊油烟把外墙熏黑了"
 COMMITTEE, STRANGERS = somebody("committee", community="c01"), somebody("committee", community="c02")

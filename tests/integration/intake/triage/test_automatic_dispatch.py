@@ -15,7 +15,7 @@ from contracts.intake.commands.notes import AddNote
 from contracts.intake.events import CaseClassified
 from contracts.intake.queries import GetAutomaticDispatch, ListAutomaticCases
 from contracts.intake.views.hotline import HistoricalCase
-from contracts.vocabulary import WRONGDOING, Evidence, MediaKind
+from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.repository import Timeline
 from services.intake.suggestion import repository
 from services.intake.triage.automatic.dispatching import dispatch_all
@@ -35,6 +35,7 @@ from tests.integration.intake.district import (
 )
 from tests.integration.intake.hotline.test_hotline import OPERATOR
 from tests.integration.intake.triage.test_triage_desk import UNUSUAL, triage
+from tests.support.categories import WRONGDOING
 from tests.support.learning import calls
 
 ROOF = "我们这里的屋顶漏雨"

@@ -21,8 +21,8 @@ from contracts.intake.views.cases import Channel, TimeClaim
 from contracts.intake.views.danger import DangerStatus
 from contracts.intake.views.mediation import Mediation, PartyConsent
 from contracts.intake.views.proceedings import CaseProceeding, Conclusion
-from contracts.procedures import APPLICATIONS, Finding
-from contracts.vocabulary import EMERGENCY, Evidence, Kind, MediaKind, Urgency
+from contracts.procedures import Finding
+from contracts.vocabulary import Evidence, Kind, MediaKind, Urgency
 from services.intake.case import procedure_guards
 from services.intake.case.absence_state import Absence
 from services.intake.case.advancing import Actor
@@ -39,6 +39,7 @@ from services.intake.proceedings.application import sending
 from services.intake.proceedings.application import steps as application_steps
 from services.intake.proceedings.common import conclusion
 from services.intake.proceedings.mediation import steps as mediation_steps
+from tests.support.categories import EMERGENCY, ENQUIRY
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.builders import (
     CLERK,
@@ -60,7 +61,7 @@ ITEM = CatalogueItem(
     name="证明",
     eligibility="居民",
     papers=("甲", "乙"),
-    category=APPLICATIONS[0],
+    category=ENQUIRY,
     department="COM",
     working_days=1,
     certificate_text="属实",

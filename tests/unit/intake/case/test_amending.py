@@ -7,7 +7,6 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.views.danger import DangerStatus
-from contracts.vocabulary import WRONGDOING
 from services.intake.case.actions import list_actions
 from services.intake.case.advancing import Outcome
 from services.intake.case.case import Case, Document, Stage
@@ -17,6 +16,7 @@ from services.intake.case.states import By, State
 from services.intake.case.steps import classification, corrections, triage
 from services.intake.case.views import build_entry_view
 from services.refusals import EvidenceMissing, TextTooShort
+from tests.support.categories import WRONGDOING
 from tests.unit.intake.asked import (
     QUESTION,
     a_corrected_result,

@@ -4,10 +4,11 @@ from datetime import date
 import pytest
 
 from contracts.registry.events import Tier
-from contracts.vocabulary import WATCH, Urgency
+from contracts.vocabulary import Urgency
 from services.registry.places import reference_data
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.reference_data import ReferenceData
+from tests.support.categories import WATCH
 
 NAMED_BY_THE_ARTICLE = {"桥头社区": "c01", "段南沟社区": "c02"}
 THE_DISTRICTS_OWN = ("小南坑", "菜市", "东四尺", "东山", "西山", "苹果园", "马家坪")
