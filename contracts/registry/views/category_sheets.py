@@ -68,8 +68,8 @@ class ListedCategory(msgspec.Struct, frozen=True, kw_only=True):
     number: str | None = None
     replaces: str | None = None
     names: tuple[str, ...] = ()
-    kind: Kind | None = None
-    urgency: Urgency | None = None
+    kind: str | None = None
+    urgency: str | None = None
     limit: str | None = None
     lead: str | None = None
     traits: Traits | None = None

@@ -56,6 +56,9 @@ def summarise_changes(loaded: Loaded, places: Mapping[str, Place]) -> ReferenceO
         shown |= {each.code for each in preview.closed} | {
             each.code for each in preview.kept if each.moved_from
         }
+        # The members of a group that moves to another code just follow it.
+        moved = {each.code for each in preview.kept if each.moved_from}
+        shown |= {each.code for each in others if len(each.fields) == 1 and each.fields[0].after in moved}
         others = [
             each for each in others if each.kind is not ReferenceKind.CATEGORY or each.code not in shown
         ]

@@ -46,6 +46,7 @@ def list_open(database):
 def test_a_sheet_that_takes_our_codes_leaves_every_danger_a_rescuer(registry):
     done = run(registry, SHEET, categories=CategoryChoices(close_replaced=True))
     assert done.refusal is None
+    assert "0491" not in {each.code for each in done.outcome.others}
     redefined = [
         each.replaces for each in done.outcome.categories.items if each.state is ListedState.REDEFINED
     ]

@@ -69,7 +69,7 @@ function choose(choice: Choice) {
             <strong>{{ t.counted(item.name_zh, leaves.length) }}</strong>
           </button>
           <span class="soft">{{ item.code }}</span>
-          <span v-for="mark in marks" :key="mark" class="chip">{{ mark }}</span>
+          <span v-for="mark in marks" :key="mark" class="mark">{{ mark }}</span>
         </p>
         <p class="soft">{{ facts.join(' · ') }}</p>
       </div>
@@ -114,6 +114,10 @@ function choose(choice: Choice) {
   grid-template-columns: minmax(0, 1fr) auto;
   padding: var(--gap-1) 0;
   border-top: 1px solid var(--line);
+}
+.mark {
+  color: var(--lantern);
+  font-weight: 600;
 }
 .fold {
   min-height: 2rem;
