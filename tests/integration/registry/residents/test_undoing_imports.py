@@ -215,6 +215,14 @@ def test_the_preview_changes_nothing_and_the_undoing_is_on_record(founded: Datab
     ]
 
 
+def test_a_home_that_stays_is_listed_by_its_address(founded: Database) -> None:
+    import_id = imported(founded, a_row(0, NEW_HOME))
+    _edit(founded, persons(founded)["安润莲"].person_id)
+    preview = listed(founded, import_id).preview
+    assert preview is not None
+    assert [each.address for each in preview.kept] == [NEW_HOME, "槐柳小区1号楼"]
+
+
 def test_a_removed_buildings_code_is_not_given_to_another(founded: Database) -> None:
     codes = set()
     for home in (NEW_HOME, "桃枫小区1号楼1单元101"):

@@ -19,6 +19,7 @@ from contracts.registry.views.import_undo import (
     UndoState,
     UndoView,
 )
+from services.registry.places.locating import join_names
 from services.registry.residents.imports.undo import repository
 from services.registry.residents.imports.undo.entry import UNDO_WITHIN, Entry, PersonWritten
 from services.registry.residents.imports.undo.handlers import is_recent, may_import
@@ -30,8 +31,8 @@ from services.registry.residents.people.masking import mask_name
 PAGE_SIZE, MAX_KEPT = 20, 500
 _NOW = sa.text("SELECT cell_now()")
 _ADDRESSES = sa.text("""
-SELECT p.code, CASE p.tier WHEN 'building' THEN p.name_zh
-    ELSE concat_ws(' ', building.name_zh, doorway.name_zh, p.name_zh) END
+SELECT p.code, CASE p.tier WHEN 'building' THEN ARRAY[p.name_zh]
+    ELSE ARRAY[building.name_zh, doorway.name_zh, p.name_zh] END
 FROM place p JOIN place doorway ON doorway.code = p.parent
 JOIN place building ON building.code = doorway.parent WHERE p.code = ANY(:ids)
 """)
@@ -96,7 +97,7 @@ def _build_preview(connection: Connection, plan: UndoPlan) -> UndoPreview:
         :MAX_KEPT
     ]
     rows = repository.select_for(connection, _ADDRESSES, {each.content.place for each in kept})
-    addresses = {row[0]: row[1] for row in rows}
+    addresses = {row[0]: join_names(row[1]) or "" for row in rows}
     return UndoPreview(
         counts=plan.count(),
         kept=tuple(_describe(each, plan, addresses.get(each.content.place, "")) for each in kept),

@@ -123,7 +123,7 @@ def iter_batches(items: Collection[T]) -> Iterator[list[T]]:
 
 def select_for(
     connection: Connection, statement: sa.TextClause, ids: Collection[Any], **params: Any
-) -> list[sa.Row[Any]]:
+) -> list[sa.Row[*tuple[Any, ...]]]:
     """Return the rows of a query, which is run for one batch of `:ids` after another."""
     return [
         row for part in iter_batches(ids) for row in connection.execute(statement, {"ids": part, **params})
@@ -155,7 +155,7 @@ def list_records(
     """Return the imports into a community or into the buildings that it has today, newest first."""
     scope = {"community": community, "buildings": list(buildings)}
     return Records.read(
-        connection, _VISIBLE, {"import_id": import_id, "before": before, "limit": limit} | scope
+        connection, _VISIBLE, {"import_id": import_id, "before": before, "limit": limit, **scope}
     )
 
 
@@ -170,7 +170,7 @@ def load_entries(connection: Connection, import_id: UUID, buildings: Sequence[st
     return [Entries.from_row(dict(row)) for row in iter_yielding(rows)]
 
 
-def list_undos(connection: Connection, import_ids: Sequence[UUID]) -> list[sa.Row[Any]]:
+def list_undos(connection: Connection, import_ids: Sequence[UUID]) -> list[sa.Row[*tuple[Any, ...]]]:
     """Return the requests to undo these imports, oldest first."""
     return select_for(connection, _UNDOS, import_ids)
 

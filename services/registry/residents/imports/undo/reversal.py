@@ -68,7 +68,8 @@ def reverse(written: PersonWritten, now: Standing) -> Reversal:
     if restores_home:
         person, imported = replace(person, died_on=before.died_on), replace(imported, died_on=before.died_on)
         written = replace(written, home_after=written.home_before)
-    return Reversal(person, restores_home, reason, reason and replace(written, after=Details.of(imported)))
+    rest = None if reason is None else replace(written, after=Details.of(imported))
+    return Reversal(person, restores_home, reason, rest)
 
 
 def _reverse_addition(written: PersonWritten, now: Standing) -> Reversal:
