@@ -30,7 +30,7 @@ def test_a_category_is_added_renamed_given_away_and_closed_while_people_report(d
     first = eventually(lambda: reported(district), lambda answer: answer.status_code == 201).json()["case_id"]
     district.person(WORKER).case_when(first, "classified")
 
-    rows = "编码,中文名称,责任部门\n7601,无人机噪声,YJJ\n".encode("gb18030")
+    rows = "编码,中文名称,责任部门,改作他用\n7601,无人机噪声,YJJ,否\n".encode("gb18030")
     looked = operator.hand_in("/reference/changes", rows, dry_run="true").json()
     assert [each["field"] for each in looked["items"][0]["fields"]] == ["name_zh", "department"]
     assert operator.hand_in("/reference/changes", rows).status_code == 200
