@@ -32,6 +32,7 @@ CODES = {
     "giver",
     "grid",
     "grids",
+    "groups",
     "heir",
     "lead",
     "limit",
