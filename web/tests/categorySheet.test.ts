@@ -11,7 +11,7 @@ import { waitFor } from './waiting'
 const ITEMS = [
   { code: '10', parent: null, name_zh: '文体', state: 'redefined', replaces: '人力社保' },
   { code: '5', parent: '10', name_zh: '场馆', state: 'new', limit: '5wd', traits: {}, proposed: ['limit'] },
-] as ListedCategory[]
+] as unknown as ListedCategory[]
 const newPage = () => document.body.appendChild(document.createElement('div'))
 const press = (page: Element, text: string) =>
   [...page.querySelectorAll('button')].find(each => each.textContent.includes(text))!.click()
