@@ -31,6 +31,17 @@ def apply_person_changes(database: Database) -> None:
         raise errors[0]
 
 
+def apply_at_once(person_ids: Sequence[UUID], uow: UnitOfWork) -> None:
+    """Apply these persons' queued changes within a job's transaction, in the name of the system."""
+    context, uow.context = uow.context, Context.for_system()
+    for start in range(0, len(person_ids), BATCH_SIZE):
+        repository.wait_for_queue(uow.connection)
+        _apply(repository.take(uow.connection, person_ids[start : start + BATCH_SIZE]), uow)
+        uow.keep()
+        uow.flush()
+    uow.context = context
+
+
 def _apply_or_divide(person_ids: Sequence[UUID], database: Database) -> list[Exception]:
     """Apply the persons' changes together or, if that fails, one by one; return the errors."""
     try:

@@ -12,6 +12,7 @@ from services.registry.residents.changes.change import Situation
 _QUEUED = sa.text("SELECT person_id FROM person_change GROUP BY person_id ORDER BY min(position)")
 # One process at a time, so that a person's changes are applied in their order.
 _LOCK = sa.text("SELECT pg_try_advisory_xact_lock(hashtext('person_change'))")
+_WAIT = sa.text("SELECT pg_advisory_xact_lock(hashtext('person_change'))")
 # The queue and the register are read by one statement, so a write that it does not see stays in the queue.
 _TAKE = sa.text("""
 WITH taken AS (
@@ -40,6 +41,11 @@ ON CONFLICT (person_id) DO UPDATE SET emitted = person_sequence.emitted + 1 RETU
 def list_queued(connection: Connection) -> list[UUID]:
     """Return the persons whose changes are waiting, longest first."""
     return list(connection.scalars(_QUEUED))
+
+
+def wait_for_queue(connection: Connection) -> None:
+    """Wait until no other process is at work on the queue, and keep them out until the transaction ends."""
+    connection.execute(_WAIT)
 
 
 def take(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, tuple[Situation, Situation]]:

@@ -232,6 +232,19 @@ def test_a_removed_buildings_code_is_not_given_to_another(founded: Database) -> 
     assert len(codes) == 2
 
 
+def test_a_head_who_goes_back_from_a_new_building_moves_within_the_community(founded: Database) -> None:
+    imported(founded, a_row(0, relation="户主"), a_row(1))
+    before = read_register(founded)
+    receipt = started(founded, a_csv(ROSTER, a_row(0, NEW_HOME, "户主"), a_row(2, NEW_HOME)), correct=True)
+    IMPORTS.run_queued(founded)
+    apply_person_changes(founded)
+    undo(founded, UUID(receipt["import_id"]))
+    apply_person_changes(founded)
+    assert read_register(founded) == before
+    bodies = rows(founded, f"SELECT body FROM outbox WHERE type = '{PersonChanged.type}'")  # noqa: S608
+    assert [b"move_in_community" in bytes(body) for (body,) in bodies] == [True, True]
+
+
 def test_two_heads_who_were_swapped_swap_back(estate: Database) -> None:
     imported(estate, a_row(0, relation="户主"), a_row(1, relation="配偶"))
     before = read_register(estate)

@@ -14,6 +14,7 @@ from contracts.registry.views.people import Relation
 from services.registry.hooks import APPLY_EMERGENCY_CONTACT, DELETE_ROWS
 from services.registry.places.district.removal import remove_places
 from services.registry.places.organisation.repository import PlaceStore
+from services.registry.residents.changes.handlers import apply_at_once
 from services.registry.residents.imports.undo.entry import BY_UNDO, PlacesWritten
 from services.registry.residents.imports.undo.planning import UndoPlan
 from services.registry.residents.imports.undo.repository import Entries, execute_for, iter_batches, select_for
@@ -67,6 +68,8 @@ def apply_undo(plan: UndoPlan, uow: UnitOfWork) -> None:
         _flush(uow)
     for building, mark in plan.vacancies:
         restore_mark(building, mark.place, mark.before, uow)
+    # A move can be told only while the home that it leaves still exists.
+    apply_at_once([key for key, each in plan.reversals.items() if each.restores_home], uow)
     _remove_places(plan, uow)
 
 

@@ -11,6 +11,8 @@ from contracts.registry.views.import_undo import KeptReason
 from services.registry.residents.imports.undo.entry import BY_FILE, BY_UNDO
 from services.registry.residents.imports.undo.repository import select_for
 
+# The author of the updates that the register raises by itself, which are nobody's act.
+_REGISTER = UUID(int=0)
 # The first reason is the one that is shown. A confidential entry gets the reason that many things share, so
 # that the list does not tell who has confided in somebody.
 _PERSONS = sa.text(r"""
@@ -30,7 +32,7 @@ WITH named (person_id, rank, reason) AS (
     UNION ALL SELECT person_id, 5, 'in_use' FROM team_member
     UNION ALL SELECT person_id, 5, 'in_use' FROM volunteer_service
     UNION ALL SELECT person_id, 5, 'in_use' FROM service_approval
-    UNION ALL SELECT person_id, 5, 'in_use' FROM register_update WHERE submitted_by IS NOT NULL
+    UNION ALL SELECT person_id, 5, 'in_use' FROM register_update WHERE submitted_by <> :register
     UNION ALL SELECT person_id, 5, 'in_use' FROM phone_change WHERE confirmed_by IS NOT NULL
     UNION ALL SELECT person_id, 5, 'in_use' FROM reveal WHERE reason LIKE '选举中记录或公布姓名%'
     UNION ALL SELECT account_id, 5, 'in_use' FROM party_secretary
@@ -72,7 +74,7 @@ SELECT DISTINCT code FROM (
     UNION ALL SELECT household FROM commitment
     UNION ALL SELECT household FROM canvass_target UNION ALL SELECT building FROM canvass_target
     UNION ALL SELECT building FROM canvass_part
-    UNION ALL SELECT building FROM register_update WHERE submitted_by IS NOT NULL
+    UNION ALL SELECT building FROM register_update WHERE submitted_by <> :register
     UNION ALL SELECT paused_household FROM register_update
     UNION ALL SELECT doorway FROM service_card UNION ALL SELECT place FROM party_link
     UNION ALL SELECT home FROM party_offer UNION ALL SELECT code FROM place_outline
@@ -88,7 +90,7 @@ def find_used_persons(connection: Connection, person_ids: Collection[UUID]) -> d
     """Return those persons whom another record names, with the reason."""
     if not person_ids:
         return {}
-    rows = select_for(connection, _PERSONS, person_ids, own_reasons=[BY_FILE, BY_UNDO])
+    rows = select_for(connection, _PERSONS, person_ids, own_reasons=[BY_FILE, BY_UNDO], register=_REGISTER)
     listed = dict.fromkeys(connection.scalars(_LISTED), KeptReason.IN_USE)
     return listed | {person_id: KeptReason(reason) for person_id, reason in rows}
 
@@ -120,4 +122,4 @@ def find_in_later_imports(
 
 def find_used_places(connection: Connection, codes: Collection[str]) -> set[str]:
     """Return the places that anything but residents, units and the places inside them refers to."""
-    return {row[0] for row in select_for(connection, _PLACES, codes)}
+    return {row[0] for row in select_for(connection, _PLACES, codes, register=_REGISTER)}
