@@ -22,6 +22,16 @@ def calls():
                 yield node.func.id, node
 
 
+def given_to(call):
+    """Yield the names of a call's values; two functions give one value in both languages."""
+    bilingual = {
+        "_name_purposes": ("purpose", "purpose_zh"),
+        "_name_procedure": ("procedure", "procedure_zh"),
+    }
+    for each in call.keywords:
+        yield from (each.arg,) if each.arg else bilingual[each.value.func.id]
+
+
 def test_every_error_names_a_reason_and_gives_the_values_of_its_texts():
     used = set()
     for name, call in calls():
@@ -31,7 +41,7 @@ def test_every_error_names_a_reason_and_gives_the_values_of_its_texts():
         if ERRORS.fullmatch(name):
             why = call.args[1].value
             needed = {field for _, field, _, _ in Formatter().parse("".join(REASONS[why])) if field}
-            assert needed == {each.arg for each in call.keywords}, ast.unparse(call)
+            assert needed == set(given_to(call)), ast.unparse(call)
             used.add(why)
     assert used == set(REASONS)
 

@@ -111,6 +111,7 @@ const hasContent = computed(() => !!values.text || hasPhoto.value || hasRecordin
 const category = computed(() => selectableCategories.value.find(({ code }) => code === values.category))
 /** A category that was chosen offline may have been closed since. The report is then sent without one. */
 const isCategoryClosed = computed(() => !!values.category && selectableCategories.value.length > 0 && !category.value)
+const isErrand = computed(() => category.value?.traits?.purposes?.includes('errand'))
 const maySettle = computed(() => hasRole('grid_worker') && !!category.value?.small)
 const isSettled = computed(() => values.settled && maySettle.value)
 const needsBeforeAndAfter = computed(() => isSettled.value && !!category.value?.photos)
@@ -242,7 +243,7 @@ usePageClass('has-sticky-buttons')
   <Frame :back="account ? '' : '/'">
     <slot />
     <AppForm :form="form" :action="submit" :submit-label="words.report" class="report">
-      <h1>{{ category?.traits?.purposes?.includes('errand') ? words.whichErrand : words.whatIsIt }}</h1>
+      <h1>{{ isErrand ? words.whichErrand : words.whatIsIt }}</h1>
       <ActiveIncidents
         :place="resolveGrid(place) ?? (defaultsToHome ? account?.grid : null)"
         :draft="values"

@@ -30,9 +30,11 @@ def check_purposes(before: Mapping[str, Category], after: Mapping[str, Category]
     had, has = _group_by_purpose(before, day), _group_by_purpose(after, day)
     if lost := [each for each in REQUIRED_PURPOSES if had[each] and not has[each]]:
         former = had[lost[0]][0]
-        is_redefined = after[former.code].traits.meaning > former.traits.meaning
-        why = "purpose_redefined" if is_redefined else "purpose_lost"
-        raise UnclassifiableError(former.code, why, name=former.name_zh, **_name_purposes(*lost))
+        if after[former.code].traits.meaning > former.traits.meaning:
+            raise UnclassifiableError(
+                former.code, "purpose_redefined", name=former.name_zh, **_name_purposes(*lost)
+            )
+        raise UnclassifiableError(former.code, "purpose_lost", name=former.name_zh, **_name_purposes(*lost))
     for purpose, serving in has.items():
         if len(serving) > max(1, len(had[purpose])):
             raise UnclassifiableError(

@@ -39,7 +39,7 @@ function listRemarks(unit: UnitRow): string[] {
           <strong>{{ unit.name_zh }}</strong>
           {{ ' ' }}
           <span class="soft">
-            {{ unit.number ? `${t.numbered(unit.number)} · ` : '' }}
+            <template v-if="unit.number">{{ t.numbered(unit.number) }} ·</template>
             {{ t.inRows(unit.rows.slice(0, ROWS_SHOWN), unit.rows.length) }}
           </span>
         </p>

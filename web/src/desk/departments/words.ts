@@ -26,7 +26,7 @@ const zh = {
     `街道办事处，${places ? `负责${places}处区域` : '导入它的社区后自动负责这些社区'}，主管部门是${supervisor}。`,
   skipReasons: {
     no_name: '没有单位名称。',
-    unfit_name: '名称不完整或超过60个字，请重新填写。',
+    unfit_name: '名称不完整或太长，请重新填写。',
     unfit_number: '编号不完整或含有不能用的符号，请把这一列设为文本后重新填写。',
     ambiguous: '有几个单位都叫这个名称，请填上编号。',
     removed: '这个单位已撤销；仍要使用，请先在“部门管理”里恢复。',
@@ -95,7 +95,7 @@ const en: typeof zh = {
     `A street office under ${supervisor}. ${places ? `Places: ${places}.` : 'It gets its communities when they are imported.'}`,
   skipReasons: {
     no_name: 'There is no name.',
-    unfit_name: 'The name is damaged or longer than 60 characters; type it again.',
+    unfit_name: 'The name is damaged or too long; type it again.',
     unfit_number: 'The number is damaged; format the column as text and type it again.',
     ambiguous: 'Several units have this name; add its number.',
     removed: 'This unit was removed. To use it, first bring it back at Manage departments.',

@@ -28,6 +28,10 @@ const CategorySheet = defineAsyncComponent(() => import('./sheet/CategorySheet.v
 
 /** Previews a file of changes, then imports all of them or none. With `only`, it takes just that kind of list. */
 const props = defineProps<{ only?: 'places' | 'units' }>()
+const fileWords = computed(() => {
+  if (props.only === 'places') return { label: t.placesFile, hint: t.placesHow }
+  return props.only ? { label: t.unitsFile, hint: t.unitsHow } : { label: t.file, hint: t.fileHow }
+})
 const emit = defineEmits<{ saved: [] }>()
 
 const UPLOAD_TIMEOUT_S = 180
@@ -178,11 +182,7 @@ async function applyImport() {
           {{ name }}
         </a>
       </p>
-      <FormField
-        v-slot="{ control }"
-        :label="only ? t[`${only}File`] : t.file"
-        :hint="only ? t[`${only}How`] : t.fileHow"
-      >
+      <FormField v-slot="{ control }" :label="fileWords.label" :hint="fileWords.hint">
         <input
           v-bind="control"
           class="input"
