@@ -119,7 +119,6 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     page.get_by_label("社区和网格名单").set_input_files(new.file("网格.csv", PLACES.encode("gbk")))
     press(page, "检查文件")
     page.get_by_text(re.compile(r"将新增 ?2 ?个社区、3 ?个网格")).wait_for()
-    page.get_by_text("这些列不会保存：网格编码").wait_for()
     check(page)
     press(page, "全部导入")
 

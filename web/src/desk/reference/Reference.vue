@@ -16,7 +16,6 @@ import Rows, { type Row } from '../Rows.vue'
 import { describeCategory, describeVacancies } from './categories/rows'
 import { sortAsTree } from './categories/tree'
 import { changes, findItem, items, itemKey, itemName, loadReference, yearCalendars, type Item, type Kind } from './data'
-import FileImport from './FileImport.vue'
 import ItemPage from './ItemPage.vue'
 import PublicCategories from './PublicCategories.vue'
 import { t } from './words'
@@ -37,6 +36,7 @@ const OFFERS = 'offers'
 const BUILDINGS = 'buildings'
 const NEW = 'new'
 const Buildings = defineAsyncComponent(() => import('./Buildings.vue'))
+const FileImport = defineAsyncComponent(() => import('./FileImport.vue'))
 const OutlineFile = defineAsyncComponent(() => import('../outlines/OutlineFile.vue'))
 const DistrictForm = defineAsyncComponent(() => import('../district/DistrictForm.vue'))
 const Catalogue = defineAsyncComponent(() => import('../catalogue/Catalogue.vue'))
