@@ -60,6 +60,10 @@ class Flag(StrEnum):
     COUNTED_AS_PETITION = "counted_as_petition"
 
 
+# For a view that has a case's `category` without its traits.
+Meaning = Annotated[int, described("The meaning of the category's code that this was classified with.")]
+
+
 class Traits(msgspec.Struct, frozen=True, kw_only=True):
     """What a category is. A case keeps the traits that its category had when it was classified."""
 

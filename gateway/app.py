@@ -40,6 +40,7 @@ from gateway.caches.cached import Cached
 from gateway.caches.finished import PageCache
 from gateway.caches.places import Places
 from gateway.caches.shared import SharedResult
+from gateway.category_names import index_earlier_meanings
 from gateway.clock import SystemClock
 from gateway.erasure_signal import ErasureSignal, SqlErasureSignal
 from gateway.filters import Filters
@@ -254,6 +255,8 @@ def _fetch_names(rpc: Rpc) -> Mapping[str, Name] | None:
         if found is None:
             return None
         names.update({each.code: Name(zh=each.name_zh, en=each.name_en) for each in found})
+        if isinstance(query, ListCategories):
+            names.update(index_earlier_meanings(found))
     return names
 
 

@@ -5,6 +5,7 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.categories import Meaning
 from contracts.vocabulary import Evidence, Name, Point
 
 
@@ -251,6 +252,7 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     point: Point | None = None
     plan: WorkPlan | None = None
     certain: bool | msgspec.UnsetType = msgspec.UNSET
+    meaning: Meaning | msgspec.UnsetType = msgspec.UNSET
 
 
 class OrderPage(msgspec.Struct, frozen=True, kw_only=True):

@@ -43,7 +43,8 @@ class ResolutionCertified(msgspec.Struct, frozen=True, kw_only=True):
     """A resolution with an action for a department, which becomes the case `case_id`.
 
     `owner_id` is the account that is responsible for the resolution and is asked about the result. `due_on`
-    is the day by which the work is to be done, if the resolution names one.
+    is the day by which the work is to be done, if the resolution names one. `meaning` is the one that the
+    category's code had when it was chosen, unless that is the first.
     """
 
     type: ClassVar[str] = "governance.resolution.certified.v1"
@@ -55,6 +56,7 @@ class ResolutionCertified(msgspec.Struct, frozen=True, kw_only=True):
     owner_id: UUID
     at: datetime
     due_on: date | None = None
+    meaning: int | msgspec.UnsetType = msgspec.UNSET
 
 
 class RollRequested(msgspec.Struct, frozen=True, kw_only=True):

@@ -13,6 +13,7 @@ from contracts.registry.views.reference import PlaceView
 from contracts.terms import TERMS
 from contracts.vocabulary import Name
 from gateway.app_services import send_query, system_time
+from gateway.category_names import find_name_key
 from gateway.http.errors import wants_chinese
 from gateway.http.parsing import check_path_code
 from gateway.open311.rendering import Value
@@ -72,7 +73,7 @@ def _to_service_request(
         "service_request_id": case.number,
         "status": "open" if case.open else "closed",
         "status_notes": get_name(_STATES, case.state),
-        "service_name": get_name(names_by_code, case.category),
+        "service_name": get_name(names_by_code, find_name_key(names_by_code, case.category, case.meaning)),
         "service_code": case.category,
         "description": None,
         "agency_responsible": get_name(names_by_code, case.lead),

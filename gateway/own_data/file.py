@@ -10,6 +10,7 @@ from flask import Response, render_template
 from contracts.terms import TERMS
 from contracts.vocabulary import Name
 from gateway.app_services import app_services
+from gateway.category_names import find_name_key
 from gateway.http.errors import wants_chinese
 from gateway.own_data.gathering import OwnData
 from gateway.site.pages import format_day, format_moment
@@ -39,6 +40,7 @@ def as_file(data: OwnData) -> Response:
         data=data,
         facts={} if data.record.facts is msgspec.UNSET else msgspec.to_builtins(data.record.facts),
         name=name,
+        category=lambda case: name(find_name_key(names, case.category, case.meaning)),
         state=state,
         known=lambda code: words.of(_TEXTS[code]) if code in _TEXTS else code,
         day=lambda at: format_day(words, at),

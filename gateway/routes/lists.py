@@ -31,6 +31,7 @@ from gateway.routes import decided
 _EXCERPTS_TIMEOUT_S = 1.0
 # As many as intake gives at once.
 MAX_EXCERPTS = 100
+_NOT_OF_ORDERS = ("is_private", "category", "meaning")
 Summary = TypeVar("Summary", bound=CaseSummary)
 
 
@@ -50,7 +51,7 @@ def enrich_triage(page: TriagePage) -> TriagePage:
         *_list_codes_of_cases(page.items),
         *(code for each in suggested for code in (each.category, each.lead)),
     )
-    items = _with_colleagues(_with_previews(page.items))
+    items = _with_colleagues(_with_previews(decided.add_decisions_to_excerpts(page.items)))
     return msgspec.structs.replace(page, items=items, names=_get_names_by_code(codes))
 
 
@@ -112,7 +113,10 @@ def enrich_agenda(found: Agenda) -> Agenda:
     def with_excerpts(listed: Iterable[AgendaItem]) -> tuple[AgendaItem, ...]:
         return tuple(
             msgspec.structs.replace(
-                each, excerpt=excerpts[each.case_id].excerpt, is_private=excerpts[each.case_id].is_private
+                each,
+                excerpt=excerpts[each.case_id].excerpt,
+                is_private=excerpts[each.case_id].is_private,
+                meaning=_get_meaning(each.category, excerpts[each.case_id]),
             )
             if each.case_id in excerpts
             else each
@@ -137,8 +141,17 @@ def _with_case_excerpt(view: OrderView, excerpt: CaseExcerpt | None, previews: d
     if excerpt is None:
         return view
     preview = previews.get(excerpt.picture) if excerpt.picture else None
-    shown = {name: value for name, value in msgspec.structs.asdict(excerpt).items() if name != "is_private"}
-    return msgspec.structs.replace(view, **shown, preview=preview)
+    shown = {
+        name: value for name, value in msgspec.structs.asdict(excerpt).items() if name not in _NOT_OF_ORDERS
+    }
+    return msgspec.structs.replace(
+        view, **shown, preview=preview, meaning=_get_meaning(view.category, excerpt)
+    )
+
+
+def _get_meaning(category: str, excerpt: CaseExcerpt) -> int | msgspec.UnsetType:
+    """Return the meaning in which a case has a category, unless it has got another category since."""
+    return excerpt.meaning if excerpt.category == category else msgspec.UNSET
 
 
 def _fetch_excerpts(case_ids: set[UUID]) -> dict[UUID, CaseExcerpt]:

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from contracts.registry.views.reference import CategoryView, DepartmentView, PlaceView
+from gateway.category_names import index_earlier_meanings
 from gateway.gazetteer import Gazetteer, NumberIndex
 
 
@@ -26,8 +27,9 @@ def build_labels(
         return category.name_zh if above is None else f"{name(above)}/{category.name_zh}"
 
     numbered: list[DepartmentView | PlaceView] = [*departments, *grids]
+    earlier = {key: each.zh for key, each in index_earlier_meanings(by_code.values()).items()}
     return Labels(
-        categories={code: name(each) for code, each in by_code.items()},
+        categories={code: name(each) for code, each in by_code.items()} | earlier,
         departments={each.code: each.name_zh for each in departments},
         numbers={each.code: each.number for each in numbered if each.number},
     )

@@ -14,6 +14,7 @@ from chassis.tables.cells import Cell
 from contracts.intake.views.hotline import TicketCase, TicketWithdrawal
 from contracts.states import CaseState
 from contracts.terms import TERMS
+from gateway.category_names import find_name_key
 from gateway.tickets.labels import Labels
 from gateway.tickets.rows import SheetCause
 from gateway.tickets.sheet import Sheet
@@ -68,7 +69,7 @@ def format_result(ticket: TicketCase, labels: Labels, *, result: str) -> tuple[s
         _format_minute(ticket.closed_at),
         "" if ticket.score is None else str(ticket.score),
         category,
-        labels.categories.get(category, ""),
+        labels.categories.get(find_name_key(labels.categories, category, ticket.meaning), ""),
         labels.numbers.get(lead, ""),
         labels.numbers.get(ticket.grid or "", ""),
     )

@@ -6,6 +6,7 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.categories import Meaning
 from contracts.changes import Departure
 from contracts.governance.views.rules import Counts, Electorate, Judged
 
@@ -211,6 +212,7 @@ class WorkView(msgspec.Struct, frozen=True, kw_only=True):
     case_state: str | None
     moved_at: datetime | None
     done: bool
+    meaning: Meaning | msgspec.UnsetType = msgspec.UNSET
 
 
 class WorkOfCases(msgspec.Struct, frozen=True, kw_only=True):

@@ -4,7 +4,9 @@ from datetime import date, datetime
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
+from contracts.categories import Meaning
 from contracts.governance.views.assemblies import WorkView
 
 
@@ -60,6 +62,7 @@ class AgendaItem(msgspec.Struct, frozen=True, kw_only=True):
     excerpt: str | None = None
     is_private: bool = True
     is_complaint: bool = False
+    meaning: Meaning | UnsetType = UNSET
 
 
 class CertifiedView(msgspec.Struct, frozen=True, kw_only=True):

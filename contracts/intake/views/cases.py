@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from contracts.categories import Traits
+from contracts.categories import Meaning, Traits
 from contracts.intake.views.absences import CaseAbsence
 from contracts.intake.views.erasure import ErasedDocument
 from contracts.procedures import UNRESTRICTED, Finding, Procedure, Restriction
@@ -152,6 +152,8 @@ class CaseExcerpt(msgspec.Struct, frozen=True, kw_only=True):
     redirect_by: datetime | None = None
     point: Point | None = None
     is_private: bool = True
+    category: str | UnsetType = UNSET
+    meaning: Meaning | UnsetType = UNSET
 
 
 class CaseExcerpts(msgspec.Struct, frozen=True, kw_only=True):
@@ -185,6 +187,7 @@ class NearbyCase(msgspec.Struct, frozen=True, kw_only=True):
     preview: str | None = None
     grid: str = ""
     state: str = ""
+    meaning: Meaning | UnsetType = UNSET
 
 
 class NearbyCases(msgspec.Struct, frozen=True, kw_only=True):
@@ -287,6 +290,7 @@ class MergedReport(msgspec.Struct, frozen=True, kw_only=True):
     excerpt: str
     address: str | None
     master_id: UUID | None = None
+    meaning: Meaning | UnsetType = UNSET
 
 
 class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
@@ -533,6 +537,7 @@ class PublishedCase(msgspec.Struct, frozen=True, kw_only=True):
     reported_at: datetime
     updated_at: datetime
     due_at: datetime | None
+    meaning: Meaning | UnsetType | None = UNSET
 
 
 class PublishedCases(msgspec.Struct, frozen=True, kw_only=True):
@@ -568,6 +573,7 @@ class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
     procedure: Procedure = Procedure.REPAIR
     additions: tuple[Addition, ...] = ()
     kept_for: KeptFor | UnsetType = UNSET
+    meaning: Meaning | UnsetType = UNSET
 
 
 class PersonsOfCase(msgspec.Struct, frozen=True, kw_only=True):

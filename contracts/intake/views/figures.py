@@ -4,7 +4,9 @@ from datetime import date, datetime
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
+from contracts.categories import Meaning
 from contracts.intake.views.danger import LiveDanger
 
 
@@ -204,6 +206,7 @@ class Movement(msgspec.Struct, frozen=True, kw_only=True):
     step: int
     category: str | None
     community: str
+    meaning: Meaning | UnsetType = UNSET
 
 
 class CurrentCase(msgspec.Struct, frozen=True, kw_only=True):
@@ -219,6 +222,7 @@ class CurrentCase(msgspec.Struct, frozen=True, kw_only=True):
     due_at: datetime | None
     reported_at: datetime
     excerpt: str
+    meaning: Meaning | UnsetType = UNSET
 
 
 class CurrentCases(msgspec.Struct, frozen=True, kw_only=True):

@@ -8,6 +8,7 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.categories import Meaning
 from contracts.intake.views.cases import CaseReceipt
 from contracts.vocabulary import Name
 
@@ -121,6 +122,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     urgency: str | msgspec.UnsetType = msgspec.UNSET
     category: str | msgspec.UnsetType = msgspec.UNSET
     grid: str | msgspec.UnsetType = msgspec.UNSET
+    meaning: Meaning | msgspec.UnsetType = msgspec.UNSET
 
 
 class TicketCases(msgspec.Struct, frozen=True, kw_only=True):

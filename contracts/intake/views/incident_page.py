@@ -5,6 +5,7 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.categories import Meaning
 from contracts.intake.views.danger import DangerStatus
 from contracts.intake.views.incidents import IncidentLogEntry, PublicIncident
 
@@ -54,6 +55,7 @@ class IncidentCase(msgspec.Struct, frozen=True, kw_only=True):
     confidential: bool = False
     beside_rescue: bool = False
     certain: bool | msgspec.UnsetType = msgspec.UNSET
+    meaning: Meaning | msgspec.UnsetType = msgspec.UNSET
 
 
 class RecalledOrders(msgspec.Struct, frozen=True, kw_only=True):

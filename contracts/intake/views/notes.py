@@ -4,7 +4,9 @@ from datetime import datetime
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
+from contracts.categories import Meaning
 from contracts.vocabulary import Role
 
 
@@ -85,6 +87,7 @@ class EarlierCase(msgspec.Struct, frozen=True, kw_only=True):
     state: str
     category: str | None
     reported_at: datetime
+    meaning: Meaning | UnsetType = UNSET
 
 
 class EarlierCases(msgspec.Struct, frozen=True, kw_only=True):

@@ -4,6 +4,9 @@ from datetime import datetime
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
+
+from contracts.categories import Meaning
 
 
 class MergedOutcome(msgspec.Struct, frozen=True, kw_only=True):
@@ -23,6 +26,7 @@ class MergedOutcome(msgspec.Struct, frozen=True, kw_only=True):
     fixed: bool | None = None
     score: int | None = None
     actions: tuple[str, ...] = ()
+    meaning: Meaning | UnsetType = UNSET
 
 
 class CallerToAsk(msgspec.Struct, frozen=True, kw_only=True):

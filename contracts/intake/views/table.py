@@ -4,7 +4,9 @@ from datetime import datetime
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
+from contracts.categories import Meaning
 from contracts.intake.views.cases import CaseSummary
 
 MAX_EXPORTED_CASES = 100_000
@@ -63,6 +65,7 @@ class ExportedCase(msgspec.Struct, frozen=True, kw_only=True):
     order_id: UUID | None
     result: str | None = None
     confidential: bool = False
+    meaning: Meaning | UnsetType = UNSET
 
 
 class ExportedCases(msgspec.Struct, frozen=True, kw_only=True):

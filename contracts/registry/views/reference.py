@@ -17,11 +17,15 @@ from contracts.vocabulary import ChosenPlace
 
 
 class EarlierName(msgspec.Struct, frozen=True, kw_only=True):
-    """A former name, used up to, but not including, the day `until`."""
+    """A former name, used up to, but not including, the day `until`.
+
+    A category's name says which `meaning` of the code it stood for.
+    """
 
     until: date
     name_zh: str
     name_en: str
+    meaning: int | UnsetType = UNSET
 
 
 class PlaceView(msgspec.Struct, frozen=True, kw_only=True):

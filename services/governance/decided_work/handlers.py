@@ -38,7 +38,8 @@ def commission_all(
     items = []
     for number, action in enumerate(actions, start=1):
         validate_action(action, uow, community=source.community)
-        item, event = commission(action, source, number=number, added_by=added_by)
+        meaning = get_meaning(action.category, uow)
+        item, event = commission(action, source, number=number, added_by=added_by, meaning=meaning)
         uow.store(WorkItems).put(item.case_id, item)
         uow.outbox.event(event, subject=str(item.resolution_id), sequence=1, ordering_key=str(item.case_id))
         items.append(item)
@@ -58,6 +59,14 @@ def validate_action(
     if category is None or not category.is_in_force(uow.now):
         raise UnknownCategory(category=action.category)
     return grid
+
+
+def get_meaning(code: str, uow: UnitOfWork) -> int:
+    """Return the present meaning of a category's code. Raises: UnknownCategory."""
+    category = uow.store(Categories).get(code)
+    if category is None:
+        raise UnknownCategory(category=code)
+    return category.meaning
 
 
 def track_case(event: CaseEvent, uow: UnitOfWork) -> None:

@@ -30,6 +30,7 @@ work_item = sa.Table(
     sa.Column("number", sa.Text),
     sa.Column("case_state", sa.Text),
     sa.Column("moved_at", _TIME),
+    sa.Column("meaning", sa.Integer, nullable=False, server_default="1"),
     sa.Index("work_item_of", "origin_id", "certified_at"),
     sa.Index("work_item_newest", sa.text("certified_at DESC"), sa.text("case_id DESC")),
 )

@@ -59,6 +59,7 @@ class WorkItem(msgspec.Struct, frozen=True, kw_only=True):
 
     `number` and `case_state` are None until intake's first event about the case. `owner_id` is the
     responsible account. `due_on` is the date in the decision, which becomes the department's deadline.
+    `meaning` is the one that the category's code had when the work was decided.
     """
 
     case_id: UUID
@@ -75,6 +76,7 @@ class WorkItem(msgspec.Struct, frozen=True, kw_only=True):
     number: str | None = None
     case_state: str | None = None
     moved_at: datetime | None = None
+    meaning: int = 1
 
     @property
     def done(self) -> bool:
@@ -99,7 +101,9 @@ class NewWork(NamedTuple):
     event: ResolutionCertified
 
 
-def commission(action: Action, source: Source, *, number: int, added_by: UUID | None = None) -> NewWork:
+def commission(
+    action: Action, source: Source, *, number: int, added_by: UUID | None = None, meaning: int = 1
+) -> NewWork:
     """交办: turn one action of a decision into a work item and its event.
 
     The ids are derived from the action's `number` and the id of the decision. For an action that is added
@@ -118,6 +122,7 @@ def commission(action: Action, source: Source, *, number: int, added_by: UUID | 
         owner_id=source.owner_id,
         due_on=action.due_on,
         certified_at=source.at,
+        meaning=meaning,
     )
     event = ResolutionCertified(
         resolution_id=resolution_id,
@@ -128,6 +133,7 @@ def commission(action: Action, source: Source, *, number: int, added_by: UUID | 
         owner_id=item.owner_id,
         at=source.at,
         due_on=item.due_on,
+        meaning=msgspec.UNSET if meaning == 1 else meaning,
     )
     return NewWork(item, event)
 

@@ -3,6 +3,8 @@
 from collections.abc import Iterable
 from uuid import UUID
 
+from msgspec.structs import replace
+
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from chassis.processing.commands import CommandRoute, command
@@ -30,7 +32,7 @@ from contracts.intake.events import CaseEscalated
 from contracts.vocabulary import Role
 from services.governance import metrics
 from services.governance.authority import require_community
-from services.governance.decided_work.handlers import track_case, validate_action
+from services.governance.decided_work.handlers import get_meaning, track_case, validate_action
 from services.governance.decided_work.repository import WorkItems
 from services.governance.decided_work.work import Origin, WorkItem
 from services.governance.live_notices import publish_news
@@ -231,7 +233,10 @@ def certify_resolution(message: CertifyResolution, uow: UnitOfWork) -> Certified
     grid = validate_action(message, uow)
     certifications.put(certification.id, certification)
     _invite_community(_load_meeting(message.meeting_id, uow), grid.community, uow)
-    _add_work_item(certification, grid.community or "", uow)
+    meaning = get_meaning(certification.category, uow)
+    _add_work_item(certification, grid.community or "", meaning, uow)
+    if meaning != 1:
+        event = replace(event, meaning=meaning)
     uow.outbox.event(
         event, subject=str(certification.id), sequence=1, ordering_key=str(certification.case_id)
     )
@@ -289,7 +294,7 @@ def _build_receipt(meeting: Meeting, uow: UnitOfWork) -> MeetingReceipt:
     )
 
 
-def _add_work_item(certification: Certification, community: str, uow: UnitOfWork) -> None:
+def _add_work_item(certification: Certification, community: str, meaning: int, uow: UnitOfWork) -> None:
     """Add the work item through which the public can track the case."""
     item = WorkItem(
         case_id=certification.case_id,
@@ -303,6 +308,7 @@ def _add_work_item(certification: Certification, community: str, uow: UnitOfWork
         owner_id=certification.recorded_by,
         due_on=certification.due_on,
         certified_at=certification.recorded_at,
+        meaning=meaning,
     )
     uow.store(WorkItems).put(item.case_id, item)
 

@@ -40,8 +40,9 @@ def store_place(event: PlaceDefined, uow: UnitOfWork) -> None:
 
 
 def store_category(event: CategoryDefined, uow: UnitOfWork) -> None:
-    """Store a second-level category."""
-    uow.store(Categories).put(event.code, Category(event.code, event.valid_from, event.valid_to))
+    """Store a category."""
+    category = Category(event.code, event.valid_from, event.valid_to, event.get_traits().meaning)
+    uow.store(Categories).put(event.code, category)
 
 
 EVENTS: tuple[EventRoute, ...] = (

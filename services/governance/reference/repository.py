@@ -44,6 +44,7 @@ category = sa.Table(
     sa.Column("code", sa.Text, primary_key=True),
     sa.Column("valid_from", sa.Date, nullable=False),
     sa.Column("valid_to", sa.Date),
+    sa.Column("meaning", sa.Integer, nullable=False, server_default="1"),
 )
 
 _DISTRICT = sa.text("SELECT code FROM district WHERE valid_to IS NULL ORDER BY valid_from DESC, code LIMIT 1")
@@ -90,11 +91,12 @@ class Community(msgspec.Struct, frozen=True):
 
 
 class Category(msgspec.Struct, frozen=True):
-    """A second-level category with its period of validity."""
+    """A category with its period of validity and the present meaning of its code."""
 
     code: str
     valid_from: date
     valid_to: date | None = None
+    meaning: int = 1
 
     def is_in_force(self, at: datetime) -> bool:
         """Return whether the category is in force on the day of `at`."""

@@ -313,6 +313,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return infer_traits(self.category, self.kind, self.urgency)
 
     @property
+    def meaning(self) -> int:
+        """The meaning that its category's code had when the case got it."""
+        return self.traits.meaning
+
+    @property
     def category_procedure(self) -> Procedure | None:
         """The procedure of `traits`, for its database column."""
         return None if self.category is None else self.traits.procedure

@@ -69,6 +69,7 @@ from services.intake.case.steps import (
 from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.danger.repository import get_recogniser
+from services.intake.reference.meanings import FIRST_MEANING
 from services.intake.reference.repository import (
     CategoryStore,
     DepartmentStore,
@@ -240,6 +241,8 @@ def create_from_resolution(fact: ResolutionCertified, uow: UnitOfWork) -> None:
     context = load_report_context(uow, fact.grid, fact.category)
     if context.grid is None or context.category is None:
         raise UnknownPlaceError(f"{fact.grid}, {fact.category}")
+    if context.category.traits.meaning != (fact.meaning or FIRST_MEANING):
+        context = context._replace(category=None)
     save(reporting.create_from_resolution(fact, context, now=uow.now), uow)
 
 

@@ -71,6 +71,8 @@ def build_excerpt(case: Case, disclosure: Disclosure) -> CaseExcerpt:
         excerpt=case.text[:EXCERPT_CHARACTERS],
         address=case.address if disclosure.exactly else None,
         picture=next(pictures, None),
+        category=case.category or msgspec.UNSET,
+        meaning=case.meaning,
         is_private=case.restriction.is_private,
         point=case.point if disclosure.exactly else None,
     )
@@ -85,6 +87,7 @@ def build_merged_report_view(case: Case, disclosure: Disclosure) -> MergedReport
         community=case.community,
         grid=case.grid,
         category=case.category,
+        meaning=case.meaning,
         reported_at=case.reported_at,
         excerpt=excerpt.excerpt,
         address=excerpt.address,

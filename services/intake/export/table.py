@@ -11,6 +11,7 @@ from contracts.intake.commands.exports import Language
 from contracts.intake.views.cases import CaseSummary
 from contracts.intake.views.exports import Encoding
 from contracts.vocabulary import SATISFIED_FROM
+from services.intake.reference.meanings import FIRST_MEANING
 from services.intake.reference.values import Category
 
 # The columns that an export needs in addition to a case's summary.
@@ -87,9 +88,12 @@ def _build_row(summary: CaseSummary, further: Sequence[Any], reference: Referenc
     if values["score"] is not None and values["score"] < SATISFIED_FROM:
         values["closure"] = _RATED
     category = reference.categories.get(summary.category or "")
-    group, subgroup, *_ = (*(category.groups if category else ()), None, None)
+    meaning = summary.traits.meaning if summary.traits else FIRST_MEANING
+    # Where the code stands today says nothing about an earlier meaning.
+    groups = category.groups if category and category.traits.meaning == meaning else ()
+    group, subgroup, *_ = (*groups, None, None)
     values |= {
-        "category_name": category and category.name,
+        "category_name": category and category.get_name(meaning),
         "category_group": group,
         "category_subgroup": subgroup,
     }

@@ -265,6 +265,7 @@ def _build_view(
         confidential=case.confidential or msgspec.UNSET,
         urgency=ticket.urgency or msgspec.UNSET,
         category=(is_open and main.category) or msgspec.UNSET,
+        meaning=main.meaning if is_open and main.category else msgspec.UNSET,
         grid=main.grid if is_open else msgspec.UNSET,
     )
 

@@ -120,6 +120,7 @@ def _build_earlier_views(cases: Iterable[Case], principal: Principal) -> tuple[v
             excerpt=case.text[:EXCERPT_CHARACTERS],
             state=case.state,
             category=case.category,
+            meaning=case.meaning,
             reported_at=case.reported_at,
         )
         for case in seen[:MAX_EARLIER_CASES]

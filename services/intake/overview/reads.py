@@ -22,11 +22,13 @@ from services.intake.case.lists.expressions import (
     IS_OPEN,
     IS_POSSIBLE_DANGER,
     IS_WITHHELD,
+    MEANING,
 )
 from services.intake.case.states import SIX_STEPS, STILL_OPEN, UNRESOLVED, State, Step
 from services.intake.figures import models as figures
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 from services.intake.overview.models import current
+from services.intake.reference.meanings import FIRST_MEANING
 
 # Cases that are alike are counted first, and added up by each of the four: one pass, and few rows to fetch.
 _STANDING = sa.text("""
@@ -53,7 +55,7 @@ _ENTRIES = (
     sa.select(models.timeline).order_by(models.timeline.c.txid.desc()).limit(sa.bindparam("read")).subquery()
 )
 _LATEST = (
-    sa.select(c.case_id, _ENTRIES.c.at, _ENTRIES.c.state, c.category, c.community)
+    sa.select(c.case_id, _ENTRIES.c.at, _ENTRIES.c.state, c.category, c.community, MEANING.label("meaning"))
     .join_from(_ENTRIES, models.cases, c.case_id == _ENTRIES.c.case_id)
     .where(equals_any(_ENTRIES.c.step, "steps"), ~_ENTRIES.c.late, ~IS_HIDDEN)
     .order_by(_ENTRIES.c.txid.desc(), _ENTRIES.c.position.desc())
@@ -163,6 +165,7 @@ def list_current_cases(
     )
     listed = (
         sa.select(page, c.number, c.category, sa.func.left(text, EXCERPT_CHARACTERS).label("excerpt"))
+        .add_columns(sa.func.coalesce(MEANING, inline(FIRST_MEANING)).label("meaning"))
         .join_from(page, models.cases, c.case_id == page.c.case_id)
         .order_by(page.c.reported_at, page.c.case_id)
     )
@@ -196,13 +199,14 @@ def list_latest_movements(connection: Connection, limit: int) -> tuple[Movement,
     """Return the latest step of the most recently changed cases, newest first."""
     params = {"read": limit * _READ_FOR_EACH, "steps": list(_MOVES)}
     moves: dict[object, Movement] = {}
-    for case_id, at, state, category, community in connection.execute(_LATEST, params):
+    for case_id, at, state, category, community, meaning in connection.execute(_LATEST, params):
         if case_id not in moves:
             moves[case_id] = Movement(
                 case_id=case_id,
                 at=at,
                 step=SIX_STEPS[State(state)],
                 category=category,
+                meaning=meaning or FIRST_MEANING,
                 community=community,
             )
     return tuple(moves.values())[:limit]

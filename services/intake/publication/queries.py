@@ -25,6 +25,7 @@ _CASES = sa.select(
     c.reported_at,
     *(sa.case((HIDES_PLACE, inline("")), else_=each).label(each.name) for each in (c.community, c.grid)),
     *(sa.case((~IS_WITHHELD, each)).label(each.name) for each in (c.category, c.lead, c.due_at)),
+    sa.case((~IS_WITHHELD, MEANING)).label("meaning"),
     sa.func.coalesce(_ENDED_AT, c.updated_at).label("updated_at"),
 ).order_by(c.reported_at.desc(), c.case_id.desc())
 # The standard categories, and those of earlier releases, are their own models. Any other must be chosen.

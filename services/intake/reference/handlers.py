@@ -60,6 +60,8 @@ def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
     earlier = uow.store(CategoryStore).get(category.code)
     if earlier is not None and earlier.traits.meaning != category.traits.meaning:
         drop_from_list(earlier, uow)
+    if earlier is not None:
+        category = category.succeed(earlier)
     uow.store(CategoryStore).put(category.code, category)
 
 

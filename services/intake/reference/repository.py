@@ -47,6 +47,7 @@ categories = sa.Table(
     sa.Column("stated_traits", JSONB(none_as_null=True)),
     sa.Column("groups", JSONB, nullable=False, server_default="[]"),
     sa.Column("street_leads", sa.Boolean, nullable=False, server_default="false"),
+    sa.Column("earlier_names", JSONB, nullable=False, server_default="[]"),
 )
 
 departments = sa.Table(

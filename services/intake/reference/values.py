@@ -78,6 +78,19 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     groups: tuple[str, ...] = ()
     street_leads: bool = False
     local_leads: tuple[LocalLead, ...] = ()
+    # The last name of each earlier meaning of the code, from the first on.
+    earlier_names: tuple[str, ...] = ()
+
+    def succeed(self, earlier: "Category") -> "Category":
+        """Return this definition with the names of the meanings that the code had before it."""
+        names = (earlier.get_name(meaning) for meaning in range(1, self.traits.meaning))
+        return msgspec.structs.replace(self, earlier_names=tuple(names))
+
+    def get_name(self, meaning: int) -> str:
+        """Return the name of one of the code's meanings; empty if that is not known."""
+        if meaning == self.traits.meaning:
+            return self.name
+        return dict(enumerate(self.earlier_names, start=1)).get(meaning, "")
 
     @property
     def traits(self) -> Traits:

@@ -10,17 +10,20 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.sql import Query, inline, is_one_of, text_at
+from chassis.local_time import to_local_day
 from contracts.intake.views.cases import SimilarCase
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Point
 from services.distance import compute_bounding_box
 from services.intake.case.case import Case
-from services.intake.case.lists.expressions import ACCUSED_ROLE, IS_CONFIDENTIAL, IS_OPEN
+from services.intake.case.lists.expressions import ACCUSED_ROLE, IS_CONFIDENTIAL, IS_OPEN, MEANING
 from services.intake.case.models import cases
 from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, Match, find_best_matches
 from services.intake.case.search.terms import list_pairs
 from services.intake.case.search.wording import TextComparer
 from services.intake.case.states import State
+from services.intake.reference.meanings import FIRST_MEANING, Meanings, index_meanings
+from services.intake.suggestion.suggesting import load_categories_in_force
 from services.intake.triage.rarity import load_district_rarity
 
 _MAX_DUPLICATES = 3
@@ -50,6 +53,7 @@ def _select_nearby() -> Query:
     near = (
         sa.select(c.case_id, c.number, c.category, c.grid, c.longitude_deg, c.latitude_deg, c.text)
         .add_columns(c.reported_at, kind.c.is_classified, IS_CONFIDENTIAL.label("confidential"))
+        .add_columns(sa.func.coalesce(MEANING, inline(FIRST_MEANING)).label("meaning"))
         .where(IS_OPEN, c.community == report.c.community, c.reported_at > sa.bindparam("since"))
         .where((~is_one_of(c.state, (State.REPORTED, State.AWAITING_REPORTER))) == kind.c.is_classified)
         .where(text_at(c.proceeding, "application").is_(None), ACCUSED_ROLE.is_(None))
@@ -77,6 +81,12 @@ class OpenCase(NamedTuple):
     reported_at: datetime
     is_classified: bool
     confidential: bool
+    meaning: int = FIRST_MEANING
+
+
+def load_meanings(connection: Connection, now: datetime) -> Meanings:
+    """Return the present meaning of each category in force."""
+    return index_meanings(load_categories_in_force(connection, to_local_day(now)).values())
 
 
 def find_duplicates(
@@ -96,18 +106,26 @@ def find_duplicates(
     if not nearby:
         return {each.case_id: () for each in reports}
     comparer = TextComparer(load_district_rarity(connection))
-    likely = likely_categories or {}
+    likely, meanings = likely_categories or {}, load_meanings(connection, now)
     return {
-        each.case_id: _pick_duplicates(each, likely.get(each.case_id), nearby[each.case_id], comparer, now)
+        each.case_id: _pick_duplicates(
+            each, likely.get(each.case_id), nearby[each.case_id], comparer, now, meanings=meanings
+        )
         for each in reports
     }
 
 
 def _pick_duplicates(
-    report: Case, likely_category: str | None, nearby: list[OpenCase], comparer: TextComparer, now: datetime
+    report: Case,
+    likely_category: str | None,
+    nearby: list[OpenCase],
+    comparer: TextComparer,
+    now: datetime,
+    *,
+    meanings: Meanings,
 ) -> tuple[SimilarCase, ...]:
     suggested = frozenset([likely_category] if likely_category else [])
-    draft = DraftReport(None, report.point, report.grid, report.text, suggested)
+    draft = DraftReport(None, report.point, report.grid, report.text, suggested, meanings=meanings)
     if not list_pairs(report.text):
         return ()
     # Merging a confidential report with an open one could give its reporter away.

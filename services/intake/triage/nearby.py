@@ -29,6 +29,7 @@ from services.intake.case.steps.publicity import is_public
 from services.intake.case.views import build_excerpt
 from services.intake.reference.public_categories import load_public_meanings
 from services.intake.suggestion.suggesting import get_suggester
+from services.intake.triage.duplicates import load_meanings
 
 MAX_RESULTS = 5
 # A thousandth of a degree is about 100 m: distances from a few places would give away the reporter's door.
@@ -58,6 +59,7 @@ def list_nearby_cases(database: Database, principal: Principal, query: ListNearb
                 code for code, share in suggester.rank_by_sample_words(query.text) if share >= _MIN_SHARE
             )
             draft = draft._replace(suggested=frozenset(suggested))
+        draft = draft._replace(meanings=load_meanings(connection, now))
         public = load_public_meanings(connection)
         cases = (
             _restrict_to_visible(each, principal)
@@ -105,6 +107,7 @@ def _build_view(found: Match[Case], support: Support, principal: Principal) -> N
     return NearbyCase(
         case_id=case.case_id,
         category=case.category or "",
+        meaning=case.meaning,
         excerpt=mask_numbers(excerpt.excerpt),
         distance_m=None if found.distance_m is None else round(found.distance_m),
         reported_at=case.reported_at,

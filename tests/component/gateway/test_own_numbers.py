@@ -3,8 +3,10 @@
 from datetime import date
 
 import pytest
+from msgspec.structs import replace
 
-from contracts.registry.views.reference import CategoryView, DepartmentView, PlaceView
+from contracts.categories import Traits
+from contracts.registry.views.reference import CategoryView, DepartmentView, EarlierName, PlaceView
 from gateway.place_names import PlaceNames
 from gateway.tickets import results
 from gateway.tickets.labels import CodeFinder, build_labels
@@ -71,3 +73,14 @@ def test_a_reply_has_the_districts_numbers_and_all_levels_of_the_category():
         ("区承办部门编号", "0155"),
         ("区网格编码", "007101"),
     }
+
+
+@pytest.mark.parametrize(("meaning", "name"), [(1, "井盖缺失"), (2, "0101"), (3, "市容/照明/路灯")])
+def test_a_reply_names_the_category_in_the_meaning_that_the_case_got(meaning, name):
+    earlier = [
+        EarlierName(until=date.min, name_zh=each, name_en="", meaning=1) for each in ("井盖", "井盖缺失")
+    ]
+    redefined = replace(CATEGORIES[2], traits=Traits(meaning=3), earlier_names=tuple(earlier))
+    labels = build_labels([*CATEGORIES[:2], redefined], DEPARTMENTS, PLACES)
+    cells = results.format_result(a_case(category="0101", meaning=meaning), labels, result="")
+    assert cells[results.HEADINGS.index("区类别")] == name

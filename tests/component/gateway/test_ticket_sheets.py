@@ -275,7 +275,7 @@ def a_case(**changes):
         ("lead", "refusal", "closed_at", "score", "due_at", "text_digest", "urgency", "category", "grid")
     )
     usual = {"ticket": "A1", "number": "N1", "state": "reported", "excerpt": "路灯不亮", "withheld": False}
-    return SimpleNamespace(**empty | usual | {"case_id": None, "handled_as": None} | changes)
+    return SimpleNamespace(**empty | usual | {"case_id": None, "handled_as": None, "meaning": 1} | changes)
 
 
 def answer_exports(monkeypatch, found, withdrawals=None, texts=None):

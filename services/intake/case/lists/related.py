@@ -15,7 +15,7 @@ from chassis.local_time import to_local_day
 from contracts.intake.views.cases import CaseSummary
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
-from services.intake.case.lists.expressions import IS_CALL
+from services.intake.case.lists.expressions import IS_CALL, MEANING
 from services.intake.case.lists.search_conditions import (
     IS_INDEX_ROW,
     KEYS,
@@ -35,6 +35,8 @@ from services.intake.case.search.relevance import (
 )
 from services.intake.case.search.tags import build_tag
 from services.intake.case.search.terms import list_index_keys, to_address_key
+from services.intake.reference.meanings import FIRST_MEANING, index_meanings
+from services.intake.reference.values import Category
 from services.intake.suggestion.suggesting import build_samples, load_categories_in_force
 
 MAX_RELATED = 300
@@ -74,8 +76,11 @@ class _Clause(NamedTuple):
 
 def read_meaning(connection: Connection, listing: Listing) -> Meaning:
     """Interpret a list's search by the categories that are in force."""
-    categories = load_categories_in_force(connection, to_local_day(cell_now(connection)))
-    return interpret_search(listing.sought.words, build_samples(categories.values()))
+    return interpret_search(listing.sought.words, build_samples(_load_categories(connection)))
+
+
+def _load_categories(connection: Connection) -> list[Category]:
+    return list(load_categories_in_force(connection, to_local_day(cell_now(connection))).values())
 
 
 def build_scope(listing: Listing) -> Scope:
@@ -94,11 +99,13 @@ def find_related_cases(
         return []
     connection.execute(_WITHOUT_JIT)
     search = _WiderSearch(listing, scope)
+    present = index_meanings(_load_categories(connection)) if meaning.categories else {}
     ranks: dict[UUID, tuple[float, datetime, UUID]] = {}
     for clauses in search.list_alternatives(meaning):
         candidates = execute_unprepared(connection, search.select_candidates(clauses))
-        for case_id, reported_at, text, address, category in candidates:
-            if score := score_relevance(meaning, text, address, category):
+        for case_id, reported_at, text, address, category, classified_with in candidates:
+            is_outdated = present.get(category) != (classified_with or FIRST_MEANING)
+            if score := score_relevance(meaning, text, address, category, is_outdated=is_outdated):
                 ranks[case_id] = (score, reported_at, case_id)
     return sorted(ranks, key=ranks.__getitem__, reverse=True)[:MAX_RELATED]
 
@@ -134,6 +141,7 @@ class _WiderSearch:
         is_related = sa.and_(*(each.on_text for each in clauses))
         return (
             sa.select(cases.c.case_id, cases.c.reported_at, self._text, self._address, cases.c.category)
+            .add_columns(MEANING)
             .select_from(tables)
             .where(self._scope.condition, sa.case((self._is_exact_match, sa.false()), else_=is_related))
             .order_by(keyed.c.reported_at.desc(), keyed.c.case_id.desc())

@@ -69,12 +69,15 @@ def interpret_search(words: tuple[str, ...], samples: Mapping[str, str]) -> Mean
     )
 
 
-def score_relevance(meaning: Meaning, text: str, address: str, category: str | None) -> float:
+def score_relevance(
+    meaning: Meaning, text: str, address: str, category: str | None, *, is_outdated: bool = False
+) -> float:
     """Return how well a case fits a search, or 0 if it is unrelated. The texts are normalised."""
     share = _count_found(meaning.characters, f"{text} {address}") / len(meaning.characters)
     known = set(meaning.vocabulary.findall(text))
     words = known.intersection(meaning.everyday)
-    is_of_category = category in meaning.categories
+    # The code of an outdated category meant something else when the case got it.
+    is_of_category = category in meaning.categories and not is_outdated
     has_second = meaning.second_matter and _count_found(meaning.particulars, text) == len(meaning.particulars)
     # Somebody has read it and found another matter, which one stray word does not outweigh.
     if category is not None and not (is_of_category or has_second) and share < 1 and len(words) <= 1:

@@ -1,7 +1,8 @@
 """Finds open cases that may duplicate a new report. Pure."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
+from types import MappingProxyType
 from typing import Generic, NamedTuple, Protocol, TypeVar
 
 from contracts.vocabulary import Point
@@ -21,6 +22,10 @@ class Comparable(Protocol):
     @property
     def category(self) -> str | None:
         """The category code of the case."""
+
+    @property
+    def meaning(self) -> int:
+        """The meaning that the code had when the case got it."""
 
     @property
     def grid(self) -> str:
@@ -45,7 +50,8 @@ C = TypeVar("C", bound=Comparable)
 class DraftReport(NamedTuple):
     """The fields of a report for which duplicates are sought; `unfinished` while it is being written.
 
-    `suggested` holds the codes of the categories that the report is likely to belong to.
+    `suggested` holds the codes of the categories that the report is likely to belong to. `meanings` says
+    what codes mean today; a case from another meaning has nothing in common with the report by its code.
     """
 
     category: str | None = None
@@ -54,6 +60,7 @@ class DraftReport(NamedTuple):
     text: str = ""
     suggested: frozenset[str] = frozenset()
     unfinished: bool = False
+    meanings: Mapping[str, int] = MappingProxyType({})
 
 
 class Match(NamedTuple, Generic[C]):
@@ -85,8 +92,9 @@ def _score_match(case: C, draft: DraftReport, comparer: TextComparer, now: datet
     )
     if draft.unfinished and draft.text:
         words = max(words, comparer.measure_containment(draft.text, case.text))
-    same_category = _has_same_category(case, draft)
-    if case.category in draft.suggested:
+    category = _get_present_category(case, draft)
+    same_category = category is not None and category == draft.category
+    if category in draft.suggested:
         words = max(words, _SUGGESTED)
     if (draft.category is not None or draft.text) and not same_category and not words:
         return None
@@ -96,5 +104,7 @@ def _score_match(case: C, draft: DraftReport, comparer: TextComparer, now: datet
     return Match(case, same_category + words + closeness - age, away)
 
 
-def _has_same_category(case: Comparable, draft: DraftReport) -> bool:
-    return draft.category is not None and case.category == draft.category
+def _get_present_category(case: Comparable, draft: DraftReport) -> str | None:
+    """Return a case's category, unless its code means something else today."""
+    present = draft.meanings.get(case.category or "")
+    return case.category if present is None or present == case.meaning else None

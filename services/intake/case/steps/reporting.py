@@ -194,7 +194,10 @@ def settle_on_spot(
 
 
 def create_from_resolution(fact: ResolutionCertified, context: ReportContext, *, now: datetime) -> Outcome:
-    """Create a case from a meeting's certified resolution, and classify it by rule."""
+    """Create a case from a meeting's certified resolution, and classify it by rule.
+
+    Without a category in the `context`, a dispatcher classifies it.
+    """
     row = transition(
         None, Step.RESOLUTION_CERTIFIED, GuardInput(Actor(By.GOVERNANCE, now), None), kind=Trigger.FACT
     )
@@ -213,9 +216,11 @@ def create_from_resolution(fact: ResolutionCertified, context: ReportContext, *,
     detail = {
         "resolution_id": str(fact.resolution_id),
         "meeting_id": str(fact.meeting_id),
-        "category": fact.category,
+        **({} if context.category is None else {"category": fact.category}),
     }
     outcome = record_report(case, row, account=fact.owner_id, evidence=(), detail=detail, now=now)
+    if context.category is None:
+        return outcome
     return chain_step(
         outcome, lambda reported: classify_by_rule(reported, context.category, now=now, due_on=fact.due_on)
     )

@@ -62,7 +62,9 @@ def get_outcome(database: Database, principal: Principal, query: GetOutcome) -> 
     )
     if main.is_private_matter:
         return outcome
-    return replace(outcome, result=finish.result, category=main.category, department=main.lead)
+    return replace(
+        outcome, result=finish.result, category=main.category, meaning=main.meaning, department=main.lead
+    )
 
 
 def _list_actions(case: Case, main: Case, principal: Principal) -> Iterator[str]:

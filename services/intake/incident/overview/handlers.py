@@ -148,6 +148,7 @@ def _build_progress_view(case: Case) -> IncidentCase:
         reported_at=case.reported_at,
         grid=case.grid,
         category=case.category,
+        meaning=case.meaning,
         lead=case.lead,
         due_at=case.due_at if case.state in UNRESOLVED else None,
         danger_status=case.danger.status,

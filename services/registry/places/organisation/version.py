@@ -120,11 +120,14 @@ def list_earlier_names(
     """Return the former names of renamed items by kind and code, oldest first."""
     found = {}
     for history in group_by_code(each for each in versions if each.number is not None):
-        names = [(each.since, *_get_display_names(each.definition)) for each in history]
+        names = [
+            (each.since, *_get_display_names(each.definition), _get_meaning(each.definition))
+            for each in history
+        ]
         earlier = tuple(
-            EarlierName(until=until, name_zh=name_zh, name_en=name_en)
-            for (_, name_zh, name_en), (until, *later) in pairwise(names)
-            if [name_zh, name_en] != later
+            EarlierName(until=until, name_zh=name_zh, name_en=name_en, meaning=meaning)
+            for (_, name_zh, name_en, meaning), (until, *later) in pairwise(names)
+            if [name_zh, name_en, meaning] != later
         )
         if earlier:
             found[history[0].kind, history[0].code] = earlier
@@ -139,6 +142,10 @@ def group_by_code(versions: Iterable[Version]) -> Iterator[list[Version]]:
 
 def _get_display_names(value: Definition) -> tuple[str, str]:
     return (value.hours, value.hours) if isinstance(value, WorkingHours) else (value.name_zh, value.name_en)
+
+
+def _get_meaning(value: Definition) -> int | msgspec.UnsetType:
+    return value.traits.meaning if isinstance(value, Category) else msgspec.UNSET
 
 
 def _iter_changed_fields(before: Definition | None, after: Definition) -> Iterator[ChangedField]:

@@ -7,6 +7,7 @@ import pytest
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from chassis.principal import Principal
+from contracts.categories import Traits
 from contracts.governance.commands.conference import (
     CertifyResolution,
     ConveneMeeting,
@@ -220,3 +221,15 @@ def test_the_mirror_keeps_grids_and_no_other_place(database: Database) -> None:
     hear(database, a_place("c01-g02", Tier.GRID), a_category("0301"))
     assert rows(database, "SELECT code FROM grid ORDER BY code") == [("c01-g01",), ("c01-g02",)]
     assert rows(database, "SELECT code FROM category ORDER BY code") == [("0202",), ("0301",)]
+
+
+def test_decided_work_keeps_the_meaning_that_its_category_had(database: Database) -> None:
+    prepare(database)
+    redefined = a_category(traits=Traits(meaning=2))
+    EVENTS.process(
+        database, [an_event(redefined, subject="CategoryDefined:0202", sequence=2, source="registry")]
+    )
+    ask(database, certifying())
+    (event,) = sent(database)
+    assert data_of(event)["meaning"] == 2
+    assert rows(database, "SELECT meaning FROM work_item") == [(2,)]

@@ -122,7 +122,7 @@ def test_a_code_with_an_unrelated_name_inherits_nothing(district: Database, how:
     )
     assert ("meaning", "1", "2") in [(each.field, each.before, each.after) for each in changed.fields]
     (view,) = (each for each in queries.list_categories(district, ListCategories()) if each.code == "0102")
-    assert view.earlier_names[-1].name_zh == "乱张贴小广告"
+    assert (view.earlier_names[-1].name_zh, view.earlier_names[-1].meaning) == ("乱张贴小广告", 1)
 
 
 def test_a_file_that_states_a_new_meaning_gives_it_once(district: Database) -> None:
