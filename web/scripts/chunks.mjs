@@ -56,6 +56,7 @@ const GROUPS = {
     'api/steps.ts',
     'case/course.ts',
     'danger/state.ts',
+    'district/caseTitle.ts',
     'district/names.ts',
     'map/placeMap.ts',
     'router/choice.ts',

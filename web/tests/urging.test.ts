@@ -5,7 +5,7 @@ import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 
-vi.mock('../src/desk/urging/UrgedCase.vue', () => ({ default: () => null }))
+vi.mock('../src/desk/urging/UrgedCase.vue', () => ({ __esModule: true, default: () => null }))
 
 test('the overdue list marks a late signature and a supervision', async () => {
   const order = {

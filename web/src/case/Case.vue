@@ -5,10 +5,10 @@ import { allows } from '../api/steps'
 import type { CaseView, DepartmentOrder, OrderView } from '../api/types'
 import { CaseOrigin } from '../care/lazyComponents'
 import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../danger/state'
+import { caseTitle } from '../district/caseTitle'
 import { Letterhead } from '../district/lazyLetterhead'
 import { hasOwnWords } from '../district/procedures/procedureOf'
 import { stateName } from '../district/procedures/words'
-import { caseTitle } from '../district/title'
 import PrintButton from '../print/PrintButton.vue'
 import { hasDesk } from '../router/router'
 import { account, categories, hasRole } from '../session/session'
@@ -108,7 +108,7 @@ const isPhone = props.layout === 'phone'
 const isLead = computed(() => !props.order?.parts?.length || props.order.parts.some(({ part }) => part === 'lead'))
 const subject = computed(() => props.order ?? props.view!)
 const caseId = subject.value.case_id
-const names = useNames()
+const names = useNames(() => props.view ?? props.order)
 const withLedger = !isPhone
 const { entries, orders, files, ledger } = useCaseRecord(caseId, () => props.order, withLedger)
 markMessagesReadWhileOpen(caseId, entries, () => props.view?.mine)
@@ -117,7 +117,7 @@ const procedure = computed(() => props.view?.restriction?.procedure ?? 'repair')
 const ownWording = ref<Wording | null>(null)
 const wording = computed(() => (hasProceeding.value ? ownWording.value : null))
 const nextSteps = ref<HTMLElement | null>(null)
-const text = computed(() => caseTitle(props.view?.text, subject.value.category))
+const text = computed(() => caseTitle(props.view?.text, subject.value))
 const isTooLongForHeading = computed(
   () =>
     text.value.length > MAX_HEADING_LENGTH ||
@@ -151,7 +151,12 @@ const readAloudText = computed(() => {
 const deadline = computed(() =>
   props.order ? orderDeadline(props.order, ledger.value) : caseDeadline(props.view!, entries.value, ledger.value),
 )
-const category = computed(() => categories.value.find(({ code }) => code === subject.value.category))
+/** The category as it is defined today, unless its code has got another meaning. */
+const category = computed(() => {
+  const found = categories.value.find(({ code }) => code === subject.value.category)
+  const meaning = props.view?.traits?.meaning ?? props.order?.meaning
+  return !meaning || meaning === (found?.traits?.meaning ?? 1) ? found : undefined
+})
 const isDanger = computed(() =>
   props.order ? !!props.order.danger && ['offered', 'signed'].includes(props.order.state) : isLiveDanger(props.view!),
 )

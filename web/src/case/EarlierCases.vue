@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useQuery } from '../api/query'
 import { url } from '../api/routes'
-import { caseTitle } from '../district/title'
+import { caseTitle } from '../district/caseTitle'
 import { caseStateLabel } from '../steps/caseState'
 import { formatDate } from '../time/format'
 import { t } from './words'
@@ -25,7 +25,7 @@ const lists = computed(() => {
     <h3>{{ title }}</h3>
     <ul>
       <li v-for="earlier in cases" :key="earlier.case_id">
-        <a :href="`/cases/${earlier.case_id}`">{{ caseTitle(earlier.excerpt, earlier.category) }}</a>
+        <a :href="`/cases/${earlier.case_id}`">{{ caseTitle(earlier.excerpt, earlier) }}</a>
         <span class="soft">{{ formatDate(earlier.reported_at) }} · {{ caseStateLabel(earlier) }}</span>
       </li>
     </ul>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import type { CaseView, EvidenceFile, MergedReport } from '../api/types'
-import { caseTitle } from '../district/title'
+import { caseTitle } from '../district/caseTitle'
 import { hasRole } from '../session/session'
 import { formatDateTime } from '../time/format'
 import SearchField from '../ui/SearchField.vue'
@@ -77,8 +77,8 @@ function describeReport({ number, grid, address, reported_at: at, master_id: mas
           :aria-label="t.select(report.number)"
         />
         <div class="report">
-          <p v-if="hasRole('department')">{{ caseTitle(report.excerpt, report.category) }}</p>
-          <a v-else :href="`/cases/${report.case_id}`">{{ caseTitle(report.excerpt, report.category) }}</a>
+          <p v-if="hasRole('department')">{{ caseTitle(report.excerpt, report) }}</p>
+          <a v-else :href="`/cases/${report.case_id}`">{{ caseTitle(report.excerpt, report) }}</a>
           <p class="soft">
             {{ describeReport(report) }}
             <b v-if="isLikelyMismatch(view, report)">{{ t.unlike }}</b>

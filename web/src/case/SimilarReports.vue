@@ -4,7 +4,7 @@ import { NearbyCasesQueryLimits } from '../api/lengths'
 import { url } from '../api/routes'
 import { useSearch } from '../api/search'
 import type { NearbyCase, Point } from '../api/types'
-import { caseTitle } from '../district/title'
+import { caseTitle } from '../district/caseTitle'
 import { useIncidents } from '../incident/incidents'
 import { enqueue } from '../outbox/outbox'
 import { navigate } from '../router/router'
@@ -46,11 +46,12 @@ function formatDetails({ grid, distance_m: metres, reported_at: reportedAt, supp
   return [where, formatRelative(Date.parse(reportedAt)), words.supporters(supporters + 1)].filter(Boolean).join(' · ')
 }
 
-async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise<void> {
+async function join(similar: NearbyCase): Promise<void> {
+  const caseId = similar.case_id
   await enqueue({
     kind: 'support',
     path: url('/cases/{case_id}/support', { case_id: caseId }),
-    title: caseTitle(excerpt, category),
+    title: caseTitle(similar.excerpt, similar),
     body: {},
     caseId,
   })
@@ -66,7 +67,7 @@ async function join({ case_id: caseId, excerpt, category }: NearbyCase): Promise
       <li v-for="each in similarCases" :key="each.case_id">
         <img v-if="each.preview" :src="each.preview" alt="" width="48" height="48" />
         <div>
-          <p>{{ caseTitle(each.excerpt, each.category) }}</p>
+          <p>{{ caseTitle(each.excerpt, each) }}</p>
           <p class="soft">{{ formatDetails(each) }}</p>
           <p class="soft">{{ words.states[each.state ?? ''] }}</p>
         </div>

@@ -1,11 +1,15 @@
 import { watch } from 'vue'
 import { useQuery } from '../api/query'
 import type { DepartmentView } from '../api/types'
+import { nameOfCategory, type Classified } from '../district/categoryName'
 import { nameAt } from '../district/history'
-import { categories, places, retryLater } from '../session/session'
+import { places, retryLater } from '../session/session'
 
 /** Returns the name that a code had at a given time, or an ellipsis while it is unknown. */
 type NameAt = (code: string, at: string) => string
+
+/** The case that the names are for. Without it, the day alone tells the meanings of a category's code apart. */
+type Subject = () => Classified | null | undefined
 
 export interface Names {
   department: NameAt
@@ -19,16 +23,17 @@ const findByCode = <Item extends { code: string }>(items: Item[] | undefined, co
   items?.find(item => item.code === code)
 
 /** Load the departments, and return name lookups for departments, places and categories. */
-export function useNames(): Names {
+export function useNames(subject?: Subject): Names {
   const { data: departments, error, refresh } = useQuery(() => '/reference/departments')
   watch(error, cause => departments.value || retryLater(cause, refresh))
-  return createNames(() => departments.value?.items)
+  return createNames(() => departments.value?.items, subject)
 }
 
-export function createNames(departments: () => DepartmentView[] | undefined): Names {
+export function createNames(departments: () => DepartmentView[] | undefined, subject?: Subject): Names {
   return {
     department: (code, at) => nameAt(findByCode(departments(), code), at) || '…',
     place: (code, at) => nameAt(findByCode(places.value, code), at) || '…',
-    category: (code, at) => nameAt(findByCode(categories.value, code), at) || '…',
+    category: (category, at) =>
+      nameOfCategory(subject?.()?.category === category ? subject() : { category }, at) || '…',
   }
 }

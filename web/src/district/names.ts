@@ -4,6 +4,7 @@ import { url } from '../api/routes'
 import type { DepartmentView, PlaceView } from '../api/types'
 import { categories, isOffered, places, retryLater } from '../session/session'
 import { nameOf } from '../words/words'
+import { nameOfCategory, type Classified } from './categoryName'
 import { t } from './words'
 
 /** The code under which statistics group cases without a category. */
@@ -46,6 +47,10 @@ export const nameOfCode = (code: string | null | undefined): string => {
   if (name) return name
   return departments.value.length && places.value.length ? code : '…'
 }
+
+/** Return `nameOfCategory`, or what `nameOfCode` shows in place of a name. */
+export const categoryLabel = (subject: Classified, at?: string | null): string =>
+  nameOfCategory(subject, at) || nameOfCode(subject.category)
 
 /** The street offices that communities belong to, by name. */
 export const streets = computed(() => [

@@ -1,6 +1,5 @@
 import { shallowRef } from 'vue'
-import { categories } from '../session/session'
-import { inChinese, nameOf, words } from '../words/words'
+import { inChinese } from '../words/words'
 
 /** The server's bilingual sentences. They are rare, so they load on first use. */
 const fixedSentences = shallowRef<string[]>()
@@ -19,7 +18,3 @@ export function inOneLanguage(text: string, sentences = fixedSentences.value): s
   if (!sentence) return text
   return inChinese() ? sentence.slice(0, chineseLength) : sentence.slice(chineseLength + 1)
 }
-
-/** Return what a case is called in lists and headings: its words, else its category. An unread report shows neither. */
-export const caseTitle = (text: string | null | undefined, category: string | null | undefined): string =>
-  inOneLanguage(text ?? '') || nameOf(categories.value.find(({ code }) => code === category)) || words.unclassified

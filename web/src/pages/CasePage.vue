@@ -4,7 +4,7 @@ import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import Case from '../case/Case.vue'
 import { firstSentence } from '../case/course'
-import { caseTitle } from '../district/title'
+import { caseTitle } from '../district/caseTitle'
 import { useChoice } from '../router/choice'
 import { hasDesk, id, wideScreen } from '../router/router'
 import Listing from '../ui/Listing.vue'
@@ -16,9 +16,7 @@ const caseId = id.value
 const isAtDesk = hasDesk.value && wideScreen.matches
 const caseQuery = useQuery(() => url('/cases/{case_id}', { case_id: caseId }))
 const caseView = caseQuery.data
-const title = computed(() =>
-  caseView.value ? firstSentence(caseTitle(caseView.value.text, caseView.value.category)) : '',
-)
+const title = computed(() => (caseView.value ? firstSentence(caseTitle(caseView.value.text, caseView.value)) : ''))
 /** The open step is stored in the URL. */
 const { chosen, choose } = useChoice()
 </script>

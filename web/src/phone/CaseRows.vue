@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import type { CasePage } from '../api/types'
 import { isLiveDanger, liveCertainty } from '../danger/state'
+import { caseTitle } from '../district/caseTitle'
+import { nameOfCategory } from '../district/categoryName'
 import { t } from '../district/offices/words'
-import { caseTitle } from '../district/title'
 import { caseStateLabel } from '../steps/caseState'
 import { isPast } from '../time/clock'
 import { formatRelative } from '../time/format'
@@ -18,9 +19,14 @@ const props = defineProps<{
   override?: (summary: CasePage['items'][number]) => object
 }>()
 
-const formatDetails = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['items'][number]) => {
-  const codes = [props.grids && grid, excerpt && category].filter(Boolean) as string[]
-  return [...codes.map(code => named(props.page?.names, code)), formatRelative(Date.parse(reportedAt))].join(' · ')
+const formatDetails = (summary: CasePage['items'][number]) => {
+  const names = props.page?.names
+  const parts = [
+    props.grids && named(names, summary.grid),
+    summary.excerpt && (nameOfCategory(summary) || named(names, summary.category)),
+    formatRelative(Date.parse(summary.reported_at)),
+  ]
+  return parts.filter(Boolean).join(' · ')
 }
 
 function formatState(summary: CasePage['items'][number]): string {
@@ -35,7 +41,7 @@ function formatState(summary: CasePage['items'][number]): string {
       :key="each.case_id"
       :href="`/cases/${each.case_id}`"
       :preview="each.preview"
-      :title="caseTitle(each.excerpt, each.category)"
+      :title="caseTitle(each.excerpt, each)"
       :note="formatDetails(each)"
       :state="formatState(each)"
       :tone="isPast(each.due_at) ? 'late' : 'done'"

@@ -2,7 +2,8 @@
 import { computed } from 'vue'
 import type { CasePage } from '../api/types'
 import { t } from '../care/round/words'
-import { caseTitle } from '../district/title'
+import { caseTitle } from '../district/caseTitle'
+import { nameOfCategory } from '../district/categoryName'
 import { waiting } from '../outbox/outbox'
 import { isPast } from '../time/clock'
 import { formatDateTime } from '../time/format'
@@ -34,8 +35,8 @@ const rows = computed(() =>
       :key="each.case_id"
       :href="`/cases/${each.case_id}`"
       :preview="each.preview"
-      :title="caseTitle(each.excerpt, each.category)"
-      :note="each.address || named(page?.names, each.category)"
+      :title="caseTitle(each.excerpt, each)"
+      :note="each.address || nameOfCategory(each) || named(page?.names, each.category)"
       v-bind="rowStatus(each)"
     />
   </ul>

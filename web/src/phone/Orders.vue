@@ -6,8 +6,8 @@ import { url } from '../api/routes'
 import type { OrderPage } from '../api/types'
 import { orderBadges } from '../case/steering/marks'
 import { t } from '../case/steering/words'
+import { orderTitle } from '../district/caseTitle'
 import { laterCycleName } from '../district/procedures/words'
-import { inOneLanguage } from '../district/title'
 import { entries } from '../outbox/outbox'
 import { isPast } from '../time/clock'
 import { formatDateTime } from '../time/format'
@@ -115,7 +115,7 @@ const formatState = (order: Order) =>
             :key="order.order_id"
             :href="`/orders/${order.order_id}`"
             :preview="order.preview"
-            :title="inOneLanguage(order.excerpt ?? '') || named(names, order.category)"
+            :title="orderTitle(order, names)"
             :note="[named(names, order.grid), order.address, order.crew].filter(Boolean).join(' ')"
             :state="formatState(order)"
             :tone="rowTone(order)"

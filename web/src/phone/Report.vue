@@ -3,7 +3,6 @@ import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { CodeRequestLimits, ReportCaseLimits } from '../api/lengths'
 import type { ReportCase } from '../api/types'
 import { selectableCategories } from '../district/categories'
-import { caseTitle } from '../district/title'
 import AppForm from '../forms/AppForm.vue'
 import CheckboxField from '../forms/CheckboxField.vue'
 import { FieldErrors, useForm } from '../forms/form'
@@ -31,7 +30,7 @@ import Emergency from '../ui/Emergency.vue'
 import { usePageClass } from '../ui/pageClass'
 import PrivacyLink from '../ui/PrivacyLink.vue'
 import Sheet from '../ui/Sheet.vue'
-import { words } from '../words/words'
+import { nameOf, words } from '../words/words'
 import CategoryLine from './CategoryLine.vue'
 import Frame from './Frame.vue'
 
@@ -196,7 +195,7 @@ async function send() {
   // The server will fall back on the reporter's own home.
   if (forOther && isDanger.value && !hasPlace.value) common.address = markAsGuessed(common.address)
   const evidence = [...files.evidence, ...files.sounds]
-  const submission = { title: caseTitle(text, common.category), times: { occurred_at: Date.now() } }
+  const submission = { title: text || nameOf(category.value) || words.unclassified, times: { occurred_at: Date.now() } }
   if (isSettled.value)
     await form.enqueue({
       ...submission,

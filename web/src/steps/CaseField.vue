@@ -5,7 +5,7 @@ import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import { useSearch } from '../api/search'
 import type { CaseSummary } from '../api/types'
-import { caseTitle } from '../district/title'
+import { caseTitle } from '../district/caseTitle'
 import ErrorMessage from '../ui/ErrorMessage.vue'
 import SearchField from '../ui/SearchField.vue'
 import { caseStateLabel } from './caseState'
@@ -58,7 +58,7 @@ const mismatches = computed(() => {
         @change="emit('found', candidate)"
       />
       <span>
-        {{ caseTitle(candidate.excerpt, candidate.category) }}
+        {{ caseTitle(candidate.excerpt, candidate) }}
         <small class="soft">
           {{ [candidate.number, candidate.address, caseStateLabel(candidate)].filter(Boolean).join(' · ') }}
         </small>

@@ -85,7 +85,13 @@ export async function loadDossier(caseId: string, withNotes: boolean): Promise<D
       api.get('/reference/departments'),
       readDistrict(),
     ])
-  const names = { ...createNames(() => departments.items), moment: formatTimestamp }
+  const names = {
+    ...createNames(
+      () => departments.items,
+      () => view,
+    ),
+    moment: formatTimestamp,
+  }
   const actorNames = new Map(actors.items.map(({ position, name }) => [String(position), name]))
   const story = buildTimeline(entriesWithResolutions(timeline), orders.items, names, view)
   return {

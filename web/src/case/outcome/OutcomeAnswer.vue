@@ -22,7 +22,7 @@ const emit = defineEmits<{ done: [fixed: boolean | null] }>()
 
 const DangerWarning = defineAsyncComponent(() => import('../../danger/DangerWarning.vue'))
 
-const names = useNames()
+const names = useNames(() => props.outcome)
 const form = useForm({ draft: `outcome ${props.caseId}`, initial: { choice: '', score: 0, reason: '' } })
 const { values } = form
 const isChanging = ref(false)

@@ -4,7 +4,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { useSearch } from '../../api/search'
 import type { ProceedingView } from '../../api/types'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
 import AppForm from '../../forms/AppForm.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import { useForm } from '../../forms/form'
@@ -30,7 +30,7 @@ const disputes = computed(() =>
   (results.value?.items ?? [])
     .filter(({ traits }) => traits?.procedure === 'dispute')
     .slice(0, MAX_SHOWN)
-    .map(each => ({ value: each.case_id, label: `${each.number} ${caseTitle(each.excerpt, each.category)}` })),
+    .map(each => ({ value: each.case_id, label: `${each.number} ${caseTitle(each.excerpt, each)}` })),
 )
 
 async function link() {

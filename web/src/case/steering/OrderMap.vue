@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OrderView, Point } from '../../api/types'
-import { inOneLanguage } from '../../district/title'
+import { orderTitle } from '../../district/caseTitle'
 import { PlaceMap } from '../../map/placeMap'
 import type { Mark } from '../../map/source'
 import { places } from '../../session/session'
@@ -20,7 +20,7 @@ const CLUSTER_RADIUS_DEG = 0.0003
 const ordersQuery = useQuery(() => url('/department/orders', { order: 'due', limit: MAX_ORDERS }))
 const orders = computed(() => ordersQuery.data.value?.items ?? [])
 const names = computed(() => ordersQuery.data.value?.names)
-const orderTitle = (order: OrderView) => inOneLanguage(order.excerpt ?? '') || named(names.value, order.category)
+const titleOf = (order: OrderView) => orderTitle(order, names.value)
 
 function orderPosition(order: OrderView): Point | null {
   const position = order.point ?? places.value.find(({ code }) => code === order.grid)
@@ -49,7 +49,7 @@ const marks = computed<Mark[]>(() =>
     code: clustered[0]!.order_id,
     point,
     count: clustered.length,
-    label: clustered.map(orderTitle).join('\n'),
+    label: clustered.map(titleOf).join('\n'),
   })),
 )
 const selectedId = ref('')
@@ -67,7 +67,7 @@ const listedOrders = computed(
     <div class="marked"><PlaceMap :marks="marks" @chosen="selectedId = $event" /></div>
     <ul>
       <li v-for="order in listedOrders" :key="order.order_id">
-        <a :href="`/orders/${order.order_id}`">{{ orderTitle(order) }}</a>
+        <a :href="`/orders/${order.order_id}`">{{ titleOf(order) }}</a>
         <p class="soft">{{ named(names, order.grid) }} {{ order.address }} {{ describeDue(order.due_at)?.text }}</p>
       </li>
     </ul>

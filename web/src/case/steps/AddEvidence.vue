@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { url } from '../../api/routes'
 import type { CaseView } from '../../api/types'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
 import { useForm } from '../../forms/form'
 import Photos from '../../media/Photos.vue'
 import { filesInProgress } from '../../media/progress'
@@ -17,7 +17,7 @@ const send = () =>
   form.enqueue({
     kind: 'evidence',
     path: url('/cases/{case_id}/evidence', props.case),
-    title: caseTitle(props.case.text, props.case.category),
+    title: caseTitle(props.case.text, props.case),
     body: {},
     caseId: props.case.case_id,
     shots: files,

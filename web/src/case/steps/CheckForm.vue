@@ -3,7 +3,7 @@ import { computed, onMounted, ref } from 'vue'
 import { FailCheckLimits, PassCheckLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { CaseView, Point } from '../../api/types'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
 import AppForm from '../../forms/AppForm.vue'
 import { FieldErrors, useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
@@ -80,7 +80,7 @@ async function submit() {
   await form.enqueue({
     kind: passes ? 'check' : 'failCheck',
     path: url(passes ? '/cases/{case_id}/checks' : '/cases/{case_id}/checks/failed', props.case),
-    title: caseTitle(props.case.text, props.case.category),
+    title: caseTitle(props.case.text, props.case),
     caseId: props.case.case_id,
     body: {
       ...(position.value && { point: position.value }),

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
 import { entries, enqueue } from '../../outbox/outbox'
 import { words } from '../../words/words'
 import { t } from './words'
@@ -18,12 +18,12 @@ const isQueued = computed(() =>
 )
 
 function confirmAndSend(step: 'confidentiality' | 'confidentiality/lifting', question: string) {
-  const { case_id: caseId, text, category } = props.case
+  const { case_id: caseId, text } = props.case
   if (confirm(question))
     void enqueue({
       kind: 'confidentiality',
       path: url(`/cases/{case_id}/${step}`, props.case),
-      title: caseTitle(text, category),
+      title: caseTitle(text, props.case),
       body: {},
       caseId,
     })

@@ -4,8 +4,8 @@ import { AnswerQuestionLimits } from '../../api/lengths'
 import { url, type Target } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
+import { caseTitle } from '../../district/caseTitle'
 import { stepWordsOf } from '../../district/procedures/steps/words'
-import { caseTitle } from '../../district/title'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
@@ -74,7 +74,7 @@ const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoI
     .enqueue<T>({
       ...submission,
       path,
-      title: caseTitle(props.case.text, props.case.category),
+      title: caseTitle(props.case.text, props.case),
       caseId: props.case.case_id,
       ...(submission.kind === 'answer' && { shots: { evidence: attachments.value } }),
       ...(submission.kind.endsWith('satisfied') && { times: { done_at: Date.now() } }),

@@ -6,7 +6,7 @@ import { useQuery } from '../../api/query'
 import { url, type Body, type Target } from '../../api/routes'
 import Designation from '../../case/centre/Designation.vue'
 import CaseHold from '../../case/queue/CaseHold.vue'
-import { nameOfCode } from '../../district/names'
+import { categoryLabel, nameOfCode } from '../../district/names'
 import { inOneLanguage } from '../../district/title'
 import Actions from '../../steps/Actions.vue'
 import { formatDateTime, formatFullDate } from '../../time/format'
@@ -129,7 +129,7 @@ const onStepDone = () => emit('done', NOTICE_BY_STEP[lastStep]?.() ?? t.granted)
       v-if="order"
       :number="order.number"
       :title="heading"
-      :about="`${nameOfCode(order.category)} · ${words.orderStates[order.state]}`"
+      :about="`${categoryLabel(order, order.offered_at)} · ${words.orderStates[order.state]}`"
     >
       <template #now>
         <CaseHold v-if="!order.sandbox" :id="order.case_id" />

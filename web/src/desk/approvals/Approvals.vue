@@ -5,7 +5,7 @@ import { useListQuery } from '../../api/query'
 import { filteredUrl } from '../../api/routes'
 import type { OrderPage } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
-import { inOneLanguage } from '../../district/title'
+import { orderTitle } from '../../district/caseTitle'
 import { formatRelative } from '../../time/format'
 import { certaintyIfDanger, dangersFirst } from '../../ui/danger/certainty'
 import { named } from '../../words/words'
@@ -59,7 +59,7 @@ const rows = computed<QueueRow[]>(() =>
     .sort((a, b) => dangersFirst(a.order, b.order) || sortTime(a.order) - sortTime(b.order))
     .map(({ order, names }) => ({
       key: order.order_id,
-      title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
+      title: orderTitle(order, names),
       note: [named(names, order.department), formatRelative(waitingSince(order))].join(' · '),
       due: describeDue(dueAt(order)),
       certainty: certaintyIfDanger(order),

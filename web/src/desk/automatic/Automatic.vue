@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { errorMessage } from '../../api/action'
 import { useQuery } from '../../api/query'
+import { nameOfCategory } from '../../district/categoryName'
 import { useChoice } from '../../router/choice'
 import { formatDateTime } from '../../time/format'
 import { useKeys } from '../../ui/keys'
@@ -26,9 +27,11 @@ const rows = computed(() =>
   items.value.map(each => ({
     key: each.case_id,
     name: each.excerpt,
-    hint: [named(page.value?.names, each.lead), named(page.value?.names, each.category), formatDateTime(each.at)].join(
-      ' · ',
-    ),
+    hint: [
+      named(page.value?.names, each.lead),
+      nameOfCategory(each, each.at) || named(page.value?.names, each.category),
+      formatDateTime(each.at),
+    ].join(' · '),
     state: correctionLabel(each),
   })),
 )

@@ -5,7 +5,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CaseSummary } from '../../api/types'
 import { t } from '../../case/calls/words'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
 import { isPast } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
@@ -34,7 +34,7 @@ const describeCall = ({ number, reported_at: at, address, grid }: CaseSummary) =
         v-for="call in callsQuery.data.value?.items"
         :key="call.case_id"
         :href="`/cases/${call.case_id}`"
-        :title="caseTitle(call.excerpt, call.category)"
+        :title="caseTitle(call.excerpt, call)"
         :note="describeCall(call)"
         :state="describeProgress(call, callsQuery.data.value?.names)"
         :tone="isPast(call.due_at) ? 'late' : 'done'"

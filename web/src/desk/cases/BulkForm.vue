@@ -5,11 +5,11 @@ import { AddNoteLimits } from '../../api/lengths'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { TableRow } from '../../api/types'
+import { caseTitle } from '../../district/caseTitle'
 import { departments } from '../../district/names'
 import CategoryField from '../../district/pickers/CategoryField.vue'
 import FindField from '../../district/pickers/FindField.vue'
 import { toDepartmentItems } from '../../district/pickers/items'
-import { caseTitle } from '../../district/title'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
@@ -76,7 +76,7 @@ async function submit() {
   <AppForm :form="form" :action="submit">
     <template v-if="mainCase">
       <p>{{ t.mergeInto(targets.length, mainCase.number) }}</p>
-      <blockquote>{{ caseTitle(mainCase.excerpt, mainCase.category) }}</blockquote>
+      <blockquote>{{ caseTitle(mainCase.excerpt, mainCase) }}</blockquote>
       <p v-if="mainCase.address">{{ mainCase.address }}</p>
       <p v-for="difference in differences(mainCase, targets)" :key="difference" class="fault">
         {{ stepWords.differs[difference] }}

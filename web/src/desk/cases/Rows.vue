@@ -2,7 +2,7 @@
 import type { TableRow } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
 import { liveCertainty } from '../../danger/state'
-import { nameOfCode } from '../../district/names'
+import { categoryLabel, nameOfCode } from '../../district/names'
 import { hasRole } from '../../session/session'
 import { awaitsRedirect, caseStateLabel } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
@@ -112,7 +112,7 @@ function subtitle({ number, confidential, counts }: TableRow): string {
             <StatusLabel :tone="stateTone(row)">{{ caseStateLabel(row) }}</StatusLabel>
           </td>
           <td class="name">{{ nameOfCode(row.lead) }}</td>
-          <td class="name">{{ nameOfCode(row.category) }}</td>
+          <td class="name">{{ categoryLabel(row) }}</td>
           <td class="name">
             {{ nameOfCode(row.grid) }}
             <small class="soft">{{ row.address }}</small>

@@ -3,7 +3,7 @@ import { Problem } from '../../api/call'
 import { api, save } from '../../api/client'
 import type { CategoryView, ExportedCase } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
-import { communities, departments, nameOfCode, readNames } from '../../district/names'
+import { categoryLabel, communities, departments, nameOfCode, readNames } from '../../district/names'
 import { sleep } from '../../lib/async'
 import { categories, places } from '../../session/session'
 import { caseStateLabel } from '../../steps/caseState'
@@ -37,13 +37,19 @@ function listGroups(code: string | null): CategoryView[] {
   return parent ? [...listGroups(parent.code), parent] : []
 }
 
+/** Where a code stands today says nothing about a case from an earlier meaning. */
+function listGroupsOfCase({ category, meaning }: ExportedCase): CategoryView[] {
+  const present = categoriesByCode.value.get(category ?? '')?.traits?.meaning
+  return meaning && present && meaning !== present ? [] : listGroups(category)
+}
+
 const COLUMNS: [name: keyof typeof t.columns, width: number, cell: (row: ExportedCase) => Cell][] = [
   ['number', 25, row => row.number],
   ['text', 50, exportableText],
   ['address', 24, row => (row.confidential ? null : row.address)],
   ['community', 16, row => nameOfCode(row.community)],
   ['grid', 18, row => nameOfCode(row.grid)],
-  ['category', 16, row => nameOfCode(row.category)],
+  ['category', 16, row => categoryLabel(row)],
   ['department', 20, row => nameOfCode(row.lead)],
   ['step', 14, caseStateLabel],
   ['reported', 17, row => toDate(row.reported_at)],
@@ -54,8 +60,8 @@ const COLUMNS: [name: keyof typeof t.columns, width: number, cell: (row: Exporte
   ['closure', 20, closureLabel],
   ['score', 8, row => row.score],
   ['categoryCode', 12, row => row.category],
-  ['firstLevel', 16, row => nameOf(listGroups(row.category)[0])],
-  ['secondLevel', 16, row => nameOf(listGroups(row.category)[1])],
+  ['firstLevel', 16, row => nameOf(listGroupsOfCase(row)[0])],
+  ['secondLevel', 16, row => nameOf(listGroupsOfCase(row)[1])],
   ['departmentNumber', 14, row => departments.value.find(each => each.code === row.lead)?.number],
   ['communityNumber', 14, row => communities.value.find(each => each.code === row.community)?.number],
   ['gridNumber', 16, row => placeNumbers.value.get(row.grid)],

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Movement } from '../../api/types'
-import { nameOfCode } from '../../district/names'
+import { categoryLabel } from '../../district/names'
 import { toLocalDay, localDay } from '../../time/calendar'
 import { formatTime, formatDate } from '../../time/format'
 import { shortName } from './overview'
@@ -18,7 +18,7 @@ const timeOrDate = (at: string): string => (toLocalDay(at) === localDay() ? form
       <time :datetime="movement.at">{{ timeOrDate(movement.at) }}</time>
       <strong :class="{ done: movement.step > 3 }">{{ t.step(movement.step) }}</strong>
       <component :is="isWall ? 'span' : 'a'" :href="isWall ? undefined : `/cases/${movement.case_id}`">
-        {{ nameOfCode(movement.category) || t.unsorted }}
+        {{ categoryLabel(movement) || t.unsorted }}
       </component>
       · {{ shortName(movement.community) }}
     </li>

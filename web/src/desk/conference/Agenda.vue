@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
 import type { AgendaItem } from '../../api/types'
-import { nameOfCode } from '../../district/names'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
+import { categoryLabel, nameOfCode } from '../../district/names'
 import { formatRelative, formatFullDate } from '../../time/format'
 import { words } from '../../words/words'
 import { t } from './words'
@@ -26,11 +26,11 @@ const visibleCount = ref(PAGE_SIZE)
         :id="item.case_id"
         :short="expandedId !== item.item_id"
       />
-      <h3 v-else>{{ caseTitle(item.excerpt, item.category) }}</h3>
+      <h3 v-else>{{ caseTitle(item.excerpt, item) }}</h3>
       <p class="soft">
         {{
           [
-            nameOfCode(item.category),
+            categoryLabel(item, item.escalated_at),
             nameOfCode(item.community),
             item.number,
             t.escalated(formatRelative(Date.parse(item.escalated_at))),

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import type { MeetingView, ProblemSummary } from '../../api/types'
-import { nameOfCode } from '../../district/names'
+import { categoryLabel, nameOfCode } from '../../district/names'
 import { account, hasRole, places } from '../../session/session'
 import type { StepValues } from '../../steps/schema'
 import { formatDateTime, formatFullDate } from '../../time/format'
@@ -175,7 +175,7 @@ function onDone() {
           <span v-else>{{ each.text }}</span>
           <span class="soft">
             {{
-              [nameOfCode(each.grid), nameOfCode(each.category), each.due_on && formatFullDate(each.due_on)]
+              [nameOfCode(each.grid), categoryLabel(each, each.recorded_at), each.due_on && formatFullDate(each.due_on)]
                 .filter(Boolean)
                 .join(' · ')
             }}

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { AgendaItem, MeetingView } from '../../api/types'
-import { nameOfCode } from '../../district/names'
+import { categoryLabel, nameOfCode } from '../../district/names'
 import PrintOut from '../../print/PrintOut.vue'
 import { hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
@@ -48,12 +48,14 @@ function decisionOn({ outcome, lead, due_on, text, is_private }: AgendaItem): st
           <tr v-for="item in meeting.items" :key="item.item_id">
             <td>
               <p>{{ item.number }}</p>
-              <p v-if="item.is_private === false">{{ nameOfCode(item.community) }} · {{ nameOfCode(item.category) }}</p>
+              <p v-if="item.is_private === false">
+                {{ nameOfCode(item.community) }} · {{ categoryLabel(item, item.escalated_at) }}
+              </p>
             </td>
             <td>{{ decisionOn(item) }}</td>
           </tr>
           <tr v-for="each in meeting.certified" :key="each.resolution_id">
-            <td>{{ nameOfCode(each.grid) }} · {{ nameOfCode(each.category) }}</td>
+            <td>{{ nameOfCode(each.grid) }} · {{ categoryLabel(each, each.recorded_at) }}</td>
             <td>
               <p>{{ each.text }}</p>
               <p v-if="each.due_on">{{ t.minutes.due(formatFullDate(each.due_on)) }}</p>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { IncidentCase } from '../../api/types'
+import { caseTitle } from '../../district/caseTitle'
 import { nameOfCode } from '../../district/names'
-import { caseTitle } from '../../district/title'
 import { isPast } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
 import { certaintyOf } from '../../ui/danger/certainty'
@@ -20,7 +20,7 @@ const isLive = ({ certain, state, beside_rescue: isRepair }: IncidentCase): bool
   <ul>
     <li v-for="each in cases" :key="each.case_id">
       <DangerLabel :certainty="isLive(each) ? certaintyOf(each) : undefined" />
-      <a :href="`/cases/${each.case_id}`">{{ caseTitle(each.excerpt, each.category) }}</a>
+      <a :href="`/cases/${each.case_id}`">{{ caseTitle(each.excerpt, each) }}</a>
       <p class="soft">
         {{ formatDateTime(each.reported_at) }} · {{ formatBuilding(each.grid, each.building) }}
         {{ each.address?.replace(nameOfCode(each.building), '') }}

@@ -4,7 +4,7 @@ import { useAction } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { formatBuilding } from './labels'
 import { usePolled } from './polling'
@@ -47,7 +47,7 @@ async function add() {
       <label v-for="each in data?.items" :key="each.case_id" class="tick">
         <input v-model="ticked" type="checkbox" :value="each.case_id" />
         <span>
-          {{ caseTitle(each.excerpt, each.category) }}
+          {{ caseTitle(each.excerpt, each) }}
           <small class="soft">{{ formatBuilding(each.grid, each.building) }}</small>
         </span>
       </label>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { DepartmentOrder } from '../../api/types'
 import type { TimelineLine } from '../../case/timeline'
 import { Letterhead } from '../../district/lazyLetterhead'
-import { nameOfCode } from '../../district/names'
+import { categoryLabel, nameOfCode } from '../../district/names'
 import { laterCycleName } from '../../district/procedures/words'
 import { now } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
@@ -16,6 +16,11 @@ import { t } from './words'
 /** 派遣单: an order on one printed sheet, for crews without a phone and for the paper file. Hidden on screen. */
 const props = defineProps<{ order: DepartmentOrder; place: string; lines: TimelineLine[] }>()
 
+const categoryName = computed(() => {
+  const { order } = props
+  return categoryLabel(order.case?.category === order.category ? order.case : order, order.offered_at)
+})
+
 /** How many characters fit on the sheet, including the notes. */
 const MAX_TEXT_LENGTH = 700
 const MAX_NOTE_LENGTH = 150
@@ -26,7 +31,7 @@ const reworkReason = computed(() => joinNotes(reworkNotes(props.lines)))
 /** The report's text, cut to the room that the notes leave. Each of their characters counts double. */
 const reportText = computed(() =>
   truncate(
-    props.order.case?.text || nameOfCode(props.order.category),
+    props.order.case?.text || categoryName.value,
     MAX_TEXT_LENGTH - 2 * (additions.value + reworkReason.value).length,
   ),
 )
@@ -68,7 +73,7 @@ usePageClass('has-slip')
           </tr>
           <tr>
             <th>{{ queueWords.category }}</th>
-            <td>{{ nameOfCode(order.category) }}</td>
+            <td>{{ categoryName }}</td>
             <th>{{ t.reportedAt }}</th>
             <td>{{ order.case ? formatDateTime(order.case.reported_at) : '' }}</td>
           </tr>

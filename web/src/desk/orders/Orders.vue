@@ -8,8 +8,8 @@ import { filteredUrl, url, type Filter } from '../../api/routes'
 import { describeDue } from '../../case/queue/due'
 import DepartmentTools from '../../case/steering/DepartmentTools.vue'
 import { orderBadges } from '../../case/steering/marks'
+import { orderTitle } from '../../district/caseTitle'
 import { laterCycleName } from '../../district/procedures/words'
-import { inOneLanguage } from '../../district/title'
 import { runConcurrently } from '../../lib/async'
 import { printPage } from '../../print/print'
 import { hasRole } from '../../session/session'
@@ -59,7 +59,7 @@ const needsSignature = (key: string) =>
 const rows = computed<QueueRow[]>(() =>
   items.value.map(order => ({
     key: order.order_id,
-    title: inOneLanguage(order.excerpt ?? '') || named(page.value?.names, order.category),
+    title: orderTitle(order, page.value?.names),
     note: [
       order.cycle > 1 && laterCycleName(order),
       colleagues.value?.items.find(({ account_id: id }) => id === order.assignee)?.name,

@@ -2,8 +2,8 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
-import { nameOfCode } from '../../district/names'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
+import { categoryLabel, nameOfCode } from '../../district/names'
 import { formatDateTime } from '../../time/format'
 import DetailList from './DetailList.vue'
 import { t } from './words'
@@ -23,13 +23,13 @@ const place = computed(() =>
 
 <template>
   <section v-if="caseView">
-    <h3>{{ caseTitle(caseView.text, caseView.category) }}</h3>
+    <h3>{{ caseTitle(caseView.text, caseView) }}</h3>
     <template v-if="!short">
       <Pictures v-if="evidence?.items.length" :files="evidence.items" />
       <DetailList
         :items="[
           [t.place, place],
-          [t.category, nameOfCode(caseView.category)],
+          [t.category, categoryLabel(caseView)],
           [t.reported, formatDateTime(caseView.reported_at)],
         ]"
       />

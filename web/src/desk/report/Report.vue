@@ -5,7 +5,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { GroupWork, LateCase, OrderView, Workload } from '../../api/types'
 import { Letterhead } from '../../district/lazyLetterhead'
-import { nameOfCode, readNames, streetOf, streets } from '../../district/names'
+import { categoryLabel, nameOfCode, readNames, streetOf, streets } from '../../district/names'
 import { inOneLanguage } from '../../district/title'
 import { canPrint, canDownload } from '../../lib/capabilities'
 import PrintButton from '../../print/PrintButton.vue'
@@ -102,8 +102,8 @@ const longestOverdue = computed(() =>
 const overdueCountLabel = computed(
   () => `${overdueCases.value?.length ?? 0}${overdueCases.value?.length === MAX_OVERDUE_FETCHED ? '+' : ''}`,
 )
-const caseTitle = (each: { excerpt?: string | null; category: string | null }) =>
-  inOneLanguage(each.excerpt ?? '') || nameOfCode(each.category)
+const caseTitle = (each: { excerpt?: string | null; category: string | null; due_at?: string | null }) =>
+  inOneLanguage(each.excerpt ?? '') || categoryLabel(each, each.due_at)
 function formatDelay(due: string) {
   const measuredAt = workload.value?.late_cases ? Date.parse(workload.value.at) : now()
   return formatDuration(measuredAt - Date.parse(due))

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import type { TriageItem } from '../../api/types'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
 import { unmergeableDangers, differences, suggestMainCase } from '../../steps/merging'
 import { formatDateTime } from '../../time/format'
 import MergeWarnings from './MergeWarnings.vue'
@@ -46,7 +46,7 @@ const formatPlaceAndTime = ({ grid, address, reported_at: at }: TriageItem): str
   <div class="stack">
     <div :data-main="main.case_id" aria-live="polite">
       <h3>{{ t.intoMain(reportsToMerge.length, main.number) }}</h3>
-      <blockquote tabindex="0">{{ main.text || caseTitle(main.excerpt, main.category) }}</blockquote>
+      <blockquote tabindex="0">{{ main.text || caseTitle(main.excerpt, main) }}</blockquote>
       <p>{{ formatPlaceAndTime(main) }}</p>
     </div>
     <MergeWarnings
@@ -60,7 +60,7 @@ const formatPlaceAndTime = ({ grid, address, reported_at: at }: TriageItem): str
         <label>
           <input v-model="checkedIds" type="checkbox" :value="each.case_id" />
           <span>
-            {{ caseTitle(each.excerpt, each.category) }}
+            {{ caseTitle(each.excerpt, each) }}
             <small class="soft">{{ formatPlaceAndTime(each) }}</small>
             <small v-if="isOutlier(each)" class="fault">
               {{ t.looksLike(nameOf(each.suggestions![0]!.category)) }}

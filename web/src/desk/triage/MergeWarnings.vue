@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { TriageItem } from '../../api/types'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
 import type { Difference } from '../../steps/merging'
 import { t as stepWords } from '../../steps/words'
 import { t } from './words'
@@ -16,7 +16,7 @@ const emit = defineEmits<{ merge: [] }>()
       <p class="fault" role="alert">{{ t.leftOut(leftOut.length) }}</p>
       <ul>
         <li v-for="each in leftOut" :key="each.case_id">
-          {{ caseTitle(each.excerpt, each.category) }}
+          {{ caseTitle(each.excerpt, each) }}
           <small class="soft">{{ each.number }}</small>
         </li>
       </ul>
@@ -25,7 +25,7 @@ const emit = defineEmits<{ merge: [] }>()
     <template v-if="outliers?.length">
       <p class="fault" role="alert">{{ t.checkOutliers }}</p>
       <ul>
-        <li v-for="each in outliers" :key="each.case_id">{{ caseTitle(each.excerpt, each.category) }}</li>
+        <li v-for="each in outliers" :key="each.case_id">{{ caseTitle(each.excerpt, each) }}</li>
       </ul>
     </template>
     <button

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import CallToAsk from '../../case/centre/CallToAsk.vue'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
 import Actions from '../../steps/Actions.vue'
 import { t } from './words'
 
@@ -18,7 +18,7 @@ const actions = computed(() => view.value?.actions?.filter(({ step }) => STEPS.i
 
 <template>
   <template v-if="view">
-    <p>{{ caseTitle(view.text, view.category) }}</p>
+    <p>{{ caseTitle(view.text, view) }}</p>
     <p>
       <strong>{{ t.question }}</strong>
       {{ view.question }}

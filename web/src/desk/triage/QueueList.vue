@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { nextTick, watch } from 'vue'
 import { t as confidentialWords } from '../../case/confidential/words'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
 import { isPast } from '../../time/clock'
 import { formatRelative } from '../../time/format'
 import { certaintyIfDanger } from '../../ui/danger/certainty'
@@ -75,7 +75,7 @@ useKeys([
         :aria-current="key === queue.currentRow?.key"
         @click="queue.open(key)"
       >
-        <span class="text">{{ report ? caseTitle(report.excerpt, report.category) : task?.title }}</span>
+        <span class="text">{{ report ? caseTitle(report.excerpt, report) : task?.title }}</span>
         <span class="soft meta">
           <DangerLabel :certainty="certaintyIfDanger(report ?? task!)" />
           <template v-for="kind in kinds" :key="kind">

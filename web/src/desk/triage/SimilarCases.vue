@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { caseTitle } from '../../district/title'
+import { caseTitle } from '../../district/caseTitle'
 import { caseStateLabel } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
 import KeyCap from '../../ui/KeyCap.vue'
@@ -36,7 +36,7 @@ const cards = computed(() =>
           @click="merge.similarIndex = index"
         >
           <img v-if="thumbnail" :src="thumbnail" alt="" />
-          <span class="text">{{ caseTitle(view?.text ?? item.excerpt, view?.category) }}</span>
+          <span class="text">{{ caseTitle(view?.text ?? item.excerpt, view) }}</span>
           <span v-if="view?.address">{{ view.address }}</span>
           <span class="soft">{{ item.number }}</span>
           <span class="soft">

@@ -3,7 +3,8 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CasePage } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
-import { caseTitle, inOneLanguage } from '../../district/title'
+import { caseTitle, orderTitle } from '../../district/caseTitle'
+import { inOneLanguage } from '../../district/title'
 import { endOfDay } from '../../time/calendar'
 import { named } from '../../words/words'
 import { earliestDuePart, mergeOrderPages, OVERDUE, UNSIGNED, dutyContact } from '../urging/overdue'
@@ -26,7 +27,7 @@ function caseTasks(kind: Task['kind'], page: CasePage | null): Task[] {
   return (page?.items ?? []).map(item => ({
     kind: kindOf(kind, item),
     caseId: item.case_id,
-    title: caseTitle(item.excerpt, item.category),
+    title: caseTitle(item.excerpt, item),
     detail: joinDetails(item.address || named(page?.names, item.grid), describeDue(item.due_at)?.text),
   }))
 }
@@ -43,7 +44,7 @@ function useOverdueTasks(): ComputedRef<Task[]> {
       .map(order => ({
         kind: 'overdue',
         caseId: order.case_id,
-        title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
+        title: orderTitle(order, names),
         detail: joinDetails(
           dutyContact(order, names, dutyPhones.value?.phones),
           order.state === 'offered' ? t.unsigned : describeDue(earliestDuePart(order)?.due_at)?.text,

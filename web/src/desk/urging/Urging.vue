@@ -1,25 +1,27 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { useQuery, useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
+import { orderTitle } from '../../district/caseTitle'
 import { inOneLanguage } from '../../district/title'
 import { canDownload } from '../../lib/capabilities'
 import { hasRole } from '../../session/session'
 import { endOfDay } from '../../time/calendar'
 import { certaintyIfDanger } from '../../ui/danger/certainty'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import { named, words } from '../../words/words'
+import { words } from '../../words/words'
 import { petitionRow } from '../petitions/rows'
 import { useQueue, type QueueRow } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
 import { earliestDuePart, mergeOrderPages, OVERDUE, UNSIGNED, dutyContact } from './overdue'
-import UrgedCase from './UrgedCase.vue'
 import { t } from './words'
 
 // 催办督办: overdue orders, supervised cases and petitions. Inspectors start on the supervised ones.
+
+const UrgedCase = defineAsyncComponent(() => import('./UrgedCase.vue'))
 
 const view = ref<keyof typeof t.views>(hasRole('dispatcher') ? 'behind' : 'supervised')
 const FILTERS = {
@@ -88,7 +90,7 @@ const orderRows = computed<QueueRow[]>(() => {
   if (view.value === 'supervised') orders.sort((a, b) => (dueAt(a) ?? '').localeCompare(dueAt(b) ?? ''))
   return orders.map(order => ({
     key: order.case_id,
-    title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
+    title: orderTitle(order, names),
     note: dutyContact(order, names, dutyPhones.value?.phones),
     due: deadlineLabel(order),
     certainty: certaintyIfDanger(order),

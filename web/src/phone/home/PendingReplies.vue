@@ -1,13 +1,12 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CaseSummary } from '../../api/types'
-import { t } from '../../district/offices/words'
-import { hasOwnWords } from '../../district/procedures/procedureOf'
-import { caseTitle } from '../../district/title'
 
 // The user's reports that need an answer, a paper or a rating.
+
+const PendingRows = defineAsyncComponent(() => import('./PendingRows.vue'))
 
 const MAX_CASES = 100
 /** Only an application waits for its reporter without a question. */
@@ -22,18 +21,5 @@ const pendingCases = computed(
 </script>
 
 <template>
-  <ul v-if="pendingCases.length" :aria-label="t.waits">
-    <li v-for="each in pendingCases" :key="each.case_id">
-      <a :href="`/cases/${each.case_id}`">
-        <span>
-          <strong v-if="lacksPapers(each)">{{ t.papers }}</strong>
-          <strong v-else>{{ each.asks_you ? t.question : hasOwnWords(each) ? t.serviceRating : t.rating }}</strong>
-          <small>{{ caseTitle(each.excerpt, each.category) }}</small>
-        </span>
-        <span class="go">{{ lacksPapers(each) ? t.addPapers : t.answer }}</span>
-      </a>
-    </li>
-  </ul>
+  <PendingRows v-if="pendingCases.length" :cases="pendingCases" :lacks-papers="lacksPapers" />
 </template>
-
-<style scoped src="./waiting.css" />

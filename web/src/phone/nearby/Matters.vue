@@ -13,6 +13,7 @@ import { formatRelative } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import { named, nameOf, words } from '../../words/words'
 import Frame from '../Frame.vue'
+import { groupCategories } from './categoryGroups'
 import MatterMap from './MatterMap.vue'
 import { filters, nearbyPath, NO_FILTERS, progressGroup, locationName, locationCode } from './matters'
 import MatterStatus from './MatterStatus.vue'
@@ -65,9 +66,7 @@ function toOptions(pairs: [code: string, name: string][]) {
   options.sort((one, other) => one.label.localeCompare(other.label, 'zh', { numeric: true }))
   return [{ value: '', label: t.all }, ...options]
 }
-const categoryOptions = computed(() =>
-  toOptions(allMatters.value.map(({ category }) => [category, named(names.value, category)])),
-)
+const categoryGroups = computed(() => groupCategories(allMatters.value, names.value))
 const locationOptions = computed(() =>
   toOptions(
     allMatters.value.flatMap((matter): [string, string][] => [
@@ -120,7 +119,12 @@ function formatDetails(matter: PublicMatter): string {
       </div>
       <div v-if="showsFilters" class="wrap filters">
         <SelectField v-model="filters.spot" :label="t.place" :options="locationOptions" />
-        <SelectField v-model="filters.category" :label="t.category" :options="categoryOptions" />
+        <SelectField v-model="filters.category" :label="t.category">
+          <option value="">{{ t.all }}</option>
+          <optgroup v-for="group in categoryGroups" :key="group.label" :label="group.label">
+            <option v-for="each in group.options" :key="each.value" :value="each.value">{{ each.label }}</option>
+          </optgroup>
+        </SelectField>
         <SelectField v-model="filters.progress" :label="t.progress" :options="{ '': t.all, ...t.progresses }" />
       </div>
       <template v-if="filters.asMap && nearby">
@@ -183,6 +187,7 @@ function formatDetails(matter: PublicMatter): string {
 <style scoped>
 .filters > .field {
   flex: 1 1 6rem;
+  min-width: 0;
 }
 .matters {
   gap: var(--gap-2);

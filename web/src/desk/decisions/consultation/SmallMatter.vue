@@ -5,13 +5,12 @@ import DoorAnswers from '../../../decisions/courtyard/DoorAnswers.vue'
 import { isConsultation } from '../../../decisions/courtyard/matters'
 import Summary from '../../../decisions/courtyard/Summary.vue'
 import { t as courtyardWords } from '../../../decisions/courtyard/words'
+import { nameOfCategory } from '../../../district/categoryName'
 import DistrictPhones from '../../../district/DistrictPhones.vue'
 import Letterhead from '../../../district/Letterhead.vue'
 import Closing from '../../../print/Closing.vue'
 import PrintOut from '../../../print/PrintOut.vue'
-import { categories } from '../../../session/session'
 import ActionMenu from '../../../ui/ActionMenu.vue'
-import { nameOf } from '../../../words/words'
 import CorrectionForm from './CorrectionForm.vue'
 import RecordForm from './RecordForm.vue'
 import { t } from './words'
@@ -44,8 +43,6 @@ const sheets = computed(() => [
   ...(props.matter.state === 'announced' ? [] : [{ label: t.printResult, isPoster: false }]),
 ])
 
-const categoryName = (code: string): string => nameOf(categories.value.find(each => each.code === code))
-
 function onStepDone() {
   openStep.value = ''
   emit('changed')
@@ -57,7 +54,7 @@ function onStepDone() {
     <Summary :matter="matter" />
     <section v-if="!isConsultation(matter) && matter.work.length" class="stack">
       <p v-for="each in matter.work" :key="each.case_id">
-        <a :href="`/cases/${each.case_id}`">{{ t.caseOfWork(each.number ?? '', categoryName(each.category)) }}</a>
+        <a :href="`/cases/${each.case_id}`">{{ t.caseOfWork(each.number ?? '', nameOfCategory(each)) }}</a>
       </p>
       <p class="soft">
         {{ t.wrongWork }}
