@@ -89,6 +89,7 @@ NAMES = {
     "CGJ": Name(zh="城市管理局", en="Urban management"),
 }
 PLACES = {
+    "community": (),
     "grid": (a_place("c01-g01", "grid", "c01", "桥头第一网格"),),
     "building": (
         a_place("c01-g01-b01", "building", "c01-g01", "桥头一区1号楼"),
