@@ -11,7 +11,7 @@ const LAYERS = [
   'steps',
   'incident',
   'place',
-  'danger|map|notifications|print',
+  'danger|map|notifications|pickers|print',
   'forms',
   'district|media',
   'ui',

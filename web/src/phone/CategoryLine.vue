@@ -10,7 +10,7 @@ import { nameOf, words } from '../words/words'
 /** A report's optional category. A clear match for its text is offered, but only sent if it is accepted. */
 const props = defineProps<{ options: CategoryView[]; text: string }>()
 const selectedCode = defineModel<string | null>({ required: true })
-const CategoryFinder = preloadComponent(() => import('../district/pickers/CategoryFinder.vue'))
+const CategoryFinder = preloadComponent(() => import('../pickers/CategoryFinder.vue'))
 const isChoosing = ref(false)
 
 const findOption = (code: unknown) => props.options.find(option => option.code === code)

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { AppointmentGiven } from '../../api/types'
-import FindField from '../../district/pickers/FindField.vue'
-import { toDepartmentItems } from '../../district/pickers/items'
+import FindField from '../../pickers/FindField.vue'
+import { toDepartmentItems } from '../../pickers/items'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
 import { nameOf } from '../../words/words'

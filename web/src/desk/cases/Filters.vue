@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { communities, departments, streets } from '../../district/names'
-import CategoryField from '../../district/pickers/CategoryField.vue'
-import FindField from '../../district/pickers/FindField.vue'
-import { toDepartmentItems } from '../../district/pickers/items'
+import CategoryField from '../../pickers/CategoryField.vue'
+import FindField from '../../pickers/FindField.vue'
+import { toDepartmentItems } from '../../pickers/items'
 import type { Options } from '../../forms/field'
 import FormField from '../../forms/FormField.vue'
 import SelectField from '../../forms/SelectField.vue'

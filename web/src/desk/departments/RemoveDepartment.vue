@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { url } from '../../api/routes'
 import type { DepartmentUse, DepartmentView } from '../../api/types'
-import FindField from '../../district/pickers/FindField.vue'
-import { toDepartmentItems } from '../../district/pickers/items'
+import FindField from '../../pickers/FindField.vue'
+import { toDepartmentItems } from '../../pickers/items'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import { inChinese, nameOf } from '../../words/words'

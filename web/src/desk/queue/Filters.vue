@@ -12,7 +12,7 @@ import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 
-const CategoryField = defineAsyncComponent(() => import('../../district/pickers/CategoryField.vue'))
+const CategoryField = defineAsyncComponent(() => import('../../pickers/CategoryField.vue'))
 const SaveFilterForm = defineAsyncComponent(() => import('./SaveFilterForm.vue'))
 
 /** Filters a queue by view, place and category, and manages the user's saved filters. */

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { useQuery, refreshAll } from '../../api/query'
 import type { CaseSummary, CaseView, RefuseCase } from '../../api/types'
-import CategoryFinder from '../../district/pickers/CategoryFinder.vue'
+import CategoryFinder from '../../pickers/CategoryFinder.vue'
 import { ActionForm } from '../../steps/lazyForm'
 import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'

@@ -1,4 +1,4 @@
-import { toDepartmentItems } from '../../district/pickers/items'
+import { toDepartmentItems } from '../../pickers/items'
 import type { FinderItem } from '../../ui/finder/item'
 import { t } from './words'
 

@@ -1,6 +1,6 @@
 import type { PublicMatter, PublicMatters } from '../../api/types'
 import { t } from '../../case/public/words'
-import { toCategoryItems } from '../../district/pickers/items'
+import { toCategoryItems } from '../../pickers/items'
 import { categories } from '../../session/session'
 import { named } from '../../words/words'
 

@@ -1,7 +1,7 @@
-import type { CategoryView, DepartmentView } from '../../api/types'
-import { categories } from '../../session/session'
-import type { FinderItem } from '../../ui/finder/item'
-import { nameOf } from '../../words/words'
+import type { CategoryView, DepartmentView } from '../api/types'
+import { categories } from '../session/session'
+import type { FinderItem } from '../ui/finder/item'
+import { nameOf } from '../words/words'
 import { t } from './words'
 
 type Department = Pick<DepartmentView, 'code' | 'name_zh' | 'name_en' | 'number'>

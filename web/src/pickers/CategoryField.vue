@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { CategoryView } from '../../api/types'
-import { likelyCategories } from '../../words/likely'
-import { selectableCategories } from '../categories'
+import type { CategoryView } from '../api/types'
+import { likelyCategories } from '../words/likely'
+import { selectableCategories } from '../district/categories'
 import FindField from './FindField.vue'
 import { toCategoryItems } from './items'
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { DepartmentView } from '../../api/types'
-import Finder from '../../ui/Finder.vue'
-import { likelyCategories } from '../../words/likely'
-import { selectableCategories } from '../categories'
+import type { DepartmentView } from '../api/types'
+import Finder from '../ui/Finder.vue'
+import { likelyCategories } from '../words/likely'
+import { selectableCategories } from '../district/categories'
 import { toCategoryItems } from './items'
 
 /** The tree of the categories that a new case can get, with its search. It takes the attributes of `Finder`. */

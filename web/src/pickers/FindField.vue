@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import type { FieldProps } from '../../forms/field'
-import FormField from '../../forms/FormField.vue'
-import { preloadComponent } from '../../lib/preload'
-import { labelItem, type FinderItem } from '../../ui/finder/item'
-import Sheet from '../../ui/Sheet.vue'
+import type { FieldProps } from '../forms/field'
+import FormField from '../forms/FormField.vue'
+import { preloadComponent } from '../lib/preload'
+import { labelItem, type FinderItem } from '../ui/finder/item'
+import Sheet from '../ui/Sheet.vue'
 import { t } from './words'
 
 defineOptions({ inheritAttrs: false })
@@ -18,7 +18,7 @@ const { items, none, likely, ...field } = defineProps<
   }
 >()
 const selectedKey = defineModel<string>({ required: true })
-const Finder = preloadComponent(() => import('../../ui/Finder.vue'))
+const Finder = preloadComponent(() => import('../ui/Finder.vue'))
 const isOpen = ref(false)
 const input = ref<HTMLInputElement>()
 
