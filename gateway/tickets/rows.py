@@ -52,6 +52,7 @@ class SheetCause(StrEnum):
     """Why a row is not imported.
 
     With `phone`, `no_heading` or an unclear time, the row is still imported, but without that cell.
+    With `struck`, it is imported as it is.
     """
 
     NO_NUMBER = "no_number"
@@ -69,6 +70,7 @@ class SheetCause(StrEnum):
     REFUSED = "refused"
     SURPLUS = "surplus"
     NO_HEADING = "no_heading"
+    STRUCK = "struck"
 
 
 # Each is named like its column.
@@ -174,11 +176,13 @@ def resolve_deadline(line: Line, calendar_from: Callable[[int], Calendar]) -> Li
 
 
 def list_warnings(line: Line) -> list[SheetFault]:
-    """Return a warning for each optional cell of a line that cannot be read."""
+    """Return a warning for each optional cell of a line that cannot be read, and for struck cells."""
     unread = {each: text for each in _TIMES if (text := line.text(each)) and _read_moment(line, each) is None}
     if line.surplus and not line.shifted:
         words = " ".join(line.row[at].text for at in line.surplus)
         unread[SheetCause.NO_HEADING] = remove_caller(words, line)
+    if line.struck:
+        unread[SheetCause.STRUCK] = ""
     return [
         SheetFault(row=line.number, cause=cause, value=text[:_MAX_NUMBER_LENGTH])
         for cause, text in unread.items()

@@ -9,6 +9,7 @@ from xml.etree import ElementTree as ET
 
 import pytest
 from openpyxl import Workbook, load_workbook
+from openpyxl.styles import Font
 
 from chassis.tables.errors import InvalidFile
 from chassis.tables.workbook import read_sheets
@@ -125,6 +126,17 @@ def test_surplus_cells_keep_a_ticket_out_unless_it_tells_of_a_danger():
 def test_a_stray_comma_is_noticed_although_the_last_column_is_empty():
     report = checked("工单编号,诉求内容,地址\nA1,灯不亮,很黑,\nA2,漏水,\n".encode())
     assert causes(report.faults) == [(2, "surplus")]
+
+
+def test_a_struck_ticket_goes_in_with_a_warning_and_its_danger_is_still_found():
+    content = a_workbook(("工单编号", "诉求内容"), ("A1", "灯不亮"), ("A2", "着火了"), ("A3", "漏水"))
+    book = load_workbook(io.BytesIO(content))
+    for cell in ("A2", "B3"):
+        book.worksheets[0][cell].font = Font(strike=True)
+    book.save(file := io.BytesIO())
+    report = checked(file.getvalue())
+    assert sorted(causes(report.warnings)) == [(2, "struck"), (3, "struck")]
+    assert (report.new, [each.row for each in report.waiting_dangers]) == (3, [3])
 
 
 def test_a_cell_without_a_heading_warns_and_is_checked_for_dangers_however_far_off():

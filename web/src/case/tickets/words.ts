@@ -72,6 +72,7 @@ const zh = {
     reported: (value: string): string => `反映时间“${value}”无法识别，按导入时间记。`,
     surplus: (): string => '格数比表头多，可能已错位，照常受理。请打开案件，核对地址、内容和是否保密。',
     no_heading: (value: string): string => `“${value}”所在的列没有标题，除险情外不导入。需要的请先移到内容一栏。`,
+    struck: (): string => '画了删除线，仍照常导入。已经作废的，请先从文件里删去。',
     place: (): string => '看不出在哪个网格，网格为暂填，由调度员更正。',
   } as Record<string, (value: string) => string>,
   toUpdate: (n: number): string => `以前导入的工单中，${n}件的紧急程度或保密要求有变化，导入后更新。`,
@@ -224,6 +225,7 @@ const en: typeof zh = {
     surplus: () => 'It goes in with more cells than the heading. Check the address, text and secrecy of its case.',
     no_heading: value =>
       `“${value}” has no heading and is left out, unless it is a danger. Move it into the text first.`,
+    struck: () => 'It is struck through, but goes in as it is. If it is void, delete it from the file first.',
     place: () => 'Its place was not found. It gets a provisional grid, which the dispatcher corrects.',
   },
   toUpdate: n => `Known tickets whose urgency or secrecy the import will update: ${n}.`,

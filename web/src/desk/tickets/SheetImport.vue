@@ -31,19 +31,18 @@ const rowErrors = computed(() => report.value?.faults?.filter(({ cause }) => !['
 const invalidPhoneRows = computed(() =>
   report.value?.faults?.filter(({ cause }) => cause === 'phone').map(({ row }) => row),
 )
+const TIMES = ['due', 'reported', 'closed']
 /** The warnings of rows with a danger are shown beside that danger instead. */
 const rowWarnings = computed(() => {
   const { warnings = [], dangers = [], waiting_dangers: waiting = [] } = report.value!
   const dangerRows = new Set([...dangers, ...waiting].map(({ row }) => row))
-  return warnings.filter(
-    ({ row, cause }) => !dangerRows.has(row) && ['due', 'reported', 'closed', 'no_heading'].includes(cause),
-  )
+  return warnings.filter(({ row, cause }) => !dangerRows.has(row) && [...TIMES, 'no_heading', 'struck'].includes(cause))
 })
 const countHidden = (rows: SheetFault[]): number => Math.max(0, rows.length - MAX_VISIBLE_ROWS)
 const hiddenErrorCount = computed(() => countHidden(rowErrors.value) + (report.value?.unlisted_faults ?? 0))
 const hiddenWarningCount = computed(() => countHidden(rowWarnings.value) + (report.value?.unlisted_warnings ?? 0))
 const warningText = ({ cause, value = '' }: SheetFault): string =>
-  props.kind === 'history' && cause !== 'no_heading' ? t.unclearDay(t.fields[cause]!, value) : t.warnings[cause]!(value)
+  props.kind === 'history' && TIMES.includes(cause) ? t.unclearDay(t.fields[cause]!, value) : t.warnings[cause]!(value)
 const rowsWithoutGrid = computed(() => unplacedRows.value.filter(({ row }) => !mapping.grids[row]))
 const placedCount = computed(() => unplacedRows.value.length - rowsWithoutGrid.value.length)
 const importableCount = computed(() => {
