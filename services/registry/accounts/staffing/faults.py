@@ -17,6 +17,11 @@ REASONS = {
         "The row says “{given}”. If this person still works here, confirm the row.",
         "这一行写着“{given}”。如果本人仍在职，请勾选确认。",
     ),
+    "struck_row": Text(
+        "The row is struck through, wholly or in part. If all of it still holds, confirm the row; "
+        "otherwise delete what is struck through.",
+        "这一行画了删除线。如果整行仍然有效，请勾选确认；否则请删去画线的内容。",
+    ),
     "name_missing": Text("The name is missing; fill it in.", "没有填写姓名，请补上。"),
     "unfit_name": Text(
         "The name is too long or has signs that cannot be printed; type it again.",

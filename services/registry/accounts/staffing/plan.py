@@ -101,8 +101,9 @@ def build_plan(
 ) -> Plan:
     """Match the rows of a file with the staff accounts, including closed accounts.
 
-    `present_rows` are the rows whose people are confirmed to work here, even if a remark suggests that they
-    may have left. Each row in `separate_rows` is a different person from the earlier row with the same name.
+    `present_rows` are the rows whose people are confirmed to work here, even if a remark or a struck cell
+    suggests that they have left. Each row in `separate_rows` is a different person from the earlier row with
+    the same name.
     """
     plan, rows = Plan([], []), []
     reader = PresenceReader(table.columns, STAFF)
@@ -110,6 +111,9 @@ def build_plan(
         if absence is not None and (absence.is_certain or line.number not in present_rows):
             reason = RowError("gone" if absence.is_certain else "may_be_gone", given=absence.text)
             plan.faults.append(reason.to_view(line.number, read_name(line)))
+            continue
+        if line.struck and line.number not in present_rows:
+            plan.faults.append(RowError("struck_row").to_view(line.number, read_name(line)))
             continue
         try:
             rows.append(parse_row(line, directory))

@@ -8,6 +8,7 @@ from uuid import uuid4
 import pytest
 from msgspec.structs import replace
 from openpyxl import Workbook, load_workbook
+from openpyxl.styles import Font
 
 from chassis.tables.reader import read
 from contracts.appointments import Appointment
@@ -86,11 +87,13 @@ def member(login, name, *appointments, closed=False):
     return Member(login=login, invited=False, signed_in=True, account=account)
 
 
-def workbook(text, *, hidden=False):
+def workbook(text, *, hidden=False, struck=()):
     book, stream = Workbook(), io.BytesIO()
     for line in text.splitlines():
         book.worksheets[0].append([int(cell) if cell.isdigit() else cell for cell in line.split(",")])
     book.worksheets[0].row_dimensions[2].hidden = hidden
+    for cell in struck:
+        book.worksheets[0][cell].font = Font(strike=True)
     book.save(stream)
     return stream.getvalue()
 
@@ -129,6 +132,7 @@ FAULTS = {
     "hidden_row": "张三,调度员",
     "gone": "张三（已离职）,调度员",
     "may_be_gone": "张三,调度员（已离职）",
+    "struck_row": "张三,调度员",
     "name_missing": ",调度员",
     "unfit_name": f"{'长' * 65},调度员",
     "several_names": "张三、李四,调度员",
@@ -168,7 +172,8 @@ def test_every_fault_names_its_row_and_says_in_chinese_what_would_be_right(code)
         member("sunqi", "孙七", *[DISPATCHER] * 20),
     )
     text = f"{HEADING.strip()},名字,单位,身份证号\n{FAULTS[code]}\n周八,档案员\n"
-    plan = planned(workbook(text, hidden=True) if code == "hidden_row" else text, *members)
+    marks = {"hidden_row": {"hidden": True}, "struck_row": {"struck": ["A2"]}}
+    plan = planned(workbook(text, **marks[code]) if code in marks else text, *members)
     is_about_second = code in {"same_name", "other_id_number"}
     fault, *others = plan.warnings if code == "unfit_email" or is_about_second else plan.faults
     assert (fault.row, fault.code) == (3 if is_about_second else 2, code)
@@ -197,6 +202,12 @@ def test_a_remark_about_leaving_can_be_answered_and_a_status_cannot():
     file = "姓名,岗位,状态,备注,邮箱\n张三,调度员,已离职,,\n李四,调度员,在职,接替离职的张三,待补\n"
     assert [each.code for each in planned(file).faults] == ["gone", "may_be_gone"]
     assert [(each.name, each.email) for each in planned(file, present_rows={2, 3}).people] == [("李四", "")]
+
+
+def test_a_row_with_a_struck_cell_gets_an_account_only_when_it_is_confirmed():
+    file = workbook("姓名,岗位\n张三,调度员\n李四,调度员\n王五,调度员", struck=["A2", "B3"])
+    assert [(each.row, each.code) for each in planned(file).faults] == [(2, "struck_row"), (3, "struck_row")]
+    assert [each.name for each in planned(file, present_rows={3}).people] == ["李四", "王五"]
 
 
 def test_a_misspelt_place_is_answered_with_the_nearest_name():

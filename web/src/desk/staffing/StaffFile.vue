@@ -47,8 +47,8 @@ const countOutcome = (outcome: ListedPerson['outcome']) =>
 const newCount = computed(() => countOutcome('new'))
 const extendedCount = computed(() => countOutcome('extended'))
 const knownCount = computed(() => countOutcome('known'))
-const questionsAbout = (code: string) =>
-  questions.value.filter(each => each.code === code).map(each => ({ row: each.row, label: describeRow(each) }))
+const questionsAbout = (...codes: string[]) =>
+  questions.value.filter(each => codes.includes(each.code)).map(each => ({ row: each.row, label: describeRow(each) }))
 const warnings = computed(() => staffList.value?.warnings?.filter(each => each.code !== 'same_name'))
 const changeCount = computed(() => (isImported.value ? 0 : newCount.value + extendedCount.value))
 const endedPostCount = computed(
@@ -168,7 +168,7 @@ void loading.run(() => Promise.all([loadStaff(), loadPlaces({ reload: true })]))
             v-model="presentRows"
             :title="t.questions"
             :hint="t.questionsHow"
-            :questions="questionsAbout('may_be_gone')"
+            :questions="questionsAbout('may_be_gone', 'struck_row')"
             :disabled="uploading.busy"
             @update:model-value="hasNewAnswers = true"
           />
