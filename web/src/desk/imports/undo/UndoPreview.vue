@@ -19,6 +19,7 @@ const keptCount = computed(() => props.preview.counts.kept ?? 0)
       <ul>
         <li v-for="total in totals" :key="total">{{ total }}</li>
       </ul>
+      <p v-if="preview.counts.removed">{{ t.repeated }}</p>
       <p class="soft">{{ t.signOut }}</p>
     </template>
     <p v-else>{{ t.nothing }}</p>
