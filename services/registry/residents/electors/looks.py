@@ -1,4 +1,4 @@
-"""Logs access to electors' data, with one log entry for all of them (ADR 0070)."""
+"""Logs access to the data of many persons, with one log entry for all of them (ADR 0070)."""
 
 from collections.abc import Iterable
 from uuid import UUID

@@ -33,6 +33,7 @@ from services.registry.residents.people.identity import RegisteredPerson
 from services.registry.residents.people.persistence import queue_account_review, save_person
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import (
+    CorrectedResidences,
     Corrections,
     PersonStore,
     ResidenceStore,
@@ -112,7 +113,7 @@ def _save_corrections(changes: Iterable[Change], uow: UnitOfWork) -> None:
     for person, before, residence, earlier in changes:
         save_person(person, uow)
         if residence != before:
-            correct_residence(uow.connection, before, residence)
+            uow.store(CorrectedResidences).append(residence)
         correction = Correction(
             correction_id=uuid4(),
             person_id=person.person_id,

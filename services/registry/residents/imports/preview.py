@@ -4,6 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
+from uuid import UUID
 
 import msgspec
 
@@ -131,8 +132,20 @@ def collect_rows(
             quotes = {each.column: quote_cell(table, line, each.column) for each in noted}
             row = msgspec.structs.replace(row, notes=noted, quotes=quotes)
         known = plan.matches.get(line.number)
-        words = " ".join((get_name(line), known.person.name if known else "", *row.quotes.values()))
+        names = (get_name(line), known.person.name if known else "")
+        owners = (each.after or "" for each in row.changes if each.field == "owner_name")
+        words = " ".join((*names, *owners, *row.quotes.values()))
         yield KeptRow(tuple(lists), words, msgspec.Raw(msgspec.json.encode(row)))
+
+
+def list_shown_facts(plan: Plan) -> list[UUID]:
+    """Return the persons of whom a preview shows a fact on record, because the file replaces it."""
+    on_record = {each.person.person_id: each.person.facts for each in plan.matches.values() if each}
+    return [
+        person.person_id
+        for person, *_ in iter_yielding(plan.changes)
+        if not get_known_facts(on_record[person.person_id]).items() <= get_known_facts(person.facts).items()
+    ]
 
 
 class _Describer:
@@ -185,10 +198,12 @@ class _Describer:
                 known.person, *((home.household, home.relation) if home else (None, None))
             )
             after = self._list_values(person, residence.household, residence.relation)
+            # Somebody who returns is not on the caller's register yet.
+            mask = _hide if outcome is RowOutcome.NEW else _mask
             changes = tuple(
                 FieldChange(
                     field=field,
-                    before=_mask(field, before.get(field)),
+                    before=mask(field, before.get(field)),
                     after=str(value) if field in _SHOWN_WHEN_CORRECTED else _mask(field, value),
                 )
                 for field, value in after.items()
@@ -219,6 +234,10 @@ def _mask_all(values: Mapping[str, object]) -> dict[str, str]:
     return {
         field: text for field, value in values.items() if value is not None and (text := _mask(field, value))
     }
+
+
+def _hide(_field: str, value: object) -> str | None:
+    return None if value is None else "****"
 
 
 def _mask(field: str, value: object) -> str | None:

@@ -21,6 +21,7 @@ from chassis.tables.reader import build_aligned_table
 from contracts.registry.views.imports import ImportState
 from contracts.registry.views.people import ImportKind
 from contracts.tables import TableChoice, TableMatch
+from services.registry.residents.electors.looks import log_access
 from services.registry.residents.imports import job as imports
 from services.registry.residents.imports import job_repository, mappings, repository
 from services.registry.residents.imports.excerpts import collect_excerpts, seal_excerpts
@@ -37,12 +38,15 @@ from services.registry.residents.imports.plan import (
     fill_lines,
 )
 from services.registry.residents.imports.presence import get_column_role
+from services.registry.residents.imports.preview import list_shown_facts
 from services.registry.residents.imports.result_file import build_result_file
 from services.registry.residents.people.authority import require_import_community
+from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.settings import get_person_settings
 
 log = structlog.get_logger()
 T = TypeVar("T")
+_PREVIEWED = "核对导入文件 an import was previewed"
 
 
 def match_encrypted_file(content: bytes, kind: ImportKind, choice: TableChoice, remembered: Forms) -> Match:
@@ -117,6 +121,8 @@ def _import_file(job: Job, uow: UnitOfWork, database: Database) -> Job:
     ended = imports.finish(job, plan.report, result, now=uow.now)
     if not job.choice.ask:
         return ended
+    if options.keeps_rows and (shown := list_shown_facts(plan)):
+        log_access(uow, shown, fields=(FACTS,), reason=_PREVIEWED)
     return _add_excerpts(ended, collect_excerpts(uow.connection, ended, match, table, lines, plan=plan))
 
 

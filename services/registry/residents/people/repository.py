@@ -146,6 +146,17 @@ class EndedResidences(Journal[Residence]):
         _upsert_residences(self.connection, rows, _END)
 
 
+class CorrectedResidences(Journal[Residence]):
+    """Corrected residences that keep their first day. They are written after the places that they name."""
+
+    flush_order: ClassVar[int] = 3
+
+    def write_many(self, rows: list[Residence]) -> None:
+        """Overwrite the residences."""
+        values = [msgspec.structs.asdict(each) for each in rows]
+        bulk.update(self.connection, residences, values, key=("person_id", "valid_from"))
+
+
 def _upsert_residences(connection: Connection, values: Sequence[Residence], on_conflict: str) -> None:
     rows = [msgspec.structs.asdict(value) for value in values]
     bulk.insert(connection, residences, rows, on_conflict=on_conflict)

@@ -4,10 +4,13 @@ import io
 from collections.abc import Sequence
 from uuid import UUID
 
+import pytest
+import sqlalchemy as sa
 from openpyxl import Workbook
 from openpyxl.styles import Font
 
 from chassis.data.engine import Database
+from chassis.principal import Principal
 from contracts.registry.queries.imports import GetImport
 from contracts.registry.views.import_previews import PreviewList, PreviewRow
 from contracts.registry.views.imports import ImportView
@@ -17,7 +20,7 @@ from services.registry.residents.imports.background import get_import
 from services.registry.residents.imports.excerpts import erase_mentions
 from tests.integration.registry.residents.test_import_jobs import result
 from tests.integration.registry.residents.test_imports import CLERK, WIFE, a_csv
-from tests.integration.registry.residents.test_rosters import ASK, imported
+from tests.integration.registry.residents.test_rosters import ASK, OPERATOR, imported
 from tests.support.messages import rows
 
 NAMES = ("王小花", "李建国", "赵秀兰", "孙有财", "周桂英")
@@ -113,6 +116,53 @@ def test_a_sale_is_shown_with_the_owners_before_and_after(founded: Database) -> 
     second = a_csv(heading, (1, home(0), 60, "", "", "甲公司", "2005-01-01"))
     (row,) = listed(founded, checked(founded, second, kind=ImportKind.UNITS), "changed")
     assert [(each.before, each.after) for each in row.changes] == [("王*", "甲公司")]
+
+
+def test_a_deleted_buyers_name_leaves_the_row_of_the_other_buyer(founded: Database) -> None:
+    heading = ("网格", "门牌地址", "建筑面积", "业主名称", "身份证号", "产权单位", "取得日期")
+    first = a_csv(heading, (1, home(0), 60, "", "", "甲公司", "1999-01-01"))
+    imported(founded, first, CLERK, kind=ImportKind.UNITS)
+    buyers = [(1, home(0), 60, *each, "2005-01-01") for each in (("王小花", WIFE, ""), ("", "", "乙公司"))]
+    job = checked(founded, a_csv(heading, *buyers), kind=ImportKind.UNITS)
+    assert "王小花" in str(listed(founded, job)[1])
+    with founded.engine.begin() as connection:
+        erase_mentions(connection, ["王小花"])
+    assert "王小花" not in str(listed(founded, job))
+
+
+def a_resident(number: int, allowance: str) -> bytes:
+    heading = ("网格", "住址", "姓名", "身份证号", "电话", "是否低保")
+    return a_csv(heading, ("c02-g01", home(0), "王小花", WIFE, phone(number), allowance))
+
+
+def test_a_preview_that_shows_a_care_need_on_record_is_in_the_access_log(founded: Database) -> None:
+    log = "SELECT revealed_to, fields, cardinality(person_ids) FROM list_reveal"
+    imported(founded, a_resident(1, "是"), CLERK)
+    checked(founded, a_resident(2, ""), correct=True)
+    assert rows(founded, log) == []
+    ((change,),) = (
+        each.changes for each in listed(founded, checked(founded, a_resident(1, "否"), correct=True))
+    )
+    assert (change.field, change.before) == ("on_allowance", "true")
+    assert rows(founded, log) == [(CLERK.subject, ["facts"], 1)]
+
+
+@pytest.mark.parametrize("by", [OPERATOR, CLERK])
+def test_the_record_of_a_former_resident_is_not_shown_to_whoever_lists_them(
+    founded: Database, by: Principal
+) -> None:
+    imported(founded, a_resident(1, "是"), CLERK)
+    with founded.engine.begin() as connection:
+        connection.execute(sa.text("UPDATE residence SET valid_to = valid_from + 1"))
+    page = imported(founded, a_resident(2, "否"), by, choice=ASK, dry_run=True).preview
+    assert page is not None
+    (row,) = page.items
+    assert {each.field: each.before for each in row.changes} == {
+        "home": None,
+        "relation": None,
+        "phone": "****",
+        "on_allowance": "****",
+    }
 
 
 def test_phones_that_slipped_by_a_row_are_written_only_when_confirmed(founded: Database) -> None:

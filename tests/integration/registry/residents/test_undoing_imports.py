@@ -245,6 +245,35 @@ def test_a_head_who_goes_back_from_a_new_building_moves_within_the_community(fou
     assert [b"move_in_community" in bytes(body) for (body,) in bodies] == [True, True]
 
 
+def test_a_correction_within_a_command_moves_a_head_into_a_new_home_and_back(founded: Database) -> None:
+    imported(founded, a_row(0, relation="户主"))
+    before = read_register(founded)
+    moved = imported(founded, a_row(0, NEW_HOME, "户主"), a_row(1, relation="户主"), correct=True)
+    homes = rows(founded, "SELECT name_zh FROM residence JOIN place ON code = household")
+    assert (len(homes), (NEW_HOME,) in homes) == (2, True)
+    undo(founded, moved)
+    assert read_register(founded) == before
+
+
+def test_two_requests_at_once_undo_an_import_once(estate: Database) -> None:
+    imported(estate, a_row(0, phone=PHONE))
+    import_id = imported(estate, a_row(0, phone=OTHER_PHONE), a_row(1), correct=True)
+    send(estate, UndoImport(command_id=uuid4(), import_id=import_id))
+    undo(estate, import_id)
+    UNDOS.run_queued(estate)
+    counts = [each.counts for each in listed(estate, import_id).items[0].undos]
+    assert [each and (each.removed, each.restored) for each in counts] == [(1, 1), (0, 0)]
+
+
+def test_an_undoing_brings_back_nobody_who_was_deleted_in_between(estate: Database) -> None:
+    imported(estate, a_row(0, phone=PHONE))
+    import_id = imported(estate, a_row(0, phone=OTHER_PHONE), a_row(1), correct=True)
+    with estate.writing(Context(principal=CLERK, correlation_id="t")) as uow:
+        delete_person(uow, persons(estate)["安润莲"].person_id, at=uow.now)
+    undo(estate, import_id)
+    assert persons(estate) == {}
+
+
 def test_two_heads_who_were_swapped_swap_back(estate: Database) -> None:
     imported(estate, a_row(0, relation="户主"), a_row(1, relation="配偶"))
     before = read_register(estate)
