@@ -10,10 +10,15 @@ _WRAPPED = re.compile(r"""^['‘’`]|^="|"$""")
 _WHOLE = re.compile(r"(\d+)\.0")
 
 
-def normalise_own_number(typed: str) -> str:
+def unwrap_number(typed: str) -> str:
     """Return a number without what spreadsheets put around it. Leading zeros count."""
-    plain = _WRAPPED.sub("", compact(typed)).upper()
+    plain = _WRAPPED.sub("", compact(typed))
     return whole[1] if (whole := _WHOLE.fullmatch(plain)) else plain
+
+
+def normalise_own_number(typed: str) -> str:
+    """Return the number of a unit or place as it is stored: unwrapped, and in capitals."""
+    return unwrap_number(typed).upper()
 
 
 def is_own_number(number: str) -> bool:

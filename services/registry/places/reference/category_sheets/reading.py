@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from chassis.tables.cells import compact
 from chassis.tables.errors import InvalidFile
+from chassis.tables.own_numbers import unwrap_number
 from chassis.tables.reader import Line, Table
 from chassis.tables.values import normalise_name
 from contracts.vocabulary import Kind, Urgency
@@ -195,8 +196,8 @@ def _read_number(line: Line, column: str) -> str | None:
     cell = line.cells.get(column)
     if cell is None or cell.text in _AS_ABOVE:
         return None
-    text = compact(cell.text).lstrip("'")
-    number = re.sub(r"[._/]", "-", text.removesuffix(".0") if cell.numeric else text).rstrip("-")
+    text = unwrap_number(cell.text)
+    number = re.sub(r"[._/]", "-", text).rstrip("-")
     if not _NUMBER.fullmatch(number):
         raise ReferenceDataError(f"row {line.number}", "unfit_category_number", number=text[:40])
     return number
