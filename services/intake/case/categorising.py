@@ -2,6 +2,10 @@
 
 from typing import Any
 
+from msgspec.structs import replace
+
+from contracts.categories import Traits
+from contracts.procedures import PROCEDURES, pick_narrowest
 from services.intake.case.case import Case
 from services.intake.reference.values import Category
 
@@ -30,3 +34,21 @@ def is_category_of(case: Case, category: Category | None) -> bool:
         case.traits.meaning,
         case.traits.procedure,
     )
+
+
+def keep_traits(case: Case, category: Category) -> Category:
+    """Return a category with the case's own traits, for a step that names its code only to route it.
+
+    The case takes today's traits if fewer may read it then, or if the code has a new meaning that lets no
+    more people read it.
+    """
+    old, new = case.traits, category.traits
+    if category.code != case.category or _is_narrower(new, old):
+        return category
+    is_kept = old.meaning == new.meaning or _is_narrower(old, new)
+    return replace(category, stated_traits=old) if is_kept else category
+
+
+def _is_narrower(one: Traits, other: Traits) -> bool:
+    own, wider = (PROCEDURES[each.procedure].audience for each in (one, other))
+    return pick_narrowest(own, wider) is not wider

@@ -13,7 +13,7 @@ from contracts.vocabulary import Urgency
 from services.intake.case import validation
 from services.intake.case.advancing import Actor, Outcome, advance
 from services.intake.case.case import Case
-from services.intake.case.categorising import copy_category, is_category_of
+from services.intake.case.categorising import copy_category, is_category_of, keep_traits
 from services.intake.case.errors import PrivateCategory
 from services.intake.case.guard_input import Classification
 from services.intake.case.permissions import authorize_actor, check_step
@@ -58,6 +58,7 @@ def classify_automatically(case: Case, category: Category, *, lead: str, now: da
     The lead is not designated, so it may return the order.
     """
     actor = Actor(By.RULE, now)
+    category = keep_traits(case, category)
     lead = choose_lead(case, category, usual=lead)
     return advance(
         case,
@@ -82,6 +83,8 @@ def apply_classification(
     row = check_step(case, Step.CLASSIFY, actor, request=choice)
     category = choice.category
     assert category is not None, "a classification without a known category is refused"
+    if actor.by is By.RULE:
+        category = keep_traits(case, category)
     chosen = lead or choose_lead(case, category)
     is_local = any(each.code == chosen for each in category.local_leads)
     _check_departments(case, category, chosen, co_handlers)
@@ -159,6 +162,8 @@ def _apply_correction(
         case, Step.CORRECT_CATEGORY, actor, text=reason, request=choice._replace(changes_nothing=unchanged)
     )
     assert category is not None, "a correction without a known category is refused"
+    if actor.by is By.RULE or not same_departments:
+        category = keep_traits(case, category)
     _check_departments(case, category, chosen, helpers)
     if not (same_departments or case.state in UNRESOLVED):
         raise Invalid("the department has answered; only the category can change", field="lead")
