@@ -51,6 +51,15 @@ def test_a_complaint_that_old_code_stores_during_an_upgrade_is_hidden(database: 
     assert count_orders(database) == (1, 0)
 
 
+def test_a_repair_that_old_code_corrects_to_a_complaint_during_an_upgrade_is_hidden(
+    database: Database,
+) -> None:
+    hear(database, classified(category="0702", restriction=COMPLAINT))
+    with database.engine.begin() as connection:
+        connection.execute(sa.text("UPDATE work_order_case SET is_complaint = false"))
+    assert count_orders(database) == (1, 0)
+
+
 def test_a_department_loses_a_finished_order_that_turns_out_to_be_a_complaint(database: Database) -> None:
     define(database, DepartmentDefined(code=LEAD, name_zh="城管局", name_en="city management"))
     hear(database, classified())
