@@ -107,7 +107,7 @@ def _infer_unstated(new: Category, known: Mapping[str, Category]) -> Traits:
 
 
 def _follow_task(before: Category, new: Category, stated: Mapping[str, Any]) -> Traits:
-    """Return a category's traits, adjusted to a procedure, kind or urgency that changes."""
+    """Return a category's traits, adjusted to a procedure, kind, urgency or name that changes."""
     traits = before.traits
     was, implied = (derive_procedure(each.kind, each.urgency) for each in (before, new))
     procedure = stated.get("procedure") or (implied if traits.procedure is was else traits.procedure)
@@ -115,7 +115,13 @@ def _follow_task(before: Category, new: Category, stated: Mapping[str, Any]) -> 
         traits = set_procedure(traits, procedure)
     if before.kind in _OF_THINGS and new.kind not in _OF_THINGS:
         traits = replace(traits, flags=sort_flags(set(traits.flags) - {Flag.PUBLISHABLE}))
+    if _names_private_matter(new) and not _names_private_matter(before):
+        traits = replace(traits, flags=sort_flags(set(traits.flags) - {Flag.PUBLISHABLE, Flag.OUTAGE}))
     return traits
+
+
+def _names_private_matter(category: Category) -> bool:
+    return not infer_traits("", Kind.EVENT, None, category.name_zh).has(Flag.PUBLISHABLE)
 
 
 def _apply_stated(traits: Traits, stated: Mapping[str, Any]) -> Traits:

@@ -42,10 +42,14 @@ def publish_versions(
 ) -> dict[tuple[str, str, Any], Version]:
     """Apply and publish the due versions, numbering them from `last` + 1; return them by key."""
     number, published = last, {}
-    ordered = sorted(due, key=lambda each: (each.since, _rank_for_publication(each.definition), each.code))
+    due = list(due)
+    has_categories = any(each.kind is ReferenceKind.CATEGORY for each in due)
+    before = uow.store(CategoryStore).load_all() if has_categories else {}
+    ordered = sorted(
+        due, key=lambda each: (each.since, _rank_for_publication(each.definition, before), each.code)
+    )
     uow.store(PlaceStore).prefetch(each.code for each in ordered if each.kind is ReferenceKind.PLACE)
     changed = {each.code: each.definition for each in ordered if isinstance(each.definition, Category)}
-    before = uow.store(CategoryStore).load_all() if changed else {}
     after = before | changed
     uow.store(CategoryStore).prefetch(changed)
     for each in progress(ImportState.WRITING, ordered):
@@ -88,5 +92,12 @@ def _changes_parent(place: Place, uow: UnitOfWork) -> bool:
     return stored is not None and stored.value.parent != place.parent
 
 
-def _rank_for_publication(definition: Definition) -> int:
-    return _ORDER.index(definition.tier) if isinstance(definition, Place) else len(_ORDER)
+def _rank_for_publication(definition: Definition, before: Mapping[str, Category]) -> int:
+    """Rank a category that gives up a purpose last, so that the purpose always has a holder."""
+    if isinstance(definition, Place):
+        return _ORDER.index(definition.tier)
+    old = before.get(definition.code)
+    if isinstance(definition, Category) and old is not None and old.traits.purposes:
+        is_kept = set(old.traits.purposes) <= set(definition.traits.purposes)
+        return len(_ORDER) + (0 if is_kept else 1)
+    return len(_ORDER)

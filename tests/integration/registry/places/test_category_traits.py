@@ -243,3 +243,26 @@ def test_a_lost_leading_zero_is_restored_only_where_the_code_is_ours(district: D
         "暴露垃圾渣土",
         "9wd",
     )
+
+
+def test_a_new_category_takes_nothing_from_the_first_digits_of_its_code(district: Database) -> None:
+    define(district, "0798", parent="02", name_zh="共享单车", **TASK)
+    assert read(district)["0798"].traits.procedure is Procedure.REPAIR
+    define(district, "0807", name_zh="公交晚点", **TASK)
+    assert read(district)["0807"].traits == Traits()
+    define(district, "09", name_zh="交通运输", new_meaning=True)
+    define(district, "0904", name_zh="公交改线", **TASK)
+    assert not read(district)["0904"].traits.has(Flag.CATALOGUE)
+    assert read(district)["0904"].traits.procedure is Procedure.REPAIR
+
+
+def test_a_rename_that_adds_a_private_matter_ends_publicity(district: Database) -> None:
+    load(district, "code,zh\n0101,暴露垃圾渣土纠纷\n0203,路面破损与违建\n0202,路灯故障与维修\n")
+    public = [each for each in ("0101", "0203", "0202") if read(district)[each].traits.has(Flag.PUBLISHABLE)]
+    assert public == ["0202"]
+
+
+def test_the_new_holder_of_a_purpose_is_told_before_the_former_one_loses_it(district: Database) -> None:
+    load(district, OWN_TREE)
+    told = [each.subject for each in sent(district) if each.subject in {"category:0402", "category:SZ-701"}]
+    assert told[-2:] == ["category:SZ-701", "category:0402"]
