@@ -37,7 +37,7 @@ routes = Routes("danger", "Dangers to life, and the rules by which they are reco
 
 _EDITORS = only(Role.DISPATCHER, Role.OPERATOR)
 _READERS = only(Role.DISPATCHER, Role.OPERATOR, Role.INSPECTOR)
-_RULES = {
+_EXAMPLE_RULES = {
     "rules": [{"name": "燃气泄漏", "category": "0402", "lines": ["{燃气}*泄漏、{燃气}味"]}],
     "lists": [{"name": "燃气", "words": "燃气、煤气、天然气"}],
     "misspellings": [{"name": "泄漏", "words": "泄露"}],
@@ -81,7 +81,7 @@ routes.command(
     SaveDangerRules,
     _EDITORS,
     problems=("key_reused", "stale_version", "unreadable_rule", "unknown_category"),
-    example={"rules": _RULES},
+    example={"rules": _EXAMPLE_RULES},
 )
 
 

@@ -1,6 +1,7 @@
 """The district's list of categories whose cases anybody may see, with its earlier versions."""
 
 from datetime import datetime
+from pathlib import Path
 from uuid import UUID
 
 import msgspec
@@ -50,10 +51,7 @@ class PublicList(msgspec.Struct, frozen=True, kw_only=True):
         return category.code in self.categories and is_chosen and not is_foreign
 
 
-# Rubbish, posters, municipal components, lifts and fallen trees: none of them points at a neighbour.
-BUILT_IN = PublicList(
-    version=1, categories=("0101", "0102", "0201", "0202", "0203", "0204", "0205", "0206", "0304", "0406")
-)
+BUILT_IN = msgspec.toml.decode(Path(__file__).with_name("public_list.toml").read_bytes(), type=PublicList)
 
 
 class PublicLists(TableStore[int, PublicList], table=versions):

@@ -7,6 +7,7 @@ import pytest
 
 from chassis.principal import GUEST
 from chassis.refusal import Forbidden
+from contracts.categories import Traits
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderReturned
 from contracts.intake.commands.automatic import SetAutomaticDispatch
 from contracts.intake.commands.corrections import CorrectCategory
@@ -17,7 +18,7 @@ from contracts.intake.queries import GetAutomaticDispatch, ListAutomaticCases
 from contracts.intake.views.hotline import HistoricalCase
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.repository import Timeline
-from services.intake.suggestion import repository
+from services.intake.suggestion import repository, suggesting
 from services.intake.triage.automatic.dispatching import dispatch_all
 from services.intake.triage.automatic.handlers import get_switch, list_cases
 from services.intake.triage.training_program import learn_all
@@ -120,6 +121,20 @@ def test_a_report_that_needs_a_person_stays_at_the_desk(intake, fields):
     switch(intake)
     report(intake, **fields)
     assert (dispatched(intake), len(triage(intake))) == ({}, 1)
+
+
+def test_a_code_that_has_just_got_another_meaning_is_given_to_no_report(intake, monkeypatch):
+    monkeypatch.setattr(suggesting, "READ_AGAIN_S", 3600.0)
+    switch(intake)
+    first = report(intake, grid="c02-g01")
+    assert list(dispatched(intake)) == [first.case_id]
+    _, sample = next(categories())
+    buses = msgspec.structs.replace(
+        sample, code="0399", department="ZJJ", name_zh="公交晚点", traits=Traits(meaning=2)
+    )
+    intake.tell("registry", ("category:0399", buses))
+    report(intake)
+    assert (list(dispatched(intake)), len(triage(intake))) == ([first.case_id], 1)
 
 
 def test_duplicates_and_what_a_dispatcher_has_begun_stay_at_the_desk(intake):
