@@ -2,12 +2,15 @@
 import { computed } from 'vue'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
+import { findCategoryServing } from '../../district/categories'
+import { nameOfCategory } from '../../district/categoryName'
 import { t } from './words'
 
 /** Says who can read a confidential case, and shows its redacted version. */
 const props = defineProps<{ view: CaseView }>()
 const isComplaint = computed(() => props.view.restriction?.procedure === 'complaint')
 const readers = computed(() => (isComplaint.value ? t.complaintReaders : t.readers))
+const complaintCategory = computed(() => nameOfCategory({ category: findCategoryServing('staff_complaint') }))
 </script>
 
 <template>
@@ -16,7 +19,7 @@ const readers = computed(() => (isComplaint.value ? t.complaintReaders : t.reade
       <strong>{{ isComplaint ? t.complaint : t.confidential }}</strong>
       {{ view.withheld ? t.withheld : readers }}
     </p>
-    <p v-if="isComplaint && allows(view, 'classify')">{{ t.staysComplaint }}</p>
+    <p v-if="isComplaint && allows(view, 'classify')">{{ t.staysComplaint(complaintCategory) }}</p>
     <div v-if="view.redaction">
       <p class="soft">{{ isComplaint ? t.complaintRedaction : t.redaction }}</p>
       <p class="redaction">{{ view.redaction.text }}</p>

@@ -7,7 +7,8 @@ const zh = {
   complaintReaders: '社区、网格员和被投诉的岗位、部门都看不到这件投诉。',
   complaintRedaction: '承办部门看到的转办稿',
   exclude: '设定回避',
-  staysComplaint: '确属投诉的，请归入“检举控告”，社区才看不到；主办部门可以另选。',
+  staysComplaint: (category: string): string =>
+    `确属投诉的，请归入${category ? `“${category}”` : '投诉工作人员的类别'}，分类后社区仍然看不到；主办部门可以另选。`,
   withheld: '您看不到原文，只能看区指导中心写的转办稿。',
   redaction: '部门、社区和网格员看到的转办稿',
   noRedaction: '还没有转办稿。区指导中心写好以前，部门看不到内容。',
@@ -35,8 +36,8 @@ const en: typeof zh = {
   complaintReaders: 'Neither the community, the grid worker nor the accused role or department sees it.',
   complaintRedaction: 'What the investigating department reads',
   exclude: 'Exclude the accused',
-  staysComplaint:
-    'If it is one, classify it as a report of wrongdoing, which the community does not see. You can choose the lead.',
+  staysComplaint: category =>
+    `If it is one, classify it as ${category ? `“${category}”` : 'a complaint about staff'}, so that it stays hidden from the community. You can choose the lead.`,
   withheld: 'You cannot read the report itself, only the version that the guidance centre writes.',
   redaction: 'What departments, the community and the grid worker read',
   noRedaction: 'Until the guidance centre has written its version, the department cannot read what this is about.',

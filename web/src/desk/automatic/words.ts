@@ -33,7 +33,7 @@ const zh = {
 
 const en: typeof zh = {
   title: 'Automatic dispatch',
-  how: 'New reports whose department is clear go straight to it. Dangers, confidential reports, wrongdoing, reports of guests, unheard recordings and likely duplicates stay with you. It stops after too many mistakes.',
+  how: 'New reports whose department is clear go straight to it. Dangers, confidential reports, complaints about staff, reports of guests, unheard recordings and likely duplicates stay with you. It stops after too many mistakes.',
   on: percent => `On, at ${percent}% precision`,
   waiting: 'On, but not ready: new reports still come to the desk',
   off: 'Off',
