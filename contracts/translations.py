@@ -127,7 +127,7 @@ SENTENCES = {
     "a reorganisation has ended it; only another one can undo that": (
         "它已因区划调整撤销，只能通过新的区划调整恢复"
     ),
-    "a report of wrongdoing is always confidential": "检举控告一律保密，不能取消",
+    "a report of wrongdoing is always confidential": "对工作人员的投诉一律保密，不能取消",
     "a rescue needs a rescue category; to call it off, dismiss the danger": (
         "救援案件只能改为其他救援类别；不再需要救援的，请点“不是危险”"
     ),
@@ -716,7 +716,10 @@ SENTENCES = {
         "保密是上报人要求的，只能由上报人本人取消"
     ),
     "the reporter has made this a complaint; keep that category, and split off any other matter": (
-        "上报人投诉的是工作人员，请归入“检举控告”，主办部门可以另选；另有别的事要办的，请拆为两件"
+        "上报人投诉的是工作人员，请归入投诉工作人员的类别，主办部门可以另选；另有别的事要办的，请拆为两件"
+    ),
+    "the choice of units does not fit this list; check the file again, and choose anew": (
+        "所选的单位与这份名单对不上，请重新选择文件，检查后再选"
     ),
     "the result of that vote stands": "那次表决的结果仍然有效",
     "the roll has to be compiled again first": "请先重新生成名册",

@@ -342,6 +342,13 @@ class ReferenceForm(SheetForm):
             '`{"items": {"18": {"limit": "3wd"}}, "purposes": {"gas_leak": "637"}, "close_replaced": true}`.'
         },
     )
+    units = Text(
+        load_default="{}",
+        metadata={
+            "description": "JSON that says which row of a list of units a department is, or that none is: "
+            '`{"same": {"SCJ": 12, "ZJJ": null}}`.'
+        },
+    )
 
 
 class EmblemForm(Strict):

@@ -24,6 +24,7 @@ from contracts.registry.views.reference import (
     ReferenceJobView,
     ReferenceSheet,
 )
+from contracts.registry.views.units import UnitChoices
 from contracts.tables import NO_CHOICE, TableChoice
 from contracts.vocabulary import Kind, Point, Urgency
 
@@ -195,7 +196,8 @@ class LoadReference(RegistryCommand[ReferenceChanges]):
 
     Without `on`, the changes apply from today. Positions in degrees are in these `coordinates`. A file
     of outlines is taken as by `LoadOutlines`. What a district's own sheet `holds` is recognised by its
-    headings, unless it is stated; `categories` corrects what is proposed for a sheet of categories.
+    headings, unless it is stated; `categories` corrects what is proposed for a sheet of categories,
+    and `units` for a list of units.
     """
 
     method: ClassVar[str] = "load_reference"
@@ -206,6 +208,7 @@ class LoadReference(RegistryCommand[ReferenceChanges]):
     holds: ReferenceSheet | None = None
     choice: TableChoice = NO_CHOICE
     categories: CategoryChoices | None = None
+    units: UnitChoices | None = None
 
 
 class StartReferenceJob(RegistryCommand[ReferenceJobView]):
@@ -221,3 +224,4 @@ class StartReferenceJob(RegistryCommand[ReferenceJobView]):
     holds: ReferenceSheet | None = None
     choice: TableChoice = NO_CHOICE
     categories: CategoryChoices | None = None
+    units: UnitChoices | None = None

@@ -26,6 +26,7 @@ from contracts.registry.views.reference import (
     ReferenceSheet,
     ReferenceTable,
 )
+from contracts.registry.views.units import UnitChoices
 from contracts.tables import NO_CHOICE, TableChoice
 from contracts.vocabulary import Point
 
@@ -101,6 +102,7 @@ class CheckReference(RegistryQuery[ReferenceChanges]):
     holds: ReferenceSheet | None = None
     choice: TableChoice = NO_CHOICE
     categories: CategoryChoices | None = None
+    units: UnitChoices | None = None
 
 
 class ExportReference(RegistryQuery[ReferenceTable]):

@@ -11,7 +11,7 @@ from contracts.categories import Traits
 from contracts.procedures import Procedure
 from contracts.registry.views.category_sheets import CategoryPreview
 from contracts.registry.views.imports import ImportState
-from contracts.registry.views.units import UnitRow
+from contracts.registry.views.units import UnitRow, UnlistedDepartment
 from contracts.tables import TableMatch
 from contracts.vocabulary import ChosenPlace
 
@@ -219,6 +219,7 @@ class ReferenceOutcome(msgspec.Struct, frozen=True, kw_only=True):
     unused_columns: tuple[str, ...] = ()
     # Every row of a list of units, as it was understood.
     units: tuple[UnitRow, ...] | UnsetType = UNSET
+    unlisted_departments: tuple[UnlistedDepartment, ...] | UnsetType = UNSET
     unlisted: int | UnsetType = UNSET
     totals: tuple[ChangeTotal, ...] | UnsetType = UNSET
     holds: ReferenceSheet | UnsetType = UNSET

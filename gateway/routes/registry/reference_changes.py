@@ -26,6 +26,7 @@ from contracts.registry.views.reference import (
     ReferenceKind,
     ReferenceRefusal,
 )
+from contracts.registry.views.units import UnitChoices
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
@@ -105,12 +106,13 @@ routes.command(
 
 def _read_options(form: dict[str, Any]) -> dict[str, Any]:
     """Return the fields of a `ReferenceForm` as those of a message. Raises: Invalid."""
-    choice = pop_choice(form)
-    try:
-        categories = msgspec.json.decode(form["categories"], type=CategoryChoices)
-    except msgspec.DecodeError as error:
-        raise Invalid(str(error), field="categories") from error
-    return form | {"choice": choice, "categories": categories}
+    options: dict[str, Any] = {"choice": pop_choice(form)}
+    for field, type_ in (("categories", CategoryChoices), ("units", UnitChoices)):
+        try:
+            options[field] = msgspec.json.decode(form[field], type=type_)
+        except msgspec.DecodeError as error:
+            raise Invalid(str(error), field=field) from error
+    return form | options
 
 
 @routes.view(

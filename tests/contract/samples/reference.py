@@ -24,6 +24,7 @@ from contracts.registry.views.reference import (
     ReferenceSheet,
     ReferenceTable,
 )
+from contracts.registry.views.units import UnitChoices
 from contracts.tables import TableChoice
 from contracts.vocabulary import Kind, Urgency
 from tests.contract.samples.common import COMMAND, DAY, POINT, WORKER
@@ -37,6 +38,7 @@ _SHEET: dict[str, Any] = {
     "categories": CategoryChoices(
         items={"18": CategoryChoice(limit="3wd")}, purposes={Purpose.GAS_LEAK: "77"}, close_replaced=True
     ),
+    "units": UnitChoices(same={"SCJ": 12, "ZJJ": None}),
 }
 COMMANDS = (
     reference.DefinePlace(

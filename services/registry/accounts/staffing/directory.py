@@ -9,7 +9,7 @@ from contracts.registry.events import Tier
 from services.registry.accounts.staffing.faults import RowError
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.department_names import find_department
-from services.registry.places.organisation.names import PlaceNames
+from services.registry.places.organisation.names import PlaceNames, parse_community_unit
 from services.registry.places.organisation.place import Place
 
 _OF_THE_SERVICE_CENTRE = re.compile(r"(党群|便民)?服务(中心|站)$")
@@ -26,7 +26,7 @@ class Directory:
     def get_community(self, text: str) -> Place:
         """Return the community of this name. Raises: RowError."""
         found = self._names.find_communities(text) or self._names.find_communities(
-            _OF_THE_SERVICE_CENTRE.sub("", text)
+            parse_community_unit(text) or _OF_THE_SERVICE_CENTRE.sub("", text)
         )
         known = [each for each in self._places if each.tier is Tier.COMMUNITY]
         return _require_one(found, text, known, unknown="unknown_community")

@@ -16,6 +16,9 @@ _COMMITTEE = re.compile(r"(?<=.)(居民委员会|居委会)$")
 _OFFICE = re.compile(r"(?<=.)(街道)?(办事处|(?<=街道)办)$|(?<=.)街道$")
 _STREET_BEFORE = re.compile(r"^.+?(街道办事处|街道办|街道|镇|乡)(?=..)")
 _OF_GRID = re.compile(r"^网格(?=.)|(?<=.)网格$")
+_COMMUNITY_AS_UNIT = re.compile(
+    r"(.{2,}?社区)(?:工作站|党群服务中心|居民委员会|居委会)?|(.{2,}?)(?:居民委员会|居委会)|(.+?村)村?(?:民委员会|委会)"
+)
 _REMARK = re.compile(r"(?<=.)[(（].*")
 _SIGNS = "-_/·,、"
 _MAX_LENGTH = 120
@@ -37,6 +40,12 @@ def make_community_key(name: str) -> str:
 def make_short_community_key(name: str) -> str:
     """Return a community's key without a remark in brackets: `东风` for `东风社区(筹)`."""
     return make_community_key(_REMARK.sub("", name))
+
+
+def parse_community_unit(name: str) -> str | None:
+    """Return the community that a unit's name means: `东风社区` for `东风社区工作站（城关街道办事处）`."""
+    found = _COMMUNITY_AS_UNIT.fullmatch(_REMARK.sub("", compact(name)))
+    return found and next(filter(None, found.groups()))
 
 
 def make_grid_key(name: str, community: str = "") -> str:

@@ -20,6 +20,7 @@ from services.registry.places.reference import units
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.loaded import NOTHING, Loaded
 from services.registry.places.reference.sheets import SheetKind
+from services.registry.places.reference.unlisted_departments import list_unlisted_departments
 
 
 def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) -> Loaded:
@@ -28,11 +29,12 @@ def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) ->
     if command.on not in (None, on):
         raise Invalid("units hold from today on", field="on")
     places, departments = draft.list_definitions(Place).values(), draft.list_definitions(Department)
-    leads = {
-        each.department
+    categories = [
+        each
         for each in draft.list_definitions(Category).values()
         if each.valid_to is None or on < each.valid_to
-    }
+    ]
+    leads = {each.department for each in categories}
     supervisors = {each.remit.supervisor for each in departments.values() if each.remit}
     known = units.Known(
         departments,
@@ -40,8 +42,15 @@ def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) ->
         district_name=next((each.name_zh for each in places if each.tier is Tier.DISTRICT), ""),
         district_wide={*filter(None, leads), *supervisors},
     )
-    plan = units.plan_units(table, known)
-    outcome = replace(NOTHING, units=plan.rows, unused_columns=units.list_unused_columns(table, plan.rows))
+    chosen = command.units.same if command.units else {}
+    plan = units.plan_units(table, known, chosen)
+    unlisted = list_unlisted_departments(plan.unmatched, categories, plan.rows, chosen)
+    outcome = replace(
+        NOTHING,
+        units=plan.rows,
+        unlisted_departments=unlisted,
+        unused_columns=units.list_unused_columns(table, plan.rows),
+    )
     return Loaded(tuple(draft.save_departments(plan.departments)), outcome)
 
 

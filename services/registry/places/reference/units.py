@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from chassis.refusal import Invalid
 from chassis.tables.cells import compact
 from chassis.tables.heading import Layout
 from chassis.tables.matching import Match
@@ -23,7 +24,11 @@ from services.registry.places.organisation.department_names import (
     list_former_names,
     make_name_key,
 )
-from services.registry.places.organisation.names import normalise_street_name
+from services.registry.places.organisation.names import (
+    PlaceNames,
+    normalise_street_name,
+    parse_community_unit,
+)
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.street_offices import find_street
 from services.wording import is_printable_line
@@ -49,6 +54,7 @@ _OF_OTHER_LISTS = re.compile(
     re.IGNORECASE,
 )
 _LOST = re.compile(r"[?\ufffd]|^#")
+_BRACKET = re.compile(r"(?<=.)（.*")
 _CENTRE, _COMMUNITIES, _SANDBOX = "DDC", "COM", "SBX"
 
 
@@ -62,10 +68,14 @@ class Known(NamedTuple):
 
 
 class UnitPlan(NamedTuple):
-    """The departments as a list leaves them, and how each of its rows was understood."""
+    """The departments as a list leaves them, and how each of its rows was understood.
+
+    `unmatched` are the bureaus that the list lacks, or has only by the operator's choice.
+    """
 
     departments: list[Department]
     rows: tuple[UnitRow, ...]
+    unmatched: list[Department]
 
 
 @dataclass
@@ -76,12 +86,23 @@ class _Unit:
     street: str | None
     supervisor: str | None
     rows: list[int] = field(default_factory=list)
-    spellings: list[str] = field(default_factory=list)
+    # How many rows have each spelling.
+    spellings: Counter[str] = field(default_factory=Counter)
+
+    @property
+    def names(self) -> list[str]:
+        """Its names, that of most rows first. Spellings that only add a bracket count as the fullest one."""
+        counts, fullest = Counter[str](), dict[str, str]()
+        for spelling, count in self.spellings.items():
+            stem = _BRACKET.sub("", spelling)
+            counts[stem] += count
+            fullest[stem] = max(fullest.get(stem, ""), spelling, key=lambda each: (len(each), each))
+        return [fullest[stem] for stem, _ in counts.most_common()]
 
     @property
     def name(self) -> str:
-        """The fullest spelling, with the street if that is needed to tell where the unit works."""
-        name = max(self.spellings, key=lambda each: (len(each), each))
+        """The usual name, with the street if that is needed to tell where the unit works."""
+        name = self.names[0]
         if self.street is None or self.street.removesuffix("街道") in name:
             return name
         return f"{name}（{self.street}）"
@@ -94,6 +115,7 @@ class _Unit:
             number=self.number,
             name_zh=self.name,
             verdict=verdict,
+            other_names=tuple(self.names[1:]),
         )
 
     def to_skipped_row(self, reason: SkipReason) -> UnitRow:
@@ -115,10 +137,19 @@ def list_unused_columns(table: Table, rows: Iterable[UnitRow]) -> tuple[str, ...
     )
 
 
-def plan_units(table: Table, known: Known) -> UnitPlan:
-    """Match a list's units with the departments, and add the others."""
+def plan_units(table: Table, known: Known, chosen: Mapping[str, int | None]) -> UnitPlan:
+    """Match a list's units with the departments, and add the others.
+
+    `chosen` has, by a department's code, a row of the unit that the operator takes for it, or None.
+
+    Raises: Invalid.
+    """
     units, rows = _group_lines(table)
-    matches = _match(units, known)
+    units, of_communities = _split_off_communities(units, known)
+    rows += of_communities
+    matches = _match(units, known, chosen)
+    matched = {each.code for each in matches.values()} - chosen.keys()
+    unmatched = [each for each in known.departments.values() if _is_bureau(each) and each.code not in matched]
     departments, planned = dict(known.departments), []
     namesakes = Counter(compact(each.name) for each in units)
     for at, unit in enumerate(units):
@@ -143,7 +174,32 @@ def plan_units(table: Table, known: Known) -> UnitPlan:
             continue
         found.append(new)
         rows.append(_describe(unit, old, new, departments))
-    return UnitPlan(found, tuple(sorted(rows, key=lambda each: each.rows[0])))
+    return UnitPlan(found, tuple(sorted(rows, key=lambda each: each.rows[0])), unmatched)
+
+
+def _is_bureau(department: Department) -> bool:
+    return not (department.removed or department.is_local or department.code in (_COMMUNITIES, _SANDBOX))
+
+
+def _split_off_communities(units: list[_Unit], known: Known) -> tuple[list[_Unit], list[UnitRow]]:
+    """Return the units that are no communities, and the lines of those that are.
+
+    A community's work goes to its own staff, so a department of its name would get none. The form of the name
+    decides, because the communities may be imported later.
+    """
+    names, others, rows = PlaceNames(known.communities), [], []
+    active = {compact(each.name_zh): each.name_zh for each in known.departments.values() if not each.removed}
+    for unit in units:
+        written = _BRACKET.sub("", unit.name)
+        typed = parse_community_unit(written)
+        found = names.find_communities(typed or written) if typed or written.endswith("村") else []
+        if typed is None and not found:
+            others.append(unit)
+            continue
+        twin = next(filter(None, (active.get(compact(each)) for each in (unit.name, *unit.spellings))), None)
+        row = unit.to_row(UnitVerdict.COMMUNITY)
+        rows.append(replace(row, community=found[0].name_zh if found else None, same_as=twin))
+    return others, rows
 
 
 class _UnknownSupervisorError(Exception):
@@ -168,7 +224,7 @@ def _group_lines(table: Table) -> tuple[list[_Unit], list[UnitRow]]:
             first = alike[0] if alike else units.setdefault(unit.number or line.number, unit)
             if first is not unit:
                 first.rows += unit.rows
-                first.spellings += [each for each in unit.spellings if each not in first.spellings]
+                first.spellings.update(unit.spellings)
                 first.supervisor = first.supervisor or unit.supervisor
                 # A unit that works in several streets belongs to none.
                 first.street = first.street if first.street == unit.street else None
@@ -189,7 +245,7 @@ def _read_line(line: Line) -> _Unit | None:
         street=street and normalise_street_name(street),
         supervisor=line.text("supervisor"),
         rows=[line.number],
-        spellings=[name[: 2 * MAX_NAME_LENGTH]],
+        spellings=Counter([name[: 2 * MAX_NAME_LENGTH]]),
     )
 
 
@@ -200,28 +256,65 @@ def _find_fault(unit: _Unit) -> SkipReason | None:
 
 
 def _is_called(unit: _Unit, other: _Unit) -> bool:
-    return unit.street == other.street and other.spellings[0] in unit.spellings
+    return unit.street == other.street and other.spellings.keys() <= unit.spellings.keys()
 
 
-def _match(units: list[_Unit], known: Known) -> dict[int, Department]:
-    """Return the department that each unit is, by its position: by number, else name, else a usual name."""
+def _has_number(unit: _Unit, department: Department) -> bool:
+    return unit.number is not None and unit.number in (department.number, department.code)
 
-    def has_number(unit: _Unit, each: Department) -> bool:
-        return unit.number is not None and unit.number in (each.number, each.code)
+
+def _is_certain(unit: _Unit, department: Department) -> bool:
+    """Return whether the unit could not be told from the department, if it were added beside it."""
+    if unit.number is None:
+        return compact(unit.name) == compact(department.name_zh)
+    return _has_number(unit, department)
+
+
+def _match_chosen(
+    units: list[_Unit], known: Known, chosen: Mapping[str, int | None]
+) -> dict[int, Department]:
+    """Return the departments that the operator has chosen, by the position of the unit. Raises: Invalid."""
+    positions = {row: at for at, unit in enumerate(units) for row in unit.rows}
+    found: dict[int, Department] = {}
+    for code, row in chosen.items():
+        department, at = known.departments.get(code), positions.get(row or 0)
+        if (
+            department is None
+            or not _is_bureau(department)
+            or (row is not None and (at is None or at in found))
+            or any(_is_certain(unit, department) for other, unit in enumerate(units) if other != at)
+        ):
+            raise Invalid(
+                "the choice of units does not fit this list; check the file again, and choose anew",
+                field="units",
+            )
+        if at is not None:
+            found[at] = department
+    return found
+
+
+def _match(units: list[_Unit], known: Known, chosen: Mapping[str, int | None]) -> dict[int, Department]:
+    """Return the department that each unit is, by its position: as chosen, or by number, name, usual name."""
 
     def has_name(unit: _Unit, each: Department) -> bool:
         return compact(each.name_zh) in map(compact, [unit.name] if unit.street else unit.spellings)
 
     def has_usual_name(unit: _Unit, each: Department) -> bool:
-        return make_name_key(unit.name, known.district_name) in keys[each.code]
+        return not keys[each.code].isdisjoint(usual[unit.rows[0]])
 
-    free = {code: each for code, each in known.departments.items() if code != _SANDBOX}
+    free = {code: each for code, each in known.departments.items() if code not in (_SANDBOX, *chosen)}
+    usual = {
+        unit.rows[0]: {
+            make_name_key(name, known.district_name) for name in ([unit.name] if unit.street else unit.names)
+        }
+        for unit in units
+    }
     keys = {
         code: {make_name_key(name, known.district_name) for name in (each.name_zh, *list_former_names(each))}
         for code, each in free.items()
     }
-    found: dict[int, Department] = {}
-    for test in (has_number, has_name, has_usual_name):
+    found = _match_chosen(units, known, chosen)
+    for test in (_has_number, has_name, has_usual_name):
         for at, unit in enumerate(units):
             if at in found:
                 continue
@@ -268,8 +361,7 @@ def _add_remit(
     remit = new.remit or Remit(kind=RemitKind.STREET, supervisor=_CENTRE, places=(), categories=())
     if unit.supervisor:
         bureau = find_department(unit.supervisor, departments.values())
-        is_bureau = bureau and not (bureau.removed or bureau.is_local or find_street(bureau.name_zh, streets))
-        if bureau is None or not is_bureau or bureau.code in (_COMMUNITIES, _SANDBOX):
+        if bureau is None or not _is_bureau(bureau) or find_street(bureau.name_zh, streets):
             raise _UnknownSupervisorError
         remit = replace(remit, supervisor=bureau.code)
     own = tuple(sorted(each.code for each in known.communities if each.street == street))
@@ -281,6 +373,8 @@ def _describe(
 ) -> UnitRow:
     verdict = UnitVerdict.NEW if old is None else UnitVerdict.UNCHANGED if old == new else UnitVerdict.SAME
     row = replace(unit.to_row(verdict), name_zh=new.name_zh, number=new.number, same_as=old and old.name_zh)
+    if old is not None and _is_bureau(old) and not _is_certain(unit, old):
+        row = replace(row, guessed=old.code)
     if new.remit is None or new.remit.kind is not RemitKind.STREET:
         return row
     return replace(row, places=len(new.remit.places), supervisor=departments[new.remit.supervisor].name_zh)

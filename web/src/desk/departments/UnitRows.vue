@@ -5,8 +5,9 @@ import { t } from './words'
 
 /** Shows how every row of a list of units was understood, those that need a look first. */
 const { units } = defineProps<{ units: UnitRow[] }>()
+const emit = defineEmits<{ choose: [same: Record<string, null>] }>()
 
-const VERDICTS = ['skipped', 'same', 'new', 'unchanged'] as const
+const VERDICTS = ['skipped', 'same', 'community', 'new', 'unchanged'] as const
 const ROWS_SHOWN = 5
 
 const groups = computed(() =>
@@ -14,11 +15,17 @@ const groups = computed(() =>
     group => group.units.length,
   ),
 )
+const twiceNamed = computed(() => units.filter(each => each.verdict === 'new' && each.other_names?.length))
 const countOf = (group: (typeof groups.value)[number]): number =>
   group.verdict === 'skipped' ? group.units.reduce((sum, each) => sum + each.rows.length, 0) : group.units.length
 
 function listRemarks(unit: UnitRow): string[] {
   if (unit.reason) return [t.skipReasons[unit.reason]]
+  if (unit.verdict === 'community') {
+    return [!unit.community && t.unknownCommunity, unit.same_as && t.communityAsDepartment(unit.same_as)].filter(
+      each => typeof each === 'string',
+    )
+  }
   const spellings = (unit.written ?? []).filter(each => each !== unit.name_zh)
   return [
     unit.verdict === 'same' && unit.same_as && t.sameAs(unit.same_as, unit.same_as !== unit.name_zh),
@@ -29,9 +36,18 @@ function listRemarks(unit: UnitRow): string[] {
 </script>
 
 <template>
+  <section v-if="twiceNamed.length">
+    <h3>{{ t.twiceNamed(twiceNamed.length) }}</h3>
+    <p class="soft">{{ t.twiceNamedHow }}</p>
+    <ul>
+      <li v-for="unit in twiceNamed" :key="unit.rows[0]">
+        {{ t.nameTaken(unit.number ?? '', unit.name_zh ?? '', unit.other_names ?? []) }}
+      </li>
+    </ul>
+  </section>
   <section v-for="group in groups" :key="group.verdict">
     <h3>{{ t.verdicts[group.verdict](countOf(group)) }}</h3>
-    <p v-if="group.verdict === 'same'" class="soft">{{ t.notTheSame }}</p>
+    <p v-if="group.verdict === 'community'" class="soft">{{ t.communitiesHow }}</p>
     <p v-if="group.verdict === 'new'" class="soft">{{ t.newUnitsHow }}</p>
     <ul>
       <li v-for="unit in group.units" :key="unit.rows[0]">
@@ -44,6 +60,9 @@ function listRemarks(unit: UnitRow): string[] {
           </span>
         </p>
         <p v-for="remark in listRemarks(unit)" :key="remark">{{ remark }}</p>
+        <button v-if="unit.guessed" type="button" class="button" @click="emit('choose', { [unit.guessed]: null })">
+          {{ t.notTheSame(unit.same_as ?? '') }}
+        </button>
       </li>
     </ul>
   </section>

@@ -13,13 +13,29 @@ const zh = {
   verdicts: {
     skipped: (n: number): string => `跳过${n}行`,
     same: (n: number): string => `${n}个单位已经有了，不重复添加`,
+    community: (n: number): string => `${n}个是社区，不作为部门添加`,
     new: (n: number): string => `新增${n}个单位`,
     unchanged: (n: number): string => `${n}个单位没有变化`,
   },
   inRows: (rows: number[], all: number): string => `第${rows.join('、')}行${all > rows.length ? `等${all}行` : ''}`,
   sameAs: (name: string, isRenamed: boolean): string =>
     `就是现有的“${name}”${isRenamed ? '，改用名单上的名称' : ''}，类别、账号和工单不变。`,
-  notTheSame: '如果其实是另一个单位，请先在“部门管理”里按名单上的名称添加它，再导入。',
+  notTheSame: (name: string): string => `不是“${name}”，另行添加`,
+  unlisted: '这些现有部门，是名单上的哪个单位？',
+  unlistedHow:
+    '名单上没有认出它们。选定后，它改用名单上的名称和编号，类别、账号和工单不变；不选的，工作仍派给原来的部门。几个部门是同一个单位的，先选一个，导入后把其余部门的类别转给它。',
+  leadsNow: (n: number, dangers: string[]): string =>
+    `主办${n}个类别${dangers.length ? `，负责险情：${dangers.join('；')}` : ''}`,
+  notListed: '名单上没有，保持不变',
+  acceptLikely: (name: string): string => `采用建议：${name}`,
+  acceptAll: (n: number): string => `采用全部${n}条建议`,
+  communitiesHow: '社区的事由它自己的工作人员办理，请按社区为他们开通账号。',
+  unknownCommunity: '还没有这个社区，请在“社区和网格”里导入，不必重新导入本名单。',
+  communityAsDepartment: (name: string): string => `现有部门里也有“${name}”，它收不到社区的工单，建议撤销。`,
+  twiceNamed: (n: number): string => `${n}个编号有不同的名称`,
+  twiceNamedHow: '采用行数最多的名称，行数相同的取靠前的。导入后可以改名，其他名称仍能认出。',
+  nameTaken: (number: string, name: string, others: string[]): string =>
+    `编号 ${number}：采用“${name}”，另有“${others.join('”“')}”。`,
   newUnitsHow: '新单位马上可以在浏览器里接单，请为它们开通经办人的账号。',
   writtenAs: (names: string[]): string => `名单上写作：${names.join('、')}`,
   streetOffice: (places: number, supervisor: string): string =>
@@ -81,6 +97,7 @@ const en: typeof zh = {
   verdicts: {
     skipped: n => `Rows left out: ${n}`,
     same: n => `Already there, and not added again: ${n}`,
+    community: n => `Communities, which are not added as departments: ${n}`,
     new: n => `New units: ${n}`,
     unchanged: n => `Unchanged: ${n}`,
   },
@@ -88,7 +105,23 @@ const en: typeof zh = {
     `${all === 1 ? 'row' : 'rows'} ${rows.join(', ')}${all > rows.length ? ` and ${all - rows.length} more` : ''}`,
   sameAs: (name, isRenamed) =>
     `This is ${name}${isRenamed ? ', which takes the name in the list' : ''}. It keeps its categories, accounts and orders.`,
-  notTheSame: 'If one is a different unit, first add it at Manage departments under the name in the list.',
+  notTheSame: name => `It is not ${name}: add it`,
+  unlisted: 'Which unit of the list is each of these departments?',
+  unlistedHow:
+    'They were not recognised in the list. A department takes the name and number of the unit that you choose, and keeps its categories, accounts and orders. Otherwise its work stays with it. If several are one unit, choose one, and move the categories of the others after the import.',
+  leadsNow: (n, dangers) => `Categories: ${n}.${dangers.length ? ` Dangers: ${dangers.join('; ')}.` : ''}`,
+  notListed: 'Not in the list: leave it as it is',
+  acceptLikely: name => `Accept the proposal: ${name}`,
+  acceptAll: n => `Accept all ${n} proposals`,
+  communitiesHow: 'A community does this work through its own staff. Open their accounts in the community.',
+  unknownCommunity:
+    'This community is not on record yet. Import it with the communities; this list need not be imported again.',
+  communityAsDepartment: name =>
+    `There is also a department ${name}. It gets none of the community’s orders, so remove it.`,
+  twiceNamed: n => `Numbers with several names: ${n}`,
+  twiceNamedHow:
+    'The name of most rows is taken, or else the first. You can rename the unit afterwards, and its other names are still recognised.',
+  nameTaken: (number, name, others) => `No. ${number} is named ${name}; the list also has ${others.join(', ')}.`,
   newUnitsHow: 'New units take orders in the browser at once. Open accounts for their officers.',
   writtenAs: names => `Written in the list as ${names.join(', ')}`,
   streetOffice: (places, supervisor) =>

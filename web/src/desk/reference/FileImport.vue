@@ -25,6 +25,7 @@ import { t as ofSheets } from './sheet/words'
 import { t } from './words'
 
 const CategorySheet = defineAsyncComponent(() => import('./sheet/CategorySheet.vue'))
+const UnlistedDepartments = defineAsyncComponent(() => import('../departments/UnlistedDepartments.vue'))
 
 /** Previews a file of changes, then imports all of them or none. With `only`, it takes just that kind of list. */
 const props = defineProps<{ only?: 'places' | 'units' }>()
@@ -48,6 +49,8 @@ const source = shallowRef<ImportSource>()
 /** The latest outcome. It stays during a check and after a refusal, so that another choice can be made. */
 const sheet = shallowRef<ReferenceOutcome>()
 const choices = shallowRef(noChoices())
+/** By a department's code, the row of the unit that it is, or null if the list lacks it. */
+const sameUnits = shallowRef<Record<string, number | null>>({})
 const polling = new AbortController()
 onUnmounted(() => polling.abort())
 
@@ -58,6 +61,7 @@ const affectedCases = computed(() =>
 function forgetSheet() {
   preview.value = sheet.value = source.value = job.value = undefined
   choices.value = noChoices()
+  sameUnits.value = {}
 }
 
 function onFileChange(event: Event) {
@@ -97,6 +101,7 @@ async function runJob({ dryRun }: { dryRun: boolean }): Promise<ReferenceJobView
     coordinates: values.coordinates,
     holds: values.holds || (props.only === 'units' ? 'units' : sheet.value?.holds),
     categories: JSON.stringify(choices.value),
+    units: JSON.stringify({ same: sameUnits.value }),
   })
   // Not `form.post`: after a failed job, the same file must start a new one.
   const started = await api.post('/reference/jobs', body, { timeoutS: UPLOAD_TIMEOUT_S })
@@ -139,11 +144,17 @@ async function previewImport() {
 function chooseColumns(chosen: ImportSource) {
   source.value = chosen
   choices.value = noChoices()
+  sameUnits.value = {}
   void form.submit(check)
 }
 
 function chooseCategories(chosen: Choices) {
   choices.value = chosen
+  void form.submit(check)
+}
+
+function chooseUnits(same: typeof sameUnits.value) {
+  sameUnits.value = { ...sameUnits.value, ...same }
   void form.submit(check)
 }
 
@@ -229,6 +240,13 @@ async function applyImport() {
         :busy="form.busy"
         @choose="chooseCategories"
       />
+      <UnlistedDepartments
+        v-if="sheet?.units && sheet.unlisted_departments?.length"
+        :departments="sheet.unlisted_departments"
+        :units="sheet.units"
+        :busy="form.busy"
+        @choose="chooseUnits"
+      />
       <FaultyRows v-if="job && (job.more_refusals?.length || job.unchecked)" :job="job" />
       <div v-if="form.busy" role="status">
         <p>{{ job?.dry_run === false ? t.importing : t.checking }}</p>
@@ -253,7 +271,7 @@ async function applyImport() {
           {{ t.touches }}
           <strong>{{ t.cases(affectedCases) }}</strong>
         </p>
-        <UnitRows v-if="preview.units" :units="preview.units" />
+        <UnitRows v-if="preview.units" :units="preview.units" @choose="chooseUnits" />
         <ChangeList :changes="preview.others" show-names />
         <p v-if="preview.unlisted">{{ ofSheets.unlisted(preview.unlisted) }}</p>
       </section>

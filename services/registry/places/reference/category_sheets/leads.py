@@ -7,9 +7,11 @@ from functools import cache
 from contracts.registry.views.category_sheets import STREET_OFFICE
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.department_names import find_department
+from services.registry.places.organisation.names import parse_community_unit
 from services.registry.places.reference.category_sheets.reading import Entry
 
 _STREET = re.compile(r"属地|(属地|所在|所属|辖区|相关|各)?(街道|镇街|街镇|乡镇)(办|办事处|政府)?")
+_COMMUNITIES = "COM"
 _SEVERAL = re.compile(r"[、,;/]")
 
 
@@ -18,7 +20,8 @@ def find_leads(
 ) -> tuple[dict[Entry, str], dict[Entry, str]]:
     """Return the leads that entries name, and what they have typed where that is no lead on record.
 
-    Of several in a cell, the first leads. A unit of one street stands for the street office of the place.
+    Of several in a cell, the first leads. A unit of one street stands for the street office of the place,
+    and one community for the community of the place.
     `chosen` has the operator's answers for what is not on record.
     """
     active = [each for each in departments if not each.removed]
@@ -32,6 +35,8 @@ def find_leads(
                 if found.remit is None:
                     return found.code
                 return STREET_OFFICE if found.remit.kind == STREET_OFFICE else None
+            if not _SEVERAL.search(text) and parse_community_unit(text):
+                return _COMMUNITIES
         return None
 
     leads, unknown = {}, {}
