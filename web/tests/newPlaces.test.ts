@@ -16,9 +16,9 @@ const entries = {
 }
 
 /** Show the finder of a device that stored its places just before a building was added. */
-async function showWithOldPlaces() {
+async function showWithOldPlaces(ageMs = 0) {
   places.value = [grid]
-  await saveLocal('learntAt', Date.now())
+  await saveLocal('learntAt', Date.now() - ageMs)
   const answers = {
     '/me': { account: { roles: ['committee'], community: 'c02' } },
     '/reference/categories': { items: [] },
@@ -35,6 +35,11 @@ test('a building that was added after the list was stored is found', async () =>
   const search = page.querySelector('input')!
   search.value = '东风'
   search.dispatchEvent(new Event('input'))
+  await says('东风家园1号楼')
+})
+
+test('places that were stored minutes ago are refreshed when the finder opens', async () => {
+  const { says } = await showWithOldPlaces(120_000)
   await says('东风家园1号楼')
 })
 

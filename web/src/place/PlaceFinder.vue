@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PlaceView, Point } from '../api/types'
-import { reloadReferenceData } from '../session/session'
+import { refreshReferenceData, reloadReferenceData } from '../session/session'
 import Finder from '../ui/Finder.vue'
 import { nameOf, words } from '../words/words'
 import { matchesBuilding } from './address'
@@ -11,6 +11,10 @@ import { sortByProximity, findPlace } from './place'
 /** Searches places by any spelling of their address. Those near `here` or the user's home come first. */
 const props = defineProps<{ among: PlaceView[]; here?: Point | null }>()
 const emit = defineEmits<{ chosen: [item: { key: string }] }>()
+
+/** The stored places are shown at once and checked behind them. Lists that have not changed are not sent again. */
+const MAX_AGE_MS = 30_000
+void refreshReferenceData(MAX_AGE_MS)
 
 const items = computed(() =>
   sortByProximity(props.among, props.here ?? null, neighbourhood.value).map(each => ({

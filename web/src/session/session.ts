@@ -172,10 +172,9 @@ async function refreshAccount(): Promise<void> {
 export const isOffered = ({ valid_to }: { valid_to?: string | null }): boolean =>
   !valid_to || startOfDay(valid_to) > now()
 
-const REFERENCE_MAX_AGE_MS = HOUR_MS
-
 /** Reload reference data, bypassing the cache, after the server has refused a value from it. */
-export const reloadReferenceData = (): Promise<void> => saveLocal('learntAt', undefined).then(refreshReferenceData)
+export const reloadReferenceData = (): Promise<void> =>
+  saveLocal('learntAt', undefined).then(() => refreshReferenceData())
 
 async function restoreReferenceData(): Promise<void> {
   const stored = await Promise.all([loadLocal<CategoryView[]>('categories'), loadLocal<PlaceView[]>('places')])
@@ -184,10 +183,10 @@ async function restoreReferenceData(): Promise<void> {
 }
 
 /** Load the account's roles, the categories and the places, unless the cache is fresh. */
-export async function refreshReferenceData(): Promise<void> {
+export async function refreshReferenceData(maxAgeMs = HOUR_MS): Promise<void> {
   if (!account.value) await restoreReferenceData()
   const age = Date.now() - ((await loadLocal<number>('learntAt')) ?? 0)
-  if (places.value.length && age >= 0 && age < REFERENCE_MAX_AGE_MS) return
+  if (places.value.length && age >= 0 && age < maxAgeMs) return
   try {
     const [me, categoryPage, ...placePages] = await Promise.all([
       account.value && api.get('/me'),

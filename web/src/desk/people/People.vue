@@ -12,7 +12,7 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { findBuilding } from '../../place/buildingOfHome'
 import { useChoice } from '../../router/choice'
-import { account, hasRole, isOffered, places } from '../../session/session'
+import { account, hasRole, isOffered, places, reloadReferenceData } from '../../session/session'
 import { formatDateTime } from '../../time/format'
 import { useKeys } from '../../ui/keys'
 import { nameOf, words } from '../../words/words'
@@ -79,6 +79,8 @@ watch(
     const homes = place ? await api.get(url('/homes', { place })).catch(() => null) : null
     if (place === community.value)
       homeCodes.value = homes?.items.filter(({ tier }) => tier !== 'building').map(({ code }) => code) ?? []
+    // Buildings have been imported since this device stored its places.
+    if (homes?.items.some(({ code }) => !findBuilding(code))) void reloadReferenceData()
   },
   { immediate: true },
 )
@@ -204,7 +206,7 @@ useKeys([
         <p class="soft">{{ canEdit ? t.findHow : t.masked }}</p>
         <button type="button" class="button" @click="choose(OVERVIEW)">{{ t.overview }}</button>
       </div>
-      <p v-if="!rows.length" class="aside" role="status" data-empty>{{ canEdit ? t.nobody : t.noBuildings }}</p>
+      <p v-if="!rows.length" class="aside" role="status" data-empty>{{ results ? t.nobody : t.noBuildings }}</p>
       <div v-else class="found">
         <div v-for="group in groups" :key="group.name">
           <h2>
