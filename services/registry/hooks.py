@@ -88,6 +88,10 @@ SIGN_OUT = Hook[str](_SERVICE)
 # Statements that run when staff are about to name the persons with these `:ids` in a case.
 NAME_IN_CASE = Hook[str](_SERVICE)
 
+# Statements that run when a case is about to be placed at this `:building`. They must not wait for a lock,
+# because the case may be an emergency.
+PLACE_CASE = Hook[str](_SERVICE)
+
 # Statements that run before the places with these `:codes` are removed.
 DELETE_PLACE_ROWS = Hook[str](_SERVICE)
 

@@ -1,7 +1,9 @@
 """The preview of an import of residents or owners: its rows as they were understood, and its questions."""
 
+from datetime import datetime
 from enum import StrEnum
 from typing import Annotated
+from uuid import UUID
 
 import msgspec
 
@@ -43,6 +45,14 @@ class MisplacedColumn(msgspec.Struct, frozen=True, kw_only=True):
     heading: str
     field: str
     looks_like: str
+
+
+class ClashingImport(msgspec.Struct, frozen=True, kw_only=True):
+    """An earlier import that the caller may undo, and how many faulty rows name people whom it wrote."""
+
+    import_id: UUID
+    imported_at: datetime
+    rows: int
 
 
 class PreviewList(StrEnum):

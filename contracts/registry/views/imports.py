@@ -8,7 +8,12 @@ from uuid import UUID
 import msgspec
 
 from contracts.limits import described
-from contracts.registry.views.import_previews import ImportQuestions, MisplacedColumn, PreviewPage
+from contracts.registry.views.import_previews import (
+    ClashingImport,
+    ImportQuestions,
+    MisplacedColumn,
+    PreviewPage,
+)
 from contracts.registry.views.people import ColumnRead, ImportKind, NewPlaces, RowFault
 from contracts.tables import TableMatch
 
@@ -90,6 +95,7 @@ class ImportView(msgspec.Struct, frozen=True, kw_only=True):
     misplaced: Annotated[
         tuple[MisplacedColumn, ...], described("Choose other columns, or confirm `misplaced_column`.")
     ] = ()
+    clash: Annotated[ClashingImport | None, described("If that import was wrong, undo it first.")] = None
 
 
 class ImportFile(msgspec.Struct, frozen=True, kw_only=True):

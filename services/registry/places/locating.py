@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.engine import Database
@@ -12,6 +13,7 @@ from contracts.registry.queries.reference import FindGrid, LocatePlaces, NamePla
 from contracts.registry.views.reference import GridFound, PlacePath
 from contracts.vocabulary import Building, ChosenPlace, Point, Role
 from services.distance import measure_distance_m
+from services.registry.hooks import PLACE_CASE
 from services.registry.places.organisation import repository
 from services.registry.places.organisation.place import Place
 from services.registry.places.outlines.containment import contains
@@ -32,9 +34,9 @@ def find_nearest_grid(point: Point, places: Iterable[Place]) -> str | None:
 
 def find_grid(database: Database, principal: Principal, query: FindGrid) -> GridFound:
     """Find a grid by building, or else by position, or else by the caller's home."""
+    if query.building is not None:
+        return _choose_place(database, query.building)
     with database.reading() as connection:
-        if query.building is not None:
-            return _find_by_code(connection, query.building)
         found = next(filter(None, (_find_grid_at(connection, each) for each in query.points)), None)
         if found is None and principal.has(Role.RESIDENT):
             found = repository.find_home_grid(connection, principal.account)
@@ -69,6 +71,17 @@ def _load_path(connection: Connection, code: str) -> PlacePath | None:
         grid=by_tier[Tier.GRID].code if Tier.GRID in by_tier else None,
         within=tuple(sorted(each.code for each in places)),
     )
+
+
+def _choose_place(database: Database, code: str) -> GridFound:
+    """Return the grid and building of a case's place, and note that the building is in use."""
+    with database.reading() as connection:
+        found = _find_by_code(connection, code)
+    if found.place:
+        with database.autocommitting() as connection:
+            for statement in PLACE_CASE.collect():
+                connection.execute(sa.text(statement), {"building": found.place.building.code})
+    return found
 
 
 def _find_by_code(connection: Connection, code: str) -> GridFound:

@@ -22,6 +22,7 @@ from services.registry.residents.imports.plan import Plan
 from services.registry.residents.imports.presence import get_column_role
 from services.registry.residents.imports.preview import collect_questions, collect_rows, get_name, quote_cell
 from services.registry.residents.imports.screening import QUESTION, collect_mentions
+from services.registry.residents.imports.undo.clashes import find_clashing_import
 from services.registry.residents.people.settings import get_person_settings
 
 _ALL = sa.text(
@@ -50,6 +51,7 @@ def collect_excerpts(
         rows=tuple(collect_rows(table, lines, plan, _name_homes(connection, plan), only_noted=False)),
         questions=collect_questions(table, lines, plan),
         misplaced=find_misplaced_columns(table) if job.kind is ImportKind.PERSONS else (),
+        clash=find_clashing_import(connection, job.principal, plan.clashes.values()),
     )
 
 

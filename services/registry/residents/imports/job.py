@@ -11,6 +11,7 @@ from chassis.refusal import Refusal
 from contracts.intake.commands.exports import Language
 from contracts.registry.commands.imports import StartImport
 from contracts.registry.views.import_previews import (
+    ClashingImport,
     ImportAnswer,
     ImportQuestion,
     MisplacedColumn,
@@ -58,6 +59,7 @@ class Excerpts(msgspec.Struct, frozen=True, kw_only=True):
     rows: tuple[KeptRow, ...] | None = None
     questions: tuple[KeptQuestion, ...] = ()
     misplaced: tuple[MisplacedColumn, ...] = ()
+    clash: ClashingImport | None = None
 
 
 class Job(msgspec.Struct, frozen=True, kw_only=True):
@@ -186,6 +188,7 @@ def build_view(job: Job, progress: Progress, excerpts: Excerpts) -> ImportView:
         mentions=excerpts.mentions,
         quotes=excerpts.quotes,
         misplaced=excerpts.misplaced,
+        clash=excerpts.clash,
         columns=report.columns,
         passed_over=report.passed_over,
         other_phones=report.other_phones,

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple, TypeVar
+from uuid import UUID
 
 import msgspec
 from sqlalchemy import Connection
@@ -66,8 +67,8 @@ class ImportOptions(NamedTuple):
 class Plan(NamedTuple):
     """The changes that a file would make, and the questions that it raises.
 
-    The last three fields are for a preview: the rows of persons, the persons on record by row, and the masked
-    owners on record by unit.
+    The last four fields are for a preview: the rows of persons, the persons on record by row, the masked
+    owners on record by unit, and the persons on record whom faulty rows contradict.
     """
 
     report: ImportReport
@@ -80,6 +81,7 @@ class Plan(NamedTuple):
     understood: Sequence[Newcomer] = ()
     matches: Mapping[int, RegisteredPerson | None] = {}
     former_owners: Mapping[str, str] = {}
+    clashes: Mapping[int, UUID] = {}
 
 
 def plan_import(
@@ -187,7 +189,8 @@ def _compare_persons(
     report = msgspec.structs.replace(report, other_phones=tuple(other_phones), passed_over=passed_over)
     if not report.faults:
         report = msgspec.structs.replace(report, completed=len(completions), vacant=len(vacant))
-    plan = Plan(report, new, changes + completions, [], placed, vacant)
+    clashes = {row: each.person.person_id for row, each in matches.items() if each and faults.has_fault(row)}
+    plan = Plan(report, new, changes + completions, [], placed, vacant, clashes=clashes)
     return plan._replace(understood=newcomers, matches=matches) if terms.keeps_rows else plan
 
 
@@ -217,12 +220,14 @@ def compare_valid_rows(
     """Return the plan for the valid rows only; its report lists the faults of the skipped rows."""
     found: list[RowFault] = []
     asked: dict[str, Asked] = {}
+    clashes: dict[int, UUID] = {}
     while True:
         part = compare_rows(connection, table, lines, terms, pace)
         if not part.report.faults:
             break
         faulty = {each.row for each in part.report.faults}
         found += part.report.faults
+        clashes |= part.clashes
         if terms.kind is ImportKind.UNITS:
             rest = _find_other_rows_of_faulty_units(part.placed.lines, faulty)
             found += [RowFault(row=row, column="code", code="rest_of_unit") for row in rest]
@@ -231,7 +236,9 @@ def compare_valid_rows(
         lines = [line for line in lines if line.number not in faulty]
     faults = tuple(sorted(found, key=lambda each: (each.row, each.column)))
     return part._replace(
-        report=msgspec.structs.replace(part.report, faults=faults), asked={**asked, **part.asked}
+        report=msgspec.structs.replace(part.report, faults=faults),
+        asked={**asked, **part.asked},
+        clashes=clashes,
     )
 
 

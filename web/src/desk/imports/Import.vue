@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { computed, onUnmounted, reactive, ref, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, onUnmounted, reactive, ref, shallowRef, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { href, url } from '../../api/routes'
+import type { ClashingImport } from '../../api/types'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import SelectField from '../../forms/SelectField.vue'
@@ -29,7 +30,8 @@ import { t } from './words'
 
 // Imports a spreadsheet of people or flats: a dry run first, then a background job.
 
-const emit = defineEmits<{ saved: [] }>()
+const UndoFirst = defineAsyncComponent(() => import('./undo/UndoFirst.vue'))
+const emit = defineEmits<{ saved: []; undo: [clash: ClashingImport] }>()
 const source = shallowRef<ImportSource>()
 const options = reactive({ kind: 'persons', correct: false, grid: '' })
 const grids = computed(() =>
@@ -77,8 +79,8 @@ async function check(next: ImportSource) {
   void pollImport(polling.signal)
 }
 
-/** A preview follows the options. After an import they are meant for the next sheet or file. */
-function onOptionChange() {
+/** A preview follows the options and the register. After an import, options are meant for the next sheet or file. */
+function refreshPreview() {
   if (source.value && job.value?.dry_run !== false) void importing.run(() => check(source.value!))
 }
 
@@ -98,6 +100,8 @@ async function importCheckedFile() {
   await startImport(checkedFile.value!, { dry_run: false, skip_faulty: !!job.value!.faulty })
   void pollImport(polling.signal)
 }
+
+defineExpose({ refreshPreview })
 </script>
 
 <template>
@@ -113,7 +117,7 @@ async function importCheckedFile() {
     </header>
     <p v-if="!isRestored">{{ words.loading }}</p>
     <template v-else>
-      <fieldset class="options" :disabled="isBusy" @change="onOptionChange">
+      <fieldset class="options" :disabled="isBusy" @change="refreshPreview">
         <ChoiceField v-model="options.kind" :label="t.kind" :options="t.kinds" />
         <SelectField v-model="options.grid" :label="t.grid" :options="grids">
           <option value="">{{ t.anyGrid }}</option>
@@ -135,6 +139,9 @@ async function importCheckedFile() {
         :error="importing.error"
         @check="next => importing.run(() => check(next))"
       >
+        <template #urgent>
+          <UndoFirst v-if="job?.clash && checkedFile" :clash="job.clash" @undo="emit('undo', job.clash)" />
+        </template>
         <section v-if="runningState" class="way">
           <div role="status">
             <h3>{{ t.states[runningState] }}</h3>

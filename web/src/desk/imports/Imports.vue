@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
+import type { ClashingImport } from '../../api/types'
 import { hasRole } from '../../session/session'
 import Frame from '../Frame.vue'
 import Import from './Import.vue'
@@ -7,7 +8,9 @@ import { clearImport } from './job'
 import { t } from './words'
 
 const RecentImports = defineAsyncComponent(() => import('./undo/RecentImports.vue'))
-const recent = ref<{ reload(): void }>()
+const recent = ref<InstanceType<typeof RecentImports>>()
+const importer = ref<InstanceType<typeof Import>>()
+const offerUndo = (clash: ClashingImport) => recent.value?.showPreview({ ...clash, kind: 'persons' })
 </script>
 
 <template>
@@ -15,8 +18,8 @@ const recent = ref<{ reload(): void }>()
     <p v-if="hasRole('operator')" class="other">
       <a class="button plain" href="/desk/history">{{ t.history }}</a>
     </p>
-    <Import class="import" @saved="recent?.reload()" />
-    <RecentImports ref="recent" @undone="clearImport" />
+    <Import ref="importer" class="import" @saved="recent?.reload()" @undo="offerUndo" />
+    <RecentImports ref="recent" @undoing="clearImport" @undone="importer?.refreshPreview()" />
   </Frame>
 </template>
 

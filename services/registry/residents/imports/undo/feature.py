@@ -7,9 +7,17 @@ from services.registry.hooks import (
     DELETE_UNREADABLE,
     ENCRYPTED_TABLES,
     NAME_IN_CASE,
+    PLACE_CASE,
     EncryptedTable,
 )
 from services.registry.residents.imports.undo import handlers, queries
+
+_MARK_BUILDING = """
+UPDATE import_entry SET is_in_case = true WHERE entry_id IN (
+    SELECT entry_id FROM import_entry WHERE person_id IS NULL AND building = :building AND NOT is_in_case
+    FOR UPDATE SKIP LOCKED
+)
+"""
 
 IMPORT_UNDO = Feature(
     commands=handlers.COMMANDS,
@@ -28,6 +36,7 @@ IMPORT_UNDO = Feature(
     ),
     hooks=(
         NAME_IN_CASE.attach("UPDATE import_entry SET is_in_case = true WHERE person_id = ANY(:ids)"),
+        PLACE_CASE.attach(_MARK_BUILDING),
         DELETE_ROWS.attach("DELETE FROM import_entry WHERE person_id = ANY(:ids)"),
         ENCRYPTED_TABLES.attach(EncryptedTable("import_entry", "entry_id", ("content",))),
         DELETE_UNREADABLE.attach("DELETE FROM import_entry WHERE content < :oldest"),

@@ -226,6 +226,7 @@ def _plan_places(connection: Connection, plan: UndoPlan) -> None:
     names = {code: name for each in written.values() for code, name in each.names.items()}
     occupied = _find_occupied(connection, plan, names)
     used = occupied | _plan_vacancies(connection, plan) | usage.find_used_places(connection, names)
+    used |= {each.building for each in plan.entries if each.is_in_case and each.entry_id in written}
     places = {row.code: row for row in select_for(connection, _PLACES, names)}
     staying = [code for code, row in places.items() if code in used or names.get(code) != row.name_zh]
     while staying:

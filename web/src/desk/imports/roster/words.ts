@@ -8,7 +8,8 @@ interface QuestionWords {
 
 const zh = {
   title: '逐行核对',
-  masked: '姓名、出生日期和号码按名册的规则遮盖。请看看每一列的内容对不对。',
+  masked:
+    '姓名、出生日期和号码按名册的规则遮盖；有错误或需要留意的行显示全名，便于在文件里查找。请看看每一列的内容对不对。',
   lists: { all: '全部', changed: '改动已有记录', faulty: '有错误', warned: '需要留意' } as Record<string, string>,
   noted: '有错误或需要留意',
   listed: (name: string, count: number): string => `${name}（${count}）`,
@@ -101,7 +102,8 @@ const zh = {
 
 const en: typeof zh = {
   title: 'The rows as they were understood',
-  masked: 'Names, birthdays and numbers are masked as in the register. Check that each column holds what it should.',
+  masked:
+    'Names, birthdays and numbers are masked as in the register. A row with a fault or a warning has its full name, so that you can find it in the file. Check that each column holds what it should.',
   lists: { all: 'All', changed: 'Changes to records', faulty: 'With errors', warned: 'To look at' },
   noted: 'With errors or to look at',
   listed: (name, count) => `${name} (${count})`,

@@ -18,9 +18,11 @@ import { describeTotals, t } from './words'
 const PREVIEW_TIMEOUT_S = 60
 const POLL_MS = 1000
 
-const emit = defineEmits<{ undone: [] }>()
+type Chosen = Pick<RecentImport, 'import_id' | 'imported_at' | 'kind'>
+
+const emit = defineEmits<{ undoing: []; undone: [] }>()
 const list = shallowRef<RecentImports>()
-const chosen = shallowRef<RecentImport>()
+const chosen = shallowRef<Chosen>()
 const preview = shallowRef<RecentImports['preview']>()
 const isOpen = ref(false)
 const loading = useAction({ concurrent: true })
@@ -53,7 +55,7 @@ function reload(): Promise<void> {
   })
 }
 
-function showPreview(item: RecentImport): Promise<void> {
+function showPreview(item: Chosen): Promise<void> {
   chosen.value = item
   preview.value = undefined
   isOpen.value = true
@@ -70,9 +72,12 @@ async function undo() {
   body.append('undoes', chosen.value!.import_id)
   await api.post('/people/import-jobs', body)
   isOpen.value = false
-  emit('undone')
-  // The place picker no longer offers the buildings that were removed.
-  void reload().then(() => reloadReferenceData())
+  emit('undoing')
+  void reload().then(() => {
+    emit('undone')
+    // The place picker no longer offers the buildings that were removed.
+    return reloadReferenceData()
+  })
 }
 
 function describeUndo({ state, requested_by, requested_at }: UndoView): string {
@@ -80,7 +85,7 @@ function describeUndo({ state, requested_by, requested_at }: UndoView): string {
 }
 
 void reload()
-defineExpose({ reload })
+defineExpose({ reload, showPreview })
 </script>
 
 <template>

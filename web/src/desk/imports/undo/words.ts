@@ -39,7 +39,8 @@ const zh = {
   repeated: '之后的文件里原样重复的人也会删除。已经导入过正确文件的，撤销后请再导入一次。',
   later: '此后还有导入。要全部恢复原样，请从最近的一次开始撤销。',
   kept: (count: number) => `${count}条记录全部或部分保留`,
-  keptHow: '导入后有人处理过这些记录。如有错误，请到“居民”页中逐条更正。',
+  keptHow:
+    '导入后有人处理过这些记录，或在这些楼栋报过事。如有错误，居民请到“居民”页中逐条更正，楼栋请在“基础数据”中更正。',
   record: '记录',
   why: '保留原因',
   unlisted: (count: number) => `另有${count}条未列出。`,
@@ -58,6 +59,9 @@ const zh = {
   parts: { phone: '电话', facts: '关怀需求等情况', details: '其他资料' } as Record<string, string>,
   withdrawn: (parts: string[]) => `仍会撤销导入的${parts.join('、')}`,
   confirm: '撤销这次导入',
+  clash: (rows: number, when: string) =>
+    `有${rows}行与${when}导入的记录不一致。如果那次导入有误，请先撤销，不必逐人更正；撤销后会自动重新检查这份文件。`,
+  undoClash: '撤销那次导入…',
 }
 
 const counted = (count: number, one: string, many = `${one}s`) => `${count} ${count === 1 ? one : many}`
@@ -98,7 +102,8 @@ const en: typeof zh = {
   repeated: 'People whom a later file repeated unchanged are removed too. Import that file again afterwards.',
   later: 'There are later imports. To put everything back, undo the newest first.',
   kept: count => `${counted(count, 'record stays', 'records stay')}, wholly or in part`,
-  keptHow: 'Somebody has acted on these since the import. If one is wrong, correct it on the page of residents.',
+  keptHow:
+    'Since the import, somebody has acted on these records or reported a case at these buildings. Correct a wrong person on the page of residents, and a wrong building in the reference data.',
   record: 'Record',
   why: 'Why it stays',
   unlisted: count => `${count} more are not listed.`,
@@ -117,6 +122,9 @@ const en: typeof zh = {
   parts: { phone: 'phone', facts: 'care needs and other facts', details: 'other details' },
   withdrawn: parts => `Still taken back: ${parts.join(', ')}`,
   confirm: 'Undo this import',
+  clash: (rows, when) =>
+    `${counted(rows, 'row contradicts', 'rows contradict')} the import of ${when}. If that import was wrong, undo it first instead of correcting each person. This file is then checked again.`,
+  undoClash: 'Undo that import…',
 }
 
 export const t = bilingual(zh, en)
