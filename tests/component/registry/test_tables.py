@@ -12,7 +12,7 @@ import pytest
 from openpyxl import Workbook
 
 from chassis.tables import text_file
-from chassis.tables.cells import Cell, Row
+from chassis.tables.cells import Cell
 from chassis.tables.errors import InvalidFile
 from chassis.tables.heading import Layout
 from chassis.tables.reader import Table, read
@@ -122,9 +122,8 @@ def test_what_says_that_a_cell_is_empty_is_no_content(nothing: str) -> None:
 
 def test_the_format_of_before_2007_is_read_with_its_merged_cells() -> None:
     ((_, rows),) = read_sheets((FILES / "persons.xls").read_bytes(), max_rows=MOST)
-    assert rows[1] == Row(
-        2, [Cell("c02-g01-s01-d1-h101"), Cell("户主"), Cell("王小花"), Cell(""), Cell("1965-03-02")]
-    )
+    cells = [Cell("c02-g01-s01-d1-h101"), Cell("户主"), Cell("王小花"), Cell(""), Cell("1965-03-02")]
+    assert (rows[1].number, rows[1].cells, rows[1].marks.merged) == (2, cells, (0,))
     assert rows[2].cells[0] == Cell("c02-g01-s01-d1-h101")
     assert rows[2].cells[3].numeric
 

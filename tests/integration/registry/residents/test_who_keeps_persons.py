@@ -129,6 +129,7 @@ ELSEWHERE = (
     # Leaves out those of other communities, as test_attendees.py shows.
     ("POST", "/people/names"),
     ("POST", "/people/import-jobs"),
+    ("GET", "/people/import-jobs"),
     ("GET", JOB),
     ("GET", f"{JOB}/file"),
     ("GET", "/people/import-samples/<kind>"),
