@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
 import { nextTick } from 'vue'
-import type { ListedCategory } from '../src/api/types'
+import type { CategoryView, ListedCategory } from '../src/api/types'
 import FileImport from '../src/desk/reference/FileImport.vue'
 import CategorySheet from '../src/desk/reference/sheet/CategorySheet.vue'
 import { noChoices, withChoice } from '../src/desk/reference/sheet/choices'
+import DepartmentsStep from '../src/desk/setup/DepartmentsStep.vue'
+import { toCategoryItems } from '../src/pickers/items'
+import { categories } from '../src/session/session'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
@@ -57,7 +60,7 @@ test('a number with a new meaning is pointed out, and a whole group gets one tim
     busy: false,
     onChoose: (each: unknown) => chosen.push(each),
   })
-  expect(page.textContent).toContain('编号10原来是“人力社保”，今后是“文体”')
+  expect(page.querySelector('details:not([open])')!.textContent).toContain('编号10原来是“人力社保”，今后是“文体”')
   press(page, '整组修改')
   await nextTick()
   const limit = page.querySelector<HTMLSelectElement>('[role=group] select')!
@@ -73,4 +76,61 @@ test('a choice for a group replaces earlier ones for its rows, in that field alo
     5: { lead: 'street' },
     10: { limit: '3wd' },
   })
+})
+
+const LEADS = {
+  close_replaced: true,
+  items: [
+    ITEMS[0],
+    { ...ITEMS[1], lead: 'street', lead_guessed: true },
+    { ...ITEMS[1], code: '6', name_zh: '杂项', lead: 'DDC', lead_guessed: true, unassigned: true },
+  ],
+  purposes: [],
+  closed: [{ code: '1', name_zh: '旧类别' }],
+  kept: [],
+  standard: [],
+  unknown_leads: [],
+}
+
+test('a guessed lead is marked, and the categories without a lead are counted and can be shown alone', async () => {
+  const page = newPage()
+  mount(page, CategorySheet, { preview: LEADS, choices: noChoices(), busy: false })
+  expect(page.textContent).toMatch(/1个类别看不出该由谁负责.*推测：事发地的街道办事处/s)
+  press(page, '只看这些')
+  await nextTick()
+  expect([page.textContent.includes('杂项'), page.textContent.includes('场馆')]).toEqual([true, false])
+})
+
+test('a preview counts the categories of the sheet, not the changes that they bring', async () => {
+  const outcome = { changed: 9, communities: [], others: [], categories: LEADS }
+  const page = await checkFile({ state: 'done', outcome })
+  await waitFor(() => expect(page.textContent).toContain('将导入2个类别，停用1个内置类别'))
+  await waitFor(() => expect(page.textContent).toContain('表中有2个类别'))
+  expect(page.textContent).not.toContain('9项')
+})
+
+test('the checklist offers the sheet of categories after the list of units', async () => {
+  fakeServer(() => new Promise<Response>(() => {}))
+  const page = newPage()
+  mount(page, DepartmentsStep)
+  expect(page.textContent).toMatch(/导入本区的单位名单\s*导入本区的类别表/)
+  press(page, '导入本区的类别表')
+  await waitFor(() => expect(page.querySelector('[type=file]')).not.toBeNull())
+})
+
+test('a picker lists the district’s groups by number, and the gathered built-in ones last', () => {
+  const tree = [
+    ['S-OTHER'],
+    ['05', 'S-OTHER'],
+    ['0501', '05'],
+    ['10'],
+    ['11', '10'],
+    ['2'],
+    ['21', '2'],
+    ['T'],
+    ['T1', 'T'],
+  ]
+  categories.value = tree.map(([code, parent]) => ({ code, parent, name_zh: code }) as CategoryView)
+  const leaves = categories.value.filter(({ code }) => !tree.some(([, parent]) => parent === code))
+  expect(toCategoryItems(leaves).map(each => each.key)).toEqual(['21', '11', 'T1', '0501'])
 })

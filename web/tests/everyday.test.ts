@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import table from '../../services/registry/data/categories.csv?raw'
-import { rankCategories } from '../src/words/everyday'
+import { rankCategories, suggestCategory } from '../src/words/everyday'
 
 const CATEGORIES = table
   .split('\n')
@@ -41,4 +41,16 @@ test('a category gets the words of the one that it resembles, and none by its co
     { code: '61', name_zh: '集中供热', name_en: '', traits: { resembles: '0303' } },
   ]
   expect(rankCategories('暖气', own)).toEqual(['61'])
+})
+
+test('of several that resemble one standard category, the one that the text names is offered', () => {
+  const lamps = ['灯杆倾斜', '路灯', '路灯控制柜'].map((name_zh, at) => ({
+    code: `L${at}`,
+    name_zh,
+    name_en: '',
+    traits: { resembles: '0202' },
+  }))
+  const own = [...CATEGORIES.filter(each => each.code !== '0202'), ...lamps]
+  const offers = ['路灯不亮', '灯杆倾斜了', '晚上只能摸黑'].map(text => suggestCategory(text, own))
+  expect(offers).toEqual(['L1', 'L0', undefined])
 })

@@ -34,14 +34,16 @@ class CategoryChoice(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tr
 class CategoryChoices(msgspec.Struct, frozen=True, kw_only=True):
     """Corrections by the code of a group or category, and the code of the category for a purpose.
 
-    `close_replaced` closes the built-in categories; by default, only a whole list does that. An empty code
-    leaves a purpose where it is. `leads` has a lead for each of the preview's `unknown_leads`.
+    `close_replaced` closes the built-in categories that listed ones replace; by default, only a whole list
+    does that. With it, `close_rest` closes the others too, except those that the district needs. An empty
+    code leaves a purpose where it is. `leads` has a lead for each of the preview's `unknown_leads`.
     """
 
     items: dict[str, CategoryChoice] = {}
     purposes: dict[Purpose, str] = {}
     close_replaced: bool | None = None
     leads: dict[str, _Short] = {}
+    close_rest: bool = False
 
 
 class ListedState(StrEnum):
@@ -58,6 +60,7 @@ class ListedCategory(msgspec.Struct, frozen=True, kw_only=True):
 
     `number` is what the sheet calls it, `replaces` the name that its code has had, and `names` all its names
     if the sheet has several. `proposed` lists the fields of `CategoryChoice` that the sheet leaves open.
+    `lead_guessed` marks a lead that nobody stated or chose, and `unassigned` one left to the guidance centre.
     """
 
     code: str
@@ -74,6 +77,8 @@ class ListedCategory(msgspec.Struct, frozen=True, kw_only=True):
     lead: str | None = None
     traits: Traits | None = None
     proposed: tuple[str, ...] = ()
+    lead_guessed: bool = False
+    unassigned: bool = False
 
 
 class NamedCategory(msgspec.Struct, frozen=True, kw_only=True):

@@ -53,12 +53,9 @@ def summarise_changes(loaded: Loaded, places: Mapping[str, Place]) -> ReferenceO
         others = []
     if preview := loaded.outcome.categories:
         shown = {each.code for each in preview.items if each.state is not ListedState.CHANGED}
-        shown |= {each.code for each in preview.closed} | {
-            each.code for each in preview.kept if each.moved_from
-        }
-        # The members of a group that moves to another code just follow it.
-        moved = {each.code for each in preview.kept if each.moved_from}
-        shown |= {each.code for each in others if len(each.fields) == 1 and each.fields[0].after in moved}
+        shown |= {each.code for each in preview.closed}
+        listed = {each.code for each in preview.items}
+        shown |= {each.code for each in others if each.code not in listed and _is_regrouping(each)}
         others = [
             each for each in others if each.kind is not ReferenceKind.CATEGORY or each.code not in shown
         ]
@@ -70,6 +67,12 @@ def summarise_changes(loaded: Loaded, places: Mapping[str, Place]) -> ReferenceO
         unlisted=len(others[_MAX_LISTED:]),
         totals=_count_by_kind(loaded.changes),
     )
+
+
+def _is_regrouping(change: ReferenceChange) -> bool:
+    """Return whether a change outside a sheet only moves a built-in category or group."""
+    before = {each.field: each.before for each in change.fields}
+    return before.keys() == {"parent"} or before.get("name_zh", "") is None
 
 
 def _count_by_kind(changes: Sequence[ReferenceChange]) -> tuple[ChangeTotal, ...]:

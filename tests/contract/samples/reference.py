@@ -36,7 +36,10 @@ _SHEET: dict[str, Any] = {
     "holds": ReferenceSheet.CATEGORIES,
     "choice": TableChoice(sheet=1, columns={"name_1": "领域"}, ask=True),
     "categories": CategoryChoices(
-        items={"18": CategoryChoice(limit="3wd")}, purposes={Purpose.GAS_LEAK: "77"}, close_replaced=True
+        items={"18": CategoryChoice(limit="3wd")},
+        purposes={Purpose.GAS_LEAK: "77"},
+        close_replaced=True,
+        close_rest=True,
     ),
     "units": UnitChoices(same={"SCJ": 12, "ZJJ": None}),
 }

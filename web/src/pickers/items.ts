@@ -13,6 +13,13 @@ interface CategoryListing {
   withGroups?: boolean | undefined
 }
 
+/** The group in which an import gathers the built-in categories that stay beside a district's own. */
+const REST = 'S-OTHER'
+
+/** Order top groups by their numbers, 2 before 10, with the gathered built-in ones last. */
+const compareGroups = (one: string, other: string): number =>
+  Number(one === REST) - Number(other === REST) || one.localeCompare(other, 'en', { numeric: true })
+
 /** Return a picker's entries for some categories, each with its place in the tree. */
 export function toCategoryItems(
   options: readonly CategoryView[],
@@ -33,10 +40,12 @@ export function toCategoryItems(
   })
   const leadOf = ({ street_leads, department }: CategoryView): string =>
     departments && street_leads ? t.streetOffice : (leads.get(department ?? '') ?? '')
-  const groups = withGroups ? [...new Set(options.flatMap(groupsAbove))] : []
+  const tops = new Map(options.map(each => [each, groupsAbove(each)[0]?.code ?? '']))
+  const sorted = [...options].sort((one, other) => compareGroups(tops.get(one)!, tops.get(other)!))
+  const groups = withGroups ? [...new Set(sorted.flatMap(groupsAbove))] : []
   return [
     ...groups.map(each => toItem(each, t.wholeGroup, [...groupsAbove(each), each])),
-    ...options.map(each => toItem(each, leadOf(each), groupsAbove(each))),
+    ...sorted.map(each => toItem(each, leadOf(each), groupsAbove(each))),
   ]
 }
 

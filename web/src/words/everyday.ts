@@ -105,6 +105,20 @@ function buildModel(categories: Category[]): { rarities: Vector; samples: Vector
 
 const models = new WeakMap<Category[], ReturnType<typeof buildModel>>()
 
+/** Return the share of a name's pairs of characters that a text has. */
+function measureNaming(name: string, text: string): number {
+  const pairs = [...tokenize(name)]
+  return pairs.filter(pair => text.includes(pair)).length / (pairs.length || 1)
+}
+
+/** Return the one of some categories that a text names best, if it has at least half of its name. */
+function findNamed(text: string, kin: Category[]): Category | undefined {
+  const [first, second] = kin
+    .map(category => ({ category, share: measureNaming(category.name_zh, text) }))
+    .sort((one, other) => other.share - one.share)
+  return first && first.share >= 0.5 && first.share > (second?.share ?? 0) ? first.category : undefined
+}
+
 /** Return the likeliest category of a report with its share of the odds, or null if no word points to any. */
 export function guessCategory(text: string, categories: Category[]): { code: string; share: number } | null {
   if (!models.has(categories)) models.set(categories, buildModel(categories))
@@ -113,8 +127,14 @@ export function guessCategory(text: string, categories: Category[]): { code: str
   if (!typed.length) return null
   const cosines = samples.map(sample => typed.reduce((sum, [key, value]) => sum + value * (sample.get(key) ?? 0), 0))
   const best = Math.max(...cosines)
-  const odds = cosines.reduce((sum, cosine) => sum + Math.exp(SHARPNESS * (cosine - best)), 0)
-  return { code: categories[cosines.indexOf(best)]!.code, share: 1 / odds }
+  const likeliest = categories[cosines.indexOf(best)]!
+  // Those that resemble one standard category share its words. The one that the text names has no rival among them.
+  const like = likeliest.traits?.resembles
+  const kin = like ? categories.filter(each => each.traits?.resembles === like) : []
+  const named = findNamed(text.slice(0, OPENING_SPAN), kin)
+  const rivals = cosines.filter((_, at) => categories[at] !== likeliest && !(named && kin.includes(categories[at]!)))
+  const odds = rivals.reduce((sum, cosine) => sum + Math.exp(SHARPNESS * (cosine - best)), 1)
+  return { code: (named ?? likeliest).code, share: 1 / odds }
 }
 
 /** Return the code of the category that a report's form may offer unasked, if any. */

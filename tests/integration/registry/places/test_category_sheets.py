@@ -44,7 +44,7 @@ def list_open(database):
 
 
 def test_a_sheet_that_takes_our_codes_leaves_every_danger_a_rescuer(registry):
-    done = run(registry, SHEET, categories=CategoryChoices(close_replaced=True))
+    done = run(registry, SHEET, categories=CategoryChoices(close_replaced=True, close_rest=True))
     assert done.refusal is None
     assert "0491" not in {each.code for each in done.outcome.others}
     redefined = [

@@ -134,7 +134,57 @@ def test_a_lead_that_is_not_on_record_is_asked_for_or_refused():
         plan(text, can_ask=False)
 
 
-def test_only_a_whole_list_closes_the_built_in_categories_by_default():
-    rows = [f"组{number % 5},事{number}" for number in range(40)]
-    assert "0101" in {each.code for each in plan("\n".join(["大类,小类", *rows])).preview.closed}
-    assert plan("\n".join(["大类,小类", *rows[:10]])).preview.closed == ()
+def write_list(*rows):
+    return "\n".join(["大类,小类", *rows, *(f"组{number % 5},事{number}" for number in range(40))])
+
+
+def test_a_whole_list_closes_only_the_built_in_categories_that_it_replaces():
+    assert [each.name_zh for each in plan(write_list("照明,路灯熄灭")).preview.closed] == ["路灯故障"]
+    assert plan("大类,小类\n照明,路灯熄灭").preview.closed == ()
+
+
+def test_closing_the_rest_leaves_every_procedure_a_category():
+    found = [each for each in plan(write_list(), close_rest=True).categories if each.valid_to is None]
+    assert {each.traits.procedure for each in found if not each.is_group} == set(Procedure)
+    assert "盗窃或可疑情况" not in {each.name_zh for each in found}
+
+
+def test_the_built_in_groups_that_stay_are_gathered_once():
+    after = OURS | {each.code: each for each in plan(write_list()).categories}
+    tops = {each.name_zh for each in after.values() if each.parent is None and each.valid_to is None}
+    assert tops == {"其他事项", *(f"组{number}" for number in range(5))}
+    for choices in ({}, {"close_replaced": True}):
+        assert all(after[each.code] == each for each in plan(write_list(), after, **choices).categories)
+
+
+@pytest.mark.parametrize(
+    ("group", "name", "lead", "limit"),
+    [
+        ("生态环保", "厂房噪音", "STJ", "5wd"),
+        ("劳动监察", "超时加班", "RSJ", "5wd"),
+        ("教育和医疗", "教师补课", "JYJ", "5wd"),
+        ("教育和医疗", "排队太久", "DDC", "5wd"),
+        ("城管", "供水爆管抢修", "GSS", "24h"),
+        ("行政审批", "材料繁多", "XSJ", "5wd"),
+    ],
+)
+def test_a_lead_follows_the_subject_and_a_limit_comes_only_with_its_lead(group, name, lead, limit):
+    found = by_name(f"大类,小类\n{group},{name}\n")[name]
+    assert (found.lead, found.limit, found.lead_guessed, found.unassigned) == (
+        lead,
+        limit,
+        True,
+        lead == "DDC",
+    )
+
+
+@pytest.mark.parametrize(("agreeing", "task"), [(1, ("DDC", "5wd")), (3, ("GAF", "1wd"))])
+def test_a_group_passes_on_a_lead_only_if_several_members_agree(agreeing, task):
+    rows = [f"甲,{name}" for name in ("停车堵路", "路边乱停车", "夜间停车堵路")[:agreeing]]
+    found = by_name("\n".join(["大类,小类", *rows, "甲,乙"]))["乙"]
+    assert (found.lead, found.limit) == task
+
+
+def test_a_lead_that_is_stated_is_no_guess():
+    found = by_name("大类,小类,责任单位\n甲,乙,区社会服务管理指导中心\n")["乙"]
+    assert (found.lead, found.lead_guessed, found.unassigned) == ("DDC", False, False)

@@ -140,6 +140,7 @@ const restore = ({ code }: DepartmentView) =>
     <p v-else>
       <button type="button" class="button" @click="isImporting = true">{{ t.fromFile }}</button>
     </p>
+    <slot :changed="onChanged" />
     <AppForm :form="form" :action="addDepartment" :submit-label="t.add" class="inline">
       <TextField v-model="values.name" :label="t.newName" v-bind="AddDepartmentLimits.name_zh" required />
     </AppForm>

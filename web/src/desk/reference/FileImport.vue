@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, onUnmounted, ref, shallowRef } from 'vu
 import { api } from '../../api/client'
 import { pollJob } from '../../api/poll'
 import { href, url } from '../../api/routes'
-import type { ReferenceJobView, ReferenceOutcome } from '../../api/types'
+import type { CategoryPreview, ReferenceJobView, ReferenceOutcome } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
@@ -28,9 +28,10 @@ const CategorySheet = defineAsyncComponent(() => import('./sheet/CategorySheet.v
 const UnlistedDepartments = defineAsyncComponent(() => import('../departments/UnlistedDepartments.vue'))
 
 /** Previews a file of changes, then imports all of them or none. With `only`, it takes just that kind of list. */
-const props = defineProps<{ only?: 'places' | 'units' }>()
+const props = defineProps<{ only?: 'places' | 'units' | 'categories' }>()
 const fileWords = computed(() => {
   if (props.only === 'places') return { label: t.placesFile, hint: t.placesHow }
+  if (props.only === 'categories') return { label: ofSheets.sheets.categories, hint: ofSheets.categoriesHow }
   return props.only ? { label: t.unitsFile, hint: t.unitsHow } : { label: t.file, hint: t.fileHow }
 })
 const emit = defineEmits<{ saved: [] }>()
@@ -86,6 +87,10 @@ function summarize({ changed, communities }: ReferenceOutcome) {
 }
 const summary = computed(() => preview.value && summarize(preview.value))
 
+/** Count a sheet's own categories. The number of changes also has its groups and the built-in categories. */
+const countListed = ({ items }: CategoryPreview): number =>
+  items.filter(each => each.traits && each.state !== 'unchanged').length
+
 /** Show the job's progress, and return whether it is still running. */
 function trackProgress(latest: ReferenceJobView): boolean {
   job.value = latest
@@ -99,7 +104,7 @@ async function runJob({ dryRun }: { dryRun: boolean }): Promise<ReferenceJobView
     on: props.only ? undefined : values.on,
     dry_run: dryRun,
     coordinates: values.coordinates,
-    holds: values.holds || (props.only === 'units' ? 'units' : sheet.value?.holds),
+    holds: values.holds || (props.only && props.only !== 'places' ? props.only : sheet.value?.holds),
     categories: JSON.stringify(choices.value),
     units: JSON.stringify({ same: sameUnits.value }),
   })
@@ -163,6 +168,8 @@ async function applyImport() {
   forgetSheet()
   const { places, others } = summarize(outcome)
   statusMessage.value = places && !others ? t.added(places) : t.applied(outcome.changed, formatFullDate(values.on))
+  if (outcome.categories)
+    statusMessage.value = ofSheets.applied(countListed(outcome.categories), formatFullDate(values.on))
   emit('saved')
 }
 </script>
@@ -258,8 +265,11 @@ async function applyImport() {
           <h3>{{ t.wouldAdd(summary.places) }}</h3>
           <AddedPlaces :communities="preview.communities" />
         </template>
-        <h3 v-if="summary.others || !summary.places">{{ t.wouldChange(summary.others) }}</h3>
-        <template v-if="summary.others">
+        <h3 v-if="preview.categories && preview.changed">
+          {{ ofSheets.wouldImport(countListed(preview.categories), preview.categories.closed.length) }}
+        </h3>
+        <h3 v-else-if="summary.others || !summary.places">{{ t.wouldChange(summary.others) }}</h3>
+        <template v-if="summary.others && !preview.categories">
           <p v-for="{ kind, added, changed, closed } in preview.totals" :key="kind">
             {{ ofSheets.total(ofSheets.kinds[kind] ?? kind, added, changed, closed) }}
           </p>

@@ -22,7 +22,7 @@ import { t } from './words'
 const FORMS: Partial<Record<Step, Component>> = {
   district: defineAsyncComponent(() => import('../district/DistrictForm.vue')),
   places: defineAsyncComponent(() => import('../reference/FileImport.vue')),
-  departments: defineAsyncComponent(() => import('../departments/Departments.vue')),
+  departments: defineAsyncComponent(() => import('./DepartmentsStep.vue')),
   staff: defineAsyncComponent(() => import('../staffing/StaffFile.vue')),
   outlines: defineAsyncComponent(() => import('../outlines/OutlineFile.vue')),
 }

@@ -18,7 +18,7 @@ const zh = {
     district: '区名、行政区划代码、标志、电话和备案号',
     places: '一张表：社区、网格',
     residents: '一张按地址填写的花名册',
-    departments: '核对默认的部门和分工',
+    departments: '导入本区的单位和类别，或核对默认的',
     staff: '一张表：姓名、岗位、单位',
     outlines: '测绘部门给的边界文件，可以以后再导入',
     calendar: '核对上下班时间和节假日',
@@ -72,6 +72,7 @@ const zh = {
   howMany: (n: number): string => `${n}个`,
   toAccounts: '逐个邀请或修改',
   toPlaces: '改名或删除',
+  importCategories: '导入本区的类别表',
   toCategories: '调整各类问题的责任部门和时限',
 
   year: (year: number, provisional: boolean): string =>
@@ -126,7 +127,7 @@ const en: typeof zh = {
     district: 'Name, code, emblem, phone and filing numbers',
     places: 'One table: community, grid',
     residents: 'One roster by address',
-    departments: 'Check the default departments and their duties',
+    departments: 'Import your units and categories, or check the default ones',
     staff: 'One table: name, role, place',
     outlines: 'The survey bureau’s file; it can wait',
     calendar: 'Check working hours and holidays',
@@ -187,6 +188,7 @@ const en: typeof zh = {
   howMany: n => `${n}`,
   toAccounts: 'Invite or change one person',
   toPlaces: 'Rename or remove',
+  importCategories: 'Import the district’s sheet of categories',
   toCategories: 'Change the department and time limit of a category',
 
   year: (year, provisional) =>

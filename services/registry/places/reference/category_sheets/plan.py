@@ -67,17 +67,22 @@ def plan_sheet(
     standard = load_standard_categories()
     models = {code: each for code, each in standard.items() if not each.is_group}
     matcher = Matcher({code: each.name_zh for code, each in models.items()}, load_sample_words())
-    may_lead = {each.code for each in departments if not each.removed and not each.is_local}
+    may_lead = {each.code: each.name_zh for each in departments if not each.removed and not each.is_local}
     proposer = Proposer(entries, Setting(on, known, models, matcher, may_lead, leads, choices.items))
     proposals = {each.code: proposer.propose(each) for each in iter_yielding(entries)}
     holders = replacing.choose_holders(proposals, known, standard, choices.purposes)
     listed = {code: replacing.give_purposes(each, holders, standard) for code, each in proposals.items()}
-    closes = _is_whole(entries, proposals) if choices.close_replaced is None else choices.close_replaced
-    others = replacing.plan_others(listed, known, standard, close_on=on if closes else None, on=on)
+    is_whole = _is_whole(entries, proposals)
+    closes = is_whole if choices.close_replaced is None else choices.close_replaced
+    closes_rest = closes and choices.close_rest
+    replaced = replacing.find_replaced(listed, proposals, known, standard, with_rest=closes_rest)
+    others = replacing.plan_others(listed, known, standard, closing=replaced if closes else (), on=on)
+    if is_whole or closes:
+        others = replacing.gather(others, listed, standard, on=on)
     built_in = [
         each
         for code, each in others.categories.items()
-        if code in others.moved_from or replacing.is_built_in(each, standard)
+        if not each.is_group and (code in others.moved_from or replacing.is_built_in(each, standard))
     ]
     preview = CategoryPreview(
         items=tuple(
@@ -86,11 +91,7 @@ def plan_sheet(
         purposes=tuple(_iter_holders(listed, others, known)),
         close_replaced=closes,
         closed=tuple(_name(each) for each in built_in if each.valid_to and _was_open(each, known)),
-        kept=tuple(
-            _name(each, others.moved_from.get(each.code))
-            for each in built_in
-            if not each.valid_to and (not each.is_group or each.code in others.moved_from)
-        ),
+        kept=tuple(_name(each, others.moved_from.get(each.code)) for each in built_in if not each.valid_to),
         standard=tuple(map(_name, models.values())),
         unknown_leads=tuple(dict.fromkeys(unknown.values())),
     )
@@ -128,6 +129,8 @@ def _show(entry: Entry, proposal: Proposal, category: Category, before: Category
         lead=_get_lead(category),
         traits=None if category.is_group else category.traits,
         proposed=proposal.open,
+        lead_guessed=proposal.is_new and not category.is_group and "lead" not in proposal.given,
+        unassigned=proposal.is_unassigned,
     )
 
 

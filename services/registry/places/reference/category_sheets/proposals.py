@@ -1,9 +1,9 @@
 """Makes a category of each entry of a sheet, from what is stated, chosen and proposed. Pure."""
 
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from datetime import date
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from msgspec.structs import asdict, replace
 
@@ -19,14 +19,17 @@ from services.registry.places.organisation.traits import (
     set_procedure,
     sort_flags,
 )
-from services.registry.places.reference.category_sheets import resemblance
+from services.registry.places.reference.category_sheets import resemblance, subjects
 from services.registry.places.reference.category_sheets.reading import Entry, parse_limit
 
-T = TypeVar("T")
 # The district's centre leads what nobody else is known to.
 _CENTRE = "DDC"
+_COMMUNITY = "COM"
+_BY_SUBJECT = (Procedure.REPAIR, Procedure.APPLICATION)
 # A shared word such as 燃气 does not make an emergency. The category for lifts has their faults too.
 _ONLY_RESCUES = tuple(each for each in DANGERS if each is not Purpose.LIFT_RESCUE)
+# A group's other categories follow its members if so many have one lead, and such a share of those with any.
+_FEWEST_AGREEING, _AGREEING_SHARE = 3, 0.8
 _FIELDS = ("resembles", "procedure", "kind", "urgency", "limit", "lead", "publishable")
 
 
@@ -51,25 +54,35 @@ _USUAL = {
 class Setting(NamedTuple):
     """What a sheet is read against.
 
-    `standard` has the standard categories without their groups. `departments` are the codes that may lead,
-    and `leads` has such a code, or the street office, for each entry whose lead the sheet states.
+    `standard` has the standard categories without their groups. `departments` names those that may lead,
+    by code. `leads` has such a code, or the street office, for each entry whose lead the sheet states.
     """
 
     on: date
     known: Mapping[str, Category]
     standard: Mapping[str, Category]
     matcher: resemblance.Matcher
-    departments: Collection[str]
+    departments: Mapping[str, str]
     leads: Mapping[Entry, str]
     choices: Mapping[str, CategoryChoice]
 
 
 class Proposal(NamedTuple):
-    """An entry's category; `open` names the fields that the sheet leaves to the operator."""
+    """An entry's category; `open` names the fields that the sheet leaves to the operator.
+
+    `given` names those that the sheet states or the operator has chosen.
+    """
 
     category: Category
     is_new: bool
     open: tuple[str, ...] = ()
+    given: tuple[str, ...] = ()
+
+    @property
+    def is_unassigned(self) -> bool:
+        """Whether the centre has it only because no lead is known."""
+        category = self.category
+        return "lead" not in self.given and category.department == _CENTRE and not category.street_leads
 
 
 class Proposer:
@@ -101,9 +114,10 @@ class Proposer:
         if entry.is_group:
             return Proposal(category, is_new)
         stated = self._list_stated(entry)
-        category = self._fill(entry, category, self._list_chosen(entry) | stated)
+        given = self._list_chosen(entry) | stated
+        category = self._fill(entry, category, given)
         closed = {*stated, *(("publishable",) if resemblance.is_private(_list_names(entry)) else ())}
-        return Proposal(category, is_new, tuple(each for each in _FIELDS if each not in closed))
+        return Proposal(category, is_new, tuple(each for each in _FIELDS if each not in closed), tuple(given))
 
     def _choose_name(self, entry: Entry, before: Category | None) -> str:
         chosen = self._setting.choices.get(entry.code, CategoryChoice()).name_zh
@@ -154,22 +168,57 @@ class Proposer:
         if procedure is Procedure.COMPLAINT:
             like = next(iter(among.values()))
         others = [code for code, each in among.items() if not each.traits.serves(*_ONLY_RESCUES)]
-        like = like or among.get(self._setting.matcher.find(names, others) or "")
+        if like is None:
+            like = among.get(self._setting.matcher.find(names, others) or "")
+            like = None if like and self._is_other_subject(entry, like) else like
         return like, like.traits.procedure if like else procedure or Procedure.REPAIR
 
-    def _find_usual_task(self, group: Entry) -> Task:
-        """Return what is usual among a group's ordinary matters, with None where nothing is known."""
+    def _is_other_subject(self, entry: Entry, like: Category) -> bool:
+        """Return whether the names point to other departments, so that a shared word misleads."""
+        if like.name_zh == entry.name or like.traits.procedure not in _BY_SUBJECT:
+            return False
+        # What is urgent, or for the community, turns up in any group: only its own name can speak against it.
+        is_anywhere = like.urgency is Urgency.URGENT or like.department == _COMMUNITY
+        names = [entry.name] if is_anywhere else _list_names(entry)
+        candidates = subjects.list_candidates(names, {})
+        return bool(candidates) and like.department not in candidates
+
+    def _find_own_task(self, entry: Entry, like: Category | None, procedure: Procedure) -> Task | None:
+        """Return the task that an entry's likeness or names give it; without a lead if they name several."""
+        departments, usual = self._setting.departments, _USUAL[procedure]
+        if like and like.traits.procedure is procedure:
+            task = self._get_task(like)
+            return task._replace(department=subjects.find_successor(task.department or "", departments))
+        if procedure not in (*_BY_SUBJECT, Procedure.DISPUTE):
+            return None
+        # A dispute goes to mediation, whichever top group it is filed under.
+        names = _list_names(entry)[-2 if procedure is Procedure.DISPUTE else 0 :]
+        candidates = subjects.list_candidates(names, departments)
+        if not candidates:
+            return None
+        lead = subjects.find_successor(candidates.pop(), departments) if len(candidates) == 1 else None
+        return usual._replace(department=lead)
+
+    def _find_usual_task(self, group: Entry) -> Task | None:
+        """Return the task of a group's ordinary matters, if they agree on a lead and half of them have it."""
         tasks = []
         for each in group.walk():
             like, procedure = self._guesses.get(each, (None, None))
             if procedure is Procedure.REPAIR:
-                stated, task = self._list_stated(each), self._get_task(like)
-                is_urgent = stated.get("urgency", task.urgency) is Urgency.URGENT
-                limit = None if is_urgent else stated.get("limit", task.limit)
+                stated = self._list_stated(each)
+                task = self._find_own_task(each, like, procedure) or Task(None, None, None, None)
                 tasks.append(
-                    Task(stated.get("kind", task.kind), None, limit, stated.get("lead", task.department))
+                    Task(*(stated.get(name, task[at]) for at, name in enumerate((*Task._fields[:3], "lead"))))
                 )
-        return Task._make(_find_commonest([each[at] for each in tasks]) for at in range(len(Task._fields)))
+        leads = Counter(each.department for each in tasks if each.department)
+        lead, count = (leads.most_common(1) or [("", 0)])[0]
+        if count < max(_FEWEST_AGREEING, _AGREEING_SHARE * leads.total(), len(tasks) / 2):
+            return None
+        calm = Counter(
+            each for each in tasks if each.department == lead and each.urgency is not Urgency.URGENT
+        )
+        shared = next((each for each, times in calm.items() if 2 * times > count), None)
+        return shared or Task(None, None, None, lead)
 
     def _get_task(self, like: Category | None) -> Task:
         """Return the task of a standard category as the district has it."""
@@ -181,13 +230,14 @@ class Proposer:
         return Task(like.kind, like.urgency, like.limit, like.department)
 
     def _propose_task(self, entry: Entry, like: Category | None, procedure: Procedure) -> Task:
-        sources = [self._get_task(like)] if like and like.traits.procedure is procedure else []
-        if procedure is Procedure.REPAIR:
-            sources += [self._usual[each] for each in reversed(entry.path[:-1])]
-        sources.append(_USUAL[procedure])
-        kind, urgency, limit = (next(filter(None, (each[at] for each in sources))) for at in range(3))
-        leads = (each.department for each in sources if each.department in self._setting.departments)
-        return Task(kind, urgency, limit, next(leads, _CENTRE))  # type: ignore[arg-type]
+        """Return a task whose limit and urgency came with its lead, or are the usual ones."""
+        departments, usual = self._setting.departments, _USUAL[procedure]
+        task = self._find_own_task(entry, like, procedure)
+        if task is None and procedure is Procedure.REPAIR and entry.parent:
+            task = self._usual[entry.parent]
+            task = task if task and task.department in departments else None
+        task = Task._make(own or default for own, default in zip(task or usual, usual, strict=True))
+        return task if task.department in departments else task._replace(department=_CENTRE)
 
     def _fill(self, entry: Entry, category: Category, given: Mapping[str, Any]) -> Category:
         """Return a category with its task and traits; `given` is what the sheet or the operator says."""
@@ -265,10 +315,3 @@ def _is_same(entry: Entry, name: str, before: Category) -> bool:
 
 def _list_names(entry: Entry) -> list[str]:
     return [each.name for each in entry.path]
-
-
-def _find_commonest(values: Sequence[T | None]) -> T | None:
-    """Return the value that most have, if half of those with a value and a quarter of all have it."""
-    counts = Counter(each for each in values if each is not None)
-    found = counts.most_common(1)
-    return found[0][0] if found and found[0][1] >= max(counts.total() / 2, len(values) / 4) else None

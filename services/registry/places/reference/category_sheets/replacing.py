@@ -13,10 +13,16 @@ from contracts.vocabulary import Urgency
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.reference.category_sheets.proposals import Proposal
-from services.registry.places.reference.category_sheets.resemblance import guess_purposes, is_renamed
+from services.registry.places.reference.category_sheets.resemblance import (
+    guess_purposes,
+    is_renamed,
+    shares_subject,
+)
 
 # A built-in category whose code the district needs continues under this prefix.
 _MOVED = "S-"
+# The group that gathers the built-in groups beside a district's whole list. Pickers show it last.
+_REST = "S-OTHER"
 _URGENT = (*DANGERS, Purpose.WATCH_ALARM)
 
 
@@ -50,7 +56,7 @@ def choose_holders(
     }
     leaves = {code: each for code, each in listed.items() if not each.category.is_group}
     found = {purpose: code for code, each in leaves.items() for purpose in each.category.traits.purposes}
-    for code, (category, is_new, _) in leaves.items():
+    for code, (category, is_new, *_) in leaves.items():
         for purpose in guess_purposes(category.name_zh) if is_new else ():
             is_vacant = purpose not in serving or is_built_in(serving[purpose], standard)
             is_quick = category.urgency is Urgency.URGENT and not category.street_leads
@@ -78,21 +84,52 @@ def give_purposes(
     return replace(category, traits=replace(category.traits, purposes=purposes))
 
 
+def find_replaced(
+    listed: Mapping[str, Category],
+    proposals: Mapping[str, Proposal],
+    known: Mapping[str, Category],
+    standard: Mapping[str, Category],
+    *,
+    with_rest: bool,
+) -> set[str]:
+    """Return the codes of the built-in categories that listed ones replace; `with_rest`, the others too.
+
+    One stays while it has a purpose that no listed one takes, if it is a service to apply for that the sheet
+    does not name, or if the sheet has no category with its procedure.
+    """
+    leaves = [each for each in listed.values() if not each.is_group]
+    taken = {purpose for each in leaves for purpose in each.traits.purposes}
+
+    def is_replaced(old: Category) -> bool:
+        peers = [each for each in leaves if each.traits.procedure is old.traits.procedure]
+        if not peers or not taken.issuperset(old.traits.purposes):
+            return False
+        kin = [
+            each for each in peers if old.traits.resembles and each.traits.resembles == old.traits.resembles
+        ]
+        if old.traits.purposes or any("resembles" in proposals[each.code].given for each in kin):
+            return True
+        if old.traits.procedure is Procedure.APPLICATION:
+            return any(is_renamed(old.name_zh, each.name_zh) for each in peers)
+        return with_rest or any(shares_subject(old.name_zh, each.name_zh) for each in kin)
+
+    return {
+        code
+        for code, old in known.items()
+        if not old.is_group and is_built_in(old, standard) and is_replaced(old)
+    }
+
+
 def plan_others(
     listed: Mapping[str, Category],
     known: Mapping[str, Category],
     standard: Mapping[str, Category],
     *,
-    close_on: date | None,
+    closing: Collection[str],
     on: date,
 ) -> Others:
-    """Return what becomes of the other categories; with `close_on`, the replaced built-in ones end then.
-
-    A built-in category is not replaced while it has a purpose that no listed one takes, or if it is a service
-    to apply for that the sheet does not name.
-    """
+    """Return what becomes of the other categories. Those in `closing` end, and the groups that they empty."""
     taken = {purpose for each in listed.values() for purpose in each.traits.purposes}
-    offered = [each.name_zh for each in listed.values() if each.traits.procedure is Procedure.APPLICATION]
     displaced = {
         code
         for code, each in known.items()
@@ -103,13 +140,11 @@ def plan_others(
         if (code in listed and code not in displaced) or old.is_group:
             continue
         purposes = tuple(each for each in old.traits.purposes if each not in taken)
-        is_service = old.traits.procedure is Procedure.APPLICATION
-        is_needed = purposes or (is_service and not any(is_renamed(old.name_zh, each) for each in offered))
         category = (
             replace(old, traits=replace(old.traits, purposes=purposes)) if old.valid_to is None else old
         )
-        if close_on and is_built_in(old, standard) and not is_needed and not old.is_closed_on(close_on):
-            category = replace(category, valid_to=max(close_on, old.valid_from))
+        if code in closing and not old.is_closed_on(on):
+            category = replace(category, valid_to=max(on, old.valid_from))
         if code not in displaced or (is_built_in(old, standard) and not category.is_closed_on(on)):
             found[code] = category
     used = {each.parent for each in (*found.values(), *listed.values()) if each.valid_to is None}
@@ -118,11 +153,39 @@ def plan_others(
             continue
         has_members = any(each.parent == code and each.valid_to is None for each in found.values())
         if code not in listed:
-            is_emptied = close_on and is_built_in(old, standard) and code not in used and old.valid_to is None
-            found[code] = replace(old, valid_to=close_on) if is_emptied else old
+            is_emptied = closing and is_built_in(old, standard) and code not in used and old.valid_to is None
+            found[code] = replace(old, valid_to=on) if is_emptied else old
         elif code in displaced and is_built_in(old, standard) and has_members:
             found[code] = old
     return _move(found, displaced, used={*known, *listed}, on=on)
+
+
+def gather(
+    others: Others, listed: Mapping[str, Category], standard: Mapping[str, Category], *, on: date
+) -> Others:
+    """Return the other categories with the built-in groups that stay below one group."""
+    found = others.categories
+    everything = [*found.values(), *listed.values()]
+    # A group with groups in it has no level to spare, and one with listed categories is the district's own.
+    fixed = {each.parent for each in everything if each.is_group or each.code in listed}
+    gathered = {
+        code: replace(each, parent=_REST)
+        for code, each in found.items()
+        if each.is_group and each.parent is None and each.valid_to is None and code not in fixed
+        if code in others.moved_from or is_built_in(each, standard)
+    }
+    if not gathered or _REST in listed:
+        return others
+    rest = found.get(_REST) or replace(
+        next(iter(gathered.values())),
+        code=_REST,
+        parent=None,
+        name_zh="其他事项",
+        name_en="Other matters",
+        valid_from=on,
+        traits=Traits(),
+    )
+    return Others({**found, _REST: replace(rest, valid_to=None), **gathered}, others.moved_from)
 
 
 def _move(

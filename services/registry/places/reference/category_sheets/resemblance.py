@@ -80,6 +80,12 @@ def is_renamed(old: str, new: str) -> bool:
     return old == new or 4 * len(one & other) > len(one) + len(other)
 
 
+def shares_subject(one: str, other: str) -> bool:
+    """Return whether two names have a word in common that says something about the subject."""
+    first, second = (_list_pairs(_EMPTY.sub(" ", _simplify(each))) for each in (one, other))
+    return one == other or not first.isdisjoint(second)
+
+
 class Matcher:
     """Finds the standard category that a name resembles; it is given their names and sample words by code."""
 

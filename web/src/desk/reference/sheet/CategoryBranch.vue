@@ -30,12 +30,17 @@ function summarise(valueOf: (each: ListedCategory) => string): string {
   return sorted.map(([value, count]) => (sorted.length > 1 ? t.counted(value, count) : value)).join(t.comma)
 }
 
+function describeLead({ lead, lead_guessed, unassigned }: ListedCategory): string {
+  if (unassigned) return t.noLead
+  return lead_guessed ? t.guess(leadName(lead)) : leadName(lead)
+}
+
 const facts = computed(() => {
-  const { traits, lead, limit, kind, urgency } = props.item
-  if (!traits) return isOpen.value ? [] : [summarise(each => leadName(each.lead))]
+  const { traits, limit, kind, urgency } = props.item
+  if (!traits) return isOpen.value ? [] : [summarise(describeLead)]
   const like = props.preview.standard.find(each => each.code === traits.resembles)
   return [
-    leadName(lead),
+    describeLead(props.item),
     formatLimit(limit ?? ''),
     reference.caseKinds[kind ?? ''],
     reference.urgencies[urgency ?? ''],

@@ -24,28 +24,38 @@ const PROCEDURES: Record<string, string> = {
 const leaves = computed(() => props.preview.items.filter(each => each.traits))
 const byCode = computed(() => new Map(props.preview.items.map(each => [each.code, each])))
 const severalNames = computed(() => props.preview.items.filter(each => each.names?.length))
+const redefined = computed(() =>
+  props.preview.items.flatMap(each => (each.replaces ? t.redefined(each.code, each.replaces, each.name_zh) : [])),
+)
+const moved = computed(() =>
+  props.preview.kept.flatMap(each => (each.moved_from ? t.moved(nameOf(each), each.moved_from, each.code) : [])),
+)
 const notes = computed(() => {
-  const { items, kept } = props.preview
-  const joined = items.filter(each => each.number && each.number !== each.code && each.state === 'new')
-  return [
-    ...items.flatMap(each => (each.replaces ? t.redefined(each.code, each.replaces, each.name_zh) : [])),
-    ...kept.flatMap(each => (each.moved_from ? t.moved(nameOf(each), each.moved_from, each.code) : [])),
-    ...(joined.length > MAX_JOINED_NOTES
-      ? [t.allJoined(joined.length, joined[0]!.code)]
-      : joined.map(each => t.joined(each.name_zh, each.number!, each.code))),
-  ]
+  const joined = props.preview.items.filter(each => each.number && each.number !== each.code && each.state === 'new')
+  return joined.length > MAX_JOINED_NOTES
+    ? [t.allJoined(joined.length, joined[0]!.code)]
+    : joined.map(each => t.joined(each.name_zh, each.number!, each.code))
 })
 
 const search = ref('')
 const filter = ref('')
-const passes = ({ traits }: ListedCategory, wanted: string): boolean =>
-  !wanted || traits?.procedure === wanted || !!traits?.flags?.some(each => each === wanted)
+const treeTitle = ref<HTMLElement>()
+function passes({ traits, unassigned, lead_guessed }: ListedCategory, wanted: string): boolean {
+  if (wanted === 'unassigned') return !!unassigned
+  if (wanted === 'lead_guessed') return !!lead_guessed && !unassigned
+  return !wanted || traits?.procedure === wanted || !!traits?.flags?.some(each => each === wanted)
+}
+const count = (wanted: string): number => leaves.value.filter(each => passes(each, wanted)).length
 const filters = computed(() =>
-  Object.entries({ '': t.all, ...ofTraits.procedures, publishable: t.fields.publishable }).map(([value, name]) => ({
-    value,
-    label: t.counted(name, leaves.value.filter(each => passes(each, value)).length),
-  })),
+  Object.entries({ '': t.all, ...t.leadFilters, ...ofTraits.procedures, publishable: t.fields.publishable }).map(
+    ([value, name]) => ({ value, label: t.counted(name, count(value)) }),
+  ),
 )
+function showUnassigned() {
+  search.value = ''
+  filter.value = 'unassigned'
+  treeTitle.value?.scrollIntoView()
+}
 const listPath = (item: ListedCategory | undefined): ListedCategory[] =>
   item ? [...listPath(byCode.value.get(item.parent ?? '')), item] : []
 /** The codes of the categories that are looked for, with those of their groups. */
@@ -77,6 +87,11 @@ const chooseIn = (part: 'purposes' | 'leads', key: string, value: string) =>
       <h3>{{ t.read(preview.items.length - leaves.length, leaves.length) }}</h3>
     </legend>
     <p class="soft">{{ t.readHow }}</p>
+    <p v-if="count('unassigned')" class="wrap">
+      <strong>{{ t.unassigned(count('unassigned')) }}</strong>
+      <button type="button" class="button plain" @click="showUnassigned">{{ t.showThem }}</button>
+    </p>
+    <p v-if="count('lead_guessed')">{{ t.guessed(count('lead_guessed')) }}</p>
 
     <template v-if="notes.length || severalNames.length || preview.unknown_leads.length">
       <h4>{{ t.check }}</h4>
@@ -100,6 +115,12 @@ const chooseIn = (part: 'purposes' | 'leads', key: string, value: string) =>
         <li v-for="note in notes" :key="note">{{ note }}</li>
       </ul>
     </template>
+    <details v-if="redefined.length">
+      <summary>{{ t.renumbered(redefined.length) }}</summary>
+      <ul>
+        <li v-for="note in [...redefined, ...moved]" :key="note">{{ note }}</li>
+      </ul>
+    </details>
 
     <h4>{{ t.purposesTitle }}</h4>
     <p class="soft">{{ t.purposesHow }}</p>
@@ -121,6 +142,13 @@ const chooseIn = (part: 'purposes' | 'leads', key: string, value: string) =>
       :hint="t.closeHow"
       @update:model-value="emit('choose', { ...choices, close_replaced: $event })"
     />
+    <CheckboxField
+      v-if="preview.close_replaced"
+      :model-value="!!choices.close_rest"
+      :label="t.closeRest"
+      :hint="t.closeRestHow"
+      @update:model-value="emit('choose', { ...choices, close_rest: $event })"
+    />
     <template v-for="part in ['closed', 'kept'] as const" :key="part">
       <details v-if="preview[part].length">
         <summary>{{ t[part](preview[part].length) }}</summary>
@@ -128,7 +156,7 @@ const chooseIn = (part: 'purposes' | 'leads', key: string, value: string) =>
       </details>
     </template>
 
-    <h4>{{ t.tree }}</h4>
+    <h4 ref="treeTitle">{{ t.tree }}</h4>
     <div class="columns">
       <SelectField v-model="filter" :label="t.show" :options="filters" />
       <TextField v-model="search" :label="t.find" type="search" @keydown.enter.prevent />

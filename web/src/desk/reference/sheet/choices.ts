@@ -12,6 +12,7 @@ export interface Choices {
   purposes: Record<string, string>
   leads: Record<string, string>
   close_replaced?: boolean
+  close_rest?: boolean
 }
 
 const STREET_OFFICE = 'street'
