@@ -61,6 +61,8 @@ def test_the_client_knows_no_code() -> None:
     found = {
         str(path.relative_to(ROOT)): codes
         for path in (ROOT / "web/src").rglob("*")
-        if path.suffix in {".ts", ".vue"} and (codes := find_codes(path.read_text("utf-8")))
+        # The generated types quote the routes' examples.
+        if path.suffix in {".ts", ".vue"} and not path.name.endswith(".d.ts")
+        if (codes := find_codes(path.read_text("utf-8")))
     }
     assert found == {}
