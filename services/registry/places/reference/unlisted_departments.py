@@ -75,7 +75,9 @@ def _find_likely_row(department: Department, new: Iterable[UnitRow]) -> int | No
     ranked = [
         (not name.endswith(department.name_zh[-1]), -len(hits), len(name), each.rows[0])
         for each in new
+        # A unit that serves one street cannot take the work of the whole district.
+        if not any(map(_OF_A_STREET.search, each.written))
         for name in each.written
-        if (hits := re.findall(words, name)) and not _OF_A_STREET.search(name)
+        if (hits := re.findall(words, name))
     ]
     return min(ranked)[-1] if ranked else None

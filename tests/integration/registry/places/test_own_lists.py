@@ -169,6 +169,8 @@ RENAMED = """单位编号,单位名称
 3,环境与林业局
 4,区住建局
 5,环境办（河西街道办事处）
+6,河西燃气公司
+6,河西燃气公司（河西街道办事处）
 """
 
 
@@ -180,7 +182,7 @@ def test_departments_that_the_list_lacks_are_shown_rescuers_first_with_a_likely_
     assert not unlisted.keys() & {"ZJJ", "COM", "SBX"}
     rescues = [bool(each.dangers) for each in unlisted.values()]
     assert rescues == sorted(rescues, reverse=True)
-    assert [each.guessed for each in outcome.units] == [None, None, None, "ZJJ", None]
+    assert [each.guessed for each in outcome.units] == [None, None, None, "ZJJ", None, None]
 
 
 def test_a_match_can_be_made_or_taken_back_and_holds_at_the_next_import(staffed):

@@ -40,7 +40,7 @@ const zh = {
   later: '此后还有导入。要全部恢复原样，请从最近的一次开始撤销。',
   kept: (count: number) => `${count}条记录全部或部分保留`,
   keptHow:
-    '导入后有人处理过这些记录，或在这些楼栋报过事。如有错误，居民请到“居民”页中逐条更正，楼栋请在“基础数据”中更正。',
+    '导入后有人处理过这些记录，或在这些楼栋报过事。如有错误，居民请到“居民”页中逐条更正，楼栋请在“基础数据 → 其他操作 → 楼栋”中更正。',
   record: '记录',
   why: '保留原因',
   unlisted: (count: number) => `另有${count}条未列出。`,
@@ -103,7 +103,7 @@ const en: typeof zh = {
   later: 'There are later imports. To put everything back, undo the newest first.',
   kept: count => `${counted(count, 'record stays', 'records stay')}, wholly or in part`,
   keptHow:
-    'Since the import, somebody has acted on these records or reported a case at these buildings. Correct a wrong person on the page of residents, and a wrong building in the reference data.',
+    'Since the import, somebody has acted on these records or reported a case at these buildings. Correct a wrong person on the page of residents, and a wrong building under Reference data → Other actions → Buildings.',
   record: 'Record',
   why: 'Why it stays',
   unlisted: count => `${count} more are not listed.`,
