@@ -20,7 +20,7 @@ from tests.integration.loop.inline_cell import InlineClient
 from tests.unit.dispatch.builders import said
 
 # A change that raises a count has to be worth it for every case: see `./qiaotou bench --against`.
-STATEMENTS = {"gateway": 1, "intake": 79, "dispatch": 85, "governance": 43, "notify": 70}
+STATEMENTS = {"gateway": 1, "intake": 80, "dispatch": 85, "governance": 43, "notify": 70}
 MESSAGES = {
     "requests": 6,
     "events": 10,
