@@ -1,2 +1,0 @@
-import{Cr as e,Qo as t,jo as n,mo as r,po as i,ts as a,uo as o,yo as s,yr as c}from"./common-5302.js";var l=/\b(?:\d{17}[\dx]|(?:86)?1[3-9]\d(?:[ -]?\d{4}){2}|0\d{2,3}[ -]?\d{7,8})\b/gi,u=e=>[...new Set(e.normalize(`NFKC`).match(l))],d={key:0,role:`status`},f=e(s({__name:`NumberWarning`,props:{texts:{}},setup(e){let s=e,l=o(()=>u(s.texts.join(`
-`)));return(e,o)=>l.value.length?(n(),r(`p`,d,a(t(c).hasNumber(l.value)),1)):i(``,!0)}}),[[`__scopeId`,`data-v-6529220c`]]);export{f as t};

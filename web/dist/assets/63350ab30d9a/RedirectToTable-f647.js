@@ -1,1 +1,0 @@
-import{Qi as e,Zi as t,jo as n,mo as r,yo as i}from"./common-5302.js";import{t as a}from"./desks-a000.js";var o=i({__name:`RedirectToTable`,setup(i){return t(a(e.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(e,t)=>(n(),r(`div`))}});export{o as default};

@@ -1,1 +1,0 @@
-import{Zi as e,jo as t,mo as n,yo as r}from"./common-5302.js";var i=r({__name:`RedirectToWindow`,setup(r){return e(`/desk/window`,`replaceState`),(e,r)=>(t(),n(`div`))}});export{i as default};

@@ -1,1 +1,0 @@
-import{Qo as e,_o as t,do as n,jo as r,mo as i,ts as a,yo as o}from"./common-5302.js";import{t as s}from"./words-1c32.js";import{t as c}from"./RepresentativeList-7c50.js";var l={class:`stack`},u={class:`soft`},d=o({__name:`Representatives`,setup(o){return(o,d)=>(r(),i(`article`,l,[n(`h2`,null,a(e(s).register),1),n(`p`,u,a(e(s).registerHow),1),t(c)]))}});export{d as default};

@@ -1,1 +1,0 @@
-import{Qo as e,do as t,jo as n,mo as r,ts as i,yo as a}from"./common-5302.js";import{t as o}from"./words-fd75.js";var s={role:`status`},c=a({__name:`SignInCode`,props:{code:{}},setup(a){return(c,l)=>(n(),r(`p`,s,[t(`strong`,null,i(a.code?e(o).code(a.code):e(o).noCodes),1)]))}});export{c as default};

@@ -1,1 +1,0 @@
-import{Cr as e,No as t,jo as n,mo as r,so as i,ts as a,yo as o}from"./common-5302.js";var s=e(o({__name:`Signatures`,props:{lines:{}},setup(e){return(o,s)=>(n(),r(`ul`,null,[(n(!0),r(i,null,t(e.lines,(e,t)=>(n(),r(`li`,{key:t},a(e),1))),128))]))}}),[[`__scopeId`,`data-v-16827c92`]]);export{s as t};

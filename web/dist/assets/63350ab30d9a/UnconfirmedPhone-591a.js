@@ -1,1 +1,0 @@
-import{n as e}from"./rolldown-runtime-96b8.js";import{Qo as t,jo as n,mo as r,ts as i,yo as a}from"./common-5302.js";import{t as o}from"./words-fca1.js";var s={class:`card`},c=a({__name:`UnconfirmedPhone`,props:{inVote:{type:Boolean}},setup(e){return(a,c)=>(n(),r(`p`,s,i(e.inVote?t(o).paperOnly:t(o).unconfirmed),1))}}),l=e({default:()=>u}),u=c;export{l as n,u as t};

@@ -1,1 +1,0 @@
-import{Qo as e,jo as t,mo as n,po as r,ts as i,yo as a,za as o}from"./common-5302.js";import{t as s}from"./words-fb8a.js";var c={key:0},l=a({__name:`VoteScope`,props:{vote:{}},setup(a){return(l,u)=>{var d;return(d=a.vote.concerned)!=null&&d.length?(t(),n(`p`,c,i(e(s).concerned(a.vote.concerned.map(e(o)))),1)):r(``,!0)}}});export{l as t};

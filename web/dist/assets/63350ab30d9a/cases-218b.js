@@ -1,1 +1,0 @@
-import{n as e}from"./deadlines-8e9c.js";import{Ba as t,C as n,Pr as r,k as i}from"./common-5302.js";function a(a,o=()=>``){return((a==null?void 0:a.items)??[]).map(s=>({key:s.case_id,title:n(s.excerpt,s.category),note:[t(a==null?void 0:a.names,s.grid),r(Date.parse(s.reported_at))].join(` · `),due:e(s.due_at),certainty:i(s),status:o(s)}))}export{a as t};
