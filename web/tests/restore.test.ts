@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { nextTick } from 'vue'
 import { signedOut } from '../src/api/call'
 import type { Account, RestoreView } from '../src/api/types'
 import { acknowledge, unreadRestore } from '../src/session/restore/restore'
@@ -27,4 +28,13 @@ test('whoever signs in after a restore is told of it until they have acknowledge
   await waitFor(() => expect(unreadRestore.value).toEqual(restore))
   signIn('a1')
   await waitFor(() => expect(unreadRestore.value).toBeUndefined())
+})
+
+test('a guest, whom the route refuses, does not ask', async () => {
+  const server = fakeServer(() => json({ items: [] }))
+  account.value = { account_id: 'g1', roles: ['resident'], guest: 'phone' } as Account
+  await nextTick()
+  signIn('a3')
+  await waitFor(() => expect(server.received).not.toHaveLength(0))
+  expect(server.received).toHaveLength(1)
 })

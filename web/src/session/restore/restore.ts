@@ -20,6 +20,8 @@ export function acknowledge(): void {
 }
 
 async function refresh(): Promise<void> {
+  // Guests may not ask, and pages that are loaded in advance bring this module to them too.
+  if (account.value?.guest) return
   await afterPageLoads()
   const restores = await api.get('/restores').catch(() => null)
   acknowledgedRestoreTime.value = localStorage[storageKey()]
