@@ -46,6 +46,8 @@ function passes({ traits, unassigned, lead_guessed }: ListedCategory, wanted: st
   return !wanted || traits?.procedure === wanted || !!traits?.flags?.some(each => each === wanted)
 }
 const count = (wanted: string): number => leaves.value.filter(each => passes(each, wanted)).length
+const unassignedCount = computed(() => count('unassigned'))
+const guessedCount = computed(() => count('lead_guessed'))
 const filters = computed(() =>
   Object.entries({ '': t.all, ...t.leadFilters, ...ofTraits.procedures, publishable: t.fields.publishable }).map(
     ([value, name]) => ({ value, label: t.counted(name, count(value)) }),
@@ -87,11 +89,11 @@ const chooseIn = (part: 'purposes' | 'leads', key: string, value: string) =>
       <h3>{{ t.read(preview.items.length - leaves.length, leaves.length) }}</h3>
     </legend>
     <p class="soft">{{ t.readHow }}</p>
-    <p v-if="count('unassigned')" class="wrap">
-      <strong>{{ t.unassigned(count('unassigned')) }}</strong>
+    <p v-if="unassignedCount" class="wrap">
+      <strong>{{ t.unassigned(unassignedCount) }}</strong>
       <button type="button" class="button plain" @click="showUnassigned">{{ t.showThem }}</button>
     </p>
-    <p v-if="count('lead_guessed')">{{ t.guessed(count('lead_guessed')) }}</p>
+    <p v-if="guessedCount">{{ t.guessed(guessedCount) }}</p>
 
     <template v-if="notes.length || severalNames.length || preview.unknown_leads.length">
       <h4>{{ t.check }}</h4>
