@@ -66,6 +66,18 @@ const GROUPS = {
     'ui/SearchField.vue',
     'ui/keys.ts',
   ],
+  layout: [
+    'ui/Chips.vue',
+    'ui/ItemRow.vue',
+    'ui/KindIcon.vue',
+    'ui/MetaLine.vue',
+    'ui/Tabs.vue',
+    'ui/Tag.vue',
+    'ui/layout/ActionBar.vue',
+    'ui/layout/ActionGroup.vue',
+    'ui/layout/PageLayout.vue',
+    'ui/layout/PageSection.vue',
+  ],
   addresses: ['place/address.ts', 'place/buildingOfHome.ts', 'place/offlineLedger.ts'],
   printing: ['district/Letterhead.vue', 'print/PrintButton.vue'],
   dangers: ['danger/PendingDangers.vue'],
@@ -85,7 +97,9 @@ function moduleId(name) {
 }
 
 /** The groups for Rolldown's `codeSplitting`. */
-export const groups = Object.entries(GROUPS).map(([name, modules]) => {
+export const groups = Object.entries(GROUPS).flatMap(([name, modules]) => {
   const ids = new Set(modules.map(moduleId))
-  return { name, test: id => ids.has(id) }
+  const group = { name, test: id => ids.has(id) }
+  // The icons follow `common`, which has Vue, and precede every group that might take some of them.
+  return name === 'common' ? [group, { name: 'icons', test: id => id.includes('/@lucide/') }] : [group]
 })

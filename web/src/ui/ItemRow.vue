@@ -1,0 +1,95 @@
+<script setup lang="ts">
+import type { Component } from 'vue'
+import KindIcon from './KindIcon.vue'
+import MetaLine from './MetaLine.vue'
+import type { Tone } from './tone'
+
+/**
+ * One row of a list: an icon for its kind, a title, facts below it and the deadline on the right.
+ * It is a link with `to`, else a button. The default slot, for a `Tag`, stands at its end.
+ */
+defineProps<{
+  icon?: Component | undefined
+  iconTone?: Tone | undefined
+  title?: string
+  facts?: readonly (string | false | null | undefined)[]
+  due?: string | undefined
+  dueTone?: Tone | undefined
+  to?: string | undefined
+  isCurrent?: boolean
+}>()
+defineSlots<{ title?(): unknown; default?(): unknown }>()
+</script>
+
+<template>
+  <component
+    :is="to ? 'a' : 'button'"
+    class="item-row"
+    :href="to"
+    :type="to ? undefined : 'button'"
+    :aria-current="isCurrent || undefined"
+  >
+    <KindIcon v-if="icon" :icon="icon" :tone="iconTone" />
+    <span class="lines">
+      <span class="title">
+        <slot name="title">{{ title }}</slot>
+      </span>
+      <MetaLine class="facts" :parts="facts ?? []" />
+      <span v-if="due" class="due" :data-tone="dueTone">{{ due }}</span>
+    </span>
+    <slot />
+  </component>
+</template>
+
+<style scoped>
+.item-row {
+  display: flex;
+  align-items: center;
+  gap: var(--gap-3);
+  width: 100%;
+  min-height: 3.5rem;
+  padding: var(--gap-1) var(--gap-3);
+  border: 0;
+  border-radius: var(--round);
+  background: none;
+  color: inherit;
+  line-height: 1.5;
+  text-align: left;
+  text-decoration: none;
+  cursor: pointer;
+}
+.item-row:hover {
+  background: var(--ground);
+}
+.item-row[aria-current] {
+  background: var(--river-pale);
+}
+.item-row:focus-visible {
+  outline-offset: -3px;
+}
+.lines {
+  display: grid;
+  flex: 1;
+  gap: 0 var(--gap-2);
+  min-width: 0;
+  grid-template-columns: minmax(0, 1fr) auto;
+}
+.title,
+.facts {
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+.title {
+  grid-column: 1 / -1;
+}
+[aria-current] .title,
+.due[data-tone='late'] {
+  font-weight: 600;
+}
+.due {
+  color: var(--tone, var(--ink-soft));
+  font-size: var(--size-s);
+  font-variant-numeric: tabular-nums;
+}
+</style>
