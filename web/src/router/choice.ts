@@ -10,8 +10,10 @@ export function useChoice(): Choice {
   const readHash = (): string => decodeURIComponent(location.hash.slice(1))
   const chosen = ref(readHash())
   const syncWithHash = () => (chosen.value = readHash())
-  addEventListener('popstate', syncWithHash)
-  onScopeDispose(() => removeEventListener('popstate', syncWithHash))
+  for (const event of ['popstate', 'hashchange']) {
+    addEventListener(event, syncWithHash)
+    onScopeDispose(() => removeEventListener(event, syncWithHash))
+  }
   return {
     chosen,
     choose(item) {

@@ -28,7 +28,10 @@ export const markOutdated = (): void => void (isOutdated = true)
 export function navigate(to: string, how: 'pushState' | 'replaceState' = 'pushState', state?: object): void {
   if (isOutdated && !state) return location.assign(to)
   if (to !== location.pathname + location.hash) history[how](state ?? null, '', to)
+  const staysOnPage = path.value === location.pathname
   path.value = location.pathname
+  // The history API changes the hash silently.
+  if (staysOnPage) dispatchEvent(new Event('hashchange'))
   scrollTo(0, 0)
 }
 
