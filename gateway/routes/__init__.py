@@ -1,7 +1,7 @@
 """The routes of the HTTP API."""
 
 from gateway.operations import routes as operations
-from gateway.routes import desks, files, filters, guests, live, locks, media, messages, system, uploads
+from gateway.routes import desks, files, filters, guests, live, locks, media, messages, system, todos, uploads
 from gateway.routes.dispatch import department, officer, orders, reaching, responsibility, results, steering
 from gateway.routes.governance import (
     assemblies,
@@ -116,6 +116,7 @@ ALL = (
     persons.routes,
     steering.routes,
     desks.routes,
+    todos.routes,
     conference.routes,
     topics.routes,
     courtyard.routes,

@@ -1,0 +1,141 @@
+"""待办: everything that waits for a member of staff, as one list."""
+
+from datetime import datetime
+from enum import StrEnum
+from typing import Annotated
+from uuid import UUID
+
+import msgspec
+from msgspec import UNSET, UnsetType
+
+from contracts.categories import Meaning
+from contracts.limits import Cursor, described, limited
+from contracts.vocabulary import Name
+
+
+class TodoKind(StrEnum):
+    """What is to be done. A matter of several kinds is listed under the one that comes first here."""
+
+    # The subject is a case.
+    TRIAGE = "triage"  # 分类: a report to classify
+    DANGER = "danger"  # 险情: a dispatched danger to confirm or dismiss
+    UNHEARD = "unheard"  # a recording to write down
+    REDACTION = "redaction"  # 转办稿: a confidential report that departments need a version of
+    RELEASE = "release"  # words that wait for a decision on who reads them
+    ERASURE = "erasure"  # a proposal to black something out
+    CHECK = "check"  # 核查
+    VISIT = "visit"  # 回访
+    CALL_BACK = "call_back"  # a caller to ask whether their merged report is fixed
+    TIME_CLAIM = "time_claim"  # a claimed time of completion to rule on
+    QUESTION = "question"  # a question that the reporter has not answered
+    APPLICATION = "application"  # 核对材料: an application whose papers wait
+    CONFERENCE = "conference"  # 联席会议: a case that waits for the joint conference
+    TICKET = "ticket"  # 12345工单: a ticket whose reply the city awaits
+    ARCHIVE = "archive"  # 归档
+    HANDED_OVER = "handed_over"  # 交接: a case that a colleague has handed over
+    # The subject is an order, or a supervised case that has none.
+    APPROVAL = "approval"  # 审批: a request for an extension or a suspension
+    REDIRECT = "redirect"  # 改派: a returned or recalled order
+    ORDER = "order"  # 工单: an order of the reader's department, community or company
+    UNSIGNED = "unsigned"  # an order that nobody has signed for in time
+    OVERDUE = "overdue"  # 催办: a late order
+    SUPERVISION = "supervision"  # 督办
+    # The subject is an incident, or a recurring problem.
+    ROLL_CALL = "roll_call"  # `count` people are not reached
+    PROBLEM = "problem"  # 反复问题 that waits for the joint conference
+    # The subject is the watch, errand, update, request, canvass or change of that name.
+    WATCH = "watch"  # a watch whose alarm is raised
+    ERRAND = "errand"  # 代办
+    REGISTER_UPDATE = "register_update"  # 居民变动
+    DATA_REQUEST = "data_request"  # a resident's request about their data
+    CANVASS = "canvass"  # 排查 that is overdue; `count` households are left
+    PHONE = "phone"  # 号码核实: `count` changed numbers to verify, in one row
+    # The subject is the code of a grid.
+    VACANT_GRID = "vacant_grid"  # a grid without a worker
+    UNATTENDED_GRID = "unattended_grid"  # a grid in which `count` visits are overdue
+    # The subject is a delegated task 委托事项.
+    TASK = "task"
+    TASK_DISPUTE = "task_dispute"  # a disputed task to rule on
+    # The subject is the decision of that name, and `state` is its state.
+    TOPIC = "topic"
+    HEARING = "hearing"
+    VOTE = "vote"
+    ASSEMBLY = "assembly"
+    ELECTION = "election"  # `count` objections and complaints to answer
+    # The operator's.
+    SETUP = "setup"  # 开通: `count` steps are unfinished, in one row
+    PARKED = "parked"  # the subject is a service, which has `count` parked messages
+
+
+class Todo(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """A matter that waits for the caller.
+
+    `key` identifies the matter: it is the id of the case for a case and its orders. `subject_id` identifies
+    what the `kind` is about. `also` has the matter's other kinds.
+
+    `title` is the beginning of somebody's own words, and empty if there are none that the caller may read.
+    `state` is that of the subject. `since` is when it began to wait, and `late` is true once `due_at` has
+    passed. `count` is explained with the kind; for a `visit` it is the number of attempts.
+
+    `danger`, `certain`, `danger_denied` and `confidential` are as in a case. `urged` is true if an order has
+    been urged. `held_by` is the name of a colleague who is working on a report now.
+    """
+
+    key: str
+    kind: TodoKind
+    subject_id: str
+    title: str
+    since: datetime
+    late: bool
+    danger: bool
+    confidential: bool
+    also: tuple[TodoKind, ...] = ()
+    case_id: UUID | None = None
+    order_id: UUID | None = None
+    number: str | None = None
+    state: str | None = None
+    category: str | None = None
+    meaning: Meaning | UnsetType = UNSET
+    community: str | None = None
+    grid: str | None = None
+    department: str | None = None
+    address: str | None = None
+    due_at: datetime | None = None
+    count: int | None = None
+    certain: bool = False
+    danger_denied: bool = False
+    urged: bool = False
+    held_by: str | None = None
+
+
+class TodoCount(msgspec.Struct, frozen=True, kw_only=True):
+    """How many matters of a kind wait, and how many of them are overdue."""
+
+    kind: TodoKind
+    waiting: int
+    late: int
+
+
+class TodoPage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of the caller's to-dos: dangers first, then by due time, then the oldest.
+
+    `counts` covers all pages and all kinds that have something waiting, whatever `kind` was asked for.
+    `missing` names the services that did not answer, whose to-dos are neither listed nor counted.
+    `next_cursor` is None on the last page. `names` has the name of every code of the page.
+    """
+
+    items: tuple[Todo, ...]
+    counts: tuple[TodoCount, ...]
+    missing: tuple[str, ...]
+    next_cursor: str | None
+    names: dict[str, Name]
+
+
+class TodoFilter(msgspec.Struct, frozen=True, kw_only=True):
+    """Which to-dos to list."""
+
+    kind: (
+        Annotated[str, limited(minLength=1, maxLength=600), described("Kinds, separated by commas.")] | None
+    ) = None
+    cursor: Cursor | None = None
+    limit: Annotated[int, limited(minimum=0, maximum=100), described("0 returns only the counts.")] = 50
