@@ -27,12 +27,16 @@ class RevealResidentPhone(RegistryWritingQuery[PhoneRevealed]):
 
 
 class ListRegisterUpdates(RegistryQuery[RegisterUpdatePage]):
-    """The updates to the register that were handed in for your grids."""
+    """The updates to the register that were handed in for your grids.
+
+    `household` selects those of one household, and `update_id` a single one.
+    """
 
     method: ClassVar[str] = "list_register_updates"
     cursor: Cursor | None = None
     limit: PageSize = 20
     household: Code | None = None
+    update_id: UUID | None = None
 
 
 class CountRegisterUpdates(RegistryQuery[RegisterUpdateCount]):

@@ -77,6 +77,8 @@ def list_updates(database: Database, principal: Principal, query: ListRegisterUp
             .where(_is_in_grids(list_own_grids(connection, principal)))
             .order_by(_update.settled_at.desc().nulls_first(), _update.submitted_at, _update.update_id)
         )
+        if query.update_id is not None:
+            select = select.where(_update.update_id == query.update_id)
         if query.household is None:
             found = RegisterUpdates.fetch(connection, select.limit(query.limit + 1).offset(offset))
         else:

@@ -43,7 +43,7 @@ COMMANDS = (
 QUERIES = (
     queries.FindGridResidents(name="张", household="c02-g01-s01-d1-h101", with_facts=True),
     queries.RevealResidentPhone(person_id=_ID, emergency=True),
-    queries.ListRegisterUpdates(cursor="MjA", limit=50, household="c02-g01-s01-d1-h101"),
+    queries.ListRegisterUpdates(cursor="MjA", limit=50, household=_HOME, update_id=_ID),
     queries.CountRegisterUpdates(),
 )
 ANSWERS = (

@@ -137,6 +137,14 @@ def test_an_update_counts_once_it_is_confirmed_and_can_be_undone(estate, kind, g
     assert listed(estate)[0].reason == "确认错了"
 
 
+def test_a_single_update_is_listed_only_for_its_own_community(estate):
+    flower(estate)
+    submit(estate, "vacancy")
+    query = ListRegisterUpdates(update_id=submit(estate, "death", name=NAME))
+    assert [each.update_id for each in list_updates(estate, CLERK, query).items] == [query.update_id]
+    assert not list_updates(estate, FOREIGNER, query).items
+
+
 def test_a_waiting_death_pauses_visits_until_it_is_withdrawn_or_declined(estate):
     flower(estate)
     planned(estate)
