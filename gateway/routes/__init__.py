@@ -1,7 +1,20 @@
 """The routes of the HTTP API."""
 
 from gateway.operations import routes as operations
-from gateway.routes import desks, files, filters, guests, live, locks, media, messages, system, todos, uploads
+from gateway.routes import (
+    desks,
+    files,
+    filters,
+    guests,
+    history,
+    live,
+    locks,
+    media,
+    messages,
+    system,
+    todos,
+    uploads,
+)
 from gateway.routes.dispatch import department, officer, orders, reaching, responsibility, results, steering
 from gateway.routes.governance import (
     assemblies,
@@ -135,6 +148,7 @@ ALL = (
     announcements.routes,
     contacts.routes,
     people.routes,
+    history.routes,
     electors.routes,
     resident_lists.routes,
     own_data.routes,

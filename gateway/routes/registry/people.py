@@ -10,6 +10,7 @@ from flask import Response, request
 from contracts.registry.commands import facts, people
 from contracts.registry.commands.people import ImportRows, NoteCaller
 from contracts.registry.commands.sessions import ConfirmPhone, SignOutPerson
+from contracts.registry.queries.homes import GetHomeDetails
 from contracts.registry.queries.people import (
     CheckRows,
     FindCaller,
@@ -68,6 +69,7 @@ _PERSON = "/people/<uuid:person_id>"
 _EDITORS = only(Role.COMMITTEE, Role.CLERK)
 # The district only sees masked data.
 _READERS = only(Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
+_READERS_AND_WORKERS = only(Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR, Role.GRID_WORKER)
 # Members of an election committee are residents.
 _ROLL_READERS = only(Role.RESIDENT, Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
 _CENTRE = only(Role.DISPATCHER, Role.INSPECTOR)
@@ -82,6 +84,7 @@ _HOUSEHOLD = "c02-g01-s01-d1-h101"
 routes.query("/people", ListPersons, _READERS, problems=_PAGE)
 routes.query("/units", ListUnits, _READERS, problems=_PAGE)
 routes.query("/homes", ListHomes, _READERS, problems=("not_found",))
+routes.query("/homes/details", GetHomeDetails, _READERS_AND_WORKERS, problems=("not_found",))
 routes.query(_PERSON, GetPerson, _READERS, problems=("not_found",))
 routes.query(f"{_PERSON}/reveals", ListReveals, _READERS, problems=("not_found",))
 routes.command(

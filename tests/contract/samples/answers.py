@@ -37,6 +37,7 @@ from tests.contract.samples import (
     elections,
     electors,
     erasure,
+    history,
     hotline,
     incidents,
     nearby,
@@ -316,6 +317,7 @@ _PUBLISHED = PublishedCase(
 
 ANSWERS = {
     "registry": (
+        *history.ANSWERS,
         erasure.DUE,
         *people.ANSWERS,
         own_data.RECORD,
@@ -399,6 +401,7 @@ ANSWERS = {
         *applications.ANSWERS,
         *incidents.ANSWERS,
         *outcomes.ANSWERS,
+        history.PART,
         *conclusions.ANSWERS,
         *erasure.ANSWERS,
         *review.ANSWERS,
