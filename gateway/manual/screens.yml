@@ -22,8 +22,7 @@
 /apply/:id: resident#applications-mediation-and-petitions
 /mediations/:id: resident#applications-mediation-and-petitions
 /courtyard/:id: { resident: resident#have-a-say, others: committee#small-matters }
-/desk/window: &window { clerk: clerk#the-one-window, others: hotline#taking-a-call }
-/desk/calls: *window
+/desk/window: { clerk: clerk#the-one-window, others: hotline#taking-a-call }
 /desk/applications: clerk#applications
 /desk/conference: { committee: committee#the-joint-conference, others: dispatcher#the-joint-conference }
 /desk/urging: { inspector: head#supervising-a-case, others: dispatcher#urging-and-supervising }
@@ -69,7 +68,8 @@
 /desk/imports: clerk#importing-residents
 /desk/papers: clerk#paper-ballots
 /desk/canvasses: clerk#door-to-door-checks
-/desk/community: { committee: committee#announcements, others: clerk#numbers-and-opening-hours }
+/desk/community: clerk#numbers-and-opening-hours
+/desk/public-reports: committee#reports-to-residents
 /office/:id: { resident: taking-office#collecting-your-account, others: taking-office#the-handover }
 /books/:id: taking-office#the-supervisory-committee
 /party: clerk#party-work
@@ -88,7 +88,7 @@
 /desk/automatic: dispatcher#automatic-dispatch
 /desk/incidents: incident#the-page
 /desk/approvals: dispatcher#returns-extensions-and-suspensions
-/desk/announcements: dispatcher#announcements
+/desk/announcements: { dispatcher: dispatcher#announcements, others: committee#announcements }
 /desk/duty-list: dispatcher#duty-list
 /desk/danger-rules: dispatcher#danger-rules
 /orders: department#find-an-order
@@ -98,9 +98,7 @@
 /cockpit: head#how-things-stand
 /cockpit/wall: head#how-things-stand
 /cockpit/review: head#the-monday-meeting
-/desk/report: head#the-monday-meeting
 /cockpit/recurring: head#recurring-problems
-/desk/recurring: head#recurring-problems
 /desk/setup: operator#going-live
 /accounts: operator#accounts
 /desk/updates: clerk#confirming-updates
@@ -109,7 +107,6 @@
 /desk/operations: operator#when-something-is-wrong
 /desk/history: operator#a-previous-systems-cases
 /desk/cases: cases#finding
-/desk/handed: cases#finding
 /security: staff#signing-in
 /invitation: staff#signing-in
 /second-factor: staff#signing-in

@@ -2,7 +2,6 @@ import { expect, test, vi } from 'vitest'
 import { h, nextTick, reactive } from 'vue'
 import UpdateFields from '../src/care/updates/UpdateFields.vue'
 import { checkValues, toValues } from '../src/care/updates/updates'
-import { findDeskName } from '../src/desk/desks'
 import Residents from '../src/phone/residents/Residents.vue'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
@@ -15,10 +14,6 @@ test('a number with a digit missing is refused before the form closes', () => {
   const check = (phone: string) => () => checkValues(toValues({ kind: 'move_in', phone }))
   for (const phone of ['', '+86 199 0000 0077', '(0353)2021234']) expect(check(phone)).not.toThrow()
   expect(check('1990000007')).toThrow(/11/)
-})
-
-test('a page without a tab belongs to its parent’s', () => {
-  expect(findDeskName('/desk/updates')).toBe('people')
 })
 
 test('a worker browses her buildings, and finds a newcomer who awaits confirmation', async () => {

@@ -15,3 +15,4 @@ export const secondFactor: Page = () => import('../desk/accounts/SecondFactor.vu
 export const count: Page = () => import('../decisions/boxes/CountScreen.vue')
 export const recount: Page = () => import('../decisions/recount/Recount.vue')
 export const apply: Page = () => import('../phone/apply/ApplyPage.vue')
+export const deskFrame: Page = () => import('../desk/frame/PhonePage.vue')

@@ -1,7 +1,7 @@
 import { computed, type Component } from 'vue'
 import { requestEarly } from '../api/query'
 import { url } from '../api/routes'
-import { hasDesk, id, lazyPage, pathSegments, wideScreen, type Page } from '../router/router'
+import { deskFrame, hasDesk, id, lazyPage, pathSegments, wideScreen, type Page } from '../router/router'
 import { loadLocal } from '../storage/store'
 import type * as OccasionalPages from './occasionalPages'
 
@@ -80,6 +80,7 @@ const PAGES: Record<string, Page> = {
   '/recount': occasional('recount'),
   '/recount/:id': occasional('recount'),
 }
+deskFrame.value = lazyPage(occasional('deskFrame'))
 /** Routes that differ for desk staff on a wide screen. */
 const WIDE_SCREEN_PAGES: Record<string, Page> = { '/': desk }
 /** Pages that need no sign-in. */

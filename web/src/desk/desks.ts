@@ -1,168 +1,228 @@
-import type { Component } from 'vue'
+import type { Page } from '../router/router'
 import { hasRole } from '../session/session'
 import type { t } from './frame/words'
 
-/** A desk page and its tab. Without `page`, the tab links to a page of the phone layout. */
+export type SectionName = keyof typeof t.sections
+
+/** A page of the desk. Without `page`, it is a link to a page that `app/routes.ts` lists. */
 export interface Desk {
-  name: keyof typeof t.desks
   to: string
-  /** The roles that see the tab; none for a page without a tab of its own. The server enforces permissions. */
-  roles: readonly string[]
-  page?: () => Promise<{ default: Component }>
+  /** The name of its tab. A page without one is reached from another page. */
+  name?: keyof typeof t.desks
+  /** The roles that see the tab. The server enforces permissions. */
+  roles?: readonly string[]
+  page?: Page
 }
 
-const STAFF_ROLES = [
-  'grid_worker',
-  'clerk',
-  'hotline',
-  'committee',
-  'dispatcher',
-  'department',
-  'archivist',
-  'inspector',
-  'operator',
-]
-const DISTRICT_ROLES = ['dispatcher', 'archivist', 'inspector', 'operator']
+const COMMUNITY = ['clerk', 'committee']
+const CENTRE = ['dispatcher', 'inspector']
+const DISTRICT = [...CENTRE, 'archivist', 'operator']
+const CASE_READERS = [...COMMUNITY, ...DISTRICT, 'department', 'grid_worker']
 
-/** In tab order; `frame/tabs.ts` shows six. A user's first desk is their start page. */
-const DESKS: readonly Desk[] = [
-  { name: 'triage', to: '/desk/triage', roles: ['dispatcher'], page: () => import('./triage/Triage.vue') },
-  { name: 'orders', to: '/desk/orders', roles: ['department'], page: () => import('./orders/Orders.vue') },
-  { name: 'approvals', to: '/desk/approvals', roles: ['dispatcher'], page: () => import('./approvals/Approvals.vue') },
-  { name: 'visits', to: '/desk/visits', roles: ['clerk'], page: () => import('./visits/Visits.vue') },
-  { name: 'window', to: '/desk/window', roles: ['clerk', 'hotline'], page: () => import('./window/Window.vue') },
-  { name: 'checks', to: '/desk/checks', roles: ['grid_worker'], page: () => import('./visits/Checks.vue') },
-  { name: 'reporting', to: '/', roles: ['grid_worker'] },
-  { name: 'archive', to: '/desk/archive', roles: ['archivist'], page: () => import('./archive/Archive.vue') },
-  { name: 'cockpit', to: '/cockpit', roles: ['inspector'], page: () => import('./cockpit/Cockpit.vue') },
-  { name: 'visits', to: '/desk/visits', roles: ['inspector'], page: () => import('./visits/Visits.vue') },
-  {
-    name: 'conference',
-    to: '/desk/conference',
-    roles: ['dispatcher', 'archivist', 'inspector'],
-    page: () => import('./conference/Conference.vue'),
-  },
-  {
-    name: 'announcements',
-    to: '/desk/announcements',
-    roles: ['dispatcher'],
-    page: () => import('./announcements/Announcements.vue'),
-  },
-  { name: 'decisions', to: '/desk/decisions', roles: ['committee'], page: () => import('./decisions/Decisions.vue') },
-  {
-    name: 'conference',
-    to: '/desk/conference',
-    roles: ['committee'],
-    page: () => import('./conference/Conference.vue'),
-  },
-  // A community's own work.
-  { name: 'orders', to: '/desk/orders', roles: ['clerk', 'committee'], page: () => import('./orders/Orders.vue') },
-  {
-    name: 'people',
-    to: '/people',
-    roles: ['clerk', 'committee', 'dispatcher', 'inspector'],
-    page: () => import('./people/People.vue'),
-  },
-  { name: 'tickets', to: '/desk/tickets', roles: ['hotline'], page: () => import('./tickets/Tickets.vue') },
-  { name: 'papers', to: '/desk/papers', roles: ['clerk'], page: () => import('./decisions/papers/Papers.vue') },
-  { name: 'accounts', to: '/accounts', roles: ['operator'], page: () => import('./accounts/Accounts.vue') },
-  {
-    name: 'operations',
-    to: '/desk/operations',
-    roles: ['operator'],
-    page: () => import('./operations/Operations.vue'),
-  },
-  { name: 'reference', to: '/reference', roles: ['operator'], page: () => import('./reference/Reference.vue') },
-  { name: 'setup', to: '/desk/setup', roles: ['operator'], page: () => import('./setup/Setup.vue') },
-  {
-    name: 'imports',
-    to: '/desk/imports',
-    roles: ['clerk', 'committee', 'operator'],
-    page: () => import('./imports/Imports.vue'),
-  },
-  {
-    name: 'grids',
-    to: '/desk/grids',
-    roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'operator'],
-    page: () => import('./grids/Grids.vue'),
-  },
-  {
-    name: 'community',
-    to: '/desk/community',
-    roles: ['clerk', 'committee', 'inspector'],
-    page: () => import('./community/Community.vue'),
-  },
-  {
-    name: 'organisation',
-    to: '/desk/organisation',
-    roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'department'],
-    page: () => import('./organisation/Organisation.vue'),
-  },
-  { name: 'cockpit', to: '/cockpit', roles: DISTRICT_ROLES, page: () => import('./cockpit/Cockpit.vue') },
-  { name: 'cockpit', to: '/cockpit/review', roles: [], page: () => import('./report/Report.vue') },
-  { name: 'cockpit', to: '/cockpit/recurring', roles: [], page: () => import('./cockpit/recurring/Problems.vue') },
-  { name: 'cockpit', to: '/desk/duty-list', roles: [], page: () => import('./danger/DutyList.vue') },
-  { name: 'cockpit', to: '/desk/report', roles: [], page: () => import('./report/ReportRedirect.vue') },
-  { name: 'urging', to: '/desk/urging', roles: ['dispatcher', 'inspector'], page: () => import('./urging/Urging.vue') },
-  { name: 'elections', to: '/desk/elections', roles: ['dispatcher'], page: () => import('./elections/Elections.vue') },
-  { name: 'phones', to: '/desk/phones', roles: ['inspector'], page: () => import('./phones/Phones.vue') },
-  {
-    name: 'signIns',
-    to: '/desk/sign-ins',
-    roles: ['operator', 'inspector'],
-    page: () => import('./signIns/SignIns.vue'),
-  },
-  // Reached from the triage desk and from the reference data.
-  { name: 'reference', to: '/desk/danger-rules', roles: [], page: () => import('./danger/DangerRules.vue') },
-  // Reached from the triage desk.
-  { name: 'triage', to: '/desk/automatic', roles: [], page: () => import('./automatic/Automatic.vue') },
-  { name: 'triage', to: '/desk/incidents', roles: [], page: () => import('./incidents/Incidents.vue') },
-  // Reached from the decisions.
-  {
-    name: 'decisions',
-    to: '/desk/courtyard',
-    roles: [],
-    page: () => import('./decisions/consultation/Courtyards.vue'),
-  },
-  // Reached from the register.
-  { name: 'people', to: '/desk/canvasses', roles: [], page: () => import('./canvass/Canvasses.vue') },
-  { name: 'people', to: '/desk/updates', roles: [], page: () => import('./updates/Updates.vue') },
-  // Reached from the imports.
-  { name: 'imports', to: '/desk/history', roles: [], page: () => import('./tickets/HistoryImports.vue') },
-  { name: 'window', to: '/desk/calls', roles: [], page: () => import('./calls/RedirectToWindow.vue') },
-  // Reached from the service counter ("window").
-  { name: 'window', to: '/desk/applications', roles: [], page: () => import('./window/Applications.vue') },
-  { name: 'window', to: '/desk/hearings', roles: [], page: () => import('./decisions/hearing/Hearings.vue') },
-  { name: 'window', to: '/desk/questions', roles: [], page: () => import('./calls/FindQuestions.vue') },
-  // On a projector, without tabs.
-  { name: 'decisions', to: '/desk/floor', roles: [], page: () => import('./decisions/hearing/ProjectorScreen.vue') },
-  // On a wall, without tabs.
-  { name: 'cockpit', to: '/cockpit/wall', roles: [], page: () => import('./cockpit/Wall.vue') },
-  {
-    name: 'cases',
-    to: '/desk/cases',
-    roles: STAFF_ROLES.filter(role => role !== 'hotline'),
-    page: () => import('./cases/CaseTable.vue'),
-  },
-  {
-    name: 'recurring',
-    to: '/desk/recurring',
-    roles: ['committee'],
-    page: () => import('./cockpit/recurring/Problems.vue'),
-  },
-  {
-    name: 'search',
-    to: '/desk/search',
-    roles: ['hotline'],
-    page: () => (hasRole('hotline') ? import('./search/FindCalls.vue') : import('./cases/RedirectToTable.vue')),
-  },
-  { name: 'cases', to: '/desk/handed', roles: [], page: () => import('./cases/RedirectToTable.vue') },
-]
+/** The entries of the sidebar, each with its pages in the order of their tabs. */
+const SECTIONS: Record<SectionName, readonly Desk[]> = {
+  todo: [
+    { name: 'todo', to: '/desk', roles: [...CASE_READERS, 'hotline'], page: () => import('./triage/Triage.vue') },
+    { to: '/desk/triage', page: () => import('./triage/Triage.vue') },
 
-export const availableDesks = (): Desk[] => DESKS.filter(({ roles }) => roles.some(hasRole))
+    { to: '/desk/approvals', page: () => import('./approvals/Approvals.vue') },
+    { to: '/desk/visits', page: () => import('./visits/Visits.vue') },
+    { to: '/desk/checks', page: () => import('./visits/Checks.vue') },
+    { to: '/desk/archive', page: () => import('./archive/Archive.vue') },
+    { to: '/desk/updates', page: () => import('./updates/Updates.vue') },
+  ],
+  intake: [
+    { name: 'window', to: '/desk/window', roles: ['clerk', 'hotline'], page: () => import('./window/Window.vue') },
+    {
+      name: 'applications',
+      to: '/desk/applications',
+      roles: ['clerk'],
+      page: () => import('./window/Applications.vue'),
+    },
+    { name: 'tickets', to: '/desk/tickets', roles: ['hotline'], page: () => import('./tickets/Tickets.vue') },
+    { name: 'reporting', to: '/report', roles: ['grid_worker'] },
+    { to: '/desk/questions', page: () => import('./calls/FindQuestions.vue') },
+    { to: '/desk/search', page: () => import('./search/FindCalls.vue') },
+  ],
+  cases: [
+    { name: 'cases', to: '/desk/cases', roles: CASE_READERS, page: () => import('./cases/CaseTable.vue') },
+    {
+      name: 'orders',
+      to: '/desk/orders',
+      roles: [...COMMUNITY, 'department'],
+      page: () => import('./orders/Orders.vue'),
+    },
+    { name: 'urging', to: '/desk/urging', roles: CENTRE, page: () => import('./urging/Urging.vue') },
+    {
+      name: 'conference',
+      to: '/desk/conference',
+      roles: [...CENTRE, 'archivist', 'committee'],
+      page: () => import('./conference/Conference.vue'),
+    },
+    {
+      name: 'incidents',
+      to: '/desk/incidents',
+      roles: [...CENTRE, ...COMMUNITY],
+      page: () => import('./incidents/Incidents.vue'),
+    },
+  ],
+  residents: [
+    { name: 'people', to: '/people', roles: [...COMMUNITY, ...CENTRE], page: () => import('./people/People.vue') },
+    { name: 'canvasses', to: '/desk/canvasses', roles: ['clerk'], page: () => import('./canvass/Canvasses.vue') },
+    {
+      name: 'announcements',
+      to: '/desk/announcements',
+      roles: [...COMMUNITY, 'dispatcher'],
+      page: () => import('./announcements/Announcements.vue'),
+    },
+    { name: 'phones', to: '/desk/phones', roles: ['inspector'], page: () => import('./phones/Phones.vue') },
+  ],
+  decisions: [
+    { name: 'decisions', to: '/desk/decisions', roles: ['committee'], page: () => import('./decisions/Decisions.vue') },
+    {
+      name: 'courtyard',
+      to: '/desk/courtyard',
+      roles: ['committee'],
+      page: () => import('./decisions/consultation/Courtyards.vue'),
+    },
+    {
+      name: 'hearings',
+      to: '/desk/hearings',
+      roles: ['clerk'],
+      page: () => import('./decisions/hearing/Hearings.vue'),
+    },
+    { name: 'papers', to: '/desk/papers', roles: ['clerk'], page: () => import('./decisions/papers/Papers.vue') },
+    {
+      name: 'elections',
+      to: '/desk/elections',
+      roles: ['dispatcher'],
+      page: () => import('./elections/Elections.vue'),
+    },
+    {
+      name: 'publicReports',
+      to: '/desk/public-reports',
+      roles: [...COMMUNITY, 'inspector'],
+      page: () => import('./community/PublicReports.vue'),
+    },
+    // For a projector, without the frame.
+    { to: '/desk/floor', page: () => import('./decisions/hearing/ProjectorScreen.vue') },
+  ],
+  figures: [
+    { name: 'cockpit', to: '/cockpit', roles: DISTRICT, page: () => import('./cockpit/Cockpit.vue') },
+    { name: 'review', to: '/cockpit/review', roles: DISTRICT, page: () => import('./report/Report.vue') },
+    {
+      name: 'community',
+      to: '/desk/community',
+      roles: [...COMMUNITY, 'inspector'],
+      page: () => import('./community/Community.vue'),
+    },
+    {
+      name: 'recurring',
+      to: '/cockpit/recurring',
+      roles: [...DISTRICT, 'committee'],
+      page: () => import('./cockpit/recurring/Problems.vue'),
+    },
+    // For a wall, without the frame.
+    { to: '/cockpit/wall', page: () => import('./cockpit/Wall.vue') },
+  ],
+  settings: [
+    { name: 'setup', to: '/desk/setup', roles: ['operator'], page: () => import('./setup/Setup.vue') },
+    { name: 'accounts', to: '/accounts', roles: ['operator'], page: () => import('./accounts/Accounts.vue') },
+    { name: 'reference', to: '/reference', roles: ['operator'], page: () => import('./reference/Reference.vue') },
+    {
+      name: 'organisation',
+      to: '/desk/organisation',
+      roles: [...COMMUNITY, ...CENTRE, 'department'],
+      page: () => import('./organisation/Organisation.vue'),
+    },
+    {
+      name: 'grids',
+      to: '/desk/grids',
+      roles: [...COMMUNITY, ...CENTRE, 'operator'],
+      page: () => import('./grids/Grids.vue'),
+    },
+    {
+      name: 'imports',
+      to: '/desk/imports',
+      roles: [...COMMUNITY, 'operator'],
+      page: () => import('./imports/Imports.vue'),
+    },
+    { name: 'history', to: '/desk/history', roles: ['operator'], page: () => import('./tickets/HistoryImports.vue') },
+    {
+      name: 'automatic',
+      to: '/desk/automatic',
+      roles: ['dispatcher'],
+      page: () => import('./automatic/Automatic.vue'),
+    },
+    {
+      name: 'dangerRules',
+      to: '/desk/danger-rules',
+      roles: [...CENTRE, 'operator'],
+      page: () => import('./danger/DangerRules.vue'),
+    },
+    {
+      name: 'dutyList',
+      to: '/desk/duty-list',
+      roles: [...CENTRE, 'operator'],
+      page: () => import('./danger/DutyList.vue'),
+    },
+    {
+      name: 'operations',
+      to: '/desk/operations',
+      roles: ['operator'],
+      page: () => import('./operations/Operations.vue'),
+    },
+    {
+      name: 'signIns',
+      to: '/desk/sign-ins',
+      roles: ['operator', 'inspector'],
+      page: () => import('./signIns/SignIns.vue'),
+    },
+  ],
+}
 
-/** Return the name of the tab that a page belongs to. */
-export const findDeskName = (path: string): Desk['name'] | undefined => DESKS.find(({ to }) => to === path)?.name
+/** The sections of pages that `app/routes.ts` lists, by their path's first segment. */
+const SECTION_BY_SEGMENT: Record<string, SectionName> = {
+  cases: 'cases',
+  orders: 'cases',
+  people: 'residents',
+  canvasses: 'residents',
+  elections: 'decisions',
+  office: 'decisions',
+  votes: 'decisions',
+  disputes: 'intake',
+  errands: 'intake',
+  cards: 'intake',
+}
+
+const SECTION_NAMES = Object.keys(SECTIONS) as SectionName[]
+
+export type Tab = Desk & Required<Pick<Desk, 'name'>>
+
+/** Return the tabs that the user has in a section. */
+export const listTabs = (section: SectionName): Tab[] =>
+  SECTIONS[section].filter((desk): desk is Tab => !!desk.name && !!desk.roles?.some(hasRole))
+
+/** Return the user's entries of the sidebar. Each opens its first tab. */
+export const listSections = (): { name: SectionName; to: string }[] =>
+  SECTION_NAMES.flatMap(name =>
+    listTabs(name)
+      .slice(0, 1)
+      .map(({ to }) => ({ name, to })),
+  )
+
+export const findSection = (path: string): SectionName | undefined =>
+  SECTION_NAMES.find(name => SECTIONS[name].some(({ to }) => to === path)) ?? SECTION_BY_SEGMENT[path.split('/')[1]!]
 
 /** Return the loader of the page at a path. Roles are not checked: the page shows the server's refusal. */
-export const findDeskPage = (path: string): Desk['page'] | undefined => DESKS.find(({ to }) => to === path)?.page
+export const findDeskPage = (path: string): Page | undefined =>
+  Object.values(SECTIONS)
+    .flat()
+    .find(({ to }) => to === path)?.page
+
+/** Return where the user's day begins. */
+export function findHome(): string {
+  if (['clerk', 'committee', 'dispatcher', 'department', 'archivist'].some(hasRole)) return '/desk'
+  if (hasRole('inspector')) return '/cockpit'
+  return hasRole('hotline') ? '/desk/window' : '/desk'
+}

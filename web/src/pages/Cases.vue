@@ -2,8 +2,7 @@
 import { defineAsyncComponent, ref } from 'vue'
 import { useListQuery } from '../api/query'
 import { url } from '../api/routes'
-import { availableDesks } from '../desk/desks'
-import { splitTabs } from '../desk/frame/tabs'
+import { listSections } from '../desk/desks'
 import { t as deskWords } from '../desk/frame/words'
 import ChoiceField from '../forms/ChoiceField.vue'
 import CaseRows from '../phone/CaseRows.vue'
@@ -20,15 +19,14 @@ const WaitingHandover = defineAsyncComponent(() => import('../elections/office/W
 const stage = ref('')
 const search = ref('')
 const casesQuery = useListQuery(() => url('/cases', { state: stage.value || null, q: search.value || null }))
-/** The desk pages to link to, except cases and orders, for which the phone has its own tabs. */
-const desks = splitTabs(availableDesks()).tabs.filter(({ name }) => !['cases', 'orders'].includes(name))
+const sections = listSections()
 </script>
 
 <template>
   <Frame>
     <WaitingHandover v-if="hasRole('committee')" />
-    <section v-if="desks.length" class="wrap desks" :aria-label="deskWords.desk">
-      <a v-for="each in desks" :key="each.to" class="button" :href="each.to">{{ deskWords.desks[each.name] }}</a>
+    <section class="wrap desks" :aria-label="deskWords.desk">
+      <a v-for="each in sections" :key="each.to" class="button" :href="each.to">{{ deskWords.sections[each.name] }}</a>
     </section>
     <h1>{{ words.cases }}</h1>
     <SearchField v-model="search" :label="words.casesFind" />

@@ -1,34 +1,28 @@
 <script setup lang="ts">
 import { api } from '../api/client'
-import { availableDesks, findDeskPage } from '../desk/desks'
-import { splitTabs } from '../desk/frame/tabs'
+import { findDeskPage, findHome, listSections } from '../desk/desks'
+import { findNewAddress } from '../desk/moved'
 import { navigate, lazyPage, path } from '../router/router'
 import { hasRole } from '../session/session'
 
-// Shows the desk page for the URL. Other URLs redirect to an unfinished setup, or to the first tab with work.
+// Shows the desk page for the URL. An old URL leads to its new place, and any other to the user's first page.
 
 const address = path.value.replace(/\/$/, '')
-const loadPage = findDeskPage(address)
+const newAddress = findNewAddress(address, location.hash.slice(1))
+const isStaff = listSections().length > 0
+const loadPage = isStaff && !newAddress && findDeskPage(address)
 const page = loadPage && lazyPage(loadPage)
 const Home = lazyPage(() => import('./Home.vue'))
-const tabs = splitTabs(availableDesks()).tabs
-const TIMEOUT_S = 2
 
-async function redirectToWork() {
-  const [counts, setup] = await Promise.all([
-    api.get('/desks', { timeoutS: TIMEOUT_S }).catch(() => null),
-    hasRole('operator') ? api.get('/setup').catch(() => null) : null,
-  ])
-  if (setup && !setup.ready) return navigate('/desk/setup', 'replaceState')
-  const desksWithWork = new Set<string>(counts?.items.filter(({ waiting }) => waiting).map(({ desk }) => desk))
-  // A committee begins at its own page: the community's orders are mainly its clerks' work.
-  if (hasRole('committee')) desksWithWork.add('decisions')
-  navigate((tabs.find(({ name }) => desksWithWork.has(name)) ?? tabs[0]!).to, 'replaceState')
+async function goHome() {
+  const setup = hasRole('operator') ? await api.get('/setup').catch(() => null) : null
+  navigate(setup && !setup.ready ? '/desk/setup' : findHome(), 'replaceState')
 }
-if (!page && tabs.length) void redirectToWork()
+if (newAddress) navigate(newAddress, 'replaceState')
+else if (isStaff && !page) void goHome()
 </script>
 
 <template>
   <component :is="page" v-if="page" />
-  <Home v-else-if="!tabs.length" />
+  <Home v-else-if="!isStaff" />
 </template>

@@ -2,7 +2,7 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { isInsideWechat } from '../lib/capabilities'
 import { connection, entries, refused, resumeEntry, flushOutbox, waiting } from '../outbox/outbox'
-import { path } from '../router/router'
+import { deskFrame, hasDesk, path, wideScreen } from '../router/router'
 import { account, hasRole, places, renewing } from '../session/session'
 import { isAtRisk } from '../storage/store'
 import ManualLink from '../ui/ManualLink.vue'
@@ -12,6 +12,7 @@ import UnreadBadge from './home/UnreadBadge.vue'
 /** The layout of every phone page: header, connection notices and tab bar. */
 defineProps<{ back?: string; wide?: boolean }>()
 
+const isAtDesk = hasDesk.value && wideScreen.matches
 const PendingDangers = defineAsyncComponent(() => import('../danger/PendingDangers.vue'))
 
 /** A signed-out visitor goes back to the page of the QR code that they scanned, if any. */
@@ -56,7 +57,8 @@ function tabsForRole(): (keyof typeof ICONS)[] {
 </script>
 
 <template>
-  <div class="frame" :data-wide="wide || undefined">
+  <component :is="deskFrame" v-if="isAtDesk" :back="back" :wide="wide"><slot /></component>
+  <div v-else class="frame" :data-wide="wide || undefined">
     <header class="place soft unprinted">
       <a v-if="back" :href="back === '/' && !account ? visitorHomePath : back" class="back">‹ {{ words.back }}</a>
       <template v-else>

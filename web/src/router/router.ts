@@ -7,6 +7,9 @@ export const wideScreen = matchMedia('(min-width: 60rem)')
 /** Whether the signed-in user works at a desk. */
 export const hasDesk = shallowRef(false)
 
+/** The frame that phone pages get instead of their own, for desk staff on a wide screen. The app sets it. */
+export const deskFrame = shallowRef<Component>()
+
 /** Wrap a lazily loaded page, with an error page in case loading fails. */
 export const lazyPage = (loader: Page): Component => defineAsyncComponent({ loader, errorComponent: NotLoaded })
 

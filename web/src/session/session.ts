@@ -146,7 +146,7 @@ export async function startSession(who: Account, { locked = false } = {}): Promi
   account.value = who
   hasDesk.value = !who.roles.some(role => ROLES_WITHOUT_DESK.includes(role))
   // An operator has no use for the report form.
-  if (who.roles.join() === 'operator' && ['/', '/signed-in'].includes(path.value)) navigate('/desk')
+  if (who.roles.join() === 'operator' && ['/', '/signed-in'].includes(path.value)) navigate('/desk/start')
   renewing.value = false
   isLocked.value = locked
   sessionStorage.removeItem('farewell')

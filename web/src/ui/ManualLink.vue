@@ -1,12 +1,8 @@
 <script setup lang="ts">
-import { path } from '../router/router'
-import { account } from '../session/session'
-import { inChinese, words } from '../words/words'
+import { words } from '../words/words'
+import { manualUrl } from './manual'
 
-// Opens the manual in a tab of its own, so that nothing typed is lost. The gateway knows each screen's section.
-
-const manualUrl = () =>
-  `/public/manual/?screen=${path.value}&roles=${account.value?.roles.join() ?? ''}&lang=${inChinese() ? 'zh' : 'en'}`
+// Opens the manual in a tab of its own, so that nothing typed is lost.
 </script>
 
 <template>

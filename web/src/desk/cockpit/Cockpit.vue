@@ -6,7 +6,6 @@ import { hasRole } from '../../session/session'
 import { addDays } from '../../time/calendar'
 import { formatTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import { dark } from '../../ui/theme'
 import Frame from '../Frame.vue'
 import CockpitTabs from './CockpitTabs.vue'
 import DailyChart from './DailyChart.vue'
@@ -44,7 +43,6 @@ const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], M
         <CockpitTabs />
         <p v-if="overview" class="soft" role="status">{{ t.asOf(formatTime(overview.at)) }}</p>
         <div class="ways">
-          <button type="button" class="button plain" :aria-pressed="dark" @click="dark = !dark">{{ t.night }}</button>
           <a v-if="hasDutyList" href="/desk/duty-list" class="button plain">{{ t.dutyList }}</a>
           <a href="/cockpit/wall" class="button">{{ t.wall }}</a>
         </div>

@@ -1,8 +1,6 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
-  title: '社区生活',
-  parts: { life: '概况和设施', notices: '给居民发通知', report: '居务公开报告' } as Record<string, string>,
   warnings: {
     small_centre: '服务中心不足100平方米。请核对下面登记的用房，或向区里申请调剂。',
     offices_exceed_activity: '办公用房比居民活动用房还大。请核对下面登记的用房，或腾出房间给居民使用。',
@@ -57,8 +55,6 @@ const en: typeof zh = {
   officeLocation: 'Where',
   noNumber: 'No number yet',
   saveOffice: 'Save',
-  title: 'Community life',
-  parts: { life: 'Overview', notices: 'Announcements', report: 'Reports to residents' },
   warnings: {
     small_centre:
       'The service centre has less than 100 m². Check the rooms listed below, or ask the district for more space.',

@@ -75,19 +75,6 @@ function confirmSignOut() {
       <li v-if="isStaff">
         <a href="/security">{{ t.security }}</a>
       </li>
-      <li v-if="hasRole('operator')">
-        <a href="/accounts">{{ t.staffAccounts }}</a>
-      </li>
-      <li v-if="hasRole('operator')">
-        <a href="/reference">{{ t.referenceData }}</a>
-      </li>
-      <li v-if="hasRole('hotline') || hasRole('clerk')">
-        <a href="/desk/window">{{ t.calls }}</a>
-      </li>
-      <li v-if="hasRole('clerk') || hasRole('committee')">
-        <a href="/people">{{ t.residents }}</a>
-        <a href="/people#file">{{ t.importFile }}</a>
-      </li>
     </ul>
     <Sessions v-if="!isWindowSession" />
     <p v-if="waiting.length" class="soft">{{ t.signOutWaits(waiting.length) }}</p>

@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import KeyCap from '../ui/KeyCap.vue'
-import { activeShortcuts } from '../ui/keys'
+import KeyCap from '../../ui/KeyCap.vue'
+import { activeShortcuts } from '../../ui/keys'
+import { manualUrl } from '../../ui/manual'
+import { t } from './words'
 
 /** The current page's keyboard shortcuts. If two share a key, only the first applies. */
 const distinctShortcuts = computed(() =>
@@ -12,6 +14,9 @@ const distinctShortcuts = computed(() =>
 </script>
 
 <template>
+  <p>
+    <a class="button" :href="manualUrl()" target="_blank">{{ t.openManual }}</a>
+  </p>
   <dl>
     <div v-for="shortcut in distinctShortcuts" :key="shortcut.keys.join()">
       <dt><KeyCap :of="shortcut.keys.join('+')" alone /></dt>
