@@ -51,6 +51,7 @@ class UnreachedPerson(msgspec.Struct, frozen=True, kw_only=True):
     address: str
     phone: str | None
     result: CanvassResult | None
+    person_id: UUID | None = None
 
 
 class UnreachedPeople(msgspec.Struct, frozen=True, kw_only=True):

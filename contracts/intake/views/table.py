@@ -8,16 +8,22 @@ from msgspec import UNSET, UnsetType
 
 from contracts.categories import Meaning
 from contracts.intake.views.cases import CaseSummary
+from contracts.vocabulary import Building
 
 MAX_EXPORTED_CASES = 100_000
 EXPORT_BATCH_SIZE = 500
 
 
 class TableRow(CaseSummary, frozen=True, kw_only=True):
-    """A case in the table. In the list for a rate, `counts` says whether it is in the numerator."""
+    """A case in the table. In the list for a rate, `counts` says whether it is in the numerator.
+
+    `building` and `household` are None if the caller may not know the exact place.
+    """
 
     order_id: UUID | None = None
     counts: bool | None = None
+    building: Building | None = None
+    household: str | None = None
 
 
 class TablePage(msgspec.Struct, frozen=True, kw_only=True):

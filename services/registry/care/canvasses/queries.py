@@ -262,6 +262,7 @@ def _build_target_views(
         CanvassTargetView(
             target_id=each.target_id,
             building=each.building,
+            household=each.household,
             address=addresses[each.household or each.building],
             person=people.get(each.person_id),
             premises=each.premises,

@@ -180,7 +180,13 @@ def _reveal_person(target: Target, canvass: Canvass, uow: UnitOfWork) -> Unreach
     person = decrypt_person(reads.find_person(uow.connection, target.person_id), get_person_settings().vault)
     door = target.household or target.building
     address = rounds.load_addresses(uow.connection, {door})[door].zh
-    return UnreachedPerson(name=person.name, address=address, phone=person.phone, result=_get_result(target))
+    return UnreachedPerson(
+        name=person.name,
+        address=address,
+        phone=person.phone,
+        result=_get_result(target),
+        person_id=target.person_id,
+    )
 
 
 def _build_roll_call(message: StartRollCall, uow: UnitOfWork) -> Canvass:

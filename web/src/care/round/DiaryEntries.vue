@@ -2,6 +2,7 @@
 import { api } from '../../api/client'
 import { loadCopy } from '../../api/copies'
 import type { DiaryEntryView, Doorsteps, EntryVersionView } from '../../api/types'
+import RegisterLink from '../../district/RegisterLink.vue'
 import { enqueue } from '../../outbox/outbox'
 import { navigateWithPrefill } from '../../place/prefill'
 import { navigate } from '../../router/router'
@@ -65,7 +66,7 @@ async function reportAsCase({ entry_id: id, heard, household, address, confident
             class="label"
             :class="{ withdrawn: entry.withdrawn_at }"
           >
-            {{ localized(entry.address) }}
+            <RegisterLink :household="entry.household">{{ localized(entry.address) }}</RegisterLink>
           </p>
           <p :class="{ withdrawn: entry.withdrawn_at }">{{ describeVisit(entry) }}</p>
           <p v-if="entry.speaker" class="soft">{{ describeSpeaker(entry) }}</p>

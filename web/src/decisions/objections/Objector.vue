@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
+import RegisterLink from '../../district/RegisterLink.vue'
 
 /** Shows an objector's masked name, linked to their record. */
 const props = defineProps<{ id: string }>()
@@ -10,6 +11,6 @@ const person = useQuery(() => url('/people/{person_id}', { person_id: props.id }
 <template>
   <template v-if="person">
     ·
-    <a :href="`/people#${id}`">{{ person.name }}</a>
+    <RegisterLink :person="id">{{ person.name }}</RegisterLink>
   </template>
 </template>

@@ -5,6 +5,7 @@ import { HomeSearchLimits } from '../../api/lengths'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
+import RegisterLink from '../../district/RegisterLink.vue'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
@@ -102,7 +103,9 @@ watch(building, () => loading.run(loadBuilding))
       </thead>
       <tbody>
         <tr v-for="each in rows" :key="each.id">
-          <th scope="row">{{ each.name }}</th>
+          <th scope="row">
+            <RegisterLink :household="each.place">{{ each.name }}</RegisterLink>
+          </th>
           <td>{{ each.electors }}</td>
         </tr>
       </tbody>

@@ -10,6 +10,8 @@ import { t } from '../electors/words'
 export interface RollRow {
   id: string
   name: string
+  /** The code of the first flat. */
+  place?: string | undefined
   electors: string
 }
 
@@ -23,9 +25,10 @@ const PAGE_SIZE = 100
 const MAX_HOMES = 12
 const FLAT_NUMBER = /^[\d\s\-#]+$/
 
-const toRow = ({ entitlement_id, addresses = [], electors, organisations }: RollEntryView): RollRow => ({
+const toRow = ({ entitlement_id, addresses = [], places, electors, organisations }: RollEntryView): RollRow => ({
   id: entitlement_id,
   name: addresses.map(localized).join('、'),
+  place: places[0],
   electors: [...electors, ...organisations].join('、'),
 })
 

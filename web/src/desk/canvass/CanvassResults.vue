@@ -8,6 +8,7 @@ import type { CanvassTargetView, CanvassView } from '../../api/types'
 import AnswerHistory from '../../care/canvass/AnswerHistory.vue'
 import { formatProgress, formatTerms, resultName, targetName, targetPlace } from '../../care/canvass/labels'
 import { t as shared } from '../../care/canvass/words'
+import RegisterLink from '../../district/RegisterLink.vue'
 import ActionMenu from '../../ui/ActionMenu.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Listing from '../../ui/Listing.vue'
@@ -108,8 +109,10 @@ const updateRegister = ({ building, premises, is_unlisted }: CanvassTargetView) 
             </tr>
           </thead>
           <tbody>
-            <tr v-for="({ name, counts }, index) in totalRows(canvass)" :key="index">
-              <th scope="row">{{ name }}</th>
+            <tr v-for="({ name, code, counts }, index) in totalRows(canvass)" :key="index">
+              <th scope="row">
+                <RegisterLink :building="code">{{ name }}</RegisterLink>
+              </th>
               <td class="numeric">{{ counts.total }}</td>
               <td v-for="each in COUNTED" :key="each" class="numeric">{{ counts[each] }}</td>
             </tr>
@@ -118,7 +121,12 @@ const updateRegister = ({ building, premises, is_unlisted }: CanvassTargetView) 
       </section>
       <h3 v-if="findings.length">{{ t.findings }}</h3>
       <article v-for="target in findings" :key="target.target_id">
-        <h4>{{ targetName(target) }} · {{ resultName(target.result, canvass) }}</h4>
+        <h4>
+          <RegisterLink :person="target.person?.person_id" :household="target.household" :building="target.building">
+            {{ targetName(target) }}
+          </RegisterLink>
+          · {{ resultName(target.result, canvass) }}
+        </h4>
         <p class="soft">
           {{ [targetPlace(target), target.is_unlisted && shared.unlisted].filter(Boolean).join(' · ') }}
         </p>

@@ -13,9 +13,12 @@ export const COUNTED = ['passed', 'failed', 'gone', 'refused', 'not_home', 'unvi
 const [WIDE, NARROW] = [28, 12]
 
 /** Return the sum, and then each building that has targets. */
-export const totalRows = ({ counts, buildings }: CanvassView): { name: string; counts: CanvassCounts }[] => [
+export const totalRows = ({
+  counts,
+  buildings,
+}: CanvassView): { name: string; code?: string; counts: CanvassCounts }[] => [
   { name: t.sum, counts },
-  ...buildings.filter(each => each.counts.total).map(each => ({ name: localized(each.name), counts: each.counts })),
+  ...buildings.filter(each => each.counts.total).map(each => ({ ...each, name: localized(each.name) })),
 ]
 
 async function saveSheet(title: string, headings: string[], rows: Cell[][]): Promise<void> {

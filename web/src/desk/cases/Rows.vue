@@ -3,6 +3,7 @@ import type { TableRow } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
 import { liveCertainty } from '../../danger/state'
 import { categoryLabel, nameOfCode } from '../../district/names'
+import RegisterLink from '../../district/RegisterLink.vue'
 import { hasRole } from '../../session/session'
 import { awaitsRedirect, caseStateLabel } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
@@ -115,7 +116,9 @@ function subtitle({ number, confidential, counts }: TableRow): string {
           <td class="name">{{ categoryLabel(row) }}</td>
           <td class="name">
             {{ nameOfCode(row.grid) }}
-            <small class="soft">{{ row.address }}</small>
+            <small class="soft">
+              <RegisterLink :household="row.household" :building="row.building?.code">{{ row.address }}</RegisterLink>
+            </small>
           </td>
           <td>
             <time :datetime="row.reported_at">{{ formatDateTime(row.reported_at) }}</time>

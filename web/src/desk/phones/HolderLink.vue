@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { PhoneHolderView } from '../../api/types'
+import RegisterLink from '../../district/RegisterLink.vue'
 import { localized } from '../../words/words'
 import { t } from './words'
 
@@ -9,8 +10,8 @@ defineProps<{ person: PhoneHolderView }>()
 
 <template>
   <p>
-    <a :href="`/people#${person.person_id}`">
+    <RegisterLink :person="person.person_id">
       {{ person.name }} · {{ person.home ? localized(person.home) : t.elsewhere }}
-    </a>
+    </RegisterLink>
   </p>
 </template>

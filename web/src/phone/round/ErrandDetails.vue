@@ -7,6 +7,7 @@ import { url } from '../../api/routes'
 import EndCommitment from '../../care/round/EndCommitment.vue'
 import { t } from '../../care/round/words'
 import ErrandApplications from '../../case/application/ErrandApplications.vue'
+import RegisterLink from '../../district/RegisterLink.vue'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import { useForm } from '../../forms/form'
@@ -76,7 +77,9 @@ async function closeCorrection() {
   <article v-else-if="errand">
     <header>
       <h1>{{ errand.about }}</h1>
-      <p class="soft">{{ localized(errand.address) }}</p>
+      <p class="soft">
+        <RegisterLink :household="errand.household">{{ localized(errand.address) }}</RegisterLink>
+      </p>
       <p v-if="errand.taken_at" class="soft">{{ t.takenBy(errand.agent!, formatDateTime(errand.taken_at)) }}</p>
       <p class="label">
         {{ [pendingStep?.state ?? describeErrandState(errand), errand.reason].filter(Boolean).join(words.colon) }}

@@ -8,6 +8,7 @@ import DepartureTag from '../../../decisions/departures/DepartureTag.vue'
 import { t as departureWords } from '../../../decisions/departures/words'
 import PersonField from '../../../care/naming/PersonField.vue'
 import { t } from '../../../decisions/assembly/words'
+import RegisterLink from '../../../district/RegisterLink.vue'
 import { formatDate } from '../../../time/format'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Listing from '../../../ui/Listing.vue'
@@ -58,7 +59,9 @@ function removeMember(person_id: string) {
     <ol class="attendees">
       <li v-for="member in register.members" :key="member.person_id">
         <span>
-          <strong>{{ names.name(member.person_id) }}</strong>
+          <RegisterLink :person="member.person_id">
+            <strong>{{ names.name(member.person_id) }}</strong>
+          </RegisterLink>
           <DepartureTag :departure="register.departures?.[member.person_id]" />
           <small class="soft">{{ seatLabel(member) }} · {{ names.home(member.person_id) }}</small>
         </span>

@@ -5,6 +5,7 @@ import { api } from '../../../api/client'
 import type { Query } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { PublicIncident, RollCall, RollCallBuilding, UnreachedPerson } from '../../../api/types'
+import RegisterLink from '../../../district/RegisterLink.vue'
 import { findPlace } from '../../../place/place'
 import { hasRole } from '../../../session/session'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
@@ -89,7 +90,9 @@ async function lookUp({ code, grid }: RollCallBuilding) {
       <ul class="stack unprinted">
         <li v-for="(each, index) in unreached.items" :key="index">
           <p class="wrap">
-            <strong>{{ each.name }}</strong>
+            <RegisterLink :person="each.person_id">
+              <strong>{{ each.name }}</strong>
+            </RegisterLink>
             <a v-if="each.phone" :href="`tel:${each.phone}`">{{ each.phone }}</a>
             <span v-else>{{ t.noPhone }}</span>
           </p>

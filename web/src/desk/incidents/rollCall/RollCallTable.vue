@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { RollCallBuilding } from '../../../api/types'
+import RegisterLink from '../../../district/RegisterLink.vue'
 import { formatBuilding } from '../labels'
 import { countPeople } from './counts'
 import { t } from './words'
@@ -36,7 +37,7 @@ const remarks = (row: RollCallBuilding) =>
       </tr>
       <tr v-for="row in rows" :key="row.code">
         <td>
-          {{ formatBuilding(row.grid, row.code) }}
+          <RegisterLink :building="row.code">{{ formatBuilding(row.grid, row.code) }}</RegisterLink>
           <small class="urgent">{{ remarks(row) }}</small>
           <slot :row="row" />
         </td>
