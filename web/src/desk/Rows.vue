@@ -1,9 +1,14 @@
 <script setup lang="ts">
+import type { Component } from 'vue'
+import ItemRow from '../ui/ItemRow.vue'
+import Tag from '../ui/Tag.vue'
+
 /** One selectable row of a desk's list. */
 export interface Row {
   key: string
   name: string
   hint: string
+  icon?: Component
   /** A status label beside the name. */
   state?: string
   /** Highlights the status, because somebody has to act. */
@@ -18,62 +23,26 @@ const emit = defineEmits<{ choose: [key: string] }>()
 <template>
   <ul>
     <li v-for="row in rows" :key="row.key" :style="row.level ? { '--level': row.level } : undefined">
-      <button type="button" :aria-current="row.key === chosen" @click="emit('choose', row.key)">
-        <span class="name">{{ row.name }}</span>
-        <span v-if="row.state" class="state" :class="{ waits: row.waits }">{{ row.state }}</span>
-        <span class="soft hint">{{ row.hint }}</span>
-      </button>
+      <ItemRow
+        :class="{ 'one-line': !row.hint }"
+        :icon="row.icon"
+        :title="row.name"
+        :facts="[row.hint]"
+        :is-current="row.key === chosen"
+        @click="emit('choose', row.key)"
+      >
+        <Tag v-if="row.state" :tone="row.waits ? 'wait' : undefined">{{ row.state }}</Tag>
+      </ItemRow>
     </li>
   </ul>
 </template>
 
 <style scoped>
 li {
-  border-top: 1px solid var(--line);
+  padding-left: calc(var(--gap-4) * var(--level, 0));
 }
-button {
-  display: grid;
-  align-items: baseline;
-  width: 100%;
-  min-height: 3.75rem;
-  padding: var(--gap-3) var(--gap-4);
-  padding-left: calc(var(--gap-4) * (1 + var(--level, 0)));
-  border: 0;
-  border-left: 3px solid transparent;
-  background: none;
-  text-align: left;
-  cursor: pointer;
-  grid-template-columns: 1fr auto;
-}
-button:hover {
-  background: var(--sunk);
-}
-[aria-current='true'] {
-  border-left-color: var(--river);
-  background: var(--paper);
-}
-.name {
-  font-weight: 600;
-}
-.hint {
-  overflow: hidden;
-  grid-column: 1 / -1;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-.state {
-  color: var(--ink-soft);
-  font-size: var(--size-s);
-}
-.waits {
-  color: var(--lantern);
-  font-weight: 600;
-}
-@media (min-width: 60rem) {
-  ul {
-    position: relative;
-    overflow: auto;
-  }
+li > .one-line {
+  min-height: max(var(--touch), 2.5rem);
 }
 ul:empty {
   display: none;

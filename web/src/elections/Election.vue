@@ -113,11 +113,20 @@ onScopeDispose(() => clearInterval(pollTimer))
 </template>
 
 <style scoped>
+.election {
+  display: grid;
+  align-content: start;
+  gap: var(--gap-6);
+  max-width: 68rem;
+  padding-bottom: var(--gap-8);
+  grid-template-columns: minmax(0, 1fr);
+}
 h1 {
   margin: var(--gap-1) 0;
   overflow-wrap: anywhere;
 }
 .part {
+  border: 1px solid var(--card-edge);
   padding: var(--gap-4);
   border-radius: var(--rounder);
   background: var(--paper);
@@ -134,15 +143,18 @@ h1 {
 .election :deep(.next > h2) {
   font-size: var(--size-xl);
 }
-@media (max-width: 59.99rem) {
-  .election {
-    padding-inline: 0;
-  }
-}
 @media (min-width: 60rem) {
   .part,
   .election :deep(.next) {
     padding: var(--gap-6);
+  }
+}
+@media (min-width: 75rem) {
+  .election {
+    grid-template-columns: minmax(0, 1fr) var(--rail);
+  }
+  .election > header {
+    grid-column: 1 / -1;
   }
 }
 </style>

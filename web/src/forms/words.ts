@@ -7,6 +7,8 @@ const zh = {
   needsNetwork: '这一步要联网。填写的内容会保留，请在有网络时再提交。',
   notSure: '还不知道是否办成。请再按一次，不会重复办理。',
   optional: '可不填',
+  chooseFile: '选择文件',
+  chooseAnotherFile: '重新选择文件',
   atLeast: (n: number): string => `请至少写${n}个字。`,
   needed: '请填写。',
   alreadyReceived: '这份内容之前已经提交成功，之后的改动没有保存。请先查看已提交的那份；确实要再提交一份，请再按一次。',
@@ -30,6 +32,8 @@ const en: typeof zh = {
   needsNetwork: 'This step needs a network. What you enter is kept; send it once you are back online.',
   notSure: 'We do not know yet whether this worked. Press again: it is never done twice.',
   optional: 'optional',
+  chooseFile: 'Choose a file',
+  chooseAnotherFile: 'Choose another file',
   atLeast: n => `Write at least ${n} characters.`,
   needed: 'This is needed.',
   alreadyReceived:

@@ -2,6 +2,7 @@
 import Election from '../elections/Election.vue'
 import { t } from '../elections/words'
 import { hasDesk, id, wideScreen } from '../router/router'
+import PageLayout from '../ui/layout/PageLayout.vue'
 import PageFrame from './PageFrame.vue'
 
 // An election's own page, for its election committee, the staff, the district and residents.
@@ -12,6 +13,7 @@ const isAtDesk = hasDesk.value && wideScreen.matches
 
 <template>
   <PageFrame :desk="isAtDesk" :title="t.title" :back="hasDesk ? '/' : '/decide'" wide>
-    <Election :election-id="electionId" />
+    <PageLayout v-if="isAtDesk"><Election :election-id="electionId" /></PageLayout>
+    <Election v-else :election-id="electionId" />
   </PageFrame>
 </template>

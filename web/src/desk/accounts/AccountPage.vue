@@ -4,7 +4,10 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { AccountEntry, StaffAccount } from '../../api/types'
 import { formatDateTime } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import Sheet from '../../ui/Sheet.vue'
+import Tag from '../../ui/Tag.vue'
 import { words } from '../../words/words'
 import { t } from '../words'
 import AccountEmail from './AccountEmail.vue'
@@ -45,36 +48,31 @@ function onSaved() {
 </script>
 
 <template>
-  <article>
-    <header>
-      <h2>{{ account.display_name }}</h2>
-      <p class="soft">
-        {{ account.login }} ·
-        <span :class="account.state">{{ t.states[account.state] }}</span>
-      </p>
-      <p v-if="account.state !== 'closed'" class="soft">
-        {{ account.second_factor ? t.withSecondFactor : t.withoutSecondFactor }}
-        <template v-if="!isInvited && !account.signed_in">· {{ t.neverSignedIn }}</template>
-      </p>
-      <p v-if="isInvited" class="mail" :class="account.mail">
-        {{ account.mail ? t.mail[account.mail] : t.handedOver }}
-        <button v-if="account.mail" type="button" class="button plain" @click="openDialog = 'reset'">
-          {{ t.inviteAgain }}
-        </button>
-      </p>
-    </header>
-
-    <section v-if="account.state !== 'closed'" class="now">
+  <PageLayout :heading="account.display_name" narrow>
+    <template #above>
+      <Tag :tone="isInvited ? 'wait' : undefined">{{ t.states[account.state] }}</Tag>
+      <span class="soft">{{ account.login }}</span>
+    </template>
+    <template v-if="account.state !== 'closed'" #meta>
+      {{ account.second_factor ? t.withSecondFactor : t.withoutSecondFactor }}
+      <template v-if="!isInvited && !account.signed_in">· {{ t.neverSignedIn }}</template>
+    </template>
+    <div v-if="account.state !== 'closed'" class="wrap">
       <button type="button" class="button" @click="openDialog = 'change'">{{ t.change }}</button>
       <button type="button" class="button" @click="openDialog = 'email'">{{ t.alertEmail }}</button>
       <button type="button" class="button" @click="openDialog = 'reset'">
         {{ isInvited ? t.inviteAgain : t.resetPassword }}
       </button>
       <button type="button" class="button end" @click="openDialog = 'close'">{{ t.closeAccount }}</button>
-    </section>
+    </div>
+    <p v-if="isInvited" class="mail" :class="account.mail">
+      {{ account.mail ? t.mail[account.mail] : t.handedOver }}
+      <button v-if="account.mail" type="button" class="button plain" @click="openDialog = 'reset'">
+        {{ t.inviteAgain }}
+      </button>
+    </p>
 
-    <section class="facts">
-      <h3>{{ t.appointments }}</h3>
+    <PageSection :heading="t.appointments">
       <ul>
         <li v-for="(each, index) in account.appointments" :key="index">
           <strong>{{ formatRoles(each.roles) }}</strong>
@@ -82,20 +80,19 @@ function onSaved() {
           <span class="soft">{{ formatPeriod(each) }}</span>
         </li>
       </ul>
-      <template v-if="historyEntries.length">
-        <h3>{{ t.history }}</h3>
-        <ol>
-          <li v-for="(each, index) in historyEntries" :key="index">
-            <span>
-              {{ t.actions[each.action] }}
-              <template v-if="staffName(each.other)">{{ words.colon }}{{ staffName(each.other) }}</template>
-            </span>
-            <span class="soft">{{ staffName(each.by) }}</span>
-            <time class="soft" :datetime="each.at">{{ formatDateTime(each.at) }}</time>
-          </li>
-        </ol>
-      </template>
-    </section>
+    </PageSection>
+    <PageSection v-if="historyEntries.length" :heading="t.history">
+      <ol>
+        <li v-for="(each, index) in historyEntries" :key="index">
+          <span>
+            {{ t.actions[each.action] }}
+            <template v-if="staffName(each.other)">{{ words.colon }}{{ staffName(each.other) }}</template>
+          </span>
+          <span class="soft">{{ staffName(each.by) }}</span>
+          <time class="soft" :datetime="each.at">{{ formatDateTime(each.at) }}</time>
+        </li>
+      </ol>
+    </PageSection>
 
     <Sheet
       :model-value="!!openDialog"
@@ -113,26 +110,10 @@ function onSaved() {
       <CloseAccount v-else-if="openDialog === 'close'" :account="account" @done="onSaved" />
     </Sheet>
     <span class="unseen">{{ words.qiaotou }}</span>
-  </article>
+  </PageLayout>
 </template>
 
 <style scoped>
-article {
-  display: grid;
-  gap: var(--gap-6);
-  padding: 0 var(--gap-4) var(--gap-8);
-}
-h2 {
-  font-size: var(--size-xl);
-}
-h3 {
-  margin: 0 0 var(--gap-2);
-  font-size: var(--size-m);
-}
-.invited {
-  color: var(--lantern);
-  font-weight: 600;
-}
 .mail {
   display: flex;
   flex-wrap: wrap;
@@ -151,58 +132,30 @@ h3 {
 .mail .button {
   padding: 0;
 }
-.now {
-  display: grid;
-  gap: var(--gap-2);
-}
 .end {
   color: var(--seal);
 }
-.facts ul,
-.facts ol {
-  margin-bottom: var(--gap-6);
-  border-bottom: 1px solid var(--line);
-}
-.facts li {
+li {
   display: grid;
   align-items: baseline;
   padding: var(--gap-3) 0;
-  border-top: 1px solid var(--line);
+  border-top: 1px solid var(--hair);
   gap: 0 var(--gap-4);
   grid-template-columns: 1fr auto;
 }
-.facts ul .soft {
+ul .soft {
   grid-column: 1 / -1;
 }
-.facts time {
+time {
   grid-column: 1 / -1;
   font-variant-numeric: tabular-nums;
 }
 @media (min-width: 60rem) {
-  article {
-    max-width: 62rem;
-    margin: 0 auto;
-    padding: var(--gap-8);
-    gap: var(--gap-6) var(--gap-12);
-    grid-template-columns: 1fr 14rem;
-  }
-  header {
-    grid-column: 1 / -1;
-  }
-  .now {
-    align-content: start;
-    grid-column: 2;
-    grid-row: 2;
-  }
-  .facts {
-    grid-column: 1;
-    grid-row: 2;
-  }
-  .facts li {
+  li {
     grid-template-columns: 12rem 1fr auto;
   }
-  .facts ul .soft,
-  .facts time {
+  ul .soft,
+  time {
     grid-column: auto;
   }
 }

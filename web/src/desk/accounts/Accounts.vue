@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Plus } from '@lucide/vue'
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { useAction } from '../../api/action'
 import type { StaffAccount } from '../../api/types'
@@ -60,22 +61,32 @@ void load()
 
 <template>
   <Panes :title="t.accounts" :chosen="!!selectedAccount || selectedId === STAFF_FILE_KEY" @back="choose('')">
-    <template #list>
-      <div class="tools">
-        <button type="button" class="button main" @click="isInviting = true">{{ t.invite }}</button>
+    <template #tools>
+      <div class="wrap">
+        <button
+          type="button"
+          class="button"
+          :class="{ main: selectedId !== STAFF_FILE_KEY }"
+          @click="isInviting = true"
+        >
+          <Plus />
+          {{ t.invite }}
+        </button>
         <button type="button" class="button" @click="choose(STAFF_FILE_KEY)">{{ t.fromFile }}</button>
-        <SearchField v-model="search" :label="t.findPeople" is-local />
-        <select v-model="filter" class="input" :aria-label="t.which">
-          <option v-for="(name, value) in t.filters" :key="value" :value="value">{{ name }}</option>
-        </select>
-        <div class="count">
-          <span class="soft" role="status">{{ staff ? t.people(filteredAccounts.length) : '' }}</span>
-          <label class="soft">
-            <input v-model="showsClosed" type="checkbox" />
-            {{ t.showClosed }}
-          </label>
-        </div>
       </div>
+      <SearchField v-model="search" :label="t.findPeople" is-local />
+      <select v-model="filter" class="input" :aria-label="t.which">
+        <option v-for="(name, value) in t.filters" :key="value" :value="value">{{ name }}</option>
+      </select>
+      <div class="list-count">
+        <span class="soft" role="status">{{ staff ? t.people(filteredAccounts.length) : '' }}</span>
+        <label class="soft">
+          <input v-model="showsClosed" type="checkbox" />
+          {{ t.showClosed }}
+        </label>
+      </div>
+    </template>
+    <template #list>
       <div v-if="loading.error" class="aside">
         <ErrorMessage :error="loading.error" />
         <button type="button" class="button" @click="load">{{ words.tryAgain }}</button>

@@ -15,6 +15,8 @@ import { isOffered, places } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
 import { formatDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { nameOf } from '../../words/words'
@@ -84,15 +86,14 @@ usePageClass('has-sticky-buttons')
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ t.title }}</h2>
-      <p class="soft">{{ t.how }}</p>
+  <PageLayout :heading="t.title" narrow wide-rail :rail-label="t.preview">
+    <template #meta>{{ t.how }}</template>
+    <div>
       <p v-if="community" class="soft">{{ t.dangerElsewhere }}</p>
       <p v-else>
         <a href="/desk/incidents">{{ t.asIncident }}</a>
       </p>
-    </header>
+    </div>
     <AppForm :form="form" :action="send">
       <FormField id="places" name="places" :label="t.places">
         <PickField id="places" v-model="values.places" :label="t.places" :items="placeOptions" several />
@@ -116,35 +117,7 @@ usePageClass('has-sticky-buttons')
         <p role="status">{{ recipientCount && !values.places.length ? t.sent(recipientCount) : '' }}</p>
       </div>
     </AppForm>
-    <section class="beside card">
-      <div>
-        <h3>{{ t.preview }}</h3>
-        <ErrorMessage :error="previewError" />
-        <p v-if="preview" class="audience">{{ t.audience(preview.households, preview.persons) }}</p>
-        <p v-else class="soft">{{ t.choose }}</p>
-        <p v-if="preview?.unreached" class="soft">{{ t.unreached(preview.unreached) }}</p>
-      </div>
-      <template v-if="preview?.texts_left != null">
-        <p v-if="(preview.texts ?? 0) > preview.texts_left" role="status">
-          <strong>{{ t.overAllowance }}</strong>
-        </p>
-        <p class="soft">{{ t.texts(preview.texts ?? 0, preview.texts_left) }}</p>
-      </template>
-      <template v-for="channel in ['sms', 'wechat'] as const" :key="channel">
-        <div v-if="values.text && preview?.[channel]">
-          <p class="soft">{{ t[channel] }}</p>
-          <p class="shown">{{ preview[channel] }}</p>
-        </div>
-        <p v-else-if="values.text && preview?.[channel] === '' && preview.hasText">{{ t.fixedWords[channel] }}</p>
-      </template>
-      <p v-if="isWarningShortened" role="status">
-        <strong>{{ t.warningShortened }}</strong>
-      </p>
-      <p v-for="change in smsChanges" :key="change" class="soft">{{ t.smsChanges[change] }}</p>
-      <p v-if="preview?.not_before">{{ t.notBefore(formatDateTime(preview.not_before)) }}</p>
-    </section>
-    <section class="history">
-      <h3>{{ t.earlier }}</h3>
+    <PageSection :heading="t.earlier">
       <Listing :query="announcementsQuery" :empty="!announcementsQuery.data.value?.items.length" :empty-text="t.none">
         <ul>
           <AnnouncementCard
@@ -156,17 +129,41 @@ usePageClass('has-sticky-buttons')
           />
         </ul>
       </Listing>
-    </section>
+    </PageSection>
     <slot />
-  </article>
+    <template #rail>
+      <section class="stack">
+        <div>
+          <h3>{{ t.preview }}</h3>
+          <ErrorMessage :error="previewError" />
+          <p v-if="preview" class="audience">{{ t.audience(preview.households, preview.persons) }}</p>
+          <p v-else class="soft">{{ t.choose }}</p>
+          <p v-if="preview?.unreached" class="soft">{{ t.unreached(preview.unreached) }}</p>
+        </div>
+        <template v-if="preview?.texts_left != null">
+          <p v-if="(preview.texts ?? 0) > preview.texts_left" role="status">
+            <strong>{{ t.overAllowance }}</strong>
+          </p>
+          <p class="soft">{{ t.texts(preview.texts ?? 0, preview.texts_left) }}</p>
+        </template>
+        <template v-for="channel in ['sms', 'wechat'] as const" :key="channel">
+          <div v-if="values.text && preview?.[channel]">
+            <p class="soft">{{ t[channel] }}</p>
+            <p class="shown">{{ preview[channel] }}</p>
+          </div>
+          <p v-else-if="values.text && preview?.[channel] === '' && preview.hasText">{{ t.fixedWords[channel] }}</p>
+        </template>
+        <p v-if="isWarningShortened" role="status">
+          <strong>{{ t.warningShortened }}</strong>
+        </p>
+        <p v-for="change in smsChanges" :key="change" class="soft">{{ t.smsChanges[change] }}</p>
+        <p v-if="preview?.not_before">{{ t.notBefore(formatDateTime(preview.not_before)) }}</p>
+      </section>
+    </template>
+  </PageLayout>
 </template>
 
 <style scoped>
-@media (max-width: 59.99rem) {
-  header {
-    padding-top: var(--gap-4);
-  }
-}
 .last {
   order: 1;
   display: flex;

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Settings } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import { errorMessage } from '../../api/action'
 import { useQuery } from '../../api/query'
@@ -56,12 +57,14 @@ useKeys([
 
 <template>
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
+    <template #tools>
+      <p class="soft" role="status">{{ summary }}</p>
+      <button type="button" class="button" @click="choose(SETTINGS_KEY)">
+        <Settings />
+        {{ t.settings }}
+      </button>
+    </template>
     <template #list>
-      <div class="tools">
-        <h2>{{ t.title }}</h2>
-        <p class="soft" role="status">{{ summary }}</p>
-        <button type="button" class="button" @click="choose(SETTINGS_KEY)">{{ t.settings }}</button>
-      </div>
       <Rows :rows="rows" :chosen="chosen" @choose="choose" />
     </template>
     <DispatchedCase v-if="chosen && chosen !== SETTINGS_KEY" :id="chosen" :key="chosen" />

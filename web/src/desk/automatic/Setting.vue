@@ -7,6 +7,8 @@ import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import { formatDateTime } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import { words } from '../../words/words'
 import { t } from './words'
 
@@ -40,7 +42,7 @@ async function save(enabled: boolean) {
 </script>
 
 <template>
-  <div v-if="setting" class="stack">
+  <PageLayout v-if="setting" narrow>
     <AppForm :form="form" :action="() => save(true)">
       <h2>
         <span role="status">{{ isEnabledButNotReady ? t.waiting : describeSetting(setting.changes[0]) }}</span>
@@ -66,17 +68,11 @@ async function save(enabled: boolean) {
         </button>
       </p>
     </AppForm>
-    <h3 v-if="setting.changes.length">{{ t.changes }}</h3>
-    <p v-for="each in setting.changes" :key="each.version" class="soft">
-      {{ formatDateTime(each.saved_at) }} · {{ describeSetting(each) }}
-    </p>
-  </div>
+    <PageSection v-if="setting.changes.length" :heading="t.changes">
+      <p v-for="each in setting.changes" :key="each.version" class="soft">
+        {{ formatDateTime(each.saved_at) }} · {{ describeSetting(each) }}
+      </p>
+    </PageSection>
+  </PageLayout>
   <p v-else class="aside" role="status">{{ error ? errorMessage(error) : words.loading }}</p>
 </template>
-
-<style scoped>
-.stack {
-  max-width: 48rem;
-  padding: var(--gap-6);
-}
-</style>

@@ -11,6 +11,7 @@ import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
 import { account, isOffered, places } from '../../session/session'
 import { localDay } from '../../time/calendar'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import { nameOf } from '../../words/words'
 import { emptyFilter, toPeopleFilter } from '../lists/filter'
 import PeopleFilterFields from '../lists/PeopleFilterFields.vue'
@@ -54,36 +55,37 @@ async function start() {
 </script>
 
 <template>
-  <AppForm :form="form" :action="start" :submit-label="t.send">
-    <h2>{{ t.start }}</h2>
-    <TextField v-model="values.title" name="title" :label="t.name" v-bind="limits.title" required />
-    <TextField v-model="values.office" name="office" :label="t.office" v-bind="limits.office" />
-    <SelectField v-model="values.place" name="places" :label="t.place">
-      <option value="">{{ t.wholeCommunity }}</option>
-      <optgroup v-for="grid in grids" :key="grid.code" :label="nameOf(grid)">
-        <option v-for="each in [grid, ...placesIn(grid.code)]" :key="each.code" :value="each.code">
-          {{ nameOf(each) }}
-        </option>
-      </optgroup>
-    </SelectField>
-    <ChoiceField v-model="values.subject" name="subject" :label="t.subject" :options="t.subjects" />
-    <PeopleFilterFields v-if="values.subject === 'people'" v-model="values.people" :within="[]" />
-    <ChoiceField
-      v-if="values.subject === 'premises'"
-      v-model="values.uses"
-      name="uses"
-      :label="t.uses"
-      :options="facts.premisesUses"
-    />
-    <TextField
-      v-model="values.questions"
-      name="questions"
-      :label="t.questions"
-      :hint="t.questionsHow"
-      rows="5"
-      required
-    />
-    <TextField v-model="values.due_on" name="due_on" :label="t.dueOn" type="date" :min="localDay()" required />
-    <CategoryField v-model="values.category" name="category" :label="t.category" :none="t.noCategory" />
-  </AppForm>
+  <PageLayout :heading="t.start" narrow>
+    <AppForm :form="form" :action="start" :submit-label="t.send">
+      <TextField v-model="values.title" name="title" :label="t.name" v-bind="limits.title" required />
+      <TextField v-model="values.office" name="office" :label="t.office" v-bind="limits.office" />
+      <SelectField v-model="values.place" name="places" :label="t.place">
+        <option value="">{{ t.wholeCommunity }}</option>
+        <optgroup v-for="grid in grids" :key="grid.code" :label="nameOf(grid)">
+          <option v-for="each in [grid, ...placesIn(grid.code)]" :key="each.code" :value="each.code">
+            {{ nameOf(each) }}
+          </option>
+        </optgroup>
+      </SelectField>
+      <ChoiceField v-model="values.subject" name="subject" :label="t.subject" :options="t.subjects" />
+      <PeopleFilterFields v-if="values.subject === 'people'" v-model="values.people" :within="[]" />
+      <ChoiceField
+        v-if="values.subject === 'premises'"
+        v-model="values.uses"
+        name="uses"
+        :label="t.uses"
+        :options="facts.premisesUses"
+      />
+      <TextField
+        v-model="values.questions"
+        name="questions"
+        :label="t.questions"
+        :hint="t.questionsHow"
+        rows="5"
+        required
+      />
+      <TextField v-model="values.due_on" name="due_on" :label="t.dueOn" type="date" :min="localDay()" required />
+      <CategoryField v-model="values.category" name="category" :label="t.category" :none="t.noCategory" />
+    </AppForm>
+  </PageLayout>
 </template>

@@ -11,6 +11,7 @@ import { t as shared } from '../../care/canvass/words'
 import RegisterLink from '../../district/RegisterLink.vue'
 import ActionMenu from '../../ui/ActionMenu.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import { COUNTED, exportPremises, exportTotals, totalRows } from './exporting'
 import { t } from './words'
@@ -60,13 +61,10 @@ const updateRegister = ({ building, premises, is_unlisted }: CanvassTargetView) 
 
 <template>
   <Listing :query="query" :empty="false" empty-text="">
-    <div v-if="canvass" class="results">
-      <header>
-        <h2>{{ canvass.title }}</h2>
-        <p class="soft">{{ formatTerms(canvass) }} · {{ formatProgress(canvass) }}</p>
-        <p v-if="canvass.is_overdue">{{ t.overdueHow }}</p>
-      </header>
-      <div class="wrap">
+    <PageLayout v-if="canvass" :heading="canvass.title">
+      <template #meta>{{ formatTerms(canvass) }} · {{ formatProgress(canvass) }}</template>
+      <p v-if="canvass.is_overdue">{{ t.overdueHow }}</p>
+      <template #buttons>
         <button type="button" class="button main" @click="exportLatest(exportTotals)">{{ t.exportTotals }}</button>
         <button
           v-if="canvass.subject === 'premises'"
@@ -83,7 +81,7 @@ const updateRegister = ({ building, premises, is_unlisted }: CanvassTargetView) 
             {{ canvass.is_ended ? t.reopen : t.end }}
           </button>
         </ActionMenu>
-      </div>
+      </template>
       <ErrorMessage :error="action.error" />
       <table class="table">
         <thead>
@@ -141,16 +139,11 @@ const updateRegister = ({ building, premises, is_unlisted }: CanvassTargetView) 
           {{ target.is_unlisted ? t.register : t.unregister }}
         </button>
       </article>
-    </div>
+    </PageLayout>
   </Listing>
 </template>
 
 <style scoped>
-.results {
-  display: grid;
-  gap: var(--gap-4);
-  grid-template-columns: minmax(0, 1fr);
-}
 .totals {
   overflow-x: auto;
 }

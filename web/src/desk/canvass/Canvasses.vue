@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Plus } from '@lucide/vue'
 import { computed, shallowRef } from 'vue'
 import { useQuery } from '../../api/query'
 import type { CanvassSummary } from '../../api/types'
@@ -43,29 +44,19 @@ function onStarted(canvassId: string) {
 
 <template>
   <Panes :title="shared.title" :chosen="!!chosen" @back="choose('')">
-    <template #list>
-      <div class="tools">
-        <button type="button" class="button" @click="openForm(null)">{{ t.start }}</button>
-      </div>
-      <div class="canvasses">
-        <Listing :query="query" :empty="!rows.length" :empty-text="t.none">
-          <Rows :rows="rows" :chosen="shown" @choose="choose" />
-        </Listing>
-      </div>
+    <template #tools>
+      <button type="button" class="button" @click="openForm(null)">
+        <Plus />
+        {{ t.start }}
+      </button>
     </template>
-    <div class="canvass">
-      <CanvassForm v-if="shown === NEW" :like="template" @started="onStarted" />
-      <CanvassResults v-else-if="shown" :key="shown" :canvass-id="shown" @changed="query.refresh" @repeat="openForm" />
-    </div>
+    <template #list>
+      <Listing :query="query" :empty="!rows.length" :empty-text="t.none">
+        <Rows :rows="rows" :chosen="shown" @choose="choose" />
+      </Listing>
+    </template>
+
+    <CanvassForm v-if="shown === NEW" :like="template" @started="onStarted" />
+    <CanvassResults v-else-if="shown" :key="shown" :canvass-id="shown" @changed="query.refresh" @repeat="openForm" />
   </Panes>
 </template>
-
-<style scoped>
-.canvasses {
-  overflow: auto;
-}
-.canvass {
-  max-width: 60rem;
-  padding: var(--gap-6);
-}
-</style>

@@ -3,6 +3,7 @@ import { shallowRef } from 'vue'
 import { useQuery } from '../../api/query'
 import type { CatalogueItem } from '../../api/types'
 import { nameOfCode, readNames } from '../../district/names'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import ServiceForm from './ServiceForm.vue'
 import { t } from './words'
@@ -25,11 +26,8 @@ async function onSaved() {
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ t.title }}</h2>
-      <p class="soft">{{ t.how }}</p>
-    </header>
+  <PageLayout :heading="t.title">
+    <template #meta>{{ t.how }}</template>
     <ServiceForm
       v-if="editing"
       :item="editing.item"
@@ -64,5 +62,5 @@ async function onSaved() {
         </table>
       </Listing>
     </div>
-  </article>
+  </PageLayout>
 </template>

@@ -5,9 +5,9 @@ import { wideScreen } from '../../router/router'
 import { hasRole } from '../../session/session'
 import { addDays } from '../../time/calendar'
 import { formatTime } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
-import CockpitTabs from './CockpitTabs.vue'
 import DailyChart from './DailyChart.vue'
 import Dangers from './Dangers.vue'
 import DistrictMap from './DistrictMap.vue'
@@ -38,56 +38,57 @@ const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], M
 
 <template>
   <Frame :title="t.title">
-    <div class="cockpit">
-      <header>
-        <CockpitTabs />
-        <p v-if="overview" class="soft" role="status">{{ t.asOf(formatTime(overview.at)) }}</p>
-        <div class="ways">
-          <a v-if="hasDutyList" href="/desk/duty-list" class="button plain">{{ t.dutyList }}</a>
-          <a href="/cockpit/wall" class="button">{{ t.wall }}</a>
-        </div>
-      </header>
-      <Listing :query="overviewQuery" :empty="false" empty-text="">
-        <template v-if="overview">
-          <Dangers v-if="overview.dangers?.length" :dangers="overview.dangers" class="whole" />
-          <Steps :steps="steps" class="card whole" />
-          <Households class="card whole" />
-          <div class="side">
-            <DueCases :overview="overview" :late="late" :today="today" :max-holders="MAX_HOLDERS" class="card" />
-            <DailyChart :days="overview.days" class="card" />
+    <PageLayout>
+      <div class="cockpit">
+        <header>
+          <p v-if="overview" class="soft" role="status">{{ t.asOf(formatTime(overview.at)) }}</p>
+          <div class="ways">
+            <a v-if="hasDutyList" href="/desk/duty-list" class="button plain">{{ t.dutyList }}</a>
+            <a href="/cockpit/wall" class="button">{{ t.wall }}</a>
           </div>
-          <section v-if="hasNoMap" class="card wide">
-            <h2>{{ t.grids }}</h2>
-            <GridTiles :overview="overview" :communities="busiest" />
-            <p class="soft">{{ t.busiest }} · {{ t.gridsHow }} · {{ t.completionHow }}</p>
-          </section>
-          <section v-else class="card wide map">
-            <h2>{{ t.grids }}</h2>
-            <DistrictMap v-if="outlines" :overview="overview" :outlines="outlines" />
-            <details :open="wideScreen.matches">
-              <summary>{{ t.asTable }}</summary>
-              <div><GridTable :overview="overview" /></div>
-            </details>
-            <p class="soft">
-              {{ wideScreen.matches ? t.mapHow : t.gridsHow }}
-              <template v-if="isFictional">· {{ t.invented }}</template>
+        </header>
+        <Listing :query="overviewQuery" :empty="false" empty-text="">
+          <template v-if="overview">
+            <Dangers v-if="overview.dangers?.length" :dangers="overview.dangers" class="whole" />
+            <Steps :steps="steps" class="card whole" />
+            <Households class="card whole" />
+            <div class="side">
+              <DueCases :overview="overview" :late="late" :today="today" :max-holders="MAX_HOLDERS" class="card" />
+              <DailyChart :days="overview.days" class="card" />
+            </div>
+            <section v-if="hasNoMap" class="card wide">
+              <h2>{{ t.grids }}</h2>
+              <GridTiles :overview="overview" :communities="busiest" />
+              <p class="soft">{{ t.busiest }} · {{ t.gridsHow }} · {{ t.completionHow }}</p>
+            </section>
+            <section v-else class="card wide map">
+              <h2>{{ t.grids }}</h2>
+              <DistrictMap v-if="outlines" :overview="overview" :outlines="outlines" />
+              <details :open="wideScreen.matches">
+                <summary>{{ t.asTable }}</summary>
+                <div><GridTable :overview="overview" /></div>
+              </details>
+              <p class="soft">
+                {{ wideScreen.matches ? t.mapHow : t.gridsHow }}
+                <template v-if="isFictional">· {{ t.invented }}</template>
+              </p>
+            </section>
+            <RankingTable :overview="overview" groups="communities" class="card half" />
+            <RankingTable :overview="overview" groups="departments" class="card half" />
+            <p class="soft whole">
+              {{ t.ratesHow(formatShortDate(overview.since), formatShortDate(addDays(overview.until, -1))) }}
             </p>
-          </section>
-          <RankingTable :overview="overview" groups="communities" class="card half" />
-          <RankingTable :overview="overview" groups="departments" class="card half" />
-          <p class="soft whole">
-            {{ t.ratesHow(formatShortDate(overview.since), formatShortDate(addDays(overview.until, -1))) }}
-          </p>
-          <ProcedureCounts class="card whole" />
-          <section class="card half"><MonthlyTable :months="overview.months" /></section>
-          <section class="card half">
-            <h2>{{ t.moved }}</h2>
-            <RecentActivity :moved="overview.moved" />
-          </section>
-          <TaskBurden class="card whole" />
-        </template>
-      </Listing>
-    </div>
+            <ProcedureCounts class="card whole" />
+            <section class="card half"><MonthlyTable :months="overview.months" /></section>
+            <section class="card half">
+              <h2>{{ t.moved }}</h2>
+              <RecentActivity :moved="overview.moved" />
+            </section>
+            <TaskBurden class="card whole" />
+          </template>
+        </Listing>
+      </div>
+    </PageLayout>
   </Frame>
 </template>
 
@@ -95,9 +96,7 @@ const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], M
 .cockpit {
   display: grid;
   gap: var(--gap-4);
-  max-width: 90rem;
-  margin: 0 auto;
-  padding: var(--gap-4) var(--gap-4) var(--gap-12);
+
   grid-template-columns: minmax(0, 1fr);
 }
 .card {

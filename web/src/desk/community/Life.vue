@@ -10,6 +10,7 @@ import { PlaceMap } from '../../map/placeMap'
 import { account, isOffered, hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
@@ -59,76 +60,72 @@ function onSaved() {
 </script>
 
 <template>
-  <div>
-    <div class="stack community">
-      <header class="wrap">
-        <div>
-          <h2>{{ nameOfCode(code) || t.title }}</h2>
-          <p class="soft">{{ t.how }}</p>
-        </div>
-        <select v-if="!account?.community" v-model="code" class="input" :aria-label="t.community">
-          <option v-for="community in communities.filter(isOffered)" :key="community.code" :value="community.code">
-            {{ nameOf(community) }}
-          </option>
-        </select>
-      </header>
-      <Listing :query="overviewQuery" :empty="false" empty-text="">
-        <template v-if="overview">
-          <p v-for="warning in overview.warnings" :key="warning" class="shortfall">{{ t.warnings[warning] }}</p>
-          <dl class="card">
-            <div v-for="figure in overview.figures" :key="figure.name">
-              <dt class="soft">{{ t.figures[figure.name] }}</dt>
-              <dd>{{ formatFigure(figure) }}</dd>
-            </div>
-          </dl>
-          <Offices :community="code" />
-          <section class="card columns">
-            <div>
-              <h3>{{ t.circle }}</h3>
-              <p class="soft">{{ t.circleHow }}</p>
-              <label v-for="coverage in overview.coverage" :key="coverage.kind" class="covered">
-                <input v-model="facilityKind" type="radio" name="covered" :value="coverage.kind" />
-                {{ care.kinds[coverage.kind] }}
-                <i><i :style="{ width: `${(100 * coverage.households) / (overview.households || 1)}%` }" /></i>
-                <span>{{ coverage.households }} / {{ overview.households }}</span>
-              </label>
-              <details v-if="reach.tooFar.length" class="fold">
-                <summary>{{ t.tooFar(reach.tooFar.length) }}</summary>
-                <p class="soft">{{ reach.tooFar.map(nameOfCode).join(' · ') }}</p>
-              </details>
-            </div>
-            <PlaceMap :key="code + JSON.stringify(reach)" :grid="code" :reach="reach" />
-          </section>
-          <div class="columns">
-            <section v-for="sort in ENTRY_KINDS" :key="sort" class="card" :aria-label="care.sorts[sort]">
-              <header class="wrap">
-                <h3>{{ care.sorts[sort] }}</h3>
-                <button v-if="hasRole('clerk')" type="button" class="button" @click="editing = { sort, entry: null }">
-                  {{ t.add }}
-                </button>
-              </header>
-              <div v-for="entry in overview.listings.filter(each => each[sort])" :key="entry.listing_id">
-                <button
-                  v-if="hasRole('clerk')"
-                  type="button"
-                  class="button plain name"
-                  @click="editing = { sort, entry }"
-                >
-                  {{ entry.name }}
-                </button>
-                <p v-else class="label">{{ entry.name }}</p>
-                <p class="soft">
-                  {{ [listingDetails(entry), entry.premises?.planned && t.planned].filter(Boolean).join(' · ') }}
-                </p>
-                <p v-if="entry.premises?.until && entry.premises.until <= localDay(EXPIRY_WARNING_DAYS)" class="fault">
-                  {{ t.ends(formatFullDate(entry.premises.until)) }}
-                </p>
-              </div>
-            </section>
+  <PageLayout :heading="nameOfCode(code) || t.title">
+    <template #meta>{{ t.how }}</template>
+    <template v-if="!account?.community" #buttons>
+      <select v-model="code" class="input" :aria-label="t.community">
+        <option v-for="community in communities.filter(isOffered)" :key="community.code" :value="community.code">
+          {{ nameOf(community) }}
+        </option>
+      </select>
+    </template>
+
+    <Listing :query="overviewQuery" :empty="false" empty-text="">
+      <template v-if="overview">
+        <p v-for="warning in overview.warnings" :key="warning" class="shortfall">{{ t.warnings[warning] }}</p>
+        <dl class="card">
+          <div v-for="figure in overview.figures" :key="figure.name">
+            <dt class="soft">{{ t.figures[figure.name] }}</dt>
+            <dd>{{ formatFigure(figure) }}</dd>
           </div>
-        </template>
-      </Listing>
-    </div>
+        </dl>
+        <Offices :community="code" />
+        <section class="card columns">
+          <div>
+            <h3>{{ t.circle }}</h3>
+            <p class="soft">{{ t.circleHow }}</p>
+            <label v-for="coverage in overview.coverage" :key="coverage.kind" class="covered">
+              <input v-model="facilityKind" type="radio" name="covered" :value="coverage.kind" />
+              {{ care.kinds[coverage.kind] }}
+              <i><i :style="{ width: `${(100 * coverage.households) / (overview.households || 1)}%` }" /></i>
+              <span>{{ coverage.households }} / {{ overview.households }}</span>
+            </label>
+            <details v-if="reach.tooFar.length" class="fold">
+              <summary>{{ t.tooFar(reach.tooFar.length) }}</summary>
+              <p class="soft">{{ reach.tooFar.map(nameOfCode).join(' · ') }}</p>
+            </details>
+          </div>
+          <PlaceMap :key="code + JSON.stringify(reach)" :grid="code" :reach="reach" />
+        </section>
+        <div class="columns">
+          <section v-for="sort in ENTRY_KINDS" :key="sort" class="card" :aria-label="care.sorts[sort]">
+            <header class="wrap">
+              <h3>{{ care.sorts[sort] }}</h3>
+              <button v-if="hasRole('clerk')" type="button" class="button" @click="editing = { sort, entry: null }">
+                {{ t.add }}
+              </button>
+            </header>
+            <div v-for="entry in overview.listings.filter(each => each[sort])" :key="entry.listing_id">
+              <button
+                v-if="hasRole('clerk')"
+                type="button"
+                class="button plain name"
+                @click="editing = { sort, entry }"
+              >
+                {{ entry.name }}
+              </button>
+              <p v-else class="label">{{ entry.name }}</p>
+              <p class="soft">
+                {{ [listingDetails(entry), entry.premises?.planned && t.planned].filter(Boolean).join(' · ') }}
+              </p>
+              <p v-if="entry.premises?.until && entry.premises.until <= localDay(EXPIRY_WARNING_DAYS)" class="fault">
+                {{ t.ends(formatFullDate(entry.premises.until)) }}
+              </p>
+            </div>
+          </section>
+        </div>
+      </template>
+    </Listing>
     <Sheet
       :model-value="!!editing"
       :title="care.sorts[editing?.sort ?? 'facility']!"
@@ -136,19 +133,13 @@ function onSaved() {
     >
       <ListingForm v-if="editing" v-bind="editing" :community="code" @saved="onSaved" />
     </Sheet>
-  </div>
+  </PageLayout>
 </template>
 
 <style scoped>
-.community {
-  max-width: 72rem;
-  margin: 0 auto;
-  padding: var(--gap-6) var(--gap-4);
-}
 header {
   justify-content: space-between;
 }
-h2,
 dd {
   font-size: var(--size-xl);
   font-weight: 650;

@@ -50,10 +50,10 @@ const countDecided = ({ items }: MeetingView): number => items.filter(({ outcome
 
 <template>
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
+    <template #tools>
+      <p class="soft">{{ t.why }}</p>
+    </template>
     <template #list>
-      <div class="tools">
-        <p class="soft">{{ t.why }}</p>
-      </div>
       <Listing :query="agendaQuery" :empty="false" empty-text="">
         <Rows v-if="agenda" :rows="rows" :chosen="highlightedKey" @choose="choose" />
       </Listing>

@@ -5,8 +5,9 @@ import { categoryLabel, nameOfCode } from '../../district/names'
 import { account, hasRole, places } from '../../session/session'
 import type { StepValues } from '../../steps/schema'
 import { formatDateTime, formatFullDate } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import { Referred } from '../cockpit/recurring/lazyReferred'
-import WorkItem from '../queue/WorkItem.vue'
 import Agenda from './Agenda.vue'
 import { hasReplied, meetingStatus, wasHeld } from './state'
 import { t } from './words'
@@ -52,85 +53,15 @@ function onDone() {
 </script>
 
 <template>
-  <WorkItem
-    :number="[t.held(formatFullDate(meeting.held_on)), meeting.venue].filter(Boolean).join(' · ')"
-    :title="meeting.title"
-    :about="attendanceSummary"
-  >
-    <template #now>
-      <p v-if="hasAttendance && !meeting.quorum" class="fault">{{ t.noQuorum }}</p>
-      <ActionForm
-        v-if="openForm.step && !openForm.item"
-        :key="openForm.step"
-        :view="{ meeting_id: meeting.meeting_id, given: (formDefaults ?? {}) as StepValues }"
-        :step="openForm.step"
-        @done="onDone"
-        @cancel="openForm.step = ''"
-      />
-      <template v-else-if="meeting.closed_at">
-        <p>
-          <strong>{{ meetingStatus(meeting) }}</strong>
-          {{ ' ' }}
-          <span class="soft">{{ formatDateTime(meeting.closed_at) }}</span>
-        </p>
-        <p v-if="meeting.deferred && !hasRole('committee')">{{ t.deferred(meeting.deferred) }}</p>
-        <a v-if="wasHeld(meeting)" class="button" :href="`/public/conferences#${meeting.meeting_id}`">
-          {{ t.published }}
-        </a>
-        <button
-          v-if="isChair && meeting.quorum"
-          type="button"
-          class="button plain"
-          @click="openMeetingForm('certify_resolution')"
-        >
-          {{ t.certify }}
-        </button>
-      </template>
-      <template v-else-if="isChair">
-        <button v-if="!hasAttendance" type="button" class="button main" @click="openMeetingForm('take_attendance')">
-          {{ t.attendance }}
-        </button>
-        <button v-else-if="meeting.quorum" type="button" class="button" @click="openMeetingForm('certify_resolution')">
-          {{ t.certify }}
-        </button>
-        <button
-          v-if="wasHeld(meeting)"
-          type="button"
-          class="button"
-          :class="{ main: isAllDecided || !meeting.quorum }"
-          @click="openMeetingForm('close_meeting')"
-        >
-          {{ t.close }}
-        </button>
-        <button v-else type="button" class="button plain" @click="openMeetingForm('close_meeting')">
-          {{ t.callOff }}
-        </button>
-        <button type="button" class="button plain" @click="openMeetingForm('correct_meeting')">
-          {{ t.correctNotice }}
-        </button>
-      </template>
-      <button
-        v-else-if="hasRole('committee')"
-        type="button"
-        class="button"
-        :class="{ main: !hasReplied(meeting) }"
-        @click="openMeetingForm('reply_to_meeting')"
-      >
-        {{ hasReplied(meeting) ? t.replyAgain : t.reply }}
-      </button>
-      <Minutes v-if="wasHeld(meeting) && !openForm.step" :meeting="meeting" />
-      <button
-        v-if="isChair && hasAttendance && !openForm.step"
-        type="button"
-        class="button plain"
-        @click="openMeetingForm('correct_attendance')"
-      >
-        {{ t.correctAttendance }}
-      </button>
+  <PageLayout :heading="meeting.title" wide-rail>
+    <template #above>
+      <span class="soft">
+        {{ [t.held(formatFullDate(meeting.held_on)), meeting.venue].filter(Boolean).join(' · ') }}
+      </span>
     </template>
+    <template #meta>{{ attendanceSummary }}</template>
     <p v-if="meeting.invited?.length" class="soft">{{ t.invited(meeting.invited.map(nameOfCode).join(' / ')) }}</p>
-    <section v-if="meeting.notes?.length">
-      <h3>{{ t.notes }}</h3>
+    <PageSection v-if="meeting.notes?.length" :heading="t.notes">
       <ul>
         <li v-for="(each, index) in meeting.notes" :key="index">
           <span class="soft">
@@ -140,7 +71,7 @@ function onDone() {
           <span class="user-text">{{ each.text }}</span>
         </li>
       </ul>
-    </section>
+    </PageSection>
     <Agenda :items="meeting.items">
       <template #default="{ item }">
         <ActionForm
@@ -167,8 +98,7 @@ function onDone() {
       :meeting-id="isChair && meeting.quorum ? meeting.meeting_id : ''"
       @changed="onDone"
     />
-    <section v-if="meeting.certified?.length">
-      <h3>{{ t.others }}</h3>
+    <PageSection v-if="meeting.certified?.length" :heading="t.others">
       <ul>
         <li v-for="each in meeting.certified" :key="each.resolution_id">
           <a v-if="canOpenCasesIn(each.grid)" :href="`/cases/${each.case_id}`">{{ each.text }}</a>
@@ -182,8 +112,86 @@ function onDone() {
           </span>
         </li>
       </ul>
-    </section>
-  </WorkItem>
+    </PageSection>
+    <template #rail>
+      <div class="stack">
+        <p v-if="hasAttendance && !meeting.quorum" class="fault">{{ t.noQuorum }}</p>
+        <ActionForm
+          v-if="openForm.step && !openForm.item"
+          :key="openForm.step"
+          :view="{ meeting_id: meeting.meeting_id, given: (formDefaults ?? {}) as StepValues }"
+          :step="openForm.step"
+          @done="onDone"
+          @cancel="openForm.step = ''"
+        />
+        <template v-else-if="meeting.closed_at">
+          <p>
+            <strong>{{ meetingStatus(meeting) }}</strong>
+            {{ ' ' }}
+            <span class="soft">{{ formatDateTime(meeting.closed_at) }}</span>
+          </p>
+          <p v-if="meeting.deferred && !hasRole('committee')">{{ t.deferred(meeting.deferred) }}</p>
+          <a v-if="wasHeld(meeting)" class="button" :href="`/public/conferences#${meeting.meeting_id}`">
+            {{ t.published }}
+          </a>
+          <button
+            v-if="isChair && meeting.quorum"
+            type="button"
+            class="button plain"
+            @click="openMeetingForm('certify_resolution')"
+          >
+            {{ t.certify }}
+          </button>
+        </template>
+        <template v-else-if="isChair">
+          <button v-if="!hasAttendance" type="button" class="button main" @click="openMeetingForm('take_attendance')">
+            {{ t.attendance }}
+          </button>
+          <button
+            v-else-if="meeting.quorum"
+            type="button"
+            class="button"
+            @click="openMeetingForm('certify_resolution')"
+          >
+            {{ t.certify }}
+          </button>
+          <button
+            v-if="wasHeld(meeting)"
+            type="button"
+            class="button"
+            :class="{ main: isAllDecided || !meeting.quorum }"
+            @click="openMeetingForm('close_meeting')"
+          >
+            {{ t.close }}
+          </button>
+          <button v-else type="button" class="button plain" @click="openMeetingForm('close_meeting')">
+            {{ t.callOff }}
+          </button>
+          <button type="button" class="button plain" @click="openMeetingForm('correct_meeting')">
+            {{ t.correctNotice }}
+          </button>
+        </template>
+        <button
+          v-else-if="hasRole('committee')"
+          type="button"
+          class="button"
+          :class="{ main: !hasReplied(meeting) }"
+          @click="openMeetingForm('reply_to_meeting')"
+        >
+          {{ hasReplied(meeting) ? t.replyAgain : t.reply }}
+        </button>
+        <Minutes v-if="wasHeld(meeting) && !openForm.step" :meeting="meeting" />
+        <button
+          v-if="isChair && hasAttendance && !openForm.step"
+          type="button"
+          class="button plain"
+          @click="openMeetingForm('correct_attendance')"
+        >
+          {{ t.correctAttendance }}
+        </button>
+      </div>
+    </template>
+  </PageLayout>
 </template>
 
 <style scoped>

@@ -2,8 +2,8 @@
 import { defineAsyncComponent, ref } from 'vue'
 import type { AgendaItem, MeetingReceipt, ProblemSummary } from '../../api/types'
 import { hasRole } from '../../session/session'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import { Referred } from '../cockpit/recurring/lazyReferred'
-import WorkItem from '../queue/WorkItem.vue'
 import Agenda from './Agenda.vue'
 import { t } from './words'
 
@@ -17,22 +17,27 @@ const onConvened = (receipt: unknown) => emit('convened', (receipt as MeetingRec
 </script>
 
 <template>
-  <WorkItem :number="t.items(items.length + problems.length)" :title="t.waiting">
-    <template #now>
-      <ActionForm
-        v-if="isConvening"
-        :view="{}"
-        step="convene_meeting"
-        @done="onConvened"
-        @cancel="isConvening = false"
-      />
-      <template v-else-if="hasRole('dispatcher')">
-        <button type="button" class="button main" @click="isConvening = true">{{ t.convene }}</button>
-        <p class="soft">{{ t.conveneHow }}</p>
-      </template>
+  <PageLayout :heading="t.waiting" wide-rail>
+    <template #above>
+      <span class="soft">{{ t.items(items.length + problems.length) }}</span>
     </template>
     <p v-if="!items.length && !problems.length" class="soft" data-empty>{{ t.none }}</p>
     <Agenda v-else :items="items" />
     <Referred v-if="problems.length" :problems="problems" />
-  </WorkItem>
+    <template #rail>
+      <div class="stack">
+        <ActionForm
+          v-if="isConvening"
+          :view="{}"
+          step="convene_meeting"
+          @done="onConvened"
+          @cancel="isConvening = false"
+        />
+        <template v-else-if="hasRole('dispatcher')">
+          <button type="button" class="button main" @click="isConvening = true">{{ t.convene }}</button>
+          <p class="soft">{{ t.conveneHow }}</p>
+        </template>
+      </div>
+    </template>
+  </PageLayout>
 </template>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Plus } from '@lucide/vue'
 import { computed, ref, watch } from 'vue'
 import { errorMessage } from '../../api/action'
 import { isFinalRefusal } from '../../api/call'
@@ -18,6 +19,7 @@ import { useChoice } from '../../router/choice'
 import { hasRole } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
 import { formatDateTime } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import { words } from '../../words/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
@@ -120,19 +122,21 @@ async function loadVersion() {
 
 <template>
   <Panes :title="t.rules" :chosen="!!chosen" @back="choose('')">
+    <template #tools>
+      <p class="soft">{{ t.rulesHow }}</p>
+      <button v-if="edited && canSave" type="button" class="button" @click="addRule">
+        <Plus />
+        {{ t.add }}
+      </button>
+    </template>
     <template #list>
-      <div class="tools">
-        <h2>{{ t.rules }}</h2>
-        <p class="soft">{{ t.rulesHow }}</p>
-        <button v-if="edited && canSave" type="button" class="button" @click="addRule">{{ t.add }}</button>
-      </div>
       <p v-if="!edited" class="aside" role="status">
         {{ rulesQuery.error.value ? errorMessage(rulesQuery.error.value) : words.loading }}
       </p>
       <Rows v-else :rows="rows" :chosen="currentKey" @choose="choose" />
     </template>
 
-    <article v-if="edited" class="rules stack">
+    <PageLayout v-if="edited" narrow>
       <div class="trial card">
         <AppForm :form="trialForm" :action="trySentence" :submit-label="t.tryIt" secondary class="inline">
           <TextField
@@ -211,18 +215,14 @@ async function loadVersion() {
           <p class="soft" role="status">{{ statusText }}</p>
         </template>
       </AppForm>
-    </article>
+    </PageLayout>
   </Panes>
 </template>
 
 <style scoped>
-.rules {
-  max-width: 60rem;
-  padding: var(--gap-6) var(--gap-4);
-}
 .trial {
   gap: var(--gap-1);
-  background: var(--sunk);
+  background: var(--ground);
 }
 .editor :deep(.form-buttons),
 .editor :deep(.form-error) {

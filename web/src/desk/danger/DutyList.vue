@@ -8,6 +8,7 @@ import ChoiceField from '../../forms/ChoiceField.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { hasRole } from '../../session/session'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 
@@ -49,59 +50,52 @@ async function save() {
 
 <template>
   <Frame :title="t.dutyList">
-    <AppForm :form="form" :action="save">
-      <h2>{{ t.dutyList }}</h2>
-      <p class="soft">{{ t.dutyHow }} {{ canSave ? '' : t.dutyEditors }}</p>
-      <Listing :query="dutyListQuery" :empty="false" empty-text="">
-        <fieldset
-          v-for="(level, index) in values.levels"
-          :key="index"
-          class="card"
-          :disabled="!canSave || form.busy"
-          :aria-label="t.level(index + 1)"
-        >
-          <h3>{{ t.level(index + 1) }}</h3>
-          <TextField
-            :id="`after-${index}`"
-            v-model="level.after_min"
-            :label="t.afterMinutes"
-            type="number"
-            min="5"
-            :max="MAX_DELAY_MIN"
-            required
-          />
-          <ChoiceField
-            v-model="level.accounts"
-            label=""
-            :options="staffOptions ?? []"
-            :hint="hasNobody(level) ? t.everyInspector : ''"
-            list
-          />
-          <div v-if="canSave && values.levels.length > 1">
-            <button type="button" class="button plain" @click="values.levels.splice(index, 1)">
-              {{ t.removeLevel }}
-            </button>
-          </div>
-        </fieldset>
-      </Listing>
-      <template v-if="canSave && dutyListQuery.data.value" #buttons>
-        <button class="button main" :disabled="!isChanged || form.busy">{{ t.save }}</button>
-        <button v-if="values.levels.length < MAX_LEVELS" type="button" class="button" @click="addLevel">
-          {{ t.addLevel }}
-        </button>
-        <button v-if="isChanged" type="button" class="button plain" @click="form.reset()">{{ t.discard }}</button>
-        <p class="soft" role="status">
-          <template v-if="isChanged || isSaved">{{ isChanged ? t.notSaved : t.saved }}</template>
-        </p>
-      </template>
-    </AppForm>
+    <PageLayout :heading="t.dutyList" narrow>
+      <template #meta>{{ t.dutyHow }} {{ canSave ? '' : t.dutyEditors }}</template>
+      <AppForm :form="form" :action="save">
+        <Listing :query="dutyListQuery" :empty="false" empty-text="">
+          <fieldset
+            v-for="(level, index) in values.levels"
+            :key="index"
+            class="card"
+            :disabled="!canSave || form.busy"
+            :aria-label="t.level(index + 1)"
+          >
+            <h3>{{ t.level(index + 1) }}</h3>
+            <TextField
+              :id="`after-${index}`"
+              v-model="level.after_min"
+              :label="t.afterMinutes"
+              type="number"
+              min="5"
+              :max="MAX_DELAY_MIN"
+              required
+            />
+            <ChoiceField
+              v-model="level.accounts"
+              label=""
+              :options="staffOptions ?? []"
+              :hint="hasNobody(level) ? t.everyInspector : ''"
+              list
+            />
+            <div v-if="canSave && values.levels.length > 1">
+              <button type="button" class="button plain" @click="values.levels.splice(index, 1)">
+                {{ t.removeLevel }}
+              </button>
+            </div>
+          </fieldset>
+        </Listing>
+        <template v-if="canSave && dutyListQuery.data.value" #buttons>
+          <button class="button main" :disabled="!isChanged || form.busy">{{ t.save }}</button>
+          <button v-if="values.levels.length < MAX_LEVELS" type="button" class="button" @click="addLevel">
+            {{ t.addLevel }}
+          </button>
+          <button v-if="isChanged" type="button" class="button plain" @click="form.reset()">{{ t.discard }}</button>
+          <p class="soft" role="status">
+            <template v-if="isChanged || isSaved">{{ isChanged ? t.notSaved : t.saved }}</template>
+          </p>
+        </template>
+      </AppForm>
+    </PageLayout>
   </Frame>
 </template>
-
-<style scoped>
-form {
-  max-width: 44rem;
-  margin: 0 auto;
-  padding: var(--gap-6) var(--gap-4);
-}
-</style>

@@ -4,6 +4,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t as assemblyWords } from '../../decisions/assembly/words'
 import { formatDateTime } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import ObjectionForm from '../../decisions/objections/ObjectionForm.vue'
 import Objections from '../../decisions/objections/Objections.vue'
@@ -20,13 +21,12 @@ const objectionDeadline = computed(() =>
 
 <template>
   <Listing v-if="!vote" :query="voteQuery" :empty="false" empty-text="" />
-  <article v-else class="stack">
-    <h2>{{ vote.title }}</h2>
+  <PageLayout v-else :heading="vote.title" narrow>
     <p v-if="objectionDeadline">
       {{ assemblyWords.objectUntil(formatDateTime(objectionDeadline)) }}
       <a :href="`/public/votes/${voteId}`" target="_blank">{{ assemblyWords.publicPage }}</a>
     </p>
     <ObjectionForm :id="voteId" :to="vote.published_at ? 'result' : 'roll'" @taken="voteQuery.refresh()" />
     <Objections :vote="vote" />
-  </article>
+  </PageLayout>
 </template>

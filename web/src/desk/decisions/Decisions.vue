@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Plus } from '@lucide/vue'
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { combinePaging, loadMoreWhile } from '../../api/paging'
 import { useListQuery, useQuery, type Query } from '../../api/query'
@@ -16,6 +17,7 @@ import { account, hasRole } from '../../session/session'
 import { now } from '../../time/clock'
 import { formatDate } from '../../time/format'
 import ActionMenu from '../../ui/ActionMenu.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import Panes from '../Panes.vue'
@@ -212,24 +214,25 @@ async function openNewMatter(procedure: Procedure, id: string) {
 
 <template>
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
-    <template #list>
-      <div class="tools">
-        <div v-if="hasRole('committee')" class="wrap">
-          <button type="button" class="button start" :class="{ main: !chosen }" @click="choose(NEW_MATTER_KEY)">
-            {{ t.start }}
+    <template #tools>
+      <div v-if="hasRole('committee')" class="wrap">
+        <button type="button" class="button start" :class="{ main: !chosen }" @click="choose(NEW_MATTER_KEY)">
+          <Plus />
+          {{ t.start }}
+        </button>
+        <ActionMenu :label="t.otherLists">
+          <a class="button" href="/desk/courtyard">{{ t.courtyards }}</a>
+          <button type="button" class="button" @click="choose(REPRESENTATIVES_KEY)">
+            {{ assemblyWords.register }}
           </button>
-          <ActionMenu :label="t.otherLists">
-            <a class="button" href="/desk/courtyard">{{ t.courtyards }}</a>
-            <button type="button" class="button" @click="choose(REPRESENTATIVES_KEY)">
-              {{ assemblyWords.register }}
-            </button>
-            <button type="button" class="button" @click="choose(NEW_ELECTION_KEY)">{{ t.electCommittee }}</button>
-          </ActionMenu>
-        </div>
-        <WaitingHandover v-if="hasRole('committee')" />
-        <WaitingTasks v-if="hasRole('committee')" for-committee />
-        <SearchField v-model="search" :label="t.search" is-local />
+          <button type="button" class="button" @click="choose(NEW_ELECTION_KEY)">{{ t.electCommittee }}</button>
+        </ActionMenu>
       </div>
+      <WaitingHandover v-if="hasRole('committee')" />
+      <WaitingTasks v-if="hasRole('committee')" for-committee />
+      <SearchField v-model="search" :label="t.search" is-local />
+    </template>
+    <template #list>
       <Listing
         :query="{ ...votesQuery, ...paging }"
         :empty="!rows.length"
@@ -238,8 +241,7 @@ async function openNewMatter(procedure: Procedure, id: string) {
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="openRow" />
       </Listing>
     </template>
-    <section v-if="!chosen" class="new stack" :aria-label="t.toDo">
-      <h2>{{ t.toDo }}</h2>
+    <PageLayout v-if="!chosen" :heading="t.toDo" narrow>
       <Listing
         :query="{ ...(unloadedList ?? votesQuery), ...paging }"
         :empty="!tasks.length"
@@ -256,13 +258,14 @@ async function openNewMatter(procedure: Procedure, id: string) {
           </li>
         </ul>
       </Listing>
-    </section>
-    <NewMatter v-else-if="hasRole('committee') && chosen === NEW_MATTER_KEY" class="new" @started="openNewMatter" />
-    <section v-else-if="chosen === NEW_ELECTION_KEY" class="new stack">
-      <h2>{{ t.electCommittee }}</h2>
+    </PageLayout>
+    <PageLayout v-else-if="hasRole('committee') && chosen === NEW_MATTER_KEY" narrow>
+      <NewMatter @started="openNewMatter" />
+    </PageLayout>
+    <PageLayout v-else-if="chosen === NEW_ELECTION_KEY" :heading="t.electCommittee" narrow>
       <StartElection @recorded="openElection" @convened="openNewMatter('assembly', $event)" />
-    </section>
-    <Representatives v-else-if="chosen === REPRESENTATIVES_KEY" class="new" />
+    </PageLayout>
+    <Representatives v-else-if="chosen === REPRESENTATIVES_KEY" />
     <Assembly
       v-else-if="chosen.startsWith(ASSEMBLY_PREFIX)"
       :key="chosen"
@@ -288,7 +291,6 @@ async function openNewMatter(procedure: Procedure, id: string) {
       v-else-if="selectedSmallMatter"
       :id="selectedSmallMatter.id"
       :key="chosen"
-      class="new"
       :matter="selectedSmallMatter.view"
       @changed="refresh"
     />
@@ -303,10 +305,6 @@ async function openNewMatter(procedure: Procedure, id: string) {
 </template>
 
 <style scoped>
-.new {
-  max-width: 40rem;
-  padding: var(--gap-8);
-}
 .start {
   flex: 1;
 }

@@ -9,6 +9,7 @@ import Actions from '../../steps/Actions.vue'
 import type { StepValues, StepSubject } from '../../steps/schema'
 import { formatDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import Attendance from './hearing/Attendance.vue'
 import Floor from './hearing/Floor.vue'
@@ -126,12 +127,11 @@ const startFollowUp = () =>
 
 <template>
   <Listing v-if="!workflow" :query="workflowQuery" :empty="false" empty-text="" />
-  <article v-else class="decision">
-    <header>
-      <p class="soft">{{ t.hearing }} · {{ t.hearingStates[workflow.state] }}</p>
-      <h2>{{ workflow.title }}</h2>
-      <p v-if="hearing?.held_at">{{ formatDateTime(hearing.opened_at ?? hearing.held_at) }} · {{ hearing.venue }}</p>
-    </header>
+  <PageLayout v-else :heading="workflow.title" class="decision">
+    <template #above>
+      <span class="soft">{{ t.hearing }} · {{ t.hearingStates[workflow.state] }}</span>
+    </template>
+    <p v-if="hearing?.held_at">{{ formatDateTime(hearing.opened_at ?? hearing.held_at) }} · {{ hearing.venue }}</p>
     <div class="now">
       <p v-if="nextStep === 'dispatch' && !hearing?.led_to">
         <strong>{{ t.needsDecision }}</strong>
@@ -182,6 +182,8 @@ const startFollowUp = () =>
         <Actions v-model="selectedStep" :view="otherStepsView" @done="finishStep" />
       </details>
     </div>
-    <StageTimeline class="path" :stages="hearingStages(workflow.steps)" :is-over="workflow.state === 'cancelled'" />
-  </article>
+    <template #rail>
+      <div><StageTimeline :stages="hearingStages(workflow.steps)" :is-over="workflow.state === 'cancelled'" /></div>
+    </template>
+  </PageLayout>
 </template>

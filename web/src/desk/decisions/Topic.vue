@@ -6,6 +6,7 @@ import type { TopicView } from '../../api/types'
 import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
 import { formatDateTime } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import type { Procedure } from './start/matter'
 import '../../decisions/decisions.css'
 import { t } from '../../decisions/words'
@@ -40,14 +41,15 @@ async function refresh() {
 </script>
 
 <template>
-  <article class="decision">
-    <header>
-      <p class="soft">{{ t.topic }} · {{ t.topicStates[topic.state] }} · {{ formatDateTime(topic.raised_at) }}</p>
-      <h2>{{ topic.title }}</h2>
+  <PageLayout :heading="topic.title" class="decision" narrow>
+    <template #above>
+      <span class="soft">{{ t.topic }} · {{ t.topicStates[topic.state] }} · {{ formatDateTime(topic.raised_at) }}</span>
+    </template>
+    <div>
       <p>{{ topic.text }}</p>
       <p v-if="topic.state === 'declined'" class="notice">{{ t.declinedFor(topic.reason ?? '') }}</p>
       <p v-else-if="topic.reason" class="soft">{{ t.committeeNote(topic.reason) }}</p>
-    </header>
+    </div>
     <div class="now">
       <p class="tally">
         <strong>{{ topic.supporters }}</strong>
@@ -79,5 +81,5 @@ async function refresh() {
         />
       </details>
     </div>
-  </article>
+  </PageLayout>
 </template>

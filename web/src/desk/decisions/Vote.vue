@@ -12,6 +12,7 @@ import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
 import { findFormSchema, type StepSubject } from '../../steps/schema'
 import { formatFullDate, formatDateTime } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import '../../decisions/decisions.css'
 import { voteStepDefaults, correctionDefaults } from './defaults'
@@ -127,10 +128,11 @@ async function refresh() {
 
 <template>
   <Listing v-if="!vote || vote.election_id" :query="voteQuery" :empty="false" empty-text="" />
-  <article v-else class="decision">
-    <header>
-      <p class="soft">{{ voteKindLabel(vote) }} · {{ voteStateLabel(vote) }}</p>
-      <h2>{{ vote.title }}</h2>
+  <PageLayout v-else :heading="vote.title" class="decision">
+    <template #above>
+      <span class="soft">{{ voteKindLabel(vote) }} · {{ voteStateLabel(vote) }}</span>
+    </template>
+    <div>
       <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
       <VoteScope :vote="vote" />
       <VoteThresholds :vote="vote" />
@@ -140,7 +142,7 @@ async function refresh() {
       <p v-if="isElection(vote) && !ballotCount">{{ t.seats(vote.seats) }}</p>
       <p v-if="vote.void_reason && !ballotCount" class="fault">{{ vote.void_reason }}</p>
       <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
-    </header>
+    </div>
     <div class="now">
       <DepartedPersons :persons="workflow?.departed" />
       <template v-if="clarifyAction">
@@ -230,6 +232,8 @@ async function refresh() {
         <Actions v-model="selectedStep" :view="otherStepsView" :without="stepsShownElsewhere" @done="refresh" />
       </details>
     </div>
-    <StageTimeline class="path" :stages="voteStages(vote)" :is-over="hasEndedEarly" />
-  </article>
+    <template #rail>
+      <div><StageTimeline :stages="voteStages(vote)" :is-over="hasEndedEarly" /></div>
+    </template>
+  </PageLayout>
 </template>

@@ -11,6 +11,7 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { canDownload } from '../../lib/capabilities'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
 import { loadPlaces, loadStaff, staff } from '../accounts/staff'
@@ -128,8 +129,7 @@ const restore = ({ code }: DepartmentView) =>
 </script>
 
 <template>
-  <article class="departments">
-    <h2>{{ t.title }}</h2>
+  <PageLayout :heading="t.title" narrow>
     <p>
       {{ t.how }}
       <a v-if="canDownload" :href="href(url('/reference/tables/{table}', { table: 'departments' }))" download>
@@ -227,21 +227,10 @@ const restore = ({ code }: DepartmentView) =>
         @done="onDone"
       />
     </Sheet>
-  </article>
+  </PageLayout>
 </template>
 
 <style scoped>
-.departments {
-  display: grid;
-  max-width: 62rem;
-  margin: 0 auto;
-  padding: var(--gap-4);
-  gap: var(--gap-4);
-  grid-template-columns: minmax(0, 1fr);
-}
-h2 {
-  font-size: var(--size-xl);
-}
 h3 {
   margin: 0 0 var(--gap-2);
   font-size: var(--size-m);

@@ -4,6 +4,7 @@ import { useAction } from '../../api/action'
 import { ImprintEntryLimits, NameDistrictLimits, PhoneEntryLimits } from '../../api/lengths'
 import { district, emblemUrl, readDistrict } from '../../district/district'
 import AppForm from '../../forms/AppForm.vue'
+import FileButton from '../../forms/FileButton.vue'
 import { FieldErrors, useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import TextField from '../../forms/TextField.vue'
@@ -142,13 +143,7 @@ async function save() {
       </button>
     </fieldset>
     <FormField v-slot="{ control }" :label="t.emblem" :hint="t.emblemHow">
-      <input
-        v-bind="control"
-        class="input"
-        type="file"
-        accept="image/png,image/jpeg,image/webp"
-        @change="onPictureSelected"
-      />
+      <FileButton v-bind="control" accept="image/png,image/jpeg,image/webp" @change="onPictureSelected" />
       <div v-if="emblemPreview" class="emblem">
         <img :src="emblemPreview" :alt="t.chosenEmblem" width="72" height="72" />
         <button type="button" class="button plain" @click="setNewEmblem(null)">{{ t.removeEmblem }}</button>

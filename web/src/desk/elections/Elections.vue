@@ -11,6 +11,7 @@ import { isOffered } from '../../session/session'
 import { isPast } from '../../time/clock'
 import { formatDate } from '../../time/format'
 import Fold from '../../ui/Fold.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
@@ -45,8 +46,7 @@ function describeTask({ election, unanswered }: OverseenElection): string {
 
 <template>
   <Frame :title="t.title">
-    <div class="stack elections">
-      <h2>{{ t.title }}</h2>
+    <PageLayout :heading="t.title" narrow>
       <Listing :query="electionsQuery" :empty="!elections.length" :empty-text="t.nothing">
         <ul v-if="elections.length" class="card-list">
           <LinkCard
@@ -73,14 +73,6 @@ function describeTask({ election, unanswered }: OverseenElection): string {
           @done="navigate(`/elections/${$event}`)"
         />
       </Fold>
-    </div>
+    </PageLayout>
   </Frame>
 </template>
-
-<style scoped>
-.elections {
-  max-width: 48rem;
-  margin: 0 auto;
-  padding: var(--gap-6) var(--gap-4);
-}
-</style>

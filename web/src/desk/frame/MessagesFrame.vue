@@ -6,6 +6,7 @@ import { url } from '../../api/routes'
 import type { MessagePage } from '../../api/types'
 import { unreadCount } from '../../notifications/unread'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
 import { t } from './words'
@@ -32,20 +33,14 @@ async function markAllRead() {
 
 <template>
   <Frame :title="words.messages">
-    <div class="messages">
-      <button v-if="unreadCount" type="button" class="button" :disabled="marking.busy" @click="markAllRead">
-        {{ t.markAll }}
-      </button>
+    <PageLayout narrow>
+      <template v-if="unreadCount" #buttons>
+        <button type="button" class="button" :disabled="marking.busy" @click="markAllRead">
+          {{ t.markAll }}
+        </button>
+      </template>
       <ErrorMessage :error="marking.error" />
       <slot />
-    </div>
+    </PageLayout>
   </Frame>
 </template>
-
-<style scoped>
-.messages {
-  max-width: 48rem;
-  margin: 0 auto;
-  padding: var(--gap-6) var(--gap-4);
-}
-</style>

@@ -9,6 +9,7 @@ import { account, hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { useKeys } from '../../ui/keys'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import Sheet from '../../ui/Sheet.vue'
@@ -79,8 +80,8 @@ function onStandInSaved(message: string) {
 
 <template>
   <Frame :title="t.title">
-    <div class="grids">
-      <div class="tools">
+    <PageLayout>
+      <div class="filters">
         <SearchField ref="searchField" v-model="searchText" :label="t.find" is-local />
         <select v-model="selectedArea" class="input" :aria-label="t.every">
           <option value="">{{ t.every }}</option>
@@ -150,7 +151,7 @@ function onStandInSaved(message: string) {
           </tbody>
         </table>
       </Listing>
-    </div>
+    </PageLayout>
     <Sheet
       :model-value="!!gridToCover"
       :title="gridToCover ? t.arrangeFor(nameOf(gridToCover)) : ''"
@@ -162,21 +163,13 @@ function onStandInSaved(message: string) {
 </template>
 
 <style scoped>
-.grids {
-  min-height: 100%;
-  padding: var(--gap-4) var(--gap-4) var(--gap-8);
-  background: var(--paper);
+.filters > .input {
+  margin-top: 0;
 }
-.grids > * {
-  max-width: 72rem;
-  margin-inline: auto;
-}
-.tools {
+.filters {
   display: grid;
   align-items: center;
   gap: var(--gap-2) var(--gap-4);
-  margin-bottom: var(--gap-4);
-  padding: 0;
 }
 .community th {
   padding-top: var(--gap-6);
@@ -197,15 +190,15 @@ td > .button {
   margin: calc(-1 * var(--gap-1)) calc(-1 * var(--gap-4));
 }
 @media (min-width: 40rem) {
-  .tools {
+  .filters {
     grid-template-columns: 1fr 1fr;
   }
 }
 @media (min-width: 60rem) {
-  .tools {
+  .filters {
     grid-template-columns: 20rem 14rem auto 1fr;
   }
-  .tools [role='status'] {
+  .filters [role='status'] {
     text-align: right;
   }
 }

@@ -9,6 +9,7 @@ import SelectField from '../../forms/SelectField.vue'
 import { canDownload } from '../../lib/capabilities'
 import { findPlace } from '../../place/place'
 import { account, hasRole, isOffered, places, reloadReferenceData } from '../../session/session'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import { nameOf, words } from '../../words/words'
 import ImportFlow from './flow/ImportFlow.vue'
 import type { ImportSource } from './flow/source'
@@ -105,16 +106,14 @@ defineExpose({ refreshPreview })
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ t.title }}</h2>
-      <p class="soft">
-        {{ t.start }}
-        <a v-if="canDownload" :href="href(url('/people/import-samples/{kind}', { kind: options.kind }))" download>
-          {{ t.sample }}
-        </a>
-      </p>
-    </header>
+  <PageLayout :heading="t.title">
+    <template #meta>
+      {{ t.start }}
+      <a v-if="canDownload" :href="href(url('/people/import-samples/{kind}', { kind: options.kind }))" download>
+        {{ t.sample }}
+      </a>
+    </template>
+    <template v-if="$slots.buttons" #buttons><slot name="buttons" /></template>
     <p v-if="!isRestored">{{ words.loading }}</p>
     <template v-else>
       <fieldset class="options" :disabled="isBusy" @change="refreshPreview">
@@ -166,7 +165,8 @@ defineExpose({ refreshPreview })
         />
       </ImportFlow>
     </template>
-  </article>
+    <slot />
+  </PageLayout>
 </template>
 
 <style scoped>
@@ -174,7 +174,7 @@ defineExpose({ refreshPreview })
   display: grid;
   align-items: start;
   gap: var(--gap-4);
-  grid-column: 1 / -1;
+  max-width: 60rem;
   grid-template-columns: repeat(auto-fit, minmax(15rem, 1fr));
   min-width: 0;
   margin: 0;

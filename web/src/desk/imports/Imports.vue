@@ -15,20 +15,11 @@ const offerUndo = (clash: ClashingImport) => recent.value?.showPreview({ ...clas
 
 <template>
   <Frame :title="t.title">
-    <p v-if="hasRole('operator')" class="other">
-      <a class="button plain" href="/desk/history">{{ t.history }}</a>
-    </p>
-    <Import ref="importer" class="import" @saved="recent?.reload()" @undo="offerUndo" />
-    <RecentImports ref="recent" @undoing="clearImport" @undone="importer?.refreshPreview()" />
+    <Import ref="importer" @saved="recent?.reload()" @undo="offerUndo">
+      <template v-if="hasRole('operator')" #buttons>
+        <a class="button" href="/desk/history">{{ t.history }}</a>
+      </template>
+      <RecentImports ref="recent" @undoing="clearImport" @undone="importer?.refreshPreview()" />
+    </Import>
   </Frame>
 </template>
-
-<style scoped>
-.other {
-  padding: var(--gap-2) var(--gap-4) 0;
-  text-align: right;
-}
-.import {
-  padding-top: var(--gap-4);
-}
-</style>

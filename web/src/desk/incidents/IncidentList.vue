@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { t as news } from '../../incident/words'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
 import { formatOutlook, formatPlaces } from './labels'
@@ -16,30 +17,22 @@ const isUnfinished = (id: string) => !!rollCalls?.value?.incident_ids.includes(i
 </script>
 
 <template>
-  <header class="wrap">
-    <h2>{{ t.title }}</h2>
-    <Controls />
-  </header>
-  <Listing :query="query" :empty="!query.data.value?.items.length" :empty-text="t.none">
-    <ul class="card-list">
-      <LinkCard
-        v-for="each in query.data.value?.items"
-        :key="each.incident_id"
-        :href="`/desk/incidents#${each.incident_id}`"
-        :title="each.title"
-        :note="`${formatPlaces(each.communities)} · ${formatOutlook(each)}`"
-        :state="news.states[each.state] + (isUnfinished(each.incident_id) ? ` · ${care.unfinished}` : '')"
-        :waits="!each.ended_at"
-        :late="each.estimate_passed || isUnfinished(each.incident_id)"
-        @click.exact.prevent="emit('choose', each.incident_id)"
-      />
-    </ul>
-  </Listing>
+  <PageLayout :heading="t.title" narrow>
+    <template #buttons><Controls /></template>
+    <Listing :query="query" :empty="!query.data.value?.items.length" :empty-text="t.none">
+      <ul class="card-list">
+        <LinkCard
+          v-for="each in query.data.value?.items"
+          :key="each.incident_id"
+          :href="`/desk/incidents#${each.incident_id}`"
+          :title="each.title"
+          :note="`${formatPlaces(each.communities)} · ${formatOutlook(each)}`"
+          :state="news.states[each.state] + (isUnfinished(each.incident_id) ? ` · ${care.unfinished}` : '')"
+          :waits="!each.ended_at"
+          :late="each.estimate_passed || isUnfinished(each.incident_id)"
+          @click.exact.prevent="emit('choose', each.incident_id)"
+        />
+      </ul>
+    </Listing>
+  </PageLayout>
 </template>
-
-<style scoped>
-h2 {
-  flex: 1;
-  font-size: var(--size-xl);
-}
-</style>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { ChevronLeft } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import { url } from '../../api/routes'
 import { nameOfCode } from '../../district/names'
@@ -6,7 +7,9 @@ import { t as news } from '../../incident/words'
 import PrintOut from '../../print/PrintOut.vue'
 import { hasRole } from '../../session/session'
 import { formatDateTime } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
+import Tag from '../../ui/Tag.vue'
 import CallBacks from '../visits/CallBacks.vue'
 import Buildings from './Buildings.vue'
 import CaseRows from './CaseRows.vue'
@@ -39,67 +42,72 @@ const rollCall = computed(() => (!rollCallQuery || rollCallQuery.error.value ? n
 </script>
 
 <template>
-  <div class="wrap top unprinted">
-    <button type="button" class="button plain" @click="emit('back')">← {{ t.all }}</button>
-    <PrintOut v-if="view" :label="t.print" numbered><PrintedReport :view="view" :roll-call="rollCall" /></PrintOut>
-  </div>
-  <Listing :query="query" :empty="false" empty-text="">
-    <template v-if="view && incident">
-      <header class="card" :class="{ ended: incident.ended_at, late: incident.estimate_passed }">
-        <div>
-          <p class="state">{{ news.states[incident.state] }}</p>
-          <h2>{{ incident.title }}</h2>
-          <p class="soft">
-            {{ t.since(formatDateTime(incident.starts_at)) }} · {{ t.lead(nameOfCode(incident.lead)) }}
-          </p>
-          <details class="soft">
-            <summary>{{ news.area }}{{ formatPlaces(incident.communities) }}</summary>
-            {{ formatPlaces(incident.places) }}
-          </details>
+  <PageLayout>
+    <div class="wrap top unprinted">
+      <button type="button" class="button plain" @click="emit('back')">
+        <ChevronLeft />
+        {{ t.all }}
+      </button>
+      <PrintOut v-if="view" :label="t.print" numbered><PrintedReport :view="view" :roll-call="rollCall" /></PrintOut>
+    </div>
+    <Listing :query="query" :empty="false" empty-text="">
+      <template v-if="view && incident">
+        <header class="card" :class="{ ended: incident.ended_at, late: incident.estimate_passed }">
+          <div>
+            <Tag>{{ news.states[incident.state] }}</Tag>
+            <h2>{{ incident.title }}</h2>
+            <p class="soft">
+              {{ t.since(formatDateTime(incident.starts_at)) }} · {{ t.lead(nameOfCode(incident.lead)) }}
+            </p>
+            <details class="soft">
+              <summary>{{ news.area }}{{ formatPlaces(incident.communities) }}</summary>
+              {{ formatPlaces(incident.places) }}
+            </details>
+          </div>
+          <div class="outlook">
+            <strong aria-live="polite">{{ formatOutlook(incident) }}</strong>
+            <template v-if="incident.latest">
+              <p class="user-text">{{ incident.latest.text }}</p>
+              <small>{{ news.updatedAt(formatDateTime(incident.latest.at)) }}</small>
+            </template>
+          </div>
+        </header>
+        <Controls :incident="incident" />
+        <Figures :view="view" :roll-call="rollCall" />
+        <div class="columns">
+          <div class="stack">
+            <section v-if="view.follow_ups.length" class="card">
+              <h2>{{ t.followUps }}</h2>
+              <CaseRows :cases="view.follow_ups" />
+            </section>
+            <section v-if="view.dangers.length" class="card">
+              <h2>{{ t.dangers }}</h2>
+              <CaseRows :cases="view.dangers" />
+            </section>
+            <RollCallCard v-if="rollCallQuery" :incident="incident" :query="rollCallQuery" />
+            <Unjoined v-if="incident.state === 'open' && hasRole('dispatcher')" :id="id" @changed="query.refresh" />
+            <section class="card">
+              <h2>{{ t.byBuilding }}</h2>
+              <ReportMap :buildings="view.buildings" />
+              <Buildings :view="view" />
+              <Reports v-if="view.may_note && view.counts.reports" :id="id" />
+            </section>
+          </div>
+          <div class="stack">
+            <section v-if="view.main" class="card">
+              <h2>{{ t.orders }}</h2>
+              <Orders :view="view" />
+            </section>
+            <section class="card">
+              <h2>{{ t.log }}</h2>
+              <Log :view="view" @changed="query.refresh" />
+            </section>
+            <CallBacks v-if="incident.state === 'ended'" class="card" :main="id" />
+          </div>
         </div>
-        <div class="outlook">
-          <strong aria-live="polite">{{ formatOutlook(incident) }}</strong>
-          <template v-if="incident.latest">
-            <p class="user-text">{{ incident.latest.text }}</p>
-            <small>{{ news.updatedAt(formatDateTime(incident.latest.at)) }}</small>
-          </template>
-        </div>
-      </header>
-      <Controls :incident="incident" />
-      <Figures :view="view" :roll-call="rollCall" />
-      <div class="columns">
-        <div class="stack">
-          <section v-if="view.follow_ups.length" class="card">
-            <h2>{{ t.followUps }}</h2>
-            <CaseRows :cases="view.follow_ups" />
-          </section>
-          <section v-if="view.dangers.length" class="card">
-            <h2>{{ t.dangers }}</h2>
-            <CaseRows :cases="view.dangers" />
-          </section>
-          <RollCallCard v-if="rollCallQuery" :incident="incident" :query="rollCallQuery" />
-          <Unjoined v-if="incident.state === 'open' && hasRole('dispatcher')" :id="id" @changed="query.refresh" />
-          <section class="card">
-            <h2>{{ t.byBuilding }}</h2>
-            <ReportMap :buildings="view.buildings" />
-            <Buildings :view="view" />
-            <Reports v-if="view.may_note && view.counts.reports" :id="id" />
-          </section>
-        </div>
-        <div class="stack">
-          <section v-if="view.main" class="card">
-            <h2>{{ t.orders }}</h2>
-            <Orders :view="view" />
-          </section>
-          <section class="card">
-            <h2>{{ t.log }}</h2>
-            <Log :view="view" @changed="query.refresh" />
-          </section>
-          <CallBacks v-if="incident.state === 'ended'" class="card" :main="id" />
-        </div>
-      </div>
-    </template>
-  </Listing>
+      </template>
+    </Listing>
+  </PageLayout>
 </template>
 
 <style scoped>
@@ -123,10 +131,6 @@ header {
 }
 header h2 {
   font-size: var(--size-xl);
-}
-.state {
-  color: var(--tone);
-  font-weight: 600;
 }
 .outlook {
   padding: var(--gap-3) var(--gap-4);

@@ -14,17 +14,7 @@ void readNames()
 
 <template>
   <Frame :title="t.title">
-    <div class="incidents stack">
-      <IncidentPage v-if="chosen" :id="chosen" :key="chosen" @back="choose('')" />
-      <IncidentList v-else @choose="choose" />
-    </div>
+    <IncidentPage v-if="chosen" :id="chosen" :key="chosen" @back="choose('')" />
+    <IncidentList v-else @choose="choose" />
   </Frame>
 </template>
-
-<style scoped>
-.incidents {
-  max-width: 78rem;
-  margin: 0 auto;
-  padding: var(--gap-4) var(--gap-4) var(--gap-12);
-}
-</style>

@@ -3,7 +3,10 @@ import { computed, ref } from 'vue'
 import { useChoice } from '../../router/choice'
 import { lazyPage } from '../../router/router'
 import { formatTime } from '../../time/format'
+import Chips from '../../ui/Chips.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
+import { toOptions } from '../../ui/options'
 import Sheet from '../../ui/Sheet.vue'
 import Frame from '../Frame.vue'
 import ActiveAlerts from './ActiveAlerts.vue'
@@ -37,7 +40,7 @@ const runbookPage = ref('')
 
 <template>
   <Frame :title="t.title">
-    <div class="operations">
+    <PageLayout>
       <p v-if="operationsQuery.outageMessage()" role="alert" class="card away">{{ operationsQuery.outageMessage() }}</p>
       <Listing :query="operationsQuery" :empty="false" empty-text="">
         <template v-if="state">
@@ -46,20 +49,15 @@ const runbookPage = ref('')
               <span role="status">{{ headline }}</span>
             </h2>
             <p class="soft">{{ t.asOf(formatTime(state.at)) }}</p>
+            <Chips
+              class="views"
+              :model-value="view"
+              :label="t.title"
+              :options="toOptions(t.views)"
+              @update:model-value="choose"
+            />
           </header>
           <ActiveAlerts :state="state" @open="runbookPage = $event" />
-          <div class="views">
-            <button
-              v-for="(name, code) in t.views"
-              :key="code"
-              type="button"
-              class="button plain"
-              :aria-pressed="view === code"
-              @click="choose(code)"
-            >
-              {{ name }}
-            </button>
-          </div>
           <Graphs v-if="view === 'graphs'" />
           <template v-else>
             <ParkedMessages v-if="state.services.some(({ parked }) => parked)" :state="state" />
@@ -71,7 +69,7 @@ const runbookPage = ref('')
           </template>
         </template>
       </Listing>
-    </div>
+    </PageLayout>
     <Sheet :model-value="!!runbookPage" :title="t.runbook" @update:model-value="runbookPage = ''">
       <Runbook v-if="runbookPage" v-model="runbookPage" />
     </Sheet>
@@ -79,14 +77,6 @@ const runbookPage = ref('')
 </template>
 
 <style scoped>
-.operations {
-  display: grid;
-  gap: var(--gap-4);
-  max-width: 80rem;
-  margin: 0 auto;
-  padding: var(--gap-4) var(--gap-4) var(--gap-12);
-  grid-template-columns: minmax(0, 1fr);
-}
 header {
   display: flex;
   flex-wrap: wrap;
@@ -107,15 +97,7 @@ h2 {
   color: var(--ink);
 }
 .views {
-  border-bottom: 1px solid var(--line);
-}
-.views .button {
-  border-radius: 0;
-  font-size: var(--size-l);
-}
-.views .button[aria-pressed='true'] {
-  box-shadow: 0 2px var(--river);
-  color: var(--ink);
+  margin-left: auto;
 }
 .away {
   border-left: 4px solid var(--seal);

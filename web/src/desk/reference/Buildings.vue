@@ -4,6 +4,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PlaceView } from '../../api/types'
 import { formatFullDate } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { nameOf } from '../../words/words'
@@ -63,11 +64,8 @@ function onMoved(message: string) {
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ t.buildings }}</h2>
-      <p class="soft">{{ t.buildingsHow }}</p>
-    </header>
+  <PageLayout :heading="t.buildings" narrow>
+    <template #meta>{{ t.buildingsHow }}</template>
     <section>
       <SearchField v-model="search" :label="t.findBuilding" is-local />
       <p role="status">{{ statusMessage }}</p>
@@ -99,13 +97,10 @@ function onMoved(message: string) {
         <p v-if="matches.length > MAX_SHOWN" class="soft">{{ t.moreBuildings(matches.length - MAX_SHOWN) }}</p>
       </Listing>
     </section>
-  </article>
+  </PageLayout>
 </template>
 
 <style scoped>
-section {
-  grid-column: 1 / -1;
-}
 li {
   border-top: 1px solid var(--line);
 }

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import { changeImpact } from './data'
 import { t } from './words'
 
@@ -11,8 +12,7 @@ const impact = computed(() => changeImpact(props.kind, props.code))
 </script>
 
 <template>
-  <section class="beside">
-    <h3>{{ t.touches }}</h3>
+  <PageSection :heading="t.touches">
     <p v-if="impact.cases">
       <strong>{{ t.cases(impact.cases) }}</strong>
       <br />
@@ -29,22 +29,10 @@ const impact = computed(() => changeImpact(props.kind, props.code))
       </ul>
       <p v-if="kind === 'place'" class="soft">{{ t.peopleHow }}</p>
     </template>
-  </section>
+  </PageSection>
 </template>
 
 <style scoped>
-section {
-  display: grid;
-  align-content: start;
-  gap: var(--gap-2);
-  padding: var(--gap-4);
-  border-radius: var(--rounder);
-  background: var(--sunk);
-}
-h3 {
-  margin: 0;
-  font-size: var(--size-m);
-}
 ul {
   display: flex;
   flex-wrap: wrap;

@@ -5,12 +5,14 @@ import { pollJob } from '../../api/poll'
 import { href, url } from '../../api/routes'
 import type { CategoryPreview, ReferenceJobView, ReferenceOutcome } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
+import FileButton from '../../forms/FileButton.vue'
 import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import SelectField from '../../forms/SelectField.vue'
 import { canDownload } from '../../lib/capabilities'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import UnitRows from '../departments/UnitRows.vue'
 import ColumnChoice from '../imports/flow/ColumnChoice.vue'
 import { buildUpload, isSettled, type ImportSource } from '../imports/flow/source'
@@ -175,10 +177,7 @@ async function applyImport() {
 </script>
 
 <template>
-  <article :class="{ page: !only }">
-    <header v-if="!only">
-      <h2>{{ t.fromFile }}</h2>
-    </header>
+  <PageLayout :heading="only ? '' : t.fromFile" narrow>
     <AppForm
       :form="form"
       :action="preview ? applyImport : previewImport"
@@ -201,10 +200,9 @@ async function applyImport() {
         </a>
       </p>
       <FormField v-slot="{ control }" :label="fileWords.label" :hint="fileWords.hint">
-        <input
+        <FileButton
           v-bind="control"
-          class="input"
-          type="file"
+          :file="file"
           required
           :disabled="form.busy"
           @click="clearFile"
@@ -286,7 +284,7 @@ async function applyImport() {
         <p v-if="preview.unlisted">{{ ofSheets.unlisted(preview.unlisted) }}</p>
       </section>
     </AppForm>
-  </article>
+  </PageLayout>
 </template>
 
 <style scoped>

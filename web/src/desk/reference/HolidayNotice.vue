@@ -3,6 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { api } from '../../api/client'
 import type { CalendarView } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
+import FileButton from '../../forms/FileButton.vue'
 import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import TextField from '../../forms/TextField.vue'
@@ -62,7 +63,7 @@ async function publish() {
       <button class="button" :disabled="form.busy">{{ t.readNotice }}</button>
     </div>
     <FormField id="year-file" v-slot="{ control }" :label="t.yearFile" :hint="t.yearFileHow">
-      <input v-bind="control" type="file" class="input" :disabled="form.busy" @change="previewFile" />
+      <FileButton v-bind="control" :disabled="form.busy" @change="previewFile" />
     </FormField>
     <section v-if="preview" class="stack" :aria-label="preview.title">
       <h3>{{ preview.title }}</h3>

@@ -4,6 +4,8 @@ import AppForm from '../../forms/AppForm.vue'
 import { FieldErrors, useForm } from '../../forms/form'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import { nameOf } from '../../words/words'
 import ChangeImpact from './ChangeImpact.vue'
 import ChangeList from './ChangeList.vue'
@@ -62,16 +64,12 @@ async function save() {
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ item ? nameOf(item.value) : t.add }}</h2>
-      <p class="soft">
-        {{ t.kinds[kind] }}
-        <template v-if="item && kind === 'category'">· {{ item.value.code }}</template>
-        <template v-if="item?.isClosed">· {{ t.closed }}</template>
-      </p>
-    </header>
-    <ChangeImpact v-if="item" :kind="kind" :code="item.value.code" />
+  <PageLayout :heading="item ? nameOf(item.value) : t.add" narrow :rail-label="t.touches">
+    <template #meta>
+      {{ t.kinds[kind] }}
+      <template v-if="item && kind === 'category'">· {{ item.value.code }}</template>
+      <template v-if="item?.isClosed">· {{ t.closed }}</template>
+    </template>
     <AppForm :form="form" :action="save" :submit-label="t.save">
       <CategoryFields v-if="kind === 'category'" :model-value="values" :item="item" />
       <ItemFields v-else :model-value="values" :kind="kind" :code="item?.value.code" />
@@ -83,9 +81,9 @@ async function save() {
       :code="item.value.code"
       @removed="emit('removed')"
     />
-    <section v-if="changeHistory.length" class="history">
-      <h3>{{ t.history }}</h3>
+    <PageSection v-if="changeHistory.length" :heading="t.history">
       <ChangeList :changes="changeHistory" />
-    </section>
-  </article>
+    </PageSection>
+    <template v-if="item" #rail><ChangeImpact :kind="kind" :code="item.value.code" /></template>
+  </PageLayout>
 </template>

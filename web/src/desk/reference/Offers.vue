@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { CategoryView } from '../../api/types'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import { nameOf } from '../../words/words'
 import { changes, items } from './data'
 import OfferForm from './OfferForm.vue'
@@ -18,11 +19,8 @@ const statusMessage = ref('')
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ t.offers }}</h2>
-      <p class="soft">{{ offers.length ? t.offersHow : t.noOffers }}</p>
-    </header>
+  <PageLayout :heading="t.offers" narrow>
+    <template #meta>{{ offers.length ? t.offersHow : t.noOffers }}</template>
     <div class="stack">
       <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
       <OfferForm
@@ -32,5 +30,5 @@ const statusMessage = ref('')
         @added="statusMessage = t.offerAdded(nameOf(offer))"
       />
     </div>
-  </article>
+  </PageLayout>
 </template>

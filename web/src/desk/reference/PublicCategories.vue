@@ -10,6 +10,7 @@ import ChoiceField from '../../forms/ChoiceField.vue'
 import type { Option } from '../../forms/field'
 import { useForm } from '../../forms/form'
 import { formatDateTime } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import { words } from '../../words/words'
 import { findItem, itemKey, itemName, items, parentCode } from './data'
 
@@ -60,11 +61,8 @@ async function save() {
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ t.categories }}</h2>
-      <p class="soft">{{ t.categoriesHow }}</p>
-    </header>
+  <PageLayout :heading="t.categories" narrow>
+    <template #meta>{{ t.categoriesHow }}</template>
     <p v-if="dropped.length" class="card" role="alert">{{ t.categoriesDropped(dropped) }}</p>
     <p v-if="savedList && !groups.length">{{ t.noPublishable }}</p>
     <AppForm :form="form" :action="save" :submit-label="savedList && t.save" @change="isSaved = false">
@@ -86,5 +84,5 @@ async function save() {
         </p>
       </template>
     </AppForm>
-  </article>
+  </PageLayout>
 </template>

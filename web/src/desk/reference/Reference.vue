@@ -7,6 +7,7 @@ import { useChoice } from '../../router/choice'
 import { formatFullDate } from '../../time/format'
 import ActionMenu from '../../ui/ActionMenu.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { nameOf, words } from '../../words/words'
 import { t as districtWords } from '../district/words'
@@ -132,45 +133,45 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
 
 <template>
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
-    <template #list>
-      <div class="tools">
-        <select v-model="kind" class="input" :aria-label="t.kind">
-          <option v-for="(name, value) in t.kinds" :key="value" :value="value">{{ name }}</option>
-        </select>
-        <SearchField v-model="search" :label="t.find" is-local />
-        <div class="actions wrap">
-          <button
-            v-if="kind === 'category' || kind === 'place'"
-            type="button"
-            class="button"
-            @click="choose(itemKey(kind, NEW))"
-          >
-            {{ t.add }}
-          </button>
-          <button v-if="kind === 'category'" type="button" class="button" @click="choose(OFFERS)">
-            {{ t.offers }}
-          </button>
-          <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
-          <ActionMenu>
-            <button type="button" class="button" @click="choose(BUILDINGS)">{{ t.buildings }}</button>
-            <button type="button" class="button" @click="choose(OUTLINES)">{{ outlineWords.title }}</button>
-            <button type="button" class="button" @click="choose(CATALOGUE)">{{ t.catalogue }}</button>
-            <button type="button" class="button" @click="choose(REPLIES)">{{ t.replies }}</button>
-            <button type="button" class="button" @click="choose(PUBLIC)">{{ nearbyWords.categories }}</button>
-            <button type="button" class="button" @click="choose(DISTRICT)">{{ districtWords.title }}</button>
-            <button type="button" class="button" @click="choose(DEPARTMENTS)">{{ t.manageDepartments }}</button>
-            <a class="button" href="/desk/danger-rules">{{ t.dangerRules }}</a>
-          </ActionMenu>
-        </div>
-        <p v-if="vacancies" class="fault" role="alert">{{ vacancies }}</p>
-        <div class="count">
-          <span class="soft" role="status">{{ items ? t.count(rows.length) : '' }}</span>
-          <label class="soft">
-            <input v-model="includeClosed" type="checkbox" />
-            {{ t.showClosed }}
-          </label>
-        </div>
+    <template #tools>
+      <select v-model="kind" class="input" :aria-label="t.kind">
+        <option v-for="(name, value) in t.kinds" :key="value" :value="value">{{ name }}</option>
+      </select>
+      <SearchField v-model="search" :label="t.find" is-local />
+      <div class="actions wrap">
+        <button
+          v-if="kind === 'category' || kind === 'place'"
+          type="button"
+          class="button"
+          @click="choose(itemKey(kind, NEW))"
+        >
+          {{ t.add }}
+        </button>
+        <button v-if="kind === 'category'" type="button" class="button" @click="choose(OFFERS)">
+          {{ t.offers }}
+        </button>
+        <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
+        <ActionMenu>
+          <button type="button" class="button" @click="choose(BUILDINGS)">{{ t.buildings }}</button>
+          <button type="button" class="button" @click="choose(OUTLINES)">{{ outlineWords.title }}</button>
+          <button type="button" class="button" @click="choose(CATALOGUE)">{{ t.catalogue }}</button>
+          <button type="button" class="button" @click="choose(REPLIES)">{{ t.replies }}</button>
+          <button type="button" class="button" @click="choose(PUBLIC)">{{ nearbyWords.categories }}</button>
+          <button type="button" class="button" @click="choose(DISTRICT)">{{ districtWords.title }}</button>
+          <button type="button" class="button" @click="choose(DEPARTMENTS)">{{ t.manageDepartments }}</button>
+          <a class="button" href="/desk/danger-rules">{{ t.dangerRules }}</a>
+        </ActionMenu>
       </div>
+      <p v-if="vacancies" class="fault" role="alert">{{ vacancies }}</p>
+      <div class="list-count">
+        <span class="soft" role="status">{{ items ? t.count(rows.length) : '' }}</span>
+        <label class="soft">
+          <input v-model="includeClosed" type="checkbox" />
+          {{ t.showClosed }}
+        </label>
+      </div>
+    </template>
+    <template #list>
       <div v-if="loading.error" class="aside">
         <ErrorMessage :error="loading.error" />
         <button type="button" class="button" @click="load">{{ words.tryAgain }}</button>
@@ -183,23 +184,17 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
     <p v-if="!items || !isValidSelection" class="aside">{{ items ? t.choose : loading.error || words.loading }}</p>
     <FileImport v-else-if="chosen === FILE" @saved="load" />
     <Departments v-else-if="chosen === DEPARTMENTS" @saved="load" />
-    <article v-else-if="chosen === OUTLINES" class="page">
-      <header>
-        <h2>{{ outlineWords.title }}</h2>
-      </header>
+    <PageLayout v-else-if="chosen === OUTLINES" :heading="outlineWords.title" narrow>
       <OutlineFile />
-    </article>
+    </PageLayout>
     <Buildings v-else-if="chosen === BUILDINGS" />
     <Offers v-else-if="chosen === OFFERS" />
     <Catalogue v-else-if="chosen === CATALOGUE" />
     <ReadyTexts v-else-if="chosen === REPLIES" />
     <PublicCategories v-else-if="chosen === PUBLIC" />
-    <article v-else-if="chosen === DISTRICT" class="page">
-      <header>
-        <h2>{{ districtWords.title }}</h2>
-      </header>
+    <PageLayout v-else-if="chosen === DISTRICT" :heading="districtWords.title" narrow>
       <DistrictForm @saved="load" />
-    </article>
+    </PageLayout>
     <WorkingHours v-else-if="chosen === HOURS" @saved="load" />
     <YearCalendar v-else-if="year" :key="year.year" :year="year" @saved="load" />
     <ItemPage

@@ -5,6 +5,8 @@ import { FieldErrors, useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import ChangeImpact from './ChangeImpact.vue'
 import ChangeList from './ChangeList.vue'
 import { changes, yearCalendars } from './data'
@@ -41,19 +43,18 @@ watch(
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ t.hours }}</h2>
-    </header>
-    <ChangeImpact kind="time" code="" />
+  <PageLayout :heading="t.hours" narrow :rail-label="t.touches">
     <AppForm :form="form" :action="save" :submit-label="t.save">
       <TextField id="hours" v-model="values.hours" name="hours" :label="t.hours" :hint="t.hoursHow" required />
       <EffectiveDateField v-model="values.on" />
       <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
     </AppForm>
-    <section v-if="changeHistory.length" class="history">
-      <h3>{{ t.history }}</h3>
+    <PageSection v-if="changeHistory.length" :heading="t.history">
       <ChangeList :changes="changeHistory" />
-    </section>
-  </article>
+    </PageSection>
+    <slot />
+    <template #rail>
+      <ChangeImpact kind="time" code="" />
+    </template>
+  </PageLayout>
 </template>

@@ -4,6 +4,7 @@ import { url } from '../../api/routes'
 import type { CalendarView } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import ChangeImpact from './ChangeImpact.vue'
 import { monthsInYear, isWeekend } from './days'
 import HolidayNotice from './HolidayNotice.vue'
@@ -45,12 +46,10 @@ async function publish() {
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ t.days(year.year) }}</h2>
-      <p class="soft">{{ year.provisional ? t.provisional : t.published }} · {{ t.workingDays(year.working_days) }}</p>
-    </header>
-    <ChangeImpact kind="time" code="" />
+  <PageLayout :heading="t.days(year.year)" :rail-label="t.touches">
+    <template #meta>
+      {{ year.provisional ? t.provisional : t.published }} · {{ t.workingDays(year.working_days) }}
+    </template>
     <div class="stack">
       <HolidayNotice @saved="emit('saved')" />
       <AppForm :form="form" :action="publish" :submit-label="t.publish" secondary>
@@ -87,7 +86,10 @@ async function publish() {
         <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
       </AppForm>
     </div>
-  </article>
+    <template #rail>
+      <ChangeImpact kind="time" code="" />
+    </template>
+  </PageLayout>
 </template>
 
 <style scoped>

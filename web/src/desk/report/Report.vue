@@ -14,11 +14,11 @@ import { addDays, localDay } from '../../time/calendar'
 import { now } from '../../time/clock'
 import { formatDuration, formatDateTime, formatDateRange } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { percent } from '../../words/rate'
 import { caseTableUrl, type TableFilters } from '../cases/address'
-import CockpitTabs from '../cockpit/CockpitTabs.vue'
 import Frame from '../Frame.vue'
 import DepartmentSheets from './DepartmentSheets.vue'
 import NotableChanges from './NotableChanges.vue'
@@ -139,8 +139,7 @@ usePageClass('has-report')
 
 <template>
   <Frame :title="t.title">
-    <article class="report">
-      <CockpitTabs />
+    <PageLayout class="report">
       <header>
         <div>
           <Letterhead on-paper />
@@ -275,7 +274,7 @@ usePageClass('has-report')
           <p class="soft">{{ t.asOf(formatDateTime(workload.at)) }}</p>
         </template>
       </Listing>
-    </article>
+    </PageLayout>
   </Frame>
 </template>
 
@@ -284,14 +283,6 @@ h3,
 h3 + p {
   break-after: avoid;
 }
-.report {
-  display: grid;
-  gap: var(--gap-6);
-  max-width: 72rem;
-  margin: 0 auto;
-  padding: var(--gap-6) var(--gap-4) var(--gap-12);
-  grid-template-columns: minmax(0, 1fr);
-}
 header,
 .ways {
   display: flex;
@@ -299,13 +290,6 @@ header,
   align-items: end;
   justify-content: space-between;
   gap: var(--gap-2);
-}
-.ways :deep(.button),
-.ways :deep(.input) {
-  min-height: 2.5rem;
-}
-h2 {
-  font-size: var(--size-xl);
 }
 h3 {
   margin: 0 0 var(--gap-2);
@@ -353,8 +337,7 @@ h3 {
 }
 @media print {
   .report {
-    max-width: none;
-    padding: 0;
+    --pad: 0;
     font-size: 9.5pt;
   }
   .groups {

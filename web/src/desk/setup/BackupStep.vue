@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import './setup.css'
 import { t } from './words'
 
@@ -7,11 +8,8 @@ defineProps<{ summary: string }>()
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ t.names.backup }}</h2>
-    </header>
-    <div class="advice">
+  <PageLayout :heading="t.names.backup" narrow>
+    <div class="stack">
       <p>{{ t.backupHow }}</p>
       <code>{{ t.backupCommand }}</code>
       <p role="status">
@@ -21,7 +19,7 @@ defineProps<{ summary: string }>()
         <li v-for="rule in t.backupRules" :key="rule">{{ rule }}</li>
       </ul>
     </div>
-  </article>
+  </PageLayout>
 </template>
 
 <style scoped>

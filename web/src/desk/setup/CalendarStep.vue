@@ -19,30 +19,13 @@ function onSaved() {
 </script>
 
 <template>
-  <template v-if="yearCalendars.length">
-    <WorkingHours @saved="onSaved" @edited="isUnsaved = true" />
+  <WorkingHours v-if="yearCalendars.length" @saved="onSaved" @edited="isUnsaved = true">
     <ul>
       <li v-for="{ year, provisional } in yearCalendars.slice(0, 2)" :key="year">
         {{ t.year(year, provisional) }}
         <a :href="`/reference#time/${year}`">{{ t.look }}</a>
       </li>
     </ul>
-  </template>
+  </WorkingHours>
   <p v-else class="aside">{{ loading.error || words.loading }}</p>
 </template>
-
-<style scoped>
-ul {
-  display: grid;
-  gap: var(--gap-2);
-  max-width: 62rem;
-  margin: 0 auto;
-  padding: 0 var(--gap-4) var(--gap-6);
-}
-@media (min-width: 60rem) {
-  ul {
-    padding-right: var(--gap-8);
-    padding-left: var(--gap-8);
-  }
-}
-</style>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import type { Setup } from '../../api/types'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import './setup.css'
 import { t } from './words'
 
@@ -8,11 +10,8 @@ defineProps<{ channels: Setup['channels'] }>()
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ t.names.messages }}</h2>
-    </header>
-    <div class="advice">
+  <PageLayout :heading="t.names.messages" narrow>
+    <div class="stack">
       <ul>
         <li v-for="(name, channel) in t.channels" :key="channel" class="channel">
           <p>
@@ -25,18 +24,16 @@ defineProps<{ channels: Setup['channels'] }>()
           </p>
         </li>
       </ul>
-      <section>
-        <h3>{{ t.without }}</h3>
+      <PageSection :heading="t.without">
         <ul class="points">
           <li v-for="tip in t.withoutHow" :key="tip">{{ tip }}</li>
         </ul>
-      </section>
-      <section>
-        <h3>{{ t.connect }}</h3>
+      </PageSection>
+      <PageSection :heading="t.connect">
         <p>{{ t.connectHow }}</p>
-      </section>
+      </PageSection>
     </div>
-  </article>
+  </PageLayout>
 </template>
 
 <style scoped>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { Setup } from '../../api/types'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import { overviewTexts, type Step } from './steps'
 import './setup.css'
 import Vacancies from './Vacancies.vue'
@@ -17,11 +18,8 @@ const overview = computed(() => overviewTexts(props.setup, !!anyCaseQuery.data.v
 </script>
 
 <template>
-  <article class="page">
-    <header>
-      <h2>{{ overview.title }}</h2>
-    </header>
-    <div class="advice">
+  <PageLayout :heading="overview.title" narrow>
+    <div class="stack">
       <p v-if="overview.warning" class="fault">{{ overview.warning }}</p>
       <p>{{ overview.advice }}</p>
       <Vacancies v-if="setup.ready" :setup="setup" />
@@ -36,5 +34,5 @@ const overview = computed(() => overviewTexts(props.setup, !!anyCaseQuery.data.v
       </p>
       <p v-else class="soft">{{ t.allDone }}</p>
     </div>
-  </article>
+  </PageLayout>
 </template>

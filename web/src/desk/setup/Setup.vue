@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent, ref, watch, type Component } from 'vue'
 import { useQuery } from '../../api/query'
 import { useChoice } from '../../router/choice'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
 import { readOperations } from '../operations/state'
@@ -12,7 +13,6 @@ import CalendarStep from './CalendarStep.vue'
 import ChannelsStep from './ChannelsStep.vue'
 import Overview from './Overview.vue'
 import StepFooter from './StepFooter.vue'
-import './setup.css'
 import { nextOpenStep, checklistProgress, type Step } from './steps'
 import Vacancies from './Vacancies.vue'
 import { t } from './words'
@@ -73,11 +73,11 @@ function openStep(step: string) {
 
 <template>
   <Panes :title="t.title" :chosen="!!currentStep" @back="openStep('')">
+    <template v-if="setupState" #tools>
+      <p role="status">{{ t.progress(doneCount, progress.length) }}</p>
+      <progress :value="doneCount" :max="progress.length" :aria-label="t.title" />
+    </template>
     <template #list>
-      <div v-if="setupState" class="tools">
-        <p role="status">{{ t.progress(doneCount, progress.length) }}</p>
-        <progress :value="doneCount" :max="progress.length" :aria-label="t.title" />
-      </div>
       <Rows v-if="setupState" :rows="rows" :chosen="chosen" @choose="openStep" />
       <Listing v-else :query="setupQuery.data.value ? districtQuery : setupQuery" :empty="false" empty-text="" />
     </template>
@@ -90,23 +90,23 @@ function openStep(step: string) {
           {{ t.goTo(t.names[currentStep.blockedBy]) }}
         </button>
       </div>
-      <template v-else>
+      <div v-else class="step">
         <CalendarStep v-if="currentStep.step === 'calendar'" v-model:unsaved="isUnsaved" />
         <ChannelsStep v-else-if="currentStep.step === 'messages'" :channels="setupState.setup.channels" />
         <BackupStep v-else-if="currentStep.step === 'backup'" :summary="currentStep.summary" />
         <Import v-else-if="currentStep.step === 'residents'" @saved="refresh" />
-        <div v-else :key="currentStep.step" class="page">
-          <header v-if="currentStep.step !== 'departments' && currentStep.step !== 'staff'">
-            <h2>{{ t.names[currentStep.step] }}</h2>
-          </header>
-          <div class="advice">
-            <component
-              :is="FORMS[currentStep.step]"
-              v-bind="currentStep.step === 'places' ? { only: 'places' } : {}"
-              @saved="refresh"
-            />
-          </div>
-        </div>
+        <PageLayout
+          v-else
+          :key="currentStep.step"
+          :heading="['departments', 'staff'].includes(currentStep.step) ? '' : t.names[currentStep.step]"
+          narrow
+        >
+          <component
+            :is="FORMS[currentStep.step]"
+            v-bind="currentStep.step === 'places' ? { only: 'places' } : {}"
+            @saved="refresh"
+          />
+        </PageLayout>
         <StepFooter
           :key="`after ${currentStep.step}`"
           :progress="currentStep"
@@ -120,20 +120,21 @@ function openStep(step: string) {
             <a :href="link.href">{{ link.label() }}</a>
           </p>
         </StepFooter>
-      </template>
+      </div>
     </template>
   </Panes>
 </template>
 
 <style scoped>
-/* Remove the margins that these forms have as standalone pages. */
-.page .advice > :deep(*) {
-  width: 100%;
-  margin: 0;
-  padding: 0;
-}
 progress {
   width: 100%;
   height: 0.5rem;
+}
+@media screen and (min-width: 60rem) {
+  .step {
+    display: grid;
+    height: 100%;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  }
 }
 </style>

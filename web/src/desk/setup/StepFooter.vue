@@ -48,15 +48,10 @@ const setTicked = (step: TickableStep, ticked: boolean) =>
 <style scoped>
 footer {
   display: grid;
-  gap: var(--gap-4);
-  max-width: 62rem;
-  margin: 0 auto;
-  padding: 0 var(--gap-4) var(--gap-8);
-}
-@media (min-width: 60rem) {
-  footer {
-    padding-right: var(--gap-8);
-    padding-left: var(--gap-8);
-  }
+  gap: var(--gap-2);
+  max-height: 40vh;
+  padding: var(--gap-3) var(--pad);
+  overflow: auto;
+  border-top: 1px solid var(--line);
 }
 </style>

@@ -8,6 +8,7 @@ import CheckboxField from '../../forms/CheckboxField.vue'
 import TextField from '../../forms/TextField.vue'
 import { formatDate, formatExactTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
 import { t } from './words'
@@ -43,9 +44,8 @@ async function showMore() {
 
 <template>
   <Frame :title="t.title">
-    <div class="sign-ins stack">
-      <h2>{{ t.title }}</h2>
-      <p class="soft">{{ t.about }}</p>
+    <PageLayout :heading="t.title">
+      <template #meta>{{ t.about }}</template>
       <div class="wrap">
         <TextField v-model="filter.q" type="search" :label="t.search" v-bind="SignInSearchLimits.q" />
         <TextField v-model="filter.lastDay" type="date" :label="t.lastDay" />
@@ -85,16 +85,11 @@ async function showMore() {
       <p v-if="page?.next_cursor">
         <button type="button" class="button" @click="loadingMore.run(showMore)">{{ words.showMore }}</button>
       </p>
-    </div>
+    </PageLayout>
   </Frame>
 </template>
 
 <style scoped>
-.sign-ins {
-  max-width: 72rem;
-  margin: 0 auto;
-  padding: var(--gap-6) var(--gap-4);
-}
 .wrap {
   align-items: flex-end;
 }

@@ -8,6 +8,7 @@ import type { ListedPerson, ListedStaff } from '../../api/types'
 import { canPrint, canDownload } from '../../lib/capabilities'
 import PrintButton from '../../print/PrintButton.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import { localized } from '../../words/words'
 import { isLocalhostLink } from '../../lib/links'
 import { loadPlaces, loadStaff, unprintedSlips, staff } from '../accounts/staff'
@@ -134,8 +135,7 @@ void loading.run(() => Promise.all([loadStaff(), loadPlaces({ reload: true })]))
 </script>
 
 <template>
-  <article class="staff-file">
-    <h2>{{ t.title }}</h2>
+  <PageLayout :heading="t.title">
     <p v-if="!canPrint">{{ frameWords.openInBrowser }}</p>
     <div class="list">
       <p>
@@ -247,30 +247,21 @@ void loading.run(() => Promise.all([loadStaff(), loadPlaces({ reload: true })]))
       </template>
     </section>
     <StaffPreview v-if="staffList && isSettled(staffList.match)" :list="staffList" />
-  </article>
+  </PageLayout>
 </template>
 
 <style scoped>
-.staff-file,
 .list,
 section {
   display: grid;
   gap: var(--gap-4);
   grid-template-columns: minmax(0, 1fr);
 }
-.staff-file {
-  max-width: 62rem;
-  margin: 0 auto;
-  padding: var(--gap-4);
-}
-h2 {
-  font-size: var(--size-xl);
-}
 h3 {
   margin: 0;
   font-size: var(--size-m);
 }
-.staff-file > section {
+.page-body > section {
   padding-top: var(--gap-4);
   border-top: 1px solid var(--line);
 }

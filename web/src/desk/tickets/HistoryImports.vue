@@ -8,6 +8,8 @@ import type { HistoryImport } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { formatFullDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import SearchField from '../../ui/SearchField.vue'
 import Frame from '../Frame.vue'
 import HistoricalResults from './HistoricalResults.vue'
@@ -28,14 +30,10 @@ const removeImport = ({ import_id: id, cases }: HistoryImport) =>
 
 <template>
   <Frame :title="t.history">
-    <article class="page">
-      <header>
-        <h2>{{ t.history }}</h2>
-        <p class="soft">{{ t.historyHow }}</p>
-      </header>
+    <PageLayout :heading="t.history">
+      <template #meta>{{ t.historyHow }}</template>
       <SheetImport kind="history" @imported="importsQuery.refresh" />
-      <section v-if="importsQuery.data.value?.items.length" class="wide">
-        <h3>{{ t.imports }}</h3>
+      <PageSection v-if="importsQuery.data.value?.items.length" :heading="t.imports">
         <ul>
           <li v-for="batch in importsQuery.data.value.items" :key="batch.import_id">
             {{ t.oneImport(formatFullDateTime(batch.at), batch.cases) }}
@@ -48,16 +46,7 @@ const removeImport = ({ import_id: id, cases }: HistoryImport) =>
         <ErrorMessage :error="removing.error" />
         <SearchField v-model="search" :label="t.findHistory" />
         <HistoricalResults :search="search" :empty-text="t.notFound" />
-      </section>
-    </article>
+      </PageSection>
+    </PageLayout>
   </Frame>
 </template>
-
-<style scoped>
-header {
-  padding-top: var(--gap-4);
-}
-.wide {
-  grid-column: 1 / -1;
-}
-</style>

@@ -14,6 +14,8 @@ import { isPast } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
 import { certaintyIfDanger, dangersFirst } from '../../ui/danger/certainty'
 import DangerLabel from '../../ui/danger/DangerLabel.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import Listing from '../../ui/Listing.vue'
 import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -32,12 +34,9 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
 
 <template>
   <Frame :title="t.title">
-    <article class="page">
-      <header>
-        <h2>{{ t.title }}</h2>
-      </header>
+    <PageLayout :heading="t.title">
       <SheetImport v-if="hasRole('hotline')" kind="tickets" @imported="openTicketsQuery.refresh" />
-      <details v-if="hasRole('hotline')" class="open fold">
+      <details v-if="hasRole('hotline')" class="fold">
         <summary>{{ t.withoutFile }}</summary>
         <AppForm
           v-if="canDownload"
@@ -58,8 +57,7 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
         </AppForm>
         <p v-else class="soft">{{ t.downloadInBrowser }}</p>
       </details>
-      <section class="open">
-        <h3>{{ t.waiting }}</h3>
+      <PageSection :heading="t.waiting">
         <Listing
           :query="openTicketsQuery"
           :empty="!openTicketsQuery.data.value?.items.length"
@@ -77,18 +75,12 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
             </li>
           </ul>
         </Listing>
-      </section>
-    </article>
+      </PageSection>
+    </PageLayout>
   </Frame>
 </template>
 
 <style scoped>
-header {
-  padding-top: var(--gap-4);
-}
-.open {
-  grid-column: 1 / -1;
-}
 form {
   max-width: 32rem;
 }

@@ -109,6 +109,14 @@ h2 {
     overflow: auto;
   }
 }
+/* A page that is shown as part of another takes that one's margins, and scrolls with it. */
+.page-body .page-layout {
+  height: auto;
+}
+.page-body .page-body {
+  padding: 0;
+  overflow: visible;
+}
 @media screen and (min-width: 72rem) {
   .has-rail {
     grid-template-columns: minmax(0, 1fr) var(--rail);

@@ -12,9 +12,10 @@ import { navigate } from '../../../router/router'
 import { hasRole } from '../../../session/session'
 import { formatDateTime } from '../../../time/format'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
+import PageLayout from '../../../ui/layout/PageLayout.vue'
+import PageSection from '../../../ui/layout/PageSection.vue'
 import Listing from '../../../ui/Listing.vue'
 import { localized, words } from '../../../words/words'
-import WorkItem from '../../queue/WorkItem.vue'
 import DecisionDeadline from './DecisionDeadline.vue'
 import { countByMonth } from './months'
 import RaiseTopic from './RaiseTopic.vue'
@@ -69,64 +70,13 @@ const rejoin = () =>
 
 <template>
   <Listing :query="problemQuery" :empty="false" empty-text="">
-    <WorkItem
-      v-if="problem"
-      :number="formatCounts(problem.summary)"
-      :title="problemTitle(problem.summary)"
-      :about="t.course(problem.summary.open, problem.closed, problem.came_back)"
-    >
-      <template #now>
-        <h3 v-if="status">{{ t.steps[status] }}</h3>
-        <DecisionDeadline v-if="problem.summary.due_at" :at="problem.summary.due_at" />
-        <template v-if="problem.effect">
-          <p v-if="problem.effect.stopped" role="status">{{ t.stopped }}</p>
-          <p v-else role="status">{{ problem.effect.after ? t.goesOn : t.tooEarly }}</p>
-          <p class="soft">
-            {{ formatDateTime(problem.effect.since) }} · {{ t.effect(problem.effect.before, problem.effect.after) }}
-          </p>
-        </template>
-        <ErrorMessage :error="sending.error" />
-        <RaiseTopic v-if="openForm === 'topic'" :problem="problem.summary" @done="onChanged" />
-        <template v-else-if="openForm === 'split'">
-          <p>{{ t.splitHow }}</p>
-          <button
-            type="button"
-            class="button main"
-            :disabled="!selectedCaseIds.length || selectedCaseIds.length === problem.cases.length"
-            @click="split"
-          >
-            {{ t.splitOff(selectedCaseIds.length) }}
-          </button>
-        </template>
-        <template v-else-if="canDecide">
-          <a v-if="status === 'referred'" class="button" href="/desk/conference">{{ t.toConference }}</a>
-          <button v-else type="button" class="button" :class="{ main: !status }" @click="decide('referred')">
-            {{ t.refer }}
-          </button>
-          <button v-if="status" type="button" class="button plain" @click="decide('withdrawn')">
-            {{ t.withdraw }}
-          </button>
-          <button v-else type="button" class="button plain" @click="decide('dismissed')">{{ t.dismiss }}</button>
-          <button v-if="problem.cases.length > 1" type="button" class="button plain" @click="openForm = 'split'">
-            {{ t.split }}
-          </button>
-          <button v-if="problem.split_from" type="button" class="button plain" @click="rejoin">{{ t.rejoin }}</button>
-        </template>
-        <button v-if="openForm" type="button" class="button plain" @click="openForm = ''">{{ t.cancel }}</button>
-        <button
-          v-else-if="hasRole('committee')"
-          type="button"
-          class="button"
-          :class="{ main: !status && !canDecide }"
-          @click="openForm = 'topic'"
-        >
-          {{ t.raise }}
-        </button>
-        <p v-else class="soft">{{ t.whoRaises }}</p>
+    <PageLayout v-if="problem" :heading="problemTitle(problem.summary)" wide-rail>
+      <template #above>
+        <span class="soft">{{ formatCounts(problem.summary) }}</span>
       </template>
+      <template #meta>{{ t.course(problem.summary.open, problem.closed, problem.came_back) }}</template>
       <template v-if="openForm !== 'split'">
-        <section>
-          <h3>{{ t.months }}</h3>
+        <PageSection :heading="t.months">
           <ol>
             <li v-for="{ month, count } in months" :key="month" class="month">
               <time class="soft">{{ month }}</time>
@@ -134,13 +84,12 @@ const rejoin = () =>
               {{ count }}
             </li>
           </ol>
-        </section>
+        </PageSection>
         <PlaceMap v-if="marks.length" :marks="marks" @chosen="navigate(`/cases/${$event}`)" />
         <PlaceMap v-else :grid="problem.summary.grid" />
         <p v-if="!marks.length && !hasRole('dispatcher')" class="soft">{{ t.gridOnly }}</p>
       </template>
-      <section v-if="problem.decisions.length">
-        <h3>{{ t.record }}</h3>
+      <PageSection v-if="problem.decisions.length" :heading="t.record">
         <ol>
           <li v-for="(decision, index) in problem.decisions" :key="index" class="entry">
             <a
@@ -153,9 +102,8 @@ const rejoin = () =>
             <span class="soft">{{ [formatDateTime(decision.at), decision.by_name].filter(Boolean).join(' · ') }}</span>
           </li>
         </ol>
-      </section>
-      <section>
-        <h3>{{ t.cases }}</h3>
+      </PageSection>
+      <PageSection :heading="t.cases">
         <ol>
           <li v-for="report in problem.cases.slice(0, visibleCount)" :key="report.case_id" class="entry">
             <label v-if="openForm === 'split'">
@@ -184,8 +132,59 @@ const rejoin = () =>
         >
           {{ words.showMore }}
         </button>
-      </section>
-    </WorkItem>
+      </PageSection>
+      <template #rail>
+        <div class="stack">
+          <h3 v-if="status">{{ t.steps[status] }}</h3>
+          <DecisionDeadline v-if="problem.summary.due_at" :at="problem.summary.due_at" />
+          <template v-if="problem.effect">
+            <p v-if="problem.effect.stopped" role="status">{{ t.stopped }}</p>
+            <p v-else role="status">{{ problem.effect.after ? t.goesOn : t.tooEarly }}</p>
+            <p class="soft">
+              {{ formatDateTime(problem.effect.since) }} · {{ t.effect(problem.effect.before, problem.effect.after) }}
+            </p>
+          </template>
+          <ErrorMessage :error="sending.error" />
+          <RaiseTopic v-if="openForm === 'topic'" :problem="problem.summary" @done="onChanged" />
+          <template v-else-if="openForm === 'split'">
+            <p>{{ t.splitHow }}</p>
+            <button
+              type="button"
+              class="button main"
+              :disabled="!selectedCaseIds.length || selectedCaseIds.length === problem.cases.length"
+              @click="split"
+            >
+              {{ t.splitOff(selectedCaseIds.length) }}
+            </button>
+          </template>
+          <template v-else-if="canDecide">
+            <a v-if="status === 'referred'" class="button" href="/desk/conference">{{ t.toConference }}</a>
+            <button v-else type="button" class="button" :class="{ main: !status }" @click="decide('referred')">
+              {{ t.refer }}
+            </button>
+            <button v-if="status" type="button" class="button plain" @click="decide('withdrawn')">
+              {{ t.withdraw }}
+            </button>
+            <button v-else type="button" class="button plain" @click="decide('dismissed')">{{ t.dismiss }}</button>
+            <button v-if="problem.cases.length > 1" type="button" class="button plain" @click="openForm = 'split'">
+              {{ t.split }}
+            </button>
+            <button v-if="problem.split_from" type="button" class="button plain" @click="rejoin">{{ t.rejoin }}</button>
+          </template>
+          <button v-if="openForm" type="button" class="button plain" @click="openForm = ''">{{ t.cancel }}</button>
+          <button
+            v-else-if="hasRole('committee')"
+            type="button"
+            class="button"
+            :class="{ main: !status && !canDecide }"
+            @click="openForm = 'topic'"
+          >
+            {{ t.raise }}
+          </button>
+          <p v-else class="soft">{{ t.whoRaises }}</p>
+        </div>
+      </template>
+    </PageLayout>
   </Listing>
 </template>
 

@@ -5,10 +5,11 @@ import { url } from '../../../api/routes'
 import { readNames } from '../../../district/names'
 import { useChoice } from '../../../router/choice'
 import { hasRole } from '../../../session/session'
+import Chips from '../../../ui/Chips.vue'
 import Listing from '../../../ui/Listing.vue'
+import { toOptions } from '../../../ui/options'
 import Panes from '../../Panes.vue'
 import Rows, { type Row } from '../../Rows.vue'
-import CockpitTabs from '../CockpitTabs.vue'
 import Problem from './Problem.vue'
 import { formatCounts, problemTitle } from './summary'
 import { t } from './words'
@@ -47,13 +48,10 @@ function onChanged(id: string) {
 
 <template>
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
+    <template #tools>
+      <Chips v-model="view" :label="t.show" :options="toOptions(t.views)" @update:model-value="offset = 0" />
+    </template>
     <template #list>
-      <div class="head">
-        <CockpitTabs v-if="!hasRole('committee')" />
-        <select v-model="view" class="input" :aria-label="t.show" @change="offset = 0">
-          <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
-        </select>
-      </div>
       <Listing :query="problemsQuery" :empty="!rows.length" :empty-text="t.none">
         <Rows :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
@@ -66,11 +64,3 @@ function onChanged(id: string) {
     <p v-else class="aside">{{ t.how }}</p>
   </Panes>
 </template>
-
-<style scoped>
-.head {
-  display: grid;
-  gap: var(--gap-3);
-  padding: var(--gap-4);
-}
-</style>

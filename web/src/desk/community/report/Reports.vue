@@ -5,6 +5,7 @@ import { url } from '../../../api/routes'
 import { communities, readNames } from '../../../district/names'
 import { account } from '../../../session/session'
 import { localDay } from '../../../time/calendar'
+import PageLayout from '../../../ui/layout/PageLayout.vue'
 import Listing from '../../../ui/Listing.vue'
 import { nameOf } from '../../../words/words'
 import Draft from './Draft.vue'
@@ -36,21 +37,18 @@ async function onPosted() {
 </script>
 
 <template>
-  <article class="page">
-    <header class="stack">
-      <h2>{{ t.title }}</h2>
-      <template v-if="account?.community">
-        <p class="soft">{{ t.how }}</p>
-        <select v-model="period" class="input" :aria-label="t.period">
-          <option v-for="each in periods" :key="periodKey(each)" :value="each">
-            {{ t.periodName(each.year, each.quarter) }}
-          </option>
-        </select>
-      </template>
+  <PageLayout :heading="t.title" narrow>
+    <template v-if="account?.community" #meta>{{ t.how }}</template>
+    <template #buttons>
+      <select v-if="account?.community" v-model="period" class="input" :aria-label="t.period">
+        <option v-for="each in periods" :key="periodKey(each)" :value="each">
+          {{ t.periodName(each.year, each.quarter) }}
+        </option>
+      </select>
       <select v-else v-model="code" class="input" :aria-label="t.community">
         <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
-    </header>
+    </template>
     <Draft
       v-if="account?.community"
       :key="periodKey(period)"
@@ -59,7 +57,7 @@ async function onPosted() {
       :is-correction="!!latestFor(periodKey(period))"
       @posted="onPosted"
     />
-    <section>
+    <section class="stack">
       <h3 ref="postedHeading" tabindex="-1">{{ t.posted }}</h3>
       <Listing :query="postedQuery" :empty="!posted.length" :empty-text="t.none">
         <ul class="stack">
@@ -73,11 +71,11 @@ async function onPosted() {
         </ul>
       </Listing>
     </section>
-  </article>
+  </PageLayout>
 </template>
 
 <style scoped>
 select {
-  max-width: 18rem;
+  width: auto;
 }
 </style>

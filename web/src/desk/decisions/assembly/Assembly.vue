@@ -13,6 +13,7 @@ import { hasRole } from '../../../session/session'
 import { useNow, HOUR_MS } from '../../../time/clock'
 import { formatDateTime } from '../../../time/format'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
+import PageLayout from '../../../ui/layout/PageLayout.vue'
 import Listing from '../../../ui/Listing.vue'
 import '../../../decisions/decisions.css'
 import ActionForm from '../../../steps/ActionForm.vue'
@@ -117,10 +118,11 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
 
 <template>
   <Listing v-if="!assembly" :query="assemblyQuery" :empty="false" empty-text="" />
-  <article v-else class="decision assembly">
-    <header>
-      <p class="soft">{{ t.kind }} · {{ t.states[assembly.state] }}</p>
-      <h2>{{ assembly.title }}</h2>
+  <PageLayout v-else :heading="assembly.title" class="decision assembly" narrow>
+    <template #above>
+      <span class="soft">{{ t.kind }} · {{ t.states[assembly.state] }}</span>
+    </template>
+    <div>
       <p>{{ formatDateTime(assembly.opened_at ?? assembly.held_at) }} · {{ assembly.venue }}</p>
       <p>{{ describeAttendance(assembly) }}</p>
       <p class="soft">{{ describeCountSource(assembly) }}</p>
@@ -128,8 +130,8 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
       <p>
         <a :href="`/public/assemblies/${assemblyId}`" target="_blank">{{ t.publicPage }}</a>
       </p>
-    </header>
-    <div class="now whole">
+    </div>
+    <div class="now">
       <p v-if="record?.departures && assembly.state === 'convened'" class="caution" role="note">
         {{ departureWords.assembly }}
       </p>
@@ -244,14 +246,10 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
         <button v-else type="button" class="button" @click="openFormKey = step">{{ stepWords.steps[step] }}</button>
       </template>
     </div>
-  </article>
+  </PageLayout>
 </template>
 
 <style scoped>
-.decision > .whole {
-  max-width: 44rem;
-  grid-column: 1 / -1;
-}
 .quorum {
   position: sticky;
   top: 0;

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { t } from '../../../decisions/assembly/words'
+import PageLayout from '../../../ui/layout/PageLayout.vue'
 import RepresentativeList from './RepresentativeList.vue'
 
 /** The register of representatives on a page of its own. */
 </script>
 
 <template>
-  <article class="stack">
-    <h2>{{ t.register }}</h2>
-    <p class="soft">{{ t.registerHow }}</p>
+  <PageLayout :heading="t.register" narrow>
+    <template #meta>{{ t.registerHow }}</template>
     <RepresentativeList />
-  </article>
+  </PageLayout>
 </template>

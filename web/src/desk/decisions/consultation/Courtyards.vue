@@ -5,6 +5,7 @@ import { readMatters } from '../../../decisions/courtyard/matters'
 import { t as courtyardWords } from '../../../decisions/courtyard/words'
 import { useChoice } from '../../../router/choice'
 import { formatDate } from '../../../time/format'
+import PageLayout from '../../../ui/layout/PageLayout.vue'
 import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows from '../../Rows.vue'
@@ -33,38 +34,21 @@ loadMoreWhile(mattersQuery, () => !!chosen.value && !isNew.value && !matter.valu
 
 <template>
   <Panes :title="courtyardWords.title" :chosen="!!chosen" @back="choose('')">
-    <template #list>
-      <div class="tools">
+    <template #tools>
+      <div class="wrap">
         <button type="button" class="button" @click="choose('ask')">{{ t.ask }}</button>
         <button type="button" class="button" @click="choose('announce')">{{ t.announce }}</button>
       </div>
+    </template>
+    <template #list>
       <Listing :query="mattersQuery" :empty="!rows.length" :empty-text="courtyardWords.nothing">
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" />
       </Listing>
     </template>
-    <NewSmallMatter
-      v-if="isNew"
-      :key="`new ${chosen}`"
-      class="courtyard"
-      :is-hearing="chosen === 'announce'"
-      @done="id => refresh().then(() => choose(id))"
-    />
-    <SmallMatter
-      v-else-if="matter"
-      :id="matter.id"
-      :key="matter.id"
-      class="courtyard"
-      :matter="matter.view"
-      @changed="refresh"
-    />
+    <PageLayout v-if="isNew" :key="`new ${chosen}`" narrow>
+      <NewSmallMatter :is-hearing="chosen === 'announce'" @done="id => refresh().then(() => choose(id))" />
+    </PageLayout>
+    <SmallMatter v-else-if="matter" :id="matter.id" :key="matter.id" :matter="matter.view" @changed="refresh" />
     <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>
-
-<style scoped>
-.courtyard {
-  max-width: 44rem;
-  margin: 0 auto;
-  padding: var(--gap-6);
-}
-</style>

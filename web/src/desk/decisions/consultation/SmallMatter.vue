@@ -11,6 +11,7 @@ import Letterhead from '../../../district/Letterhead.vue'
 import Closing from '../../../print/Closing.vue'
 import PrintOut from '../../../print/PrintOut.vue'
 import ActionMenu from '../../../ui/ActionMenu.vue'
+import PageLayout from '../../../ui/layout/PageLayout.vue'
 import CorrectionForm from './CorrectionForm.vue'
 import RecordForm from './RecordForm.vue'
 import { t } from './words'
@@ -50,7 +51,7 @@ function onStepDone() {
 </script>
 
 <template>
-  <article class="stack">
+  <PageLayout narrow>
     <Summary :matter="matter" />
     <section v-if="!isConsultation(matter) && matter.work.length" class="stack">
       <p v-for="each in matter.work" :key="each.case_id">
@@ -121,5 +122,5 @@ function onStepDone() {
       :step="openStep"
       @done="onStepDone"
     />
-  </article>
+  </PageLayout>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
+import PageLayout from '../../../ui/layout/PageLayout.vue'
 import Listing from '../../../ui/Listing.vue'
 import { t as decisionWords } from '../../../decisions/words'
 import Attendance from './Attendance.vue'
@@ -18,22 +19,15 @@ const reload = () => Promise.all([hearingQuery.refresh(), refreshParticipants()]
 
 <template>
   <Listing v-if="!hearing" :query="hearingQuery" :empty="false" empty-text="" />
-  <article v-else class="stack">
-    <header>
-      <p class="soft">{{ decisionWords.hearingStates[hearing.state] }}</p>
-      <h2>{{ hearing.title }}</h2>
+  <PageLayout v-else :heading="hearing.title" narrow>
+    <template #above>
+      <span class="soft">{{ decisionWords.hearingStates[hearing.state] }}</span>
+    </template>
+    <div>
       <p>{{ t.whenAndWhere(formatMeetingTime(hearing.opened_at ?? hearing.held_at!), hearing.venue) }}</p>
       <p v-if="hearing.state === 'registration'">{{ t.closes(formatMeetingTime(hearing.registration_until!)) }}</p>
-    </header>
+    </div>
     <Prints :hearing="hearing" :people="people" :reveal="reveal" />
     <Attendance :hearing="hearing" :people="people" @changed="reload" />
-  </article>
+  </PageLayout>
 </template>
-
-<style scoped>
-article {
-  max-width: 48rem;
-  padding: var(--gap-6);
-  overflow-wrap: anywhere;
-}
-</style>

@@ -5,6 +5,7 @@ import { url } from '../../../api/routes'
 import { t as assemblyWords } from '../../../decisions/assembly/words'
 import { useChoice } from '../../../router/choice'
 import { account } from '../../../session/session'
+import PageLayout from '../../../ui/layout/PageLayout.vue'
 import Listing from '../../../ui/Listing.vue'
 import Panes from '../../Panes.vue'
 import Rows from '../../Rows.vue'
@@ -60,23 +61,15 @@ const rows = computed(() => [
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="openRow" />
       </Listing>
     </template>
-    <article v-if="selectedAssembly" :key="selectedAssembly.assembly_id" class="stack">
-      <h2>{{ selectedAssembly.title }}</h2>
+    <PageLayout v-if="selectedAssembly" :key="selectedAssembly.assembly_id" :heading="selectedAssembly.title" narrow>
       <p>
         {{ assemblyWords.objectUntil(formatMeetingTime(selectedAssembly.certifiable_from!)) }}
         <a :href="`/public/assemblies/${chosen}`" target="_blank">{{ assemblyWords.publicPage }}</a>
       </p>
       <ObjectionForm :id="chosen" to="assembly" />
-    </article>
+    </PageLayout>
     <CounterVoteObjections v-else-if="isVoteSelected" :key="`vote ${chosen}`" :vote-id="chosen" />
     <HearingAtWindow v-else-if="chosen" :key="chosen" :hearing-id="chosen" />
     <p v-else class="aside">{{ decisionWords.choose }}</p>
   </Panes>
 </template>
-
-<style scoped>
-article {
-  max-width: 48rem;
-  padding: var(--gap-6);
-}
-</style>

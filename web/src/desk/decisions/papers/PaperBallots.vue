@@ -5,6 +5,7 @@ import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import { hasRole } from '../../../session/session'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
+import PageLayout from '../../../ui/layout/PageLayout.vue'
 import Listing from '../../../ui/Listing.vue'
 import { acceptsMandates } from '../../../elections/mandates/mandates'
 import { t as mandateWords } from '../../../elections/mandates/words'
@@ -66,23 +67,20 @@ onScopeDispose(() => clearInterval(pollTimer))
 
 <template>
   <Listing v-if="!vote || !slipsQuery.data.value" :query="vote ? slipsQuery : voteQuery" :empty="false" empty-text="" />
-  <article v-else-if="acceptsMandates(vote)" class="paper">
-    <header>
-      <p class="soft">{{ mandateWords.mandates }}</p>
-      <h2>{{ vote.title }}</h2>
-    </header>
+  <PageLayout v-else-if="acceptsMandates(vote)" :heading="vote.title">
+    <template #above>
+      <span class="soft">{{ mandateWords.mandates }}</span>
+    </template>
     <Mandates :vote="vote" />
     <BoxesPanel v-if="vote.polls_open_at" :vote="vote" @changed="voteQuery.refresh" />
-  </article>
-  <article v-else-if="vote.polls_open_at" class="paper">
-    <h2>{{ vote.title }}</h2>
+  </PageLayout>
+  <PageLayout v-else-if="vote.polls_open_at" :heading="vote.title">
     <BoxesPanel :vote="vote" @changed="voteQuery.refresh" />
-  </article>
-  <article v-else class="paper">
-    <header>
-      <p class="soft">{{ t.states[vote.state] }}</p>
-      <h2>{{ vote.title }}</h2>
-    </header>
+  </PageLayout>
+  <PageLayout v-else :heading="vote.title">
+    <template #above>
+      <span class="soft">{{ t.states[vote.state] }}</span>
+    </template>
     <Counts :slips="slipsQuery.data.value" @recorded="slipsQuery.refresh" />
     <template v-if="takesLatePapers">
       <LateConfirmation
@@ -110,25 +108,5 @@ onScopeDispose(() => clearInterval(pollTimer))
       <summary>{{ mandateWords.mandates }}</summary>
       <Mandates :vote="vote" />
     </details>
-  </article>
+  </PageLayout>
 </template>
-
-<style scoped>
-.paper {
-  display: grid;
-  align-content: start;
-  gap: var(--gap-6);
-  max-width: 76rem;
-  margin: 0 auto;
-  padding: var(--gap-6) var(--gap-4);
-  grid-template-columns: minmax(0, 1fr);
-}
-@media (min-width: 60rem) {
-  .paper {
-    padding: var(--gap-6) var(--gap-8);
-  }
-}
-h2 {
-  font-size: var(--size-xl);
-}
-</style>

@@ -4,6 +4,7 @@ import type { Query } from '../../../api/query'
 import type { Slips, VoteView } from '../../../api/types'
 import AppForm from '../../../forms/AppForm.vue'
 import ChoiceField from '../../../forms/ChoiceField.vue'
+import FileButton from '../../../forms/FileButton.vue'
 import { useForm } from '../../../forms/form'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import KeyCap from '../../../ui/KeyCap.vue'
@@ -104,18 +105,15 @@ void restored.then(() => {
 
 <template>
   <section class="entry">
-    <div class="tools">
-      <label v-if="!envelopes" class="scans">
-        <input
-          class="unseen"
-          type="file"
-          multiple
-          accept="image/*,application/pdf"
-          aria-describedby="scans-how"
-          @change="form.submit(() => loadScans($event))"
-        />
-        <span class="button">{{ t.scans }}</span>
-      </label>
+    <div class="sources">
+      <FileButton
+        v-if="!envelopes"
+        :label="t.scans"
+        multiple
+        accept="image/*,application/pdf"
+        aria-describedby="scans-how"
+        @change="form.submit(() => loadScans($event))"
+      />
       <p v-if="!envelopes" id="scans-how" class="soft">{{ scans.size ? t.scansTaken(scans.size) : t.scansHow }}</p>
       <ChoiceField
         v-if="disputedSlips.length || isResolving"
@@ -190,14 +188,14 @@ void restored.then(() => {
   gap: var(--gap-4);
   min-width: 0;
 }
-.tools {
+.sources {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
   gap: var(--gap-3);
   padding: 0;
 }
-.tools .soft {
+.sources .soft {
   flex: 1 1 14rem;
 }
 .done {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, shallowRef, watch } from 'vue'
 import type { TableMatch } from '../../../api/types'
+import FileButton from '../../../forms/FileButton.vue'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import ColumnChoice from './ColumnChoice.vue'
 import { isSettled, type ImportSource } from './source'
@@ -48,19 +49,14 @@ async function onFileChange(event: Event) {
   <section class="flow">
     <div class="field">
       <span id="sheet-label" class="label">{{ label }}</span>
-      <label class="picker">
-        <input
-          id="sheet"
-          class="unseen"
-          type="file"
-          :disabled="busy"
-          aria-labelledby="sheet-label"
-          aria-describedby="sheet-how"
-          @change="onFileChange"
-        />
-        <span class="button">{{ source ? t.chooseAgain : t.choose }}</span>
-        <strong v-if="source">{{ source.file.name }}</strong>
-      </label>
+      <FileButton
+        id="sheet"
+        :file="source?.file"
+        :disabled="busy"
+        aria-labelledby="sheet-label"
+        aria-describedby="sheet-how"
+        @change="onFileChange"
+      />
       <p id="sheet-how" class="soft">{{ hint }}</p>
     </div>
     <slot name="urgent" />
@@ -82,15 +78,8 @@ async function onFileChange(event: Event) {
 .flow {
   display: grid;
   gap: var(--gap-4);
-  grid-column: 1 / -1;
+
   grid-template-columns: minmax(0, 1fr);
   overflow-wrap: anywhere;
-}
-.picker {
-  position: relative;
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--gap-3);
 }
 </style>

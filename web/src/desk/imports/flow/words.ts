@@ -1,8 +1,6 @@
 import { bilingual } from '../../../words/words'
 
 const zh = {
-  choose: '选择文件',
-  chooseAgain: '重新选择文件',
   unreadable: '文件打不开，可能已被修改或移走，请重新选择。',
   sheet: '工作表',
   chooseSheet: '请选择工作表',
@@ -16,8 +14,6 @@ const zh = {
 }
 
 const en: typeof zh = {
-  choose: 'Choose a file',
-  chooseAgain: 'Choose another file',
   unreadable: 'The file cannot be opened. It may have been changed or moved: choose it again.',
   sheet: 'Sheet',
   chooseSheet: 'Choose a sheet',

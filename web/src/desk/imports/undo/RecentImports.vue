@@ -8,6 +8,7 @@ import type { RecentImport, RecentImports, UndoView } from '../../../api/types'
 import { reloadReferenceData } from '../../../session/session'
 import { formatDate, formatDateTime } from '../../../time/format'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
+import PageSection from '../../../ui/layout/PageSection.vue'
 import Sheet from '../../../ui/Sheet.vue'
 import { words } from '../../../words/words'
 import UndoPreview from './UndoPreview.vue'
@@ -89,11 +90,7 @@ defineExpose({ reload, showPreview })
 </script>
 
 <template>
-  <section class="page recent">
-    <header>
-      <h2>{{ t.title }}</h2>
-      <p class="soft">{{ t.how }}</p>
-    </header>
+  <PageSection :heading="t.title" :note="t.how">
     <ErrorMessage :error="loading.error" />
     <p v-if="list && !list.items.length" class="soft">{{ t.none }}</p>
     <table v-else-if="list" class="table">
@@ -147,13 +144,10 @@ defineExpose({ reload, showPreview })
       <p v-else-if="undoing.busy" role="status">{{ words.loading }}</p>
       <ErrorMessage :error="undoing.error" />
     </Sheet>
-  </section>
+  </PageSection>
 </template>
 
 <style scoped>
-.recent > * {
-  grid-column: 1 / -1;
-}
 .until {
   margin-left: var(--gap-2);
 }

@@ -3,7 +3,9 @@ import { computed, onScopeDispose, ref } from 'vue'
 import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import { formatDateTime } from '../../../time/format'
+import Chips from '../../../ui/Chips.vue'
 import Listing from '../../../ui/Listing.vue'
+import { toOptions } from '../../../ui/options'
 import GraphCard from './GraphCard.vue'
 import { DAY_S, formatDaysLeft, HOUR_S } from './values'
 import { t } from './words'
@@ -60,12 +62,7 @@ onScopeDispose(() => clearInterval(timer))
 <template>
   <div class="stack">
     <div class="wrap">
-      <div class="wrap" role="radiogroup" :aria-label="t.period">
-        <label v-for="(name, code) in t.periods" :key="code" class="chip">
-          <input v-model="period" type="radio" name="period" :value="code" class="unseen" />
-          <span class="button">{{ name }}</span>
-        </label>
-      </div>
+      <Chips v-model="period" :label="t.period" :options="toOptions(t.periods)" />
       <button v-if="lastTime" type="button" class="button plain" @click="shift(-1)">{{ t.earlier }}</button>
       <template v-if="until">
         <button type="button" class="button plain" @click="shift(1)">{{ t.later }}</button>
