@@ -22,7 +22,12 @@ const CASE_READERS = [...COMMUNITY, ...DISTRICT, 'department', 'grid_worker']
 /** The entries of the sidebar, each with its pages in the order of their tabs. */
 const SECTIONS: Record<SectionName, readonly Desk[]> = {
   todo: [
-    { name: 'todo', to: '/desk', roles: [...CASE_READERS, 'hotline'], page: () => import('./triage/Triage.vue') },
+    {
+      name: 'todo',
+      to: '/desk',
+      roles: [...CASE_READERS, 'hotline'],
+      page: () => (hasRole('dispatcher') ? import('./triage/Triage.vue') : import('./inbox/Inbox.vue')),
+    },
     { to: '/desk/triage', page: () => import('./triage/Triage.vue') },
 
     { to: '/desk/approvals', page: () => import('./approvals/Approvals.vue') },

@@ -1,0 +1,141 @@
+<script setup lang="ts">
+import { ChevronLeft, CircleCheckBig } from '@lucide/vue'
+import { computed, ref } from 'vue'
+import type { Todo } from '../../api/types'
+import { navigate, wideScreen } from '../../router/router'
+import { useKeys } from '../../ui/keys'
+import Frame from '../Frame.vue'
+import { KINDS, pageOf } from './kinds'
+import LinkPane from './LinkPane.vue'
+import { componentOf } from './panes'
+import { useInbox } from './state'
+import Toast from './Toast.vue'
+import TodoList from './TodoList.vue'
+import { t } from './words'
+
+// The layout of 待办: the list beside the open matter. Narrow screens show one of the two.
+
+defineSlots<{
+  banner?(): unknown
+  tools?(): unknown
+  mark?(props: { todo: Todo }): unknown
+  /** Replaces the pane of the open row's kind. */
+  pane?(): unknown
+  notice?(): unknown
+}>()
+const inbox = useInbox()
+const { list } = inbox
+
+const pane = computed(() => {
+  const load = inbox.current && KINDS[inbox.current.kind].pane
+  return load ? componentOf(load) : LinkPane
+})
+const isEmpty = computed(() => list.isSettled && !!list.query.data.value && !list.rows.length && !list.hasMore)
+const isAllDone = computed(() => !list.totalOf('all').waiting && !list.missing.length)
+
+const detail = ref<HTMLElement>()
+/** The focus follows, so that Enter acts on the matter and not on its row. */
+function openRow(key: string) {
+  inbox.open(key, wideScreen.matches ? undefined : 'pushState')
+  detail.value?.focus({ preventScroll: true })
+  if (!wideScreen.matches) scrollTo(0, 0)
+}
+
+useKeys([{ keys: ['o'], name: () => t.openPage, handler: () => inbox.current && navigate(pageOf(inbox.current)) }])
+</script>
+
+<template>
+  <Frame :title="t.title">
+    <div class="inbox" :class="{ chosen: inbox.current }">
+      <div class="banner"><slot name="banner" /></div>
+      <TodoList class="list" @open="openRow">
+        <template #tools><slot name="tools" /></template>
+        <template #mark="{ todo }"><slot name="mark" :todo="todo" /></template>
+      </TodoList>
+      <div ref="detail" class="detail" tabindex="-1">
+        <template v-if="inbox.current">
+          <button type="button" class="button plain back unprinted" @click="inbox.open(undefined)">
+            <ChevronLeft />
+            {{ t.title }}
+          </button>
+          <p v-if="inbox.isCurrentGone" class="gone unprinted" role="status">{{ t.gone }}</p>
+          <div class="pane">
+            <slot name="pane">
+              <component :is="pane" :key="inbox.current.key" :todo="inbox.current" @done="inbox.finish" />
+            </slot>
+          </div>
+        </template>
+        <div v-else-if="isEmpty" class="empty" data-empty>
+          <CircleCheckBig />
+          <h2>{{ isAllDone ? t.allDone : t.noneHere }}</h2>
+          <p class="soft">{{ t.allDoneHow }}</p>
+          <button v-if="inbox.chip !== 'all'" type="button" class="button" @click="inbox.chip = 'all'">
+            {{ t.showAll }}
+          </button>
+        </div>
+      </div>
+    </div>
+    <slot name="notice">
+      <Toast>{{ inbox.notice?.text }}</Toast>
+    </slot>
+  </Frame>
+</template>
+
+<style scoped>
+.detail {
+  display: flex;
+  flex-direction: column;
+  outline: 0;
+}
+.back {
+  align-self: flex-start;
+}
+.gone {
+  padding: var(--gap-2) var(--pad);
+  background: var(--lantern-pale);
+  color: var(--lantern);
+}
+.empty {
+  display: grid;
+  justify-items: center;
+  gap: var(--gap-2);
+  margin: auto;
+  padding: var(--gap-12) var(--pad);
+  text-align: center;
+}
+.empty svg {
+  width: 2.5rem;
+  height: 2.5rem;
+  color: var(--river);
+}
+@media (max-width: 59.99rem) {
+  .chosen .list {
+    display: none;
+  }
+}
+@media screen and (min-width: 60rem) {
+  .inbox {
+    display: grid;
+    height: 100%;
+    grid-template: auto minmax(0, 1fr) / min(var(--list), 28vw) minmax(0, 1fr);
+  }
+  .banner {
+    grid-column: 1 / -1;
+  }
+  .list {
+    border-right: 1px solid var(--line);
+  }
+  .detail {
+    min-height: 0;
+  }
+  .pane {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+  }
+  .back {
+    display: none;
+  }
+}
+</style>

@@ -1,0 +1,125 @@
+import {
+  AlarmClock,
+  Archive,
+  ArrowRightLeft,
+  Briefcase,
+  ClipboardCheck,
+  ClipboardList,
+  Eraser,
+  Eye,
+  FileText,
+  Flag,
+  Headset,
+  HeartPulse,
+  Inbox,
+  Landmark,
+  ListChecks,
+  Lock,
+  MailX,
+  MapPin,
+  MessageCircleQuestionMark,
+  MessagesSquare,
+  Mic,
+  Phone,
+  Repeat,
+  Scale,
+  ShieldCheck,
+  Siren,
+  Split,
+  Stamp,
+  UserPen,
+  Users,
+  Vote,
+  Wrench,
+} from '@lucide/vue'
+import type { Component } from 'vue'
+import type { Todo, TodoKind } from '../../api/types'
+import type { Page as Loader } from '../../router/router'
+import { hasRole } from '../../session/session'
+import type { t } from './words'
+
+export type Chip = keyof typeof t.chips
+
+/** How the list shows one kind of to-do, and where it is done. Its words are in `words.ts`. */
+export interface Kind {
+  icon: Component
+  chip: Chip
+  /** The matter's own page, by the id of its case or else of its subject. */
+  page: (id: string) => string
+  /** Opens beside the list, with the prop `todo` and the event `done(message?)`. Without it, a button leads to `page`. */
+  pane?: Loader
+  /** Stands above the list while the kind's chip is chosen, with the prop `todos`: the chip's rows. */
+  tools?: Loader
+  /** Lets rows be ticked. It stands below the list, with the prop `todos` and the event `done(message?)`. */
+  bulk?: Loader
+  /** Narrows the rows that `bulk` accepts. */
+  canTick?: (todo: Todo) => boolean
+  /** A row's facts after the name of its kind, in place of its address. */
+  facts?: (todo: Todo) => (string | false | null | undefined)[]
+}
+
+const casePage = (id: string): string => `/cases/${id}`
+const within = (prefix: string) => (id: string) => prefix + id
+const at = (address: string) => () => address
+const triageTask: Loader = () => import('../triage/TaskPane.vue')
+
+/** Every kind, in the order of the chips. */
+export const KINDS: Record<TodoKind, Kind> = {
+  triage: { icon: Split, chip: 'triage', page: casePage },
+  danger: { icon: Siren, chip: 'triage', page: casePage, pane: triageTask },
+  unheard: { icon: Mic, chip: 'triage', page: casePage, pane: triageTask },
+  question: { icon: MessageCircleQuestionMark, chip: 'questions', page: casePage, pane: triageTask },
+  redaction: { icon: Lock, chip: 'privacy', page: casePage, pane: triageTask },
+  release: { icon: Eye, chip: 'privacy', page: casePage, pane: triageTask },
+  erasure: { icon: Eraser, chip: 'privacy', page: casePage, pane: triageTask },
+  check: { icon: ClipboardCheck, chip: 'checks', page: casePage },
+  visit: { icon: Phone, chip: 'visits', page: casePage },
+  call_back: { icon: Phone, chip: 'visits', page: casePage },
+  order: { icon: Wrench, chip: 'orders', page: casePage },
+  approval: { icon: Stamp, chip: 'approvals', page: casePage },
+  redirect: { icon: ArrowRightLeft, chip: 'approvals', page: casePage },
+  time_claim: { icon: Stamp, chip: 'approvals', page: casePage, pane: triageTask },
+  unsigned: { icon: AlarmClock, chip: 'urging', page: casePage },
+  overdue: { icon: AlarmClock, chip: 'urging', page: casePage },
+  supervision: { icon: Flag, chip: 'urging', page: casePage },
+  application: { icon: FileText, chip: 'applications', page: casePage },
+  errand: { icon: Briefcase, chip: 'errands', page: within('/errands/') },
+  ticket: { icon: Headset, chip: 'tickets', page: casePage },
+  archive: { icon: Archive, chip: 'archive', page: casePage },
+  handed_over: { icon: Inbox, chip: 'handedOver', page: casePage },
+  conference: { icon: Landmark, chip: 'conference', page: at('/desk/conference#waiting') },
+  problem: { icon: Repeat, chip: 'conference', page: within('/cockpit/recurring#') },
+  roll_call: { icon: Users, chip: 'care', page: within('/desk/incidents#') },
+  watch: { icon: HeartPulse, chip: 'care', page: at('/watches') },
+  register_update: { icon: UserPen, chip: 'residents', page: within('/desk/updates#') },
+  data_request: { icon: ShieldCheck, chip: 'residents', page: at('/people') },
+  phone: { icon: Phone, chip: 'phones', page: at('/desk/phones') },
+  canvass: { icon: ListChecks, chip: 'grids', page: within('/desk/canvasses#') },
+  vacant_grid: { icon: MapPin, chip: 'grids', page: at('/desk/grids') },
+  unattended_grid: { icon: MapPin, chip: 'grids', page: at('/desk/grids') },
+  task: { icon: ClipboardList, chip: 'tasks', page: at('/desk/organisation#tasks') },
+  task_dispute: { icon: Scale, chip: 'tasks', page: at('/desk/organisation#tasks') },
+  topic: { icon: MessagesSquare, chip: 'decisions', page: within('/desk/decisions#topic-') },
+  hearing: { icon: MessagesSquare, chip: 'decisions', page: within('/desk/decisions#hearing-') },
+  vote: { icon: Vote, chip: 'decisions', page: within('/desk/decisions#') },
+  assembly: { icon: Users, chip: 'decisions', page: within('/desk/decisions#assembly-') },
+  election: {
+    icon: Vote,
+    chip: 'decisions',
+    page: id => (hasRole('dispatcher') ? '/desk/elections' : `/elections/${id}`),
+  },
+  setup: { icon: ListChecks, chip: 'setup', page: at('/desk/setup') },
+  parked: { icon: MailX, chip: 'operations', page: at('/desk/operations') },
+}
+
+export const ALL_KINDS = Object.keys(KINDS) as TodoKind[]
+export const kindsOf = (chip: Chip): TodoKind[] => ALL_KINDS.filter(kind => KINDS[kind].chip === chip)
+
+/** Return the page on which a to-do is done. */
+export function pageOf(todo: Todo): string {
+  if (todo.kind === 'order' && todo.order_id) return `/orders/${todo.order_id}`
+  const { page } = KINDS[todo.kind]
+  return page(page === casePage ? (todo.case_id ?? todo.subject_id) : todo.subject_id)
+}
+
+export const isAboutCase = (kind: TodoKind): boolean => KINDS[kind].page === casePage

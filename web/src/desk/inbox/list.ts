@@ -1,0 +1,91 @@
+import { computed, proxyRefs, type Ref } from 'vue'
+import { readPages, useCustomQuery } from '../../api/query'
+import { url } from '../../api/routes'
+import type { Todo, TodoKind, TodoPage } from '../../api/types'
+import { MINUTE_MS, useNow } from '../../time/clock'
+import type { ChosenChip } from './address'
+import { sumCounts } from './count'
+import { ALL_KINDS, KINDS, kindsOf } from './kinds'
+import { byUrgency, isLate } from './rows'
+import { t } from './words'
+
+export const PAGE_SIZE = 50
+
+/** Supplies the rows of one kind in place of the server's list, because its pane needs more than a to-do holds. */
+export interface RowSource {
+  kind: TodoKind
+  /** Return the server's rows with the source's own in place of those that it knows better. */
+  merge: (listed: readonly Todo[]) => Todo[]
+  /** Return how many of the `waiting` matters that the server counts are not among its rows. */
+  countUnlisted: (waiting: number) => number
+  names: () => TodoPage['names']
+  isLoading: () => boolean
+  hasMore: () => boolean
+  more: () => void
+  /** Choose the row that opens first. */
+  first: (rows: readonly Todo[]) => Todo | undefined
+}
+
+/** The rows of the chosen chip, and the counts of all. */
+export function useList(chip: Ref<ChosenChip>, limit: Ref<number>, source?: RowSource) {
+  /** A short list is loaded whole and filtered here, so that a chip answers at once. */
+  let isLong = false
+  const address = computed(() => {
+    const kind = chip.value !== 'all' && isLong ? kindsOf(chip.value).join() : undefined
+    return url('/desks/todos', { kind, limit: limit.value })
+  })
+  const query = useCustomQuery(() => address.value, {
+    isPrivate: true,
+    async ask(asked) {
+      const answer = await readPages(asked)
+      isLong = sumCounts(answer.counts).waiting > PAGE_SIZE
+      return { ...answer, asked }
+    },
+  })
+  const page = query.data
+  const now = useNow(MINUTE_MS / 2)
+
+  /** A newer server may know kinds that this client cannot show. */
+  const listed = computed(() => page.value?.items.filter(todo => todo.kind in KINDS) ?? [])
+  const allRows = computed(() => (source?.merge(listed.value) ?? [...listed.value]).sort(byUrgency))
+  const rows = computed(() => allRows.value.filter(row => [KINDS[row.kind].chip, 'all'].includes(chip.value)))
+
+  /** Count the rows of a kind, and those that are not loaded. */
+  function countKind(kind: TodoKind) {
+    const ofKind = (todos: readonly Todo[]) => todos.filter(todo => todo.kind === kind)
+    const { waiting = 0, late = 0 } = page.value?.counts.find(each => each.kind === kind) ?? {}
+    const [shown, loaded] = [ofKind(allRows.value), ofKind(listed.value)]
+    const unlisted = kind === source?.kind ? source.countUnlisted(waiting) : Math.max(0, waiting - loaded.length)
+    const shownLate = shown.filter(row => isLate(row, now.value)).length
+    const unlistedLate = Math.min(unlisted, Math.max(0, late - shownLate))
+    return { chip: KINDS[kind].chip, waiting: shown.length + unlisted, late: shownLate + unlistedLate }
+  }
+  const counts = computed(() => ALL_KINDS.map(countKind))
+  const totalOf = (name: ChosenChip) => sumCounts(counts.value.filter(each => [each.chip, 'all'].includes(name)))
+
+  const chips = computed(() =>
+    (['all', ...new Set(counts.value.map(each => each.chip))] as ChosenChip[])
+      .map(value => ({ value, name: value === 'all' ? t.all : t.chips[value], count: totalOf(value).waiting }))
+      .filter(({ value, count }) => count || value === 'all' || value === chip.value),
+  )
+  const showsSource = (): boolean => !!source && [KINDS[source.kind].chip, 'all'].includes(chip.value)
+
+  function more(): void {
+    if (page.value?.next_cursor) limit.value += PAGE_SIZE
+    if (showsSource()) source!.more()
+  }
+
+  return proxyRefs({
+    query,
+    now,
+    rows,
+    chips,
+    totalOf,
+    more,
+    hasMore: computed(() => !!page.value?.next_cursor || (showsSource() && source!.hasMore())),
+    /** Whether the rows answer the chosen chip, or no answer is to be expected. */
+    isSettled: computed(() => (page.value?.asked === address.value || !!query.error.value) && !source?.isLoading()),
+    names: computed(() => ({ ...page.value?.names, ...source?.names() })),
+    missing: computed(() => [...new Set(page.value?.missing.map(service => t.parts[service] ?? t.otherPart))]),
+  })
+}

@@ -1,0 +1,168 @@
+import { computed, inject, onScopeDispose, provide, proxyRefs, ref, shallowRef, watch, type InjectionKey } from 'vue'
+import { refreshAll } from '../../api/query'
+import type { Todo } from '../../api/types'
+import { navigate, wideScreen } from '../../router/router'
+import { findOwnPage, readPlace, rememberedLimit, writePlace, type ChosenChip, type Place } from './address'
+import { provideTodoCount } from './count'
+import { PAGE_SIZE, useList, type RowSource } from './list'
+import { useTicks } from './ticks'
+
+const NOTICE_MS = 8000
+
+/** A confirmation, which disappears after a few seconds. */
+export interface Notice {
+  text: string
+  link?: { name: string; to: string } | undefined
+}
+
+const isNamed = (todo: Todo, id: string): boolean =>
+  [todo.key, todo.subject_id, todo.case_id, todo.order_id].includes(id)
+
+function createState(source?: RowSource) {
+  const ownPath = location.pathname
+  const chip = ref(readPlace().chip)
+  const limit = ref(rememberedLimit() ?? PAGE_SIZE)
+  const list = useList(chip, limit, source)
+  provideTodoCount(() => (list.query.data.value && !source?.isLoading() ? list.totalOf('all') : undefined))
+
+  /** The open row. It stays open when it leaves the list, so that no key or typed text hits another matter. */
+  const current = shallowRef<Todo>()
+  /** The open row's last known position. */
+  let position = 0
+  const indexOf = (key: string | undefined): number => list.rows.findIndex(row => row.key === key)
+  const isCurrentGone = computed(() => !!current.value && indexOf(current.value.key) < 0)
+  const ticks = useTicks(
+    () => list.rows,
+    () => current.value,
+    source?.kind,
+  )
+  /** Rows that were done here, and are listed until the server's next answer. */
+  const finishedKeys = new Set<string>()
+  watch(list.query.data, () => finishedKeys.clear(), { flush: 'sync' })
+
+  const notice = shallowRef<Notice>()
+  watch(notice, (_new, _old, onCleanup) => {
+    const timer = setTimeout(() => (notice.value = undefined), NOTICE_MS)
+    onCleanup(() => clearTimeout(timer))
+  })
+
+  /** The matter that the address names, until the list has loaded. */
+  let wanted: (Place & { isLink: boolean }) | undefined
+  let shownHash = ''
+
+  function remember(how: 'pushState' | 'replaceState' = 'replaceState'): void {
+    if (location.pathname !== ownPath) return
+    writePlace({ chip: chip.value, id: current.value?.key ?? '' }, limit.value, how)
+    shownHash = location.hash
+  }
+
+  function open(key: string | undefined, how?: 'pushState'): void {
+    const index = indexOf(key)
+    wanted = undefined
+    current.value = list.rows[index]
+    position = Math.max(0, index)
+    remember(how)
+  }
+
+  /** List the rows from the open one on, and then those above it. */
+  const upcoming = (): Todo[] => [...list.rows.slice(position), ...list.rows.slice(0, position)]
+
+  function move(direction: 1 | -1): void {
+    const isNextInItsPlace = direction > 0 && (isCurrentGone.value || !current.value)
+    const index = isNextInItsPlace ? position : position + direction
+    if (index >= list.rows.length - 1 && list.hasMore) list.more()
+    if (list.rows.length) open(list.rows[Math.min(Math.max(0, index), list.rows.length - 1)]!.key)
+  }
+
+  /** Note that rows are done, the open one by default, and open the next. */
+  function finish(message?: string, keys = current.value ? [current.value.key] : []): void {
+    keys.forEach(key => finishedKeys.add(key))
+    keys.forEach(key => ticks.keys.delete(key))
+    if (message) notice.value = { text: message }
+    const candidates = [...list.rows.slice(position), ...list.rows.slice(0, position).reverse()]
+    if (current.value && keys.includes(current.value.key))
+      open(wideScreen.matches ? candidates.find(row => !finishedKeys.has(row.key))?.key : undefined)
+    refreshAll()
+  }
+
+  function choose(name: ChosenChip): void {
+    if (name === chip.value) return
+    chip.value = name
+    limit.value = PAGE_SIZE
+    ticks.keys.clear()
+    open(undefined, 'pushState')
+    settle()
+  }
+
+  function openWanted(place: NonNullable<typeof wanted>): void {
+    const row = list.rows.find(each => isNamed(each, place.id))
+    if (row || !place.isLink) return open(row?.key)
+    const hash = location.hash
+    void findOwnPage(place).then(page => wanted === place && location.hash === hash && navigate(page, 'replaceState'))
+  }
+
+  /** Bring the open row up to date with the list, or open the one that is due. */
+  function settle(): void {
+    const index = indexOf(current.value?.key)
+    if (index >= 0) {
+      position = index
+      // Another kind has another pane, which would drop what is being typed.
+      if (list.rows[index]!.kind === current.value!.kind) current.value = list.rows[index]
+    }
+    if (current.value || !list.isSettled) return
+    if (wanted) openWanted(wanted)
+    if (current.value || wanted || !wideScreen.matches) return
+    const waiting = list.rows.filter(row => !finishedKeys.has(row.key))
+    if (waiting.length) open((source?.first(waiting) ?? waiting[0]!).key)
+  }
+
+  function followAddress(): void {
+    const place = readPlace()
+    shownHash = location.hash
+    chip.value = place.chip
+    limit.value = Math.max(limit.value, rememberedLimit() ?? 0)
+    current.value = undefined
+    wanted = place.id ? { ...place, isLink: !rememberedLimit() } : undefined
+  }
+
+  function onNavigation(): void {
+    if (location.pathname !== ownPath || location.hash === shownHash) return
+    followAddress()
+    settle()
+  }
+
+  followAddress()
+  watch([() => list.rows, () => list.isSettled], settle)
+  watch(limit, () => wanted || remember())
+  // A link to the same page changes the address without an event of its own.
+  const events = ['popstate', 'hashchange', 'click']
+  events.forEach(name => addEventListener(name, onNavigation))
+  onScopeDispose(() => events.forEach(name => removeEventListener(name, onNavigation)))
+
+  return proxyRefs({
+    list,
+    ticks,
+    chip: computed({ get: () => chip.value, set: choose }),
+    current,
+    isCurrentGone,
+    notice,
+    open,
+    move,
+    finish,
+    upcoming,
+    settle,
+  })
+}
+
+export type InboxState = ReturnType<typeof createState>
+const INBOX: InjectionKey<InboxState> = Symbol()
+
+/** Create the state that the list and its panes share. */
+export function provideInbox(source?: RowSource): InboxState {
+  const state = createState(source)
+  provide(INBOX, state)
+  return state
+}
+
+/** Return the state of the list around a component. */
+export const useInbox = (): InboxState => inject(INBOX)!
