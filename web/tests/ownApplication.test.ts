@@ -73,7 +73,7 @@ test('her records say whom each application is for and how it was decided', asyn
 
 test('a refusal gives its reason, the applicant and the way of appeal before the papers', async () => {
   await import('../src/case/application/Panel.vue')
-  const page = show(Proceeding, { caseView: CASE, order: undefined, nextSteps: null })
+  const page = show(Proceeding, { caseView: CASE, order: undefined })
   await waitFor(() => expect(page.textContent).toMatch(/不予批准.*户籍不在本区.*王建国.*行政复议.*身份证/s))
   expect(page.textContent).not.toContain('查看申请人')
 })
@@ -138,7 +138,6 @@ test.each(['answered', 'checked', 'closed'])('an officer has one correction of a
   mount(page, Proceeding, {
     caseView: { ...CASE, mine: false, state },
     order: { state: 'completed' },
-    nextSteps: null,
     onReplaces: (steps: string[]) => (replaced = steps),
   })
   await waitFor(() => expect(page.textContent).toContain('更正结论'))
@@ -147,7 +146,7 @@ test.each(['answered', 'checked', 'closed'])('an officer has one correction of a
 
 test('an officer can see the applicant on the page of the case, without its order', async () => {
   await import('../src/case/application/Panel.vue')
-  const page = show(Proceeding, { caseView: { ...CASE, mine: false }, order: undefined, nextSteps: null })
+  const page = show(Proceeding, { caseView: { ...CASE, mine: false }, order: undefined })
   account.value = { account_id: 'officer', roles: ['department'] } as typeof account.value
   await waitFor(() => expect(page.textContent).toContain('查看申请人'))
 })

@@ -34,6 +34,7 @@ const zh = {
   recalled: '工单已收回，等待区指导中心改派',
 
   // What can be done
+  factsTitle: '案件信息',
   mayNow: '现在可以做',
   waitsFor: (who: string): string => `现在由${who}办理。`,
   nothingLeft: '没有需要您做的。',
@@ -400,6 +401,7 @@ const en: typeof zh = {
   returned: 'Returned; the guidance centre redirects it',
   recalled: 'Recalled; the guidance centre redirects it',
 
+  factsTitle: 'Facts',
   mayNow: 'What you can do now',
   waitsFor: who => `It is with: ${who}.`,
   nothingLeft: 'Nothing for you to do.',

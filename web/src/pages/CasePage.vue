@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, type Component } from 'vue'
 import { useQuery } from '../api/query'
 import { url } from '../api/routes'
-import Case from '../case/Case.vue'
 import { firstSentence } from '../case/course'
 import { caseTitle } from '../district/caseTitle'
+import { preloadComponent } from '../lib/preload'
 import { useChoice } from '../router/choice'
 import { hasDesk, id, wideScreen } from '../router/router'
 import Listing from '../ui/Listing.vue'
@@ -14,6 +14,9 @@ import PageFrame from './PageFrame.vue'
 
 const caseId = id.value
 const isAtDesk = hasDesk.value && wideScreen.matches
+const Case = preloadComponent<Component>(() =>
+  isAtDesk ? import('../case/Case.vue') : import('../case/PhoneCase.vue'),
+)
 const caseQuery = useQuery(() => url('/cases/{case_id}', { case_id: caseId }))
 const caseView = caseQuery.data
 const title = computed(() => (caseView.value ? firstSentence(caseTitle(caseView.value.text, caseView.value)) : ''))
@@ -24,13 +27,7 @@ const { chosen, choose } = useChoice()
 <template>
   <PageFrame :desk="isAtDesk" :title="title" :back="hasDesk ? '/' : '/records'">
     <Listing :query="caseQuery" :empty="false" empty-text="">
-      <Case
-        v-if="caseView"
-        :view="caseView"
-        :layout="isAtDesk ? 'desk' : 'phone'"
-        :step="chosen"
-        @update:step="choose"
-      />
+      <Case v-if="caseView" :view="caseView" :step="chosen" @update:step="choose" />
     </Listing>
   </PageFrame>
 </template>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
+import type { Component } from 'vue'
 import { useQuery } from '../api/query'
 import { url } from '../api/routes'
-import Case from '../case/Case.vue'
+import { preloadComponent } from '../lib/preload'
 import { useChoice } from '../router/choice'
 import { hasDesk, id, wideScreen } from '../router/router'
 import Listing from '../ui/Listing.vue'
@@ -12,6 +13,9 @@ import PageFrame from './PageFrame.vue'
 
 const orderId = id.value
 const isAtDesk = hasDesk.value && wideScreen.matches
+const Case = preloadComponent<Component>(() =>
+  isAtDesk ? import('../case/Case.vue') : import('../case/PhoneCase.vue'),
+)
 const orderQuery = useQuery(() => url('/department/orders/{order_id}', { order_id: orderId }))
 const order = orderQuery.data
 const { chosen, choose } = useChoice()
@@ -20,14 +24,7 @@ const { chosen, choose } = useChoice()
 <template>
   <PageFrame :desk="isAtDesk" :title="words.orders" back="/">
     <Listing :query="orderQuery" :empty="false" empty-text="">
-      <Case
-        v-if="order"
-        :view="order.case"
-        :order="order"
-        :layout="isAtDesk ? 'desk' : 'phone'"
-        :step="chosen"
-        @update:step="choose"
-      />
+      <Case v-if="order" :view="order.case" :order="order" :step="chosen" @update:step="choose" />
     </Listing>
   </PageFrame>
 </template>

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { stepWordsOf } from '../district/procedures/steps/words'
 import ActionMenu from '../ui/ActionMenu.vue'
 import KeyCap from '../ui/KeyCap.vue'
 import { ActionForm } from './lazyForm'
-import { findFormSchema, primaryStep, type StepSubject } from './schema'
-import { t } from './words'
+import { offeredSteps, RARE_STEPS, stepLabel } from './offered'
+import { primaryStep, type StepSubject } from './schema'
 
 /** Shows a button for each step that the user may take, or the form of the selected step. */
 const props = defineProps<{
@@ -20,30 +19,9 @@ const props = defineProps<{
 const selectedStep = defineModel<string>({ default: '' })
 const emit = defineEmits<{ done: [receipt: unknown] }>()
 
-/** These steps are offered beside each picture instead. */
-const PICTURE_STEPS = ['remove_evidence', 'release_picture', 'withdraw_picture']
-/** These move into a menu when there would be too many buttons. */
-const RARE_STEPS = [
-  'add_evidence',
-  'correct_category',
-  'correct_place',
-  'lift_confidentiality',
-  'mark_confidential',
-  'merge',
-  'name_accused',
-  'refuse',
-  'split',
-  'support',
-  'withdraw',
-]
 const MAX_BUTTONS = 3
 
-const steps = computed(() =>
-  (props.view.actions ?? [])
-    .map(({ step }) => step)
-    .filter(step => findFormSchema(step) && !PICTURE_STEPS.includes(step) && !props.without?.includes(step)),
-)
-const label = (step: string) => stepWordsOf(props.view)?.actions[step] ?? t.steps[step]
+const steps = computed(() => offeredSteps(props.view).filter(step => !props.without?.includes(step)))
 const primary = computed(() => primaryStep(props.view))
 const menuSteps = computed(() => {
   const rareSteps = steps.value.filter(step => RARE_STEPS.includes(step))
@@ -80,12 +58,12 @@ function onDone(receipt: unknown) {
       :class="{ main: step === primary && !secondary }"
       @click="selectedStep = step"
     >
-      {{ label(step) }}
+      {{ stepLabel(view, step) }}
       <KeyCap v-if="keys?.[step]" :of="keys[step]!" />
     </button>
     <ActionMenu v-if="menuSteps.length" align-start>
       <button v-for="step in menuSteps" :key="step" type="button" class="button" @click="selectedStep = step">
-        {{ label(step) }}
+        {{ stepLabel(view, step) }}
       </button>
     </ActionMenu>
   </div>

@@ -17,8 +17,13 @@ export const activeShortcuts = shallowReactive<Shortcut[]>([])
 
 /** Register shortcuts while a component is mounted. Fallbacks apply only to keys that the page does not use. */
 export function useKeys(shortcuts: readonly Shortcut[], isFallback = false): void {
+  onScopeDispose(addKeys(shortcuts, isFallback))
+}
+
+/** Register shortcuts, and return the function that removes them. */
+export function addKeys(shortcuts: readonly Shortcut[], isFallback = false): () => void {
   activeShortcuts.splice(isFallback ? activeShortcuts.length : 0, 0, ...shortcuts)
-  onScopeDispose(() => shortcuts.forEach(shortcut => activeShortcuts.splice(activeShortcuts.indexOf(shortcut), 1)))
+  return () => shortcuts.forEach(shortcut => activeShortcuts.splice(activeShortcuts.indexOf(shortcut), 1))
 }
 
 /** Return the key in lower case. With an input method on, `key` is `Process`, so the physical key is used. */

@@ -6,7 +6,8 @@ import { readNames } from '../../district/names'
 import { navigateWithPrefill } from '../../place/prefill'
 import { account, hasRole } from '../../session/session'
 import { ActionForm } from '../../steps/lazyForm'
-import NextStep from '../proceedings/NextStep.vue'
+import BarButtons from '../bar/BarButtons.vue'
+import BarForm from '../bar/BarForm.vue'
 import PersonList from '../proceedings/PersonList.vue'
 import { useCasePersons } from '../proceedings/persons'
 import { useApplicantNames } from './applicantNames'
@@ -106,23 +107,25 @@ function onDone() {
       :service="application.item.code"
     />
     <p v-if="order?.state === 'offered'" class="soft">{{ t.signFirst }}</p>
-    <ActionForm v-if="step === 'answer'" :view="caseView" step="answer_question" @done="onDone" @cancel="step = ''" />
-    <ActionForm v-else-if="step === 'withdraw'" :view="caseView" step="withdraw" @done="onDone" @cancel="step = ''" />
-    <SendPapers
-      v-else-if="step === 'send'"
-      :case-id="view.case_id"
-      :application="application"
-      @done="onDone"
-      @cancel="step = ''"
-    />
-    <StepForm
-      v-else-if="step"
-      :case-id="view.case_id"
-      :application="application"
-      :step="step"
-      @done="onDone"
-      @cancel="step = ''"
-    />
+    <BarForm v-if="step">
+      <ActionForm v-if="step === 'answer'" :view="caseView" step="answer_question" @done="onDone" @cancel="step = ''" />
+      <ActionForm v-else-if="step === 'withdraw'" :view="caseView" step="withdraw" @done="onDone" @cancel="step = ''" />
+      <SendPapers
+        v-else-if="step === 'send'"
+        :case-id="view.case_id"
+        :application="application"
+        @done="onDone"
+        @cancel="step = ''"
+      />
+      <StepForm
+        v-else
+        :case-id="view.case_id"
+        :application="application"
+        :step="step"
+        @done="onDone"
+        @cancel="step = ''"
+      />
+    </BarForm>
     <button
       v-else-if="allows(view, 'send_papers')"
       type="button"
@@ -137,9 +140,11 @@ function onDone() {
     </button>
     <div v-else-if="isHandler" class="wrap unprinted">
       <Sheet :view="view" :case-view="caseView" :application="application" />
-      <NextStep v-if="isLeftWithWindow">
-        <button type="button" class="button main" @click="step = 'discontinue'">{{ sending.discontinue }}</button>
-      </NextStep>
+      <BarButtons v-if="isLeftWithWindow" v-slot="{ main }" rank="procedure">
+        <button type="button" class="button" :class="{ main }" @click="step = 'discontinue'">
+          {{ sending.discontinue }}
+        </button>
+      </BarButtons>
       <button v-else-if="allows(view, 'discontinue')" type="button" class="button" @click="step = 'discontinue'">
         {{ sending.discontinue }}
       </button>
@@ -151,14 +156,14 @@ function onDone() {
       >
         {{ sending.passOn }}
       </button>
-      <NextStep v-else-if="allows(view, 'check_papers')">
-        <button type="button" class="button main" @click="step = 'check'">{{ sending.check }}</button>
-      </NextStep>
-      <NextStep v-else-if="allows(view, 'supply_papers')">
-        <button type="button" class="button main" @click="step = 'supply'">
+      <BarButtons v-else-if="allows(view, 'check_papers')" v-slot="{ main }" rank="procedure">
+        <button type="button" class="button" :class="{ main }" @click="step = 'check'">{{ sending.check }}</button>
+      </BarButtons>
+      <BarButtons v-else-if="allows(view, 'supply_papers')" v-slot="{ main }" rank="procedure">
+        <button type="button" class="button" :class="{ main }" @click="step = 'supply'">
           {{ t.supply }}
         </button>
-      </NextStep>
+      </BarButtons>
       <button
         v-if="request && allows(caseView, 'answer_question')"
         type="button"

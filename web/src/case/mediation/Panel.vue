@@ -8,7 +8,8 @@ import type { CaseView, OrderView, ProceedingView } from '../../api/types'
 import { hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import NextStep from '../proceedings/NextStep.vue'
+import BarButtons from '../bar/BarButtons.vue'
+import BarForm from '../bar/BarForm.vue'
 import PersonList from '../proceedings/PersonList.vue'
 import { useCasePersons } from '../proceedings/persons'
 import { t } from './words'
@@ -84,47 +85,47 @@ function onDone() {
       <p v-if="isConcluded && record.waits_until">{{ t.followUpBy(formatFullDate(record.waits_until)) }}</p>
       <p v-if="showsOptions">{{ t.options }}</p>
     </div>
-    <PartiesForm
-      v-if="openForm === 'parties'"
-      :view="view"
-      :persons="persons"
-      :has-register="isCommunity"
-      @done="onDone"
-      @cancel="openForm = ''"
-    />
-    <MeetingForm v-else-if="openForm === 'meeting'" :case-id="view.case_id" @done="onDone" @cancel="openForm = ''" />
-    <ReferralForm
-      v-else-if="openForm === 'referral' && returnableOrder"
-      :order="returnableOrder"
-      @done="onDone"
-      @cancel="openForm = ''"
-    />
+    <BarForm v-if="openForm && (openForm !== 'referral' || returnableOrder)">
+      <PartiesForm
+        v-if="openForm === 'parties'"
+        :view="view"
+        :persons="persons"
+        :has-register="isCommunity"
+        @done="onDone"
+        @cancel="openForm = ''"
+      />
+      <MeetingForm v-else-if="openForm === 'meeting'" :case-id="view.case_id" @done="onDone" @cancel="openForm = ''" />
+      <ReferralForm
+        v-else-if="openForm === 'referral' && returnableOrder"
+        :order="returnableOrder"
+        @done="onDone"
+        @cancel="openForm = ''"
+      />
+    </BarForm>
     <template v-else-if="isStaff">
       <PersonList v-if="record.persons?.length" :persons="persons" :label="t.showParties" />
-      <NextStep v-if="canOpen">
-        <div class="wrap unprinted">
-          <button
-            v-if="allows(view, 'record_mediation_meeting')"
-            type="button"
-            class="button"
-            @click="openForm = 'meeting'"
-          >
-            {{ t.addMeeting }}
-          </button>
-          <button
-            type="button"
-            class="button"
-            :class="consents.length ? 'plain' : 'main'"
-            :disabled="opening.busy"
-            @click="editParties"
-          >
-            {{ consents.length ? t.change : t.open }}
-          </button>
-          <button v-if="returnableOrder" type="button" class="button plain" @click="openForm = 'referral'">
-            {{ t.refer }}
-          </button>
-        </div>
-      </NextStep>
+      <BarButtons v-if="canOpen" v-slot="{ main }" :rank="consents.length ? 'none' : 'procedure'">
+        <button
+          v-if="allows(view, 'record_mediation_meeting')"
+          type="button"
+          class="button"
+          @click="openForm = 'meeting'"
+        >
+          {{ t.addMeeting }}
+        </button>
+        <button
+          type="button"
+          class="button"
+          :class="{ main, plain: consents.length }"
+          :disabled="opening.busy"
+          @click="editParties"
+        >
+          {{ consents.length ? t.change : t.open }}
+        </button>
+        <button v-if="returnableOrder" type="button" class="button plain" @click="openForm = 'referral'">
+          {{ t.refer }}
+        </button>
+      </BarButtons>
       <ErrorMessage :error="opening.error" />
       <div v-for="sheet in sheets" :key="sheet.conclusion.position">
         <OutcomeSheet

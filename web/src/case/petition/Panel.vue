@@ -7,6 +7,8 @@ import { hasRole } from '../../session/session'
 import { addDays, localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
 import Sheets from './Sheets.vue'
+import BarButtons from '../bar/BarButtons.vue'
+import BarForm from '../bar/BarForm.vue'
 import { t } from './words'
 
 /** A petition's statutory dates, its leader, its papers and its steps. */
@@ -70,26 +72,34 @@ const listeners = {
         <a v-if="petition.review_id" :href="`/cases/${petition.review_id}`">{{ t.openReview }}</a>
       </p>
     </div>
-    <OriginForm v-if="openStep === 'link_petition'" :view="view" v-on="listeners" />
-    <ReviewForm v-else-if="openStep === 'request_petition_review'" :view="view" @cancel="listeners.cancel" />
-    <LeaderForm
-      v-else-if="openStep"
-      :view="view"
-      :accepts="openStep === 'accept_petition'"
-      :is-backlog="!!caseView.traits?.flags?.includes('backlog')"
-      v-on="listeners"
-    />
+    <BarForm v-if="openStep">
+      <OriginForm v-if="openStep === 'link_petition'" :view="view" v-on="listeners" />
+      <ReviewForm v-else-if="openStep === 'request_petition_review'" :view="view" @cancel="listeners.cancel" />
+      <LeaderForm
+        v-else
+        :view="view"
+        :accepts="openStep === 'accept_petition'"
+        :is-backlog="!!caseView.traits?.flags?.includes('backlog')"
+        v-on="listeners"
+      />
+    </BarForm>
     <div v-else class="wrap unprinted">
-      <button
-        v-for="[step, label] in buttons"
-        :key="step"
-        type="button"
-        class="button"
-        :class="{ main: step === 'accept_petition' }"
-        @click="openStep = step"
+      <BarButtons
+        v-if="buttons.length"
+        v-slot="{ main }"
+        :rank="allows(view, 'accept_petition') ? 'procedure' : 'none'"
       >
-        {{ label }}
-      </button>
+        <button
+          v-for="[step, label] in buttons"
+          :key="step"
+          type="button"
+          class="button"
+          :class="{ main: main && step === 'accept_petition' }"
+          @click="openStep = step"
+        >
+          {{ label }}
+        </button>
+      </BarButtons>
       <Sheets :view="view" :case-view="caseView" :is-answered="!isUnanswered" />
     </div>
   </div>

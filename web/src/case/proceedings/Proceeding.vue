@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, provide, ref, watch, watchEffect, type Component } from 'vue'
+import { computed, defineAsyncComponent, ref, watch, watchEffect, type Component } from 'vue'
 import { errorMessage } from '../../api/action'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
 import { formatFullDate } from '../../time/format'
-import NextStep from './NextStep.vue'
-import { NEXT_STEPS } from './nextSteps'
+import BarButtons from '../bar/BarButtons.vue'
+import BarForm from '../bar/BarForm.vue'
 import { wordingOf, type Wording } from './wording'
 import { t } from './words'
 
@@ -15,7 +15,7 @@ import { t } from './words'
  * An application, a mediation or a petition: its conclusion, its own panel, and the forms that all share.
  * A panel gets the props `view` (the record), `caseView` and `order`, and emits `done` after a step.
  */
-const props = defineProps<{ caseView: CaseView; order: OrderView | undefined; nextSteps: HTMLElement | null }>()
+const props = defineProps<{ caseView: CaseView; order: OrderView | undefined }>()
 /** `replaces` names the ordinary steps for which this has its own forms. */
 const emit = defineEmits<{ done: []; replaces: [steps: string[]]; wording: [wording: Wording | null] }>()
 
@@ -61,24 +61,6 @@ watchEffect(() =>
 )
 
 watchEffect(() => emit('wording', view.value && usesOwnForms.value ? wordingOf(view.value, props.caseView) : null))
-provide(NEXT_STEPS, () => props.nextSteps)
-const panel = ref<HTMLElement>()
-/** The buttons stand apart from the panel, in which their forms open once they have loaded. */
-function showNextForm() {
-  const section = panel.value
-  if (!section) return
-  const earlier = [...section.querySelectorAll('form')]
-  const observer = new MutationObserver(() => {
-    const form = [...section.querySelectorAll('form')].find(each => !earlier.includes(each))
-    if (!form) return
-    observer.disconnect()
-    form.tabIndex = -1
-    form.focus({ preventScroll: true })
-    form.scrollIntoView()
-  })
-  observer.observe(section, { childList: true, subtree: true })
-}
-watchEffect(() => props.nextSteps?.addEventListener('click', showNextForm, { capture: true }))
 // A colleague may take the step first. What was typed stays in the form's draft.
 watch([isAnswered, () => props.caseView.cycle], () => (openForm.value = ''))
 
@@ -89,7 +71,7 @@ function onDone() {
 </script>
 
 <template>
-  <section v-if="view" ref="panel" class="proceeding stack">
+  <section v-if="view" class="proceeding stack">
     <div v-if="conclusion">
       <h2>{{ t.found(t.findings[conclusion.finding]) }}</h2>
       <p class="soft">{{ formatFullDate(conclusion.on) }} {{ conclusion.reference }}</p>
@@ -97,36 +79,30 @@ function onDone() {
     </div>
     <Panel :view="view" :case-view="caseView" :order="order" @done="onDone" />
     <p v-if="!conclusion && usesOwnForms && isAnswered && view.findings?.length" class="soft">{{ t.notRecorded }}</p>
-    <ConclusionForm
-      v-if="openForm === 'conclusion' && allows(view, 'conclude')"
-      :view="view"
-      :part="part"
-      @done="onDone"
-      @cancel="openForm = ''"
-    />
-    <FollowUpForm
-      v-else-if="openForm === 'followUp' && canFollowUp"
-      :view="view"
-      :part="part"
-      @done="onDone"
-      @cancel="openForm = ''"
-    />
-    <NextStep v-else-if="canConclude || canFollowUp">
-      <div class="wrap unprinted">
-        <button v-if="canFollowUp" type="button" class="button main" @click="openForm = 'followUp'">
-          {{ t.parts[part].followUp }}
-        </button>
-        <button
-          v-if="canConclude"
-          type="button"
-          class="button"
-          :class="{ main: usesOwnForms && !hasResult }"
-          @click="openForm = 'conclusion'"
-        >
-          {{ concludeLabel }}
-        </button>
-      </div>
-    </NextStep>
+    <BarForm v-if="openForm === 'conclusion' && allows(view, 'conclude')">
+      <ConclusionForm :view="view" :part="part" @done="onDone" @cancel="openForm = ''" />
+    </BarForm>
+    <BarForm v-else-if="openForm === 'followUp' && canFollowUp">
+      <FollowUpForm :view="view" :part="part" @done="onDone" @cancel="openForm = ''" />
+    </BarForm>
+    <BarButtons
+      v-else-if="canConclude || canFollowUp"
+      v-slot="{ main }"
+      :rank="canFollowUp || (usesOwnForms && !hasResult) ? 'conclusion' : 'none'"
+    >
+      <button v-if="canFollowUp" type="button" class="button" :class="{ main }" @click="openForm = 'followUp'">
+        {{ t.parts[part].followUp }}
+      </button>
+      <button
+        v-if="canConclude"
+        type="button"
+        class="button"
+        :class="{ main: main && !canFollowUp }"
+        @click="openForm = 'conclusion'"
+      >
+        {{ concludeLabel }}
+      </button>
+    </BarButtons>
   </section>
   <p v-else-if="error && !caseView.withheld" class="soft">
     {{ errorMessage(error) }}

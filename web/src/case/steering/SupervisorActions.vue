@@ -16,6 +16,9 @@ import { localDay } from '../../time/calendar'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
+import { useBar } from '../bar/bar'
+import BarButtons from '../bar/BarButtons.vue'
+import BarForm from '../bar/BarForm.vue'
 import type { Names } from '../names'
 import DutyPhone from './DutyPhone.vue'
 import { isOpen, dutyUnitCode } from './marks'
@@ -36,6 +39,7 @@ const caseSupervisions = useQuery(() => url('/cases/{case_id}/supervision', { ca
 const supervision = computed(
   () => props.order?.supervision ?? caseSupervisions.value?.items.find(item => item.at_centre),
 )
+const hasBar = !!useBar()
 const hasUrged = ref(false)
 const form = useForm({
   draft: `supervision ${props.view.case_id}`,
@@ -80,34 +84,42 @@ async function supervise() {
       :name="names.department(part.department, order!.offered_at)"
       :editable="hasRole('dispatcher')"
     />
-    <AppForm
-      v-if="values.isWriting"
-      :form="form"
-      :action="supervise"
-      :submit-label="supervision ? t.save : t.start"
-      @cancel="values.isWriting = false"
-    >
-      <TextField
-        id="instruction"
-        v-model="values.text"
-        :label="t.instruction"
-        rows="3"
-        v-bind="SuperviseOrderLimits.text"
-        name="text"
-        required
-      />
-      <TextField
-        id="supervised-until"
-        v-model="values.due_on"
-        :label="t.dueOn"
-        type="date"
-        :min="localDay()"
-        name="due_on"
-        required
-      />
-    </AppForm>
-    <div v-else class="wrap">
-      <button v-if="canUrge" type="button" class="button" :disabled="sending.busy" @click="sending.run(urge)">
+    <BarForm v-if="values.isWriting">
+      <AppForm
+        :form="form"
+        :action="supervise"
+        :submit-label="supervision ? t.save : t.start"
+        @cancel="values.isWriting = false"
+      >
+        <TextField
+          id="instruction"
+          v-model="values.text"
+          :label="t.instruction"
+          rows="3"
+          v-bind="SuperviseOrderLimits.text"
+          name="text"
+          required
+        />
+        <TextField
+          id="supervised-until"
+          v-model="values.due_on"
+          :label="t.dueOn"
+          type="date"
+          :min="localDay()"
+          name="due_on"
+          required
+        />
+      </AppForm>
+    </BarForm>
+    <BarButtons v-else v-slot="{ main }" :rank="canUrge && hasBar ? 'fallback' : 'none'">
+      <button
+        v-if="canUrge"
+        type="button"
+        class="button"
+        :class="{ main }"
+        :disabled="sending.busy"
+        @click="sending.run(urge)"
+      >
         {{ t.urge }}
         <KeyCap of="u" />
       </button>
@@ -123,7 +135,7 @@ async function supervise() {
       >
         {{ t.end }}
       </button>
-    </div>
+    </BarButtons>
     <ErrorMessage v-if="sending.error" :error="sending.error" />
     <p v-else-if="hasUrged" class="soft" role="status">{{ openParts.length ? t.urgedNow : t.urgedCentre }}</p>
   </div>
@@ -133,5 +145,8 @@ async function supervise() {
 .steer {
   display: grid;
   gap: var(--gap-2);
+}
+.steer:empty {
+  display: none;
 }
 </style>

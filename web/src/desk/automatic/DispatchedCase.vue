@@ -1,21 +1,16 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { errorMessage } from '../../api/action'
-import { useQuery, refreshAll } from '../../api/query'
-import { url } from '../../api/routes'
+import { ref } from 'vue'
+import { refreshAll } from '../../api/query'
 import { allows } from '../../api/steps'
-import Case from '../../case/Case.vue'
+import BarForm from '../../case/bar/BarForm.vue'
 import { ActionForm } from '../../steps/lazyForm'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
-import Sheet from '../../ui/Sheet.vue'
-import { words } from '../../words/words'
+import CasePane from '../queue/CasePane.vue'
 import { t } from './words'
 
 /** One case that was dispatched automatically, and its correction. */
-const props = defineProps<{ id: string }>()
-const { data: view, error } = useQuery(() => url('/cases/{case_id}', { case_id: props.id }))
-const canCorrect = computed(() => !!view.value && allows(view.value, 'correct_category'))
+defineProps<{ id: string }>()
 const isCorrecting = ref(false)
 useKeys([{ keys: ['c'], name: () => t.correct, handler: () => (isCorrecting.value = true) }])
 
@@ -26,23 +21,22 @@ function finish() {
 </script>
 
 <template>
-  <Case v-if="view" :view="view" layout="pane">
-    <template #now>
-      <button v-if="canCorrect" type="button" class="button main" @click="isCorrecting = true">
-        {{ t.correct }}
-        <KeyCap of="c" />
-      </button>
-      <a class="button plain" :href="`/cases/${id}`">{{ t.openCase }}</a>
+  <CasePane :id="id" :without="['correct_category']">
+    <template #actions="{ view }">
+      <template v-if="allows(view, 'correct_category')">
+        <button type="button" class="button main" @click="isCorrecting = true">
+          {{ t.correct }}
+          <KeyCap of="c" />
+        </button>
+        <BarForm v-if="isCorrecting">
+          <ActionForm
+            :view="{ ...view, given: { category: view.category ?? '', reason: t.reason } }"
+            step="correct_category"
+            @done="finish"
+            @cancel="isCorrecting = false"
+          />
+        </BarForm>
+      </template>
     </template>
-  </Case>
-  <p v-else class="aside" role="status">{{ error ? errorMessage(error) : words.loading }}</p>
-  <Sheet :model-value="isCorrecting && canCorrect" :title="t.title" @update:model-value="isCorrecting = false">
-    <ActionForm
-      v-if="view"
-      :view="{ ...view, given: { category: view.category ?? '', reason: t.reason } }"
-      step="correct_category"
-      @done="finish"
-      @cancel="isCorrecting = false"
-    />
-  </Sheet>
+  </CasePane>
 </template>

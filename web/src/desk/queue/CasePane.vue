@@ -1,36 +1,63 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
-import type { CaseView } from '../../api/types'
+import type { CaseView, DepartmentOrder } from '../../api/types'
 import Case from '../../case/Case.vue'
 import CaseHold from '../../case/queue/CaseHold.vue'
+import type { TimelineLine } from '../../case/timeline'
 import Listing from '../../ui/Listing.vue'
-import { t } from './words'
 
-/** A case beside a queue. The slot `top` is above the case, and `now` holds its actions. */
-const props = defineProps<{ id: string }>()
+/** Loads the case `id`, or a department's order `orderId`, beside a list. Give it a `key`. `Case` describes the rest. */
+const props = defineProps<{ id?: string; orderId?: string; without?: string[] }>()
+const step = defineModel<string>('step', { default: '' })
+const emit = defineEmits<{ done: [step: string, receipt: unknown] }>()
+
+/** `view` is null only for an order whose case has moved to another department. */
+interface Loaded {
+  view: CaseView
+  order: DepartmentOrder | undefined
+}
 defineSlots<{
-  top?(): unknown
-  now(props: { view: CaseView; replaced: string[] }): unknown
-  default?(props: { view: CaseView }): unknown
+  actions?(props: Loaded & { replaced: string[] }): unknown
+  menu?(props: Loaded): unknown
+  top?(props: Loaded): unknown
+  rail?(props: Loaded): unknown
+  default?(props: Loaded & { lines: TimelineLine[] }): unknown
 }>()
 
-const caseQuery = useQuery(() => url('/cases/{case_id}', { case_id: props.id }))
-const view = caseQuery.data
+const orderQuery = props.orderId
+  ? useQuery(() => url('/department/orders/{order_id}', { order_id: props.orderId! }))
+  : undefined
+const caseQuery = orderQuery ? undefined : useQuery(() => url('/cases/{case_id}', { case_id: props.id! }))
+const query = (orderQuery ?? caseQuery)!
+const order = computed(() => orderQuery?.data.value ?? undefined)
+const view = computed(() => order.value?.case ?? caseQuery?.data.value ?? null)
+const loaded = computed((): Loaded => ({ view: view.value!, order: order.value }))
+/** Colleagues see each other's presence at an order only while it is active. */
+const isHeld = computed(() => !order.value || ['offered', 'signed', 'suspended'].includes(order.value.state))
 
-defineExpose({ view })
+defineExpose({ view, order, refresh: query.refresh })
 </script>
 
 <template>
-  <Listing :query="caseQuery" :empty="false" empty-text="">
-    <slot v-if="view" name="top" />
-    <Case v-if="view" :view="view" layout="pane">
-      <template #now="{ replaced }">
-        <CaseHold :id="id" />
-        <slot name="now" :view="view" :replaced="replaced" />
-        <a :href="`/cases/${id}`">{{ t.openCase }}</a>
+  <Listing :query="query" :empty="false" empty-text="">
+    <Case
+      v-if="view || order"
+      v-model:step="step"
+      :view="view"
+      :order="order"
+      :without="without"
+      @done="(name, receipt) => emit('done', name, receipt)"
+    >
+      <template #top>
+        <CaseHold v-if="isHeld" :id="(order ?? view)!.case_id" />
+        <slot name="top" v-bind="loaded" />
       </template>
-      <slot :view="view" />
+      <template #actions="{ replaced }"><slot name="actions" v-bind="loaded" :replaced="replaced" /></template>
+      <template v-if="$slots.menu" #menu><slot name="menu" v-bind="loaded" /></template>
+      <template #rail><slot name="rail" v-bind="loaded" /></template>
+      <template #default="{ lines }"><slot v-bind="loaded" :lines="lines" /></template>
     </Case>
   </Listing>
 </template>

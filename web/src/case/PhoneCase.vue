@@ -1,0 +1,158 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, ref } from 'vue'
+import { allows } from '../api/steps'
+import type { CaseView, DepartmentOrder } from '../api/types'
+import { needsAdvice } from '../danger/state'
+import { hasRole } from '../session/session'
+import { words } from '../words/words'
+import { mayRing } from './absence/absences'
+import Facts from './Facts.vue'
+import PhoneHeader from './PhoneHeader.vue'
+import { findExplainingEvent, redirectNumbers } from './timeline'
+import Timeline from './Timeline.vue'
+import Alerts from './view/Alerts.vue'
+import Records from './view/Records.vue'
+import Report from './view/Report.vue'
+import Standing from './view/Standing.vue'
+import { provideCase } from './view/state'
+import { t } from './words'
+
+/** A case on a phone, for every role. The server decides what the user sees and may do. */
+const props = defineProps<{
+  /** Null for a department after the case has moved to another one. */
+  view: CaseView | null
+  /** The department's own order. */
+  order?: DepartmentOrder
+}>()
+/** The action whose form is open, or empty. */
+const step = defineModel<string>('step', { default: '' })
+
+const CallReporter = defineAsyncComponent(() => import('./handling/CallReporter.vue'))
+const Orders = defineAsyncComponent(() => import('./Orders.vue'))
+const OrderParts = defineAsyncComponent(() => import('./OrderParts.vue'))
+const CrewNotes = defineAsyncComponent(() => import('./steering/CrewNotes.vue'))
+const AssignmentAndNotes = defineAsyncComponent(() => import('./steering/AssignmentAndNotes.vue'))
+const SupervisorActions = defineAsyncComponent(() => import('./steering/SupervisorActions.vue'))
+const CheckForm = defineAsyncComponent(() => import('./steps/CheckForm.vue'))
+const Offices = defineAsyncComponent(() => import('../district/offices/Offices.vue'))
+const ReadAloud = defineAsyncComponent(() => import('../ui/ReadAloud.vue'))
+const PhoneSteps = defineAsyncComponent(() => import('./steps/PhoneSteps.vue'))
+const ReporterForm = defineAsyncComponent(() => import('./steps/ReporterForm.vue'))
+
+const state = provideCase(props, true)
+const { subject, names, entries, orders, timelineLines, text, stateLabel, nextStep, advice, isResponder } = state
+const { canSupervise, supervisedOrder, viewForActions, withoutReplacedSteps, toast, onStepDone } = state
+
+const readAloudText = computed(() => {
+  const { view } = props
+  const quotes = findExplainingEvent(timelineLines.value, view?.state ?? '')?.quotes ?? []
+  const help = view && needsAdvice(view) ? [advice.value, t.dangerSpoken] : []
+  const question = view?.mine && allows(view, 'answer_question') ? [words.question, view.question] : []
+  return [...help, text.value, stateLabel.value, nextStep.value, ...question, ...quotes.map(quote => quote.text)]
+    .filter(Boolean)
+    .join('。')
+})
+const orderForActions = computed(() => props.order && withoutReplacedSteps(props.order))
+const otherOrders = computed(() =>
+  orders.value.filter(order => order !== props.order && order.actions?.length).map(withoutReplacedSteps),
+)
+const offices = ref<{ $el: HTMLElement }>()
+function showOffices() {
+  offices.value?.$el.scrollIntoView({ block: 'center' })
+  offices.value?.$el.querySelector('a')?.focus()
+}
+</script>
+
+<template>
+  <article class="case on-phone">
+    <PhoneHeader :view="view" :subject="subject" :state="stateLabel" />
+    <Alerts />
+    <Standing />
+    <button
+      v-if="view && !order && hasRole('resident')"
+      type="button"
+      class="button plain unprinted"
+      @click="showOffices"
+    >
+      {{ t.whomToRing }}
+    </button>
+    <CrewNotes v-if="order" :order="order" />
+    <OrderParts v-if="order" :order="order" :names="names" />
+    <ReporterForm v-if="view?.mine" :case="view" :lines="timelineLines" />
+
+    <div class="report card">
+      <Report shows-text />
+      <Facts
+        :view="view"
+        :subject="view ?? subject"
+        :names="names"
+        :is-work-open="['offered', 'signed'].includes(order?.state ?? '')"
+      />
+      <ReadAloud v-if="!order" :text="readAloudText" />
+    </div>
+    <CheckForm
+      v-if="view && hasRole('grid_worker') && allows(view, 'pass_check')"
+      :case="view"
+      :lines="timelineLines"
+    />
+    <CallReporter v-if="order && mayRing(view)" :order="order" :anonymous="!!view?.anonymous" />
+    <SupervisorActions
+      v-if="canSupervise && view"
+      :view="view"
+      :order="supervisedOrder"
+      :names="names"
+      @done="onStepDone"
+    />
+    <PhoneSteps v-model="step" :view="viewForActions" :order="orderForActions" :title="text" @done="onStepDone" />
+    <Offices
+      v-if="view && !order && (hasRole('resident') || isResponder)"
+      ref="offices"
+      :place="view.confidential ? '' : (view.grid ?? '')"
+    />
+    <AssignmentAndNotes v-if="order" :order="order" class="card" />
+    <Orders
+      v-if="otherOrders.length"
+      :orders="otherOrders"
+      :anonymous="!!view?.anonymous"
+      :active-order="order"
+      :redirects="redirectNumbers(entries)"
+      :ledger="[]"
+      :names="names"
+      class="card"
+      @done="onStepDone"
+    />
+    <Timeline v-if="timelineLines.length" :lines="timelineLines" class="card" />
+    <Records />
+    <p class="told unprinted" role="status">{{ toast }}</p>
+  </article>
+</template>
+
+<style scoped>
+.case,
+.report {
+  display: grid;
+  align-content: start;
+  gap: var(--gap-4);
+  grid-template-columns: minmax(0, 1fr);
+}
+/* What is there for screen readers alone must scroll with the page. */
+.case {
+  position: relative;
+}
+.case :deep(h3) {
+  margin: 0;
+  font-size: var(--size-m);
+}
+.told {
+  position: fixed;
+  right: var(--gap-6);
+  bottom: 5.5rem;
+  padding: var(--gap-3) var(--gap-4);
+  border-radius: var(--round);
+  background: var(--ink);
+  color: var(--paper);
+}
+.told:empty {
+  display: none;
+}
+</style>

@@ -1,0 +1,43 @@
+import { computed, inject, onScopeDispose, provide, ref, shallowReactive, type InjectionKey, type Ref } from 'vue'
+
+/** The bar below a case at a desk. Any part of the case can put its buttons and forms there. */
+interface Bar {
+  buttonArea: Ref<HTMLElement | undefined>
+  formArea: Ref<HTMLElement | undefined>
+  /** While a form is open, it stands in place of the buttons. */
+  openForms: Ref<number>
+  /** A pane has filled the bar with its own buttons, and chooses the main one. */
+  hasPaneButtons: Ref<boolean>
+  /** The parts that have a main step, and how much it matters. */
+  claims: Set<() => number>
+}
+
+const BAR: InjectionKey<Bar> = Symbol()
+
+export function provideBar(): void {
+  provide(BAR, {
+    buttonArea: ref(),
+    formArea: ref(),
+    openForms: ref(0),
+    hasPaneButtons: ref(false),
+    claims: shallowReactive(new Set<() => number>()),
+  })
+}
+
+/** Return the bar of the surrounding case. A phone has none. */
+export const useBar = (): Bar | null => inject(BAR, null)
+
+/** Which main step is filled if several parts have one. */
+export const RANK = { none: 0, fallback: 1, step: 2, conclusion: 3, procedure: 4, danger: 5 }
+
+/** Return whether the caller's main step is the one filled button of the bar. */
+export function useIsMain(rank: () => number): Ref<boolean> {
+  const bar = useBar()
+  bar?.claims.add(rank)
+  onScopeDispose(() => bar?.claims.delete(rank))
+  return computed(() => {
+    if (!bar || !rank()) return !!rank()
+    const [highest] = [...bar.claims].sort((a, b) => b() - a())
+    return !bar.hasPaneButtons.value && highest === rank
+  })
+}

@@ -1,0 +1,82 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent } from 'vue'
+import type { OrderView } from '../../api/types'
+import { categories, hasRole } from '../../session/session'
+import { mayRing } from '../absence/absences'
+import type { DeadlineSpan } from '../course'
+import Deadline from '../Deadline.vue'
+import Facts from '../Facts.vue'
+import { useCase } from '../view/state'
+import { t } from '../words'
+
+/** Beside a case: its deadline, its facts, whom to call, and related cases once it `isSettled`. */
+defineProps<{ deadline: DeadlineSpan | null; activeOrder: OrderView | undefined; isSettled: boolean }>()
+
+const OrderParts = defineAsyncComponent(() => import('../OrderParts.vue'))
+const CallReporter = defineAsyncComponent(() => import('../handling/CallReporter.vue'))
+const SupervisorActions = defineAsyncComponent(() => import('../steering/SupervisorActions.vue'))
+const LocalOffices = defineAsyncComponent(() => import('../../district/offices/LocalOffices.vue'))
+const EarlierCases = defineAsyncComponent(() => import('../EarlierCases.vue'))
+const DossierButton = defineAsyncComponent(() => import('../dossier/DossierButton.vue'))
+
+const { view, order, subject, caseId, names, hasProceeding, isCaseStaff } = useCase()
+const { canSupervise, supervisedOrder, onStepDone } = useCase()
+/** The category as it is defined today, unless its code has got another meaning. */
+const category = computed(() => {
+  const found = categories.value.find(({ code }) => code === subject.value.category)
+  const meaning = view.value?.traits?.meaning ?? order.value?.meaning
+  return !meaning || meaning === (found?.traits?.meaning ?? 1) ? found : undefined
+})
+</script>
+
+<template>
+  <Deadline
+    v-if="deadline"
+    :span="deadline"
+    :provisional="!!subject.provisional"
+    :is-decided="!!view?.decision?.due_on"
+    :has-own-dates="hasProceeding"
+    :category="category"
+  />
+  <Facts
+    :view="view"
+    :subject="view ?? subject"
+    :names="names"
+    :is-work-open="['offered', 'signed'].includes(order?.state ?? '')"
+  />
+  <div class="part unprinted">
+    <OrderParts v-if="activeOrder" :order="activeOrder" :names="names" />
+    <CallReporter v-if="order && mayRing(view)" :order="order" :anonymous="!!view?.anonymous" />
+    <SupervisorActions
+      v-if="canSupervise && view"
+      :view="view"
+      :order="supervisedOrder"
+      :names="names"
+      @done="onStepDone"
+    />
+    <details
+      v-if="view?.state === 'answered' && view.waits_for === 'grid_worker' && hasRole('dispatcher')"
+      class="fold"
+    >
+      <summary>{{ t.askTheChecker }}</summary>
+      <p class="soft">{{ t.askTheCheckerHow }}</p>
+      <div class="stack"><LocalOffices :place="view.grid" /></div>
+    </details>
+  </div>
+  <slot />
+  <EarlierCases v-if="isSettled && isCaseStaff" :case-id="caseId" />
+  <div v-if="view && (hasRole('archivist') || hasRole('inspector'))" class="part unprinted">
+    <DossierButton :case-id="caseId" />
+  </div>
+</template>
+
+<style scoped>
+.part {
+  display: grid;
+  gap: var(--gap-2);
+  grid-template-columns: minmax(0, 1fr);
+}
+.part:empty {
+  display: none;
+}
+</style>

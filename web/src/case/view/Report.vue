@@ -1,0 +1,55 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent } from 'vue'
+import { allows } from '../../api/steps'
+import { hasRole } from '../../session/session'
+import Additions from '../Additions.vue'
+import { isFromMergedReport } from '../pictures'
+import { extractAdditions } from '../timeline'
+import { t } from '../words'
+import { useCase } from './state'
+
+/** What was reported and added, with the case's pictures and recordings. */
+defineProps<{ showsText: boolean }>()
+
+const AddToAddressButton = defineAsyncComponent(() => import('../handling/AddToAddressButton.vue'))
+const DecisionOrigin = defineAsyncComponent(() => import('../handling/DecisionOrigin.vue'))
+const ConfidentialNotice = defineAsyncComponent(() => import('../confidential/ConfidentialNotice.vue'))
+const KeptNotice = defineAsyncComponent(() => import('../confidential/KeptNotice.vue'))
+const Pictures = defineAsyncComponent(() => import('../Pictures.vue'))
+
+const { view, text, files, timelineLines, wording, isLead, onStepDone } = useCase()
+const ownFiles = computed(() =>
+  files.value.filter(
+    each =>
+      !isFromMergedReport(each, view.value) &&
+      !(each.kind === 'photo' && each.url && wording.value?.shownPhotos.includes(each.media_id)),
+  ),
+)
+</script>
+
+<template>
+  <p v-if="showsText" class="text">{{ text }}</p>
+  <p v-if="view?.merged_count" class="soft">{{ t.alsoReported(view.merged_count) }}</p>
+  <Additions v-slot="addition" :added="extractAdditions(timelineLines)">
+    <AddToAddressButton
+      v-if="view && allows(view, 'correct_place')"
+      :view="view"
+      :text="addition.text"
+      @done="onStepDone"
+    />
+  </Additions>
+  <DecisionOrigin v-if="view?.decision" :decision="view.decision" />
+  <ConfidentialNotice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
+  <p v-else-if="view?.withheld && hasRole('resident')" class="soft">{{ t.isOfAnother }}</p>
+  <KeptNotice v-else-if="view?.kept_for && !hasRole('resident')" :view="view" />
+  <p v-else-if="view?.withheld" class="soft">{{ t.isNotForRole }}</p>
+
+  <Pictures v-if="files.length" :files="ownFiles" :view="view" :is-lead="isLead" @done="onStepDone" />
+</template>
+
+<style scoped>
+.text {
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+</style>
