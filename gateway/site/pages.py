@@ -107,6 +107,7 @@ def _build_template_globals(words: Words) -> dict[str, Any]:
         "emblem": f"{PREFIX}/district/emblem?v={district.emblem}"
         if district and district.emblem
         else "/icon.svg",
+        "unused_parts": district.unused_parts if district else (),
         "phones": district.phones if district else (),
         "imprint": imprint,
         "filings": _list_filings(imprint),

@@ -14,6 +14,7 @@ from contracts.registry.views.district import (
     MAX_NUMBER_LENGTH,
     MAX_PHONES,
     DistrictView,
+    OptionalPart,
 )
 
 
@@ -38,7 +39,7 @@ class ImprintEntry(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class NameDistrict(RegistryCommand[DistrictView]):
-    """Name the district, or correct its code, name, phone numbers or imprint.
+    """Name the district, or correct its code, name, phone numbers, imprint or the parts that it uses.
 
     A new code applies to new case numbers and signatures; earlier ones stay as they are.
     """
@@ -57,6 +58,14 @@ class NameDistrict(RegistryCommand[DistrictView]):
         | None
     ) = None
     imprint: Annotated[ImprintEntry, described("If omitted, it is unchanged.")] | None = None
+    unused_parts: (
+        Annotated[
+            tuple[OptionalPart, ...],
+            limited(maxItems=len(OptionalPart)),
+            described("If omitted, they are unchanged."),
+        ]
+        | None
+    ) = None
 
 
 class SetEmblem(RegistryCommand[DistrictView]):

@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
-from contracts.registry.views.district import Imprint
+from contracts.registry.views.district import Imprint, OptionalPart
 from contracts.retention import list_rules_in_force
 from gateway.settings import GatewaySettings
 from gateway.site.privacy import WORDING, get_rule_key
@@ -66,3 +66,9 @@ def test_the_imprint_is_in_the_notice_and_the_footer(cell):
     footer = cell.client.get("/public/data").text.partition("<footer>")[2]
     for link in ("/public/privacy", "https://beian.miit.gov.cn/", "webSearch?code=33010602000001"):
         assert f'{link}"' in footer
+
+
+@pytest.mark.parametrize(("unused", "is_linked"), [((), True), ((OptionalPart.FUNDS,), False)])
+def test_the_site_links_to_the_funds_only_where_they_are_used(cell, unused, is_linked):
+    cell.rpc.tell("registry", "district", replace(NAMED, unused_parts=unused))
+    assert ("/public/money" in notice(cell)) is is_linked

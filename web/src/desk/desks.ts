@@ -1,3 +1,5 @@
+import { usesPart } from '../district/district'
+import { showsPart } from '../district/openParts'
 import type { Page } from '../router/router'
 import { hasRole } from '../session/session'
 import type { t } from './frame/words'
@@ -11,6 +13,8 @@ export interface Desk {
   name?: keyof typeof t.desks
   /** The roles that see the tab. The server enforces permissions. */
   roles?: readonly string[]
+  /** Hides the tab in a district that does without its part. */
+  isShown?: () => boolean
   page?: Page
 }
 
@@ -42,6 +46,7 @@ const SECTIONS: Record<SectionName, readonly Desk[]> = {
       name: 'applications',
       to: '/desk/applications',
       roles: ['clerk'],
+      isShown: () => usesPart('applications'),
       page: () => import('./window/Applications.vue'),
     },
     { name: 'tickets', to: '/desk/tickets', roles: ['hotline'], page: () => import('./tickets/Tickets.vue') },
@@ -96,11 +101,18 @@ const SECTIONS: Record<SectionName, readonly Desk[]> = {
       roles: ['clerk'],
       page: () => import('./decisions/hearing/Hearings.vue'),
     },
-    { name: 'papers', to: '/desk/papers', roles: ['clerk'], page: () => import('./decisions/papers/Papers.vue') },
+    {
+      name: 'papers',
+      to: '/desk/papers',
+      roles: ['clerk'],
+      isShown: () => showsPart('votes'),
+      page: () => import('./decisions/papers/Papers.vue'),
+    },
     {
       name: 'elections',
       to: '/desk/elections',
       roles: ['dispatcher'],
+      isShown: () => showsPart('votes'),
       page: () => import('./elections/Elections.vue'),
     },
     {
@@ -206,7 +218,9 @@ export type Tab = Desk & Required<Pick<Desk, 'name'>>
 
 /** Return the tabs that the user has in a section. */
 export const listTabs = (section: SectionName): Tab[] =>
-  SECTIONS[section].filter((desk): desk is Tab => !!desk.name && !!desk.roles?.some(hasRole))
+  SECTIONS[section].filter(
+    (desk): desk is Tab => !!desk.name && !!desk.roles?.some(hasRole) && desk.isShown?.() !== false,
+  )
 
 /** Return the user's entries of the sidebar. Each opens its first tab. */
 export const listSections = (): { name: SectionName; to: string }[] =>

@@ -1,10 +1,13 @@
 import { shallowRef } from 'vue'
 import { api } from '../api/client'
 import { href } from '../api/routes'
-import type { DistrictView } from '../api/types'
+import type { DistrictView, OptionalPart } from '../api/types'
 
 /** The district's name, emblem and phone numbers; null until loaded. */
 export const district = shallowRef<DistrictView | null>(null)
+
+/** Return whether screens offer to begin something in a part. For its lists, see `openParts.ts`. */
+export const usesPart = (part: OptionalPart): boolean => !district.value?.unused_parts?.includes(part)
 
 let pendingRequest: Promise<DistrictView> | undefined
 

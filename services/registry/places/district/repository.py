@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.data.table_store import TableStore
-from contracts.registry.views.district import DistrictPhone, DistrictView, Imprint
+from contracts.registry.views.district import DistrictPhone, DistrictView, Imprint, OptionalPart
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import PlaceStore
 
@@ -22,12 +22,13 @@ profiles = sa.Table(
     sa.Column("emblem", sa.LargeBinary),
     sa.Column("emblem_digest", sa.Text),
     sa.Column("imprint", JSONB, nullable=False, server_default="{}"),
+    sa.Column("unused_parts", JSONB, nullable=False, server_default="[]"),
 )
 
 ONLY = "district"
 _DIGEST_CHARACTERS = 16
 _DISTRICTS = "WHERE parent IS NULL ORDER BY valid_to DESC NULLS FIRST, valid_from DESC, code"
-_SHOWN = sa.text("SELECT phones, emblem_digest, imprint FROM district_profile")
+_SHOWN = sa.text("SELECT phones, emblem_digest, imprint, unused_parts FROM district_profile")
 _EMBLEM = sa.text("SELECT emblem FROM district_profile")
 
 
@@ -39,6 +40,7 @@ class Profile(msgspec.Struct, frozen=True, kw_only=True):
     emblem: bytes | None = None
     emblem_digest: str | None = None
     imprint: Imprint = Imprint()
+    unused_parts: tuple[OptionalPart, ...] = ()
 
     def replace_emblem(self, content: bytes | None) -> "Profile":
         """Return the profile with another emblem, or with none."""
@@ -54,6 +56,7 @@ class Profile(msgspec.Struct, frozen=True, kw_only=True):
             phones=self.phones,
             emblem=self.emblem_digest,
             imprint=self.imprint,
+            unused_parts=self.unused_parts,
         )
 
 

@@ -23,7 +23,7 @@ from contracts.registry.commands.reference import DefinePlace, LoadReference
 from contracts.registry.events import Tier
 from contracts.registry.queries.district import GetDistrict, GetEmblem
 from contracts.registry.queries.reference import ListPlaces
-from contracts.registry.views.district import DistrictPhone, DistrictView, Imprint
+from contracts.registry.views.district import DistrictPhone, DistrictView, Imprint, OptionalPart
 from contracts.vocabulary import Role
 from demo.district.seed import seed as seed_demo
 from services.registry import seed
@@ -196,3 +196,11 @@ def test_an_imprint_is_tidied_and_stays_until_another_is_given(empty: Database) 
         icp_filing="浙ICP备12345678号-1", police_filing="浙公网安备33010602000001号"
     )
     assert name(empty, imprint=ImprintEntry()).imprint == Imprint()
+
+
+def test_a_district_uses_every_part_until_it_says_otherwise(empty: Database) -> None:
+    assert name(empty).unused_parts == ()
+    name(empty, unused_parts=(OptionalPart.VOTES, OptionalPart.CARE, OptionalPart.VOTES))
+    name(empty)
+    assert get_district(empty, GetDistrict()).unused_parts == (OptionalPart.CARE, OptionalPart.VOTES)
+    assert name(empty, unused_parts=()).unused_parts == ()

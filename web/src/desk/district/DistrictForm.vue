@@ -2,9 +2,11 @@
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
 import { useAction } from '../../api/action'
 import { ImprintEntryLimits, NameDistrictLimits, PhoneEntryLimits } from '../../api/lengths'
-import { district, emblemUrl, readDistrict } from '../../district/district'
+import type { OptionalPart } from '../../api/types'
+import { district, emblemUrl, readDistrict, usesPart } from '../../district/district'
 import AppForm from '../../forms/AppForm.vue'
 import FileButton from '../../forms/FileButton.vue'
+import ChoiceField from '../../forms/ChoiceField.vue'
 import { FieldErrors, useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import TextField from '../../forms/TextField.vue'
@@ -14,12 +16,13 @@ import { words } from '../../words/words'
 import { toSmallPng } from './emblem'
 import { t } from './words'
 
-// Edits the district's name, code, phone numbers, emblem and imprint.
+// Edits the district's name, code, phone numbers, emblem and imprint, and the parts that it uses.
 
 const emit = defineEmits<{ saved: [] }>()
 
 const MAX_PHONES = 4
 const IMPRINT_FIELDS = ['authority', 'privacy_contact', 'icp_filing', 'police_filing'] as const
+const PARTS = Object.keys(t.parts) as OptionalPart[]
 const isLoaded = ref(false)
 const form = useForm({ draft: 'district', initial: currentSettings, keepValues: true })
 const { values } = form
@@ -44,6 +47,7 @@ function currentSettings() {
     name_en: name_en === name_zh ? '' : name_en,
     code: code ?? '',
     phones: phones.length ? phones : [{ label: t.usualLabel, number: '' }],
+    parts: PARTS.filter(usesPart),
     authority,
     privacy_contact,
     icp_filing,
@@ -91,7 +95,15 @@ async function save() {
   const phones = values.phones.filter(phone => phone.number.trim())
   const { name_zh, name_en, authority, privacy_contact, icp_filing, police_filing } = values
   const imprint = { authority, privacy_contact, icp_filing, police_filing }
-  district.value = await form.post('/district', { name_zh, name_en, code: normalizedCode.value, phones, imprint })
+  const unused_parts = PARTS.filter(part => !values.parts.includes(part))
+  district.value = await form.post('/district', {
+    name_zh,
+    name_en,
+    code: normalizedCode.value,
+    phones,
+    imprint,
+    unused_parts,
+  })
   await saveEmblem()
   isSaved.value = true
   emit('saved')
@@ -119,6 +131,7 @@ async function save() {
       required
     />
     <TextField v-model="values.name_en" name="name_en" :label="t.nameEn" v-bind="NameDistrictLimits.name_en" />
+    <ChoiceField v-model="values.parts" :label="t.whichParts" :hint="t.whichPartsHow" :options="t.parts" list />
     <fieldset>
       <legend>{{ t.phones }}</legend>
       <div v-for="(phone, index) in values.phones" :key="index" class="phone">

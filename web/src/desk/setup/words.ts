@@ -4,7 +4,7 @@ const zh = {
   title: '开通',
   progress: (done: number, all: number): string => `共${all}步，已完成${done}步`,
   names: {
-    district: '本区名称',
+    district: '本区名称和功能',
     places: '社区和网格',
     residents: '居民',
     departments: '部门',
@@ -15,7 +15,7 @@ const zh = {
     backup: '备份',
   },
   hints: {
-    district: '区名、行政区划代码、标志、电话和备案号',
+    district: '区名、代码、电话、备案号，使用哪些功能',
     places: '一张表：社区、网格',
     residents: '一张按地址填写的花名册',
     departments: '导入本区的单位和类别，或核对默认的',
@@ -124,7 +124,7 @@ const en: typeof zh = {
     backup: 'Backup',
   },
   hints: {
-    district: 'Name, code, emblem, phone and filing numbers',
+    district: 'Name, code, phone and filing numbers, parts in use',
     places: 'One table: community, grid',
     residents: 'One roster by address',
     departments: 'Import your units and categories, or check the default ones',

@@ -4,6 +4,7 @@ import { AskForHelpLimits, FoundTeamLimits } from '../../api/lengths'
 import { useQuery } from '../../api/query'
 import ResidentPicker from '../../care/ResidentPicker.vue'
 import { t } from '../../care/words'
+import { usesPart } from '../../district/district'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
@@ -108,7 +109,7 @@ async function createTeam() {
       <a v-if="!isCareStaff || (hasRole('clerk') && person)" class="button" :href="`/certificate/${person ?? 'mine'}`">
         {{ t.certificate }}
       </a>
-      <a v-if="hasRole('resident')" class="button" href="/party">{{ t.party }}</a>
+      <a v-if="hasRole('resident') && usesPart('partners')" class="button" href="/party">{{ t.party }}</a>
     </div>
   </Frame>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, type AsyncComponentLoader } from 'vue'
 import { afterPageLoads } from '../../api/query'
+import { readDistrict, usesPart } from '../../district/district'
 import Offices from '../../district/offices/Offices.vue'
 import { t } from '../../district/offices/words'
 import ActiveIncidents from '../../incident/ActiveIncidents.vue'
@@ -21,7 +22,12 @@ const PendingVotes = deferredComponent(() => import('../decide/PendingVotes.vue'
 const OwnOffices = deferredComponent(() => import('./OwnOffices.vue'))
 const OwnElections = deferredComponent(() => import('../decide/OwnElections.vue'))
 const Watches = deferredComponent(() => import('../../care/Watches.vue'))
+const OpenVolunteering = deferredComponent(() => import('./OpenVolunteering.vue'))
 const ChooseHome = defineAsyncComponent(() => import('./ChooseHome.vue'))
+
+afterPageLoads()
+  .then(readDistrict)
+  .catch(() => {})
 
 const isRegistered = computed(() => !!account.value?.community)
 const isChoosing = ref(false)
@@ -63,13 +69,14 @@ function askForErrand() {
       </template>
       <section class="wrap services" :aria-label="t.services">
         <a class="button" href="/nearby">{{ t.nearby }}</a>
-        <a v-if="isRegistered" class="button" href="/apply">{{ t.apply }}</a>
+        <a v-if="isRegistered && usesPart('applications')" class="button" href="/apply">{{ t.apply }}</a>
         <a class="button" href="/public/services">{{ t.catalogue }}</a>
         <a class="button" href="/near">{{ t.near }}</a>
         <button type="button" class="button" @click="askForErrand">
           {{ t.errand }}
         </button>
-        <a v-if="isRegistered" class="button" href="/volunteers">{{ t.volunteers }}</a>
+        <a v-if="isRegistered && usesPart('care')" class="button" href="/volunteers">{{ t.volunteers }}</a>
+        <OpenVolunteering v-else-if="isRegistered" />
         <a v-if="isRegistered" class="button" :href="`/public/communities/${account?.community}/reports`">
           {{ t.affairs }}
         </a>

@@ -9,6 +9,8 @@ import { t } from '../../care/round/words'
 import Watches from '../../care/Watches.vue'
 import { t as care } from '../../care/words'
 import { t as courtyard } from '../../decisions/courtyard/words'
+import { readDistrict, usesPart } from '../../district/district'
+import { showsPart } from '../../district/openParts'
 import ActiveIncidents from '../../incident/ActiveIncidents.vue'
 import { canPrint } from '../../lib/capabilities'
 import { entries, waiting } from '../../outbox/outbox'
@@ -37,6 +39,7 @@ import VisitsQuestion from './VisitsQuestion.vue'
 const checksQuery = hasRole('grid_worker') ? useListQuery(url('/desks/checks', { order: 'due' })) : null
 const dangersQuery = checksQuery && useListQuery(url('/cases', { live_danger: true, order: 'due' }))
 const roundQuery = useQuery(() => '/round')
+readDistrict().catch(() => {})
 const volunteering = useQuery(() => '/volunteers').data
 const applicantCount = computed(
   () => volunteering.value?.teams.flatMap(({ roster = [] }) => roster.filter(({ accepted }) => !accepted)).length ?? 0,
@@ -146,7 +149,7 @@ function errandNote({ address, change, papers_elsewhere: isElsewhere, lacks_prin
     <header class="wrap">
       <h1>{{ words.today }}</h1>
       <ActionMenu>
-        <a class="button" href="/watches/new">{{ care.agree }}</a>
+        <a v-if="usesPart('care')" class="button" href="/watches/new">{{ care.agree }}</a>
         <a class="button" href="/courtyard/all">{{ courtyard.title }}</a>
         <a v-if="canPrint" class="button" href="/cards">{{ care.cards }}</a>
       </ActionMenu>
@@ -264,7 +267,7 @@ function errandNote({ address, change, papers_elsewhere: isElsewhere, lacks_prin
       <a class="button plain" href="/diary">{{ t.diary }}</a>
       <a class="button plain" href="/errands">{{ t.allErrands }}</a>
       <a class="button plain" href="/lists">{{ t.lists }}</a>
-      <a class="button plain" href="/volunteers">
+      <a v-if="showsPart('care')" class="button plain" href="/volunteers">
         {{ care.volunteers }}
         <template v-if="volunteerRequestCount">({{ volunteerRequestCount }})</template>
       </a>

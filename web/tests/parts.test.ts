@@ -1,0 +1,46 @@
+import { afterEach, expect, test } from 'vitest'
+import { callAs } from '../src/api/call'
+import type { Account, DistrictView } from '../src/api/types'
+import { listSections, listTabs } from '../src/desk/desks'
+import { district } from '../src/district/district'
+import { account } from '../src/session/session'
+import { fakeServer, json, offline } from './server'
+
+const ALL = ['votes', 'funds', 'applications', 'care', 'partners', 'ranking']
+let accounts = 0
+
+function sitDown(role: string, unused_parts: string[]) {
+  const account_id = `account ${accounts++}`
+  callAs(account_id)
+  account.value = { account_id, roles: [role], community: 'c02' } as Account
+  district.value = { unused_parts } as DistrictView
+}
+const tabs = (section: 'intake' | 'decisions') => listTabs(section).map(({ name }) => name)
+afterEach(() => (district.value = null))
+
+test('a district that uses every part asks for nothing, and a clerk has seven sections', () => {
+  const server = fakeServer(offline)
+  sitDown('clerk', [])
+  expect(listSections()).toHaveLength(7)
+  expect([...tabs('intake'), ...tabs('decisions')]).toEqual(expect.arrayContaining(['applications', 'papers']))
+  expect(server.received).toEqual([])
+})
+
+test.each([
+  ['certified', false],
+  ['counting', true],
+])('without votes, paper ballots are listed while a vote is %s: %s', async (state, isListed) => {
+  const server = fakeServer(({ path }) => json({ items: path.startsWith('/votes') ? [{ state }] : [] }))
+  sitDown('clerk', ALL)
+  expect(tabs('intake')).not.toContain('applications')
+  expect(tabs('decisions')).not.toContain('papers')
+  await expect.poll(() => server.received).toHaveLength(2)
+  await new Promise(resolve => setTimeout(resolve, 50))
+  await expect.poll(() => tabs('decisions').includes('papers')).toBe(isListed)
+})
+
+test('a list stays if nobody can say that it is empty', async () => {
+  fakeServer(offline)
+  sitDown('dispatcher', ALL)
+  await expect.poll(() => tabs('decisions')).toContain('elections')
+})
