@@ -4,7 +4,7 @@ from datetime import date
 from typing import Annotated, ClassVar
 from uuid import UUID
 
-from contracts.intake.queries import IntakeQuery
+from contracts.intake.queries import IntakeQuery, WithoutPrivate
 from contracts.intake.views.cases import ReporterToCall
 from contracts.intake.views.hotline import (
     AnsweredQuestions,
@@ -105,6 +105,7 @@ class FindHistory(IntakeQuery[HistoricalCases]):
 
     method: ClassVar[str] = "find_history"
     q: Search
+    without_private: WithoutPrivate = False
 
 
 class ListHistoryImports(IntakeQuery[HistoryImports]):

@@ -62,6 +62,10 @@ _EverIn = Annotated[
 ]
 _CutOn = Annotated[date, described("Count each grid for the community that it belonged to on this day.")]
 Related = Annotated[bool, described("After the exact matches of `q`, list related cases, the closest first.")]
+WithoutPrivate = Annotated[
+    bool,
+    described("`q` may name somebody: find a private matter other than an application by its number only."),
+]
 
 
 class IntakeQuery(Query[A]):
@@ -111,6 +115,7 @@ class ListCases(IntakeQuery[CasePage]):
     ] = False
     street: Street | None = None
     related: Related = False
+    without_private: WithoutPrivate = False
 
 
 class FindCalls(IntakeQuery[CasePage]):
@@ -124,6 +129,7 @@ class FindCalls(IntakeQuery[CasePage]):
     q: Search
     callers: tuple[UUID, ...] = ()
     related: Related = False
+    without_private: WithoutPrivate = False
 
 
 class ListOwnReports(IntakeQuery[OwnReports]):
@@ -359,6 +365,7 @@ class FindHandledCases(IntakeQuery[HandledCases]):
     method: ClassVar[str] = "handled_cases"
     q: Search
     unfinished: bool = False
+    without_private: WithoutPrivate = False
 
 
 class GetEvidence(IntakeQuery[Evidence]):

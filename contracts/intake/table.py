@@ -3,7 +3,7 @@
 from typing import Annotated, ClassVar
 from uuid import UUID
 
-from contracts.intake.queries import IntakeQuery, Related
+from contracts.intake.queries import IntakeQuery, Related, WithoutPrivate
 from contracts.intake.views.exports import ReportedSince, ReportedUntil
 from contracts.intake.views.table import EXPORT_BATCH_SIZE, ExportedCases, TableIds, TablePage
 from contracts.limits import Code, PageSize, Search, Street, described, limited, one_of
@@ -44,6 +44,7 @@ class TableQuery(IntakeQuery[A]):
     work: _Work | None = None
     sort: _Sort | None = None
     descending: bool = False
+    without_private: WithoutPrivate = False
 
 
 class GetTablePage(TableQuery[TablePage]):

@@ -42,7 +42,7 @@ _FIXED = (
         "mine",
         "archivable",
     ),
-    *("q", "related"),
+    *("q", "related", "without_private"),
 )
 # More than this would hold up whoever opens a desk.
 _COUNTS_TIMEOUT_S = 1.0

@@ -2,10 +2,10 @@
 
 from chassis.features import ONLY_IDS, Every, Feature, NoOpenMatters, kept
 from services import retention
-from services.governance import own_statements, titles
+from services.governance import own_statements, search, titles
 
 GENERAL = Feature(
-    queries=(*own_statements.QUERIES, *titles.QUERIES),
+    queries=(*own_statements.QUERIES, *titles.QUERIES, *search.QUERIES),
     timers=(Every("delete_old", retention.delete_nightly, seconds=3600.0),),
     tables=(kept("civic_record", why=ONLY_IDS),),
     matters=NoOpenMatters("The civic record lists steps that were taken."),

@@ -279,10 +279,13 @@ def find_calls(database: Database, principal: Principal, query: FindCalls) -> Ca
     """
     if not principal.has(Role.HOTLINE, Role.CLERK):
         raise Forbidden
-    searches = [parse_filters(principal, ListCases(q=query.q, related=query.related))]
+    by_words = ListCases(q=query.q, related=query.related, without_private=query.without_private)
+    searches = [parse_filters(principal, by_words)]
     if query.callers:
         # Who has made a confidential report is part of what it keeps secret.
-        searches.append(Filters(callers=query.callers, confidential=False))
+        searches.append(
+            Filters(callers=query.callers, confidential=False, without_private=query.without_private)
+        )
     pages = (
         _read_page(database, principal, each, PageOrder.NEWEST, cursor=None, limit=MAX_CALLS)
         for each in searches

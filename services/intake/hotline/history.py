@@ -25,6 +25,7 @@ from contracts.intake.views.hotline import (
     HistoryReceipt,
     normalise_ticket_number,
 )
+from contracts.procedures import PROCEDURES, Procedure
 from contracts.vocabulary import Role
 from services.intake.case.authority import get_location_visibility, get_visibility, keep_reading_roles
 from services.intake.case.search.terms import list_index_keys, normalise, parse_search
@@ -68,6 +69,9 @@ _MARK_REMOVED = sa.text(
 )
 _REMOVE = sa.text("DELETE FROM historical_case WHERE import_id = :import_id")
 _IMPORTS = sa.text("SELECT import_id, at, cases, removed_at FROM history_import ORDER BY at DESC LIMIT 200")
+_PRIVATE_PROCEDURES = [
+    str(name) for name, rules in PROCEDURES.items() if not rules.public and name is not Procedure.APPLICATION
+]
 _FOUND = sa.text("""
 SELECT number, text, CASE WHEN :exactly THEN address ELSE '' END AS address, community, category, department,
     result, reported_on, closed_on, confidential, category_code, lead
@@ -75,6 +79,9 @@ FROM historical_case
 WHERE keys @> CAST(:keys AS text[])
 AND words || CASE WHEN :exactly THEN ' ' || address_words ELSE '' END LIKE ALL(CAST(:patterns AS text[]))
 AND (:district OR community = ANY(CAST(:communities AS text[]))) AND (:confidential OR NOT confidential)
+AND (NOT :without_private OR key = :number OR NOT confidential AND NOT EXISTS (
+    SELECT FROM categories WHERE code = category_code AND stated_traits ->> 'procedure' = ANY(:private)
+))
 ORDER BY reported_on DESC NULLS LAST, key DESC LIMIT :limit
 """)
 
@@ -143,6 +150,9 @@ def search_history(database: Database, principal: Principal, query: FindHistory)
         "communities": list(principal.communities) if sees.community else [],
         "confidential": sees.confidential,
         "exactly": places.district or places.calls or (places.community is not None and not sees.district),
+        "without_private": query.without_private,
+        "number": normalise_ticket_number(query.q),
+        "private": _PRIVATE_PROCEDURES,
         "limit": MAX_RESULTS,
     }
     with database.reading() as connection:

@@ -46,7 +46,7 @@ _SORT_KEYS: dict[str, tuple[Expression, ...]] = {
 GROUP_KEYS = {column: _SORT_KEYS[column][0] for column in ("department", "place", "category")}
 _AS_IN_LISTS = (
     *("q", "state", "category", "street", "community", "ever_in", "grid", "lead"),
-    *("since", "until", "handed_over", "archivable"),
+    *("since", "until", "handed_over", "archivable", "without_private"),
 )
 
 

@@ -51,6 +51,7 @@ from tests.contract.samples import (
     reference,
     review,
     rounds,
+    search,
     setup,
     staffing,
     steering,
@@ -319,6 +320,7 @@ ANSWERS = {
     "registry": (
         *history.ANSWERS,
         erasure.DUE,
+        search.REGISTER,
         *people.ANSWERS,
         own_data.RECORD,
         contacts.OwnContacts(
@@ -587,6 +589,7 @@ ANSWERS = {
         orders.Responsibilities(items=(_RESPONSIBILITY,)),
     ),
     "governance": (
+        search.DECISIONS,
         *organisation.GOVERNANCE_ANSWERS,
         *community_reports.ANSWERS,
         governance.AttendanceReceipt(meeting_id=MEETING, quorum=True),

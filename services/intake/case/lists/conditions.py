@@ -26,7 +26,7 @@ from chassis.data.sql import (
 from chassis.principal import COMMUNITY_WORK
 from contracts.categories import Purpose
 from contracts.intake.views.cases import PageOrder
-from contracts.procedures import AUDIENCES, PROCEDURES, STAFF, CaseAudience
+from contracts.procedures import AUDIENCES, PROCEDURES, STAFF, CaseAudience, Procedure
 from contracts.vocabulary import Role
 from services.danger_order import get_cursor_rank
 from services.intake.case import guards
@@ -40,6 +40,7 @@ from services.intake.case.lists.expressions import (
     IS_CONFIDENTIAL,
     IS_HIDDEN,
     IS_OPEN,
+    IS_PRIVATE,
     IS_RELAYED,
     NEXT_DUE_AT,
     PROCEDURE,
@@ -100,6 +101,19 @@ _IS_SECRET = sa.or_(
     IS_CONFIDENTIAL,
     is_one_of(PROCEDURE, (name for name, rules in PROCEDURES.items() if Role.CLERK not in rules.reads)),
     _IS_FOR_CENTRE,
+)
+# Nothing suggests that such a report is private; it only waits for the centre to read it.
+_IS_ONLY_UNREAD = sa.and_(
+    json_at(c.privacy, "unread") == inline("true"),
+    json_at(c.privacy, "names_post").is_distinct_from(inline("true")),
+    text_at(c.privacy, "inherited", "audience").is_(None),
+    c.category.is_(None),
+    ~c.danger,
+)
+_MAY_BE_FOUND_BY_NAME = sa.or_(
+    ~IS_PRIVATE,
+    sa.and_(~IS_CONFIDENTIAL, c.audience.is_(None), inline(Procedure.APPLICATION) == PROCEDURE),
+    sa.and_(~IS_CONFIDENTIAL, _IS_ONLY_UNREAD),
 )
 # Notes belong to a higher layer, so only the columns that are needed here are named.
 _NOTES = sa.table("case_note", sa.column("case_id"), sa.column("to", sa.Uuid), sa.column("at"))
@@ -318,11 +332,20 @@ def _list_confidentiality_conditions(listing: Listing) -> Iterator[Condition]:
     filters = listing.filters
     if filters.confidential is not None:
         yield IS_CONFIDENTIAL if filters.confidential else ~IS_CONFIDENTIAL
+    if filters.without_private:
+        yield sa.or_(_MAY_BE_FOUND_BY_NAME, _has_sought_number(filters.sought))
     if filters.window_reports is not None:
         yield sa.or_(~_IS_SECRET, equals_any(c.case_id, filters.window_reports))
     if (until := filters.unconfirmed_since) is not None:
         yield ~_is_secret_until(until)
         yield c.case_id.not_in(select_joined_in_secret(listing.visibility.reporter_id, until))
+
+
+def _has_sought_number(sought: SearchTerms | None) -> Condition:
+    """Return the condition that a search is for a case's number or for its last digits."""
+    if sought is None:
+        return sa.false()
+    return sa.func.lower(c.number, type_=sa.Text).endswith("-".join(sought.words), autoescape=True)
 
 
 def _is_secret_until(until: datetime) -> Condition:

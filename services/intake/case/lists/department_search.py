@@ -32,7 +32,10 @@ def find_handled_cases(database: Database, principal: Principal, query: FindHand
         raise Forbidden
     own = Visibility(district=False, community=None, grids=(), reporter_id=None, department=department)
     filters = Filters(
-        sought=terms.parse_search(query.q), unfinished=query.unfinished, community=principal.working_community
+        sought=terms.parse_search(query.q),
+        unfinished=query.unfinished,
+        community=principal.working_community,
+        without_private=query.without_private,
     )
     # Who handles a case may know its address.
     lead_listing = Listing(visibility=own, places=own, filters=filters, order=PageOrder.NEWEST)

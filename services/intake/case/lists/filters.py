@@ -38,7 +38,8 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     `window_reports`, unless None, leaves out all confidential cases except those with these ids. `related`
     adds related cases after the exact matches of a search. `unconfirmed_since` leaves out confidential
     reports that were made up to that time. `at_window` selects, or leaves out, the applications that wait for
-    the window's check.
+    the window's check. `without_private` leaves out private matters other than applications, unless the
+    search is for their number.
     """
 
     state: State | None = None
@@ -67,6 +68,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     unconfirmed_since: datetime | None = None
     related: bool = False
     at_window: bool | None = None
+    without_private: bool = False
 
 
 def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, mine: bool = False) -> Filters:
@@ -105,6 +107,7 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
         window_reports=principal.window_reports,
         unconfirmed_since=principal.unconfirmed_since,
         related=isinstance(request, ListCases) and request.related and request.q is not None,
+        without_private=isinstance(request, ListCases) and request.without_private,
     )
 
 

@@ -16,6 +16,7 @@ from services.registry.residents.people import (
     correction_handlers,
     fact_handlers,
     homes,
+    lookup,
     queries,
     search,
 )
@@ -27,6 +28,7 @@ PEOPLE = Feature(
         *queries.QUERIES,
         *case_persons.QUERIES,
         *search.QUERIES,
+        *lookup.QUERIES,
         *homes.QUERIES,
         *correction_handlers.QUERIES,
         *fact_handlers.QUERIES,

@@ -3,6 +3,7 @@
 import re
 import unicodedata
 
+import msgspec
 import sqlalchemy as sa
 from msgspec import UNSET
 
@@ -28,7 +29,7 @@ WITH RECURSIVE below AS (
     SELECT code FROM place WHERE code = :place
     UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
 )
-SELECT p.code, p.tier, p.name_zh, p.name_en,
+SELECT p.code, p.tier, p.name_zh, p.name_en, p.parent,
        CASE WHEN p.tier = 'household' THEN
            (SELECT count(*) FROM residence r WHERE r.household = p.code AND r.valid_to IS NULL)
        END AS residents
@@ -104,6 +105,13 @@ def find_households(database: Database, community: str, address: str) -> set[str
         return set(connection.scalars(_HOMES, params))
 
 
+def list_matching_homes(connection: sa.Connection, place: str, address: str) -> list[tuple[HomeView, str]]:
+    """Return all homes within a place that match an address, each with its parent. Raises: Invalid."""
+    params = {"place": place, "like": build_address_pattern(address), "limit": None}
+    rows = connection.execute(_HOMES, params).mappings()
+    return [(msgspec.convert(row, HomeView), row["parent"]) for row in rows]
+
+
 def build_address_pattern(address: str) -> str:
     """Return a regular expression for an address: its words and its whole numbers, in this order.
 
@@ -128,7 +136,7 @@ def _load_homes(database: Database, place: str, like: str, *, limit: int) -> Hom
     params = {"place": place, "like": like, "limit": limit + 1}
     with database.reading() as connection:
         rows = connection.execute(_HOMES, params).mappings().all()
-    return Homes(items=tuple(HomeView(**row) for row in rows[:limit]), more=len(rows) > limit)
+    return Homes(items=msgspec.convert(rows[:limit], tuple[HomeView, ...]), more=len(rows) > limit)
 
 
 QUERIES = (answer(FindHomes, find_homes), answer(ListHomes, list_homes), answer(GetOwnHome, get_own_home))

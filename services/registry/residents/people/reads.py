@@ -56,6 +56,7 @@ _WITH_NUMBER = sa.text(
 )
 _WAS_DELETED = sa.text("SELECT EXISTS (SELECT FROM person_deletion WHERE person_id = :person_id)")
 _COMMUNITY_OF_PLACE = sa.text("SELECT place_above(:code, 'community')")
+_GRID_OF_PLACE = sa.text("SELECT place_above(:code, 'grid')")
 _REVEALS = sa.text("""
 WITH seen AS (
     SELECT at, person_id, revealed_to, fields, reason FROM reveal
@@ -122,6 +123,12 @@ def find_person_community(connection: Connection, person_id: UUID) -> str | None
 def find_place_community(connection: Connection, code: str) -> str | None:
     """Return the community of a place; None for the district or an unknown place."""
     found: str | None = connection.execute(_COMMUNITY_OF_PLACE, {"code": code}).scalar_one_or_none()
+    return found
+
+
+def find_place_grid(connection: Connection, code: str | None) -> str | None:
+    """Return the grid of a home."""
+    found: str | None = connection.scalar(_GRID_OF_PLACE, {"code": code}) if code else None
     return found
 
 

@@ -18,6 +18,7 @@ _STOCK = (
     "查看选民资格决定 reading the rulings on a roll",
     "社区服务 community services",
     "入住当天搬家 moved on the day of arrival",
+    "查找居民 looking up a resident",
     "查找选民 looking up an elector",
     "选举中记录或公布姓名 naming somebody in an election",
     "投票签到名册 the signing list of a ballot box",

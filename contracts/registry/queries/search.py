@@ -1,0 +1,21 @@
+"""The register's part of a desk's search."""
+
+from typing import ClassVar
+
+from contracts.limits import Code, Search
+from contracts.registry.queries.base import RegistryWritingQuery
+from contracts.search import GroupSize, RegisterMatches
+
+
+class SearchRegister(RegistryWritingQuery[RegisterMatches]):
+    """The residents with a name, a phone or an identity number, and the homes at an address.
+
+    A community's staff search their community, a grid worker their grids, and dispatchers and inspectors
+    `community`. Each resident who is returned is logged, once a day.
+    """
+
+    method: ClassVar[str] = "search_register"
+    q: Search
+    community: Code | None = None
+    limit: GroupSize = 5
+    with_residents: bool = True

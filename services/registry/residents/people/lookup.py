@@ -1,0 +1,202 @@
+"""The register's part of a desk's search: residents by name or number, and homes by address."""
+
+import re
+from collections.abc import Iterable, Iterator
+from datetime import date
+from itertools import islice
+from typing import Any, NamedTuple
+from unicodedata import normalize
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.local_time import to_local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer_in_context
+from chassis.refusal import Forbidden
+from chassis.tables.errors import Unreadable
+from chassis.tables.values import normalise_name, normalise_phone
+from contracts.registry.events import Tier
+from contracts.registry.queries.search import SearchRegister
+from contracts.registry.views.people import HomeView
+from contracts.search import FoundResident, RegisterMatches, SearchGroup
+from contracts.vocabulary import Name, Role
+from services.registry import metrics
+from services.registry.places.organisation.repository import PlaceStore
+from services.registry.residents.people import masking, reads
+from services.registry.residents.people.documents import normalise_number
+from services.registry.residents.people.homes import list_matching_homes
+from services.registry.residents.people.sealed import decrypt_column
+from services.registry.residents.people.settings import get_person_settings
+
+REASON = "查找居民 looking up a resident"
+_MIN_NAME_LENGTH = 2
+_NAME = re.compile(r"[^\W\d_](?:[^\W\d_]|[ ·•・‧.'-])+")
+# A phone number, or the number of an identity document.
+_NUMBER = re.compile(r"[a-zA-Z]{0,3}(?:[ ()+-]*[0-9]){7,18}[xX]?")
+_LONG_NUMBER = re.compile("[0-9]{7}")
+_ADDRESS_PART = re.compile(r"[0-9]|[^\W\d_]")
+# `王桂兰 11号楼` tells namesakes apart.
+_NAME_AND_ADDRESS = re.compile(r"([^\W\d_]{2,}) +(.*\w.*)")
+_LOG = sa.text("""
+INSERT INTO reveal (person_id, revealed_to, fields, reason)
+SELECT found.person_id, :by, ARRAY['name'], :reason FROM unnest(CAST(:ids AS uuid[])) AS found (person_id)
+WHERE NOT EXISTS (
+    SELECT FROM reveal seen WHERE seen.person_id = found.person_id AND revealed_to = :by AND reason = :reason
+    AND at >= date_trunc('day', clock_timestamp(), 'Asia/Shanghai')
+) RETURNING person_id
+""")
+
+
+class _Reach(NamedTuple):
+    """The places that somebody may search. A grid worker has no `community`."""
+
+    places: tuple[str, ...]
+    community: str | None
+    sees_names: bool
+
+
+def search_register(database: Database, context: Context, query: SearchRegister) -> RegisterMatches:
+    """Return the residents and homes that match a text, and log the residents. Raises: Forbidden."""
+    text, limit = " ".join(normalize("NFKC", query.q).split()), query.limit
+    with database.writing(context) as uow:
+        connection = uow.connection
+        reach = _find_reach(connection, uow.principal, query.community)
+        homes = _find_homes(connection, reach, text)
+        ids = _find_persons(connection, reach, text) if query.with_residents else ()
+        rows = list(islice(_load_within_reach(connection, reach, ids), limit + 1))
+        residents = _build_residents(connection, reach, rows[:limit], text, today=to_local_day(uow.now))
+        _log_lookup(connection, uow.principal, residents)
+    outermost = _keep_outermost(homes)
+    sizes = {SearchGroup.RESIDENTS: len(rows), SearchGroup.HOMES: len(outermost)}
+    return RegisterMatches(
+        residents=residents,
+        homes=outermost[:limit],
+        more=tuple(group for group, size in sizes.items() if size > limit),
+        is_personal=bool(rows) or any(each.tier == Tier.HOUSEHOLD for each in outermost),
+    )
+
+
+def _find_reach(connection: Connection, principal: Principal, chosen: str | None) -> _Reach:
+    """Return where the caller may search: never more than one community. Raises: Forbidden."""
+    own = principal.scope.get("community")
+    if principal.has(Role.CLERK, Role.COMMITTEE) and own is not None:
+        return _Reach((own,), own, sees_names=principal.has(Role.CLERK))
+    if principal.has(Role.DISPATCHER, Role.INSPECTOR):
+        is_community = chosen is not None and reads.find_place_community(connection, chosen) == chosen
+        return _Reach((chosen,) if chosen and is_community else (), chosen, sees_names=False)
+    if principal.has(Role.GRID_WORKER):
+        return _Reach(principal.grids, None, sees_names=True)
+    raise Forbidden
+
+
+def _find_homes(connection: Connection, reach: _Reach, address: str) -> dict[HomeView, str]:
+    """Return the homes at an address, each with the code of the place above it."""
+    if _LONG_NUMBER.search(address) or not _ADDRESS_PART.search(address):
+        return {}
+    return {
+        home: parent
+        for place in reach.places
+        for home, parent in list_matching_homes(connection, place, address)
+    }
+
+
+def _keep_outermost(homes: dict[HomeView, str]) -> tuple[HomeView, ...]:
+    """Leave out the doorways and households of a building that matches as a whole."""
+    codes = {each.code for each in homes}
+    return tuple(home for home, parent in homes.items() if parent not in codes)
+
+
+def _find_persons(connection: Connection, reach: _Reach, text: str) -> Iterable[UUID]:
+    """Return the persons whom a text may mean. Some of them may be outside the caller's reach."""
+    if _NUMBER.fullmatch(text):
+        return _find_by_number(connection, text) if reach.community and reach.places else ()
+    split = _NAME_AND_ADDRESS.fullmatch(text)
+    if split and (homes := {each.code for each in _find_homes(connection, reach, split[2])}):
+        rows = (reads.find_person(connection, each) for each in _find_by_name(connection, reach, split[1]))
+        return (row["person_id"] for row in rows if row is not None and row["household"] in homes)
+    return _find_by_name(connection, reach, text) if _NAME.fullmatch(text) else ()
+
+
+def _find_by_number(connection: Connection, text: str) -> Iterable[UUID]:
+    vault = get_person_settings().vault
+    try:
+        numbers = {"phone": normalise_phone(text), "id_number": normalise_number(text)}
+    except Unreadable:
+        return ()
+    indexes = (
+        each
+        for column, number in numbers.items()
+        for each in vault.list_person_indexes(number, column=column)
+    )
+    return reads.find_by_number(connection, indexes)
+
+
+def _find_by_name(connection: Connection, reach: _Reach, text: str) -> list[UUID]:
+    """Return the persons whose name contains a text, whole names first. There is no index of names."""
+    wanted, vault = normalise_name(text).casefold(), get_person_settings().vault
+    if len(wanted) < _MIN_NAME_LENGTH:
+        return []
+    is_partial: dict[UUID, bool] = {}
+    for place in reach.places:
+        for person_id, sealed in reads.iter_encrypted_names(connection, place):
+            name = normalise_name(decrypt_column(sealed, person_id, "name", vault)).casefold()
+            if wanted in name:
+                is_partial[person_id] = name != wanted
+    return sorted(is_partial, key=is_partial.__getitem__)
+
+
+def _load_within_reach(connection: Connection, reach: _Reach, ids: Iterable[UUID]) -> Iterator[Any]:
+    """Yield the rows of those who belong to the community, or who live in a grid worker's grids now."""
+    for person_id in ids:
+        row = reads.find_person(connection, person_id)
+        if row is None:
+            continue
+        if reach.community is not None:
+            if reads.find_person_community(connection, person_id) == reach.community:
+                yield row
+        elif row["died_on"] is None and reads.find_place_grid(connection, row["household"]) in reach.places:
+            yield row
+
+
+def _build_residents(
+    connection: Connection, reach: _Reach, rows: list[Any], typed: str, *, today: date
+) -> tuple[FoundResident, ...]:
+    vault = get_person_settings().vault
+    homes = PlaceStore.find(connection, {row["household"] for row in rows if row["household"]})
+    names: dict[str, Name] = {code: each.value.name for code, each in homes.items()}
+
+    def build(row: Any) -> FoundResident:
+        name = decrypt_column(row["name"], row["person_id"], "name", vault)
+        is_shown = reach.sees_names or normalise_name(name) == normalise_name(typed)
+        return FoundResident(
+            person_id=row["person_id"],
+            name=name if is_shown else masking.mask_name(name),
+            age=None if row["died_on"] else _compute_age(row["birthday"], today),
+            phone=masking.mask_phone(decrypt_column(row["phone"], row["person_id"], "phone", vault)),
+            household=row["household"],
+            home=names.get(row["household"]),
+            has_died=row["died_on"] is not None,
+        )
+
+    return tuple(map(build, rows))
+
+
+def _compute_age(born: date, today: date) -> int | None:
+    """Return an age; None for an owner whose birthday is not known, which is stored as the year 1."""
+    if born.year == date.min.year:
+        return None
+    return today.year - born.year - ((today.month, today.day) < (born.month, born.day))
+
+
+def _log_lookup(connection: Connection, principal: Principal, residents: tuple[FoundResident, ...]) -> None:
+    """Log each resident once a day for each searcher, so that typing does not flood the log."""
+    if residents:
+        params = {"ids": [each.person_id for each in residents], "by": principal.subject, "reason": REASON}
+        metrics.REVEALS.inc(len(connection.execute(_LOG, params).all()))
+
+
+QUERIES = (answer_in_context(SearchRegister, search_register),)

@@ -1,0 +1,37 @@
+"""One fixed instance of each message of a desk's search."""
+
+from contracts.governance.search_queries import SearchDecisions
+from contracts.registry.events import Tier
+from contracts.registry.queries.search import SearchRegister
+from contracts.registry.views.people import HomeView
+from contracts.search import (
+    FoundDecision,
+    FoundDecisionKind,
+    FoundDecisions,
+    FoundResident,
+    RegisterMatches,
+    SearchGroup,
+)
+from contracts.vocabulary import Name
+from tests.contract.samples.common import AT, an_id
+
+_HOME, _NAME = "c02-g01-s01-d1-h101", Name(zh="1号楼1单元101", en="Building 1, doorway 1, flat 101")
+
+QUERIES = (SearchRegister(q="王桂兰", community="c02"), SearchDecisions(q="大门"))
+REGISTER = RegisterMatches(
+    residents=(
+        FoundResident(
+            person_id=an_id(1), name="王桂兰", age=80, phone="120****1219", household=_HOME, home=_NAME
+        ),
+    ),
+    homes=(HomeView(code=_HOME, tier=Tier.HOUSEHOLD, name_zh=_NAME.zh, name_en=_NAME.en, residents=4),),
+    more=(SearchGroup.RESIDENTS,),
+    is_personal=True,
+)
+DECISIONS = FoundDecisions(
+    items=(
+        FoundDecision(
+            kind=FoundDecisionKind.VOTE, id=an_id(2), community="c02", title="大门几点关", state="open", at=AT
+        ),
+    )
+)
