@@ -29,7 +29,7 @@ const zh = {
   beingChecked: '社区窗口正在核对材料。受理了或者还缺材料，都会通知申请人和提交人。',
   checkBy: (time: string): string => `请在${time}前核对`,
   needsPapers: '待补材料',
-  toHandOver: '已有决定，待送达',
+  toHandOver: '待送达',
   isReceived: '已收',
   isMissing: '未交',
   bringBy: (day: string): string =>

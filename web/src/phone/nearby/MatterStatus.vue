@@ -2,13 +2,14 @@
 import type { PublicMatter } from '../../api/types'
 import { t } from '../../case/public/words'
 import { progressGroup } from './matters'
+import { words } from '../../words/words'
 
 defineProps<{ matter: PublicMatter }>()
 </script>
 
 <template>
   <p :class="progressGroup(matter)">
-    {{ t.states[matter.state] }}
+    {{ words.states[matter.state] }}
     <template v-if="matter.overdue">· {{ t.progresses.overdue }}</template>
   </p>
 </template>
