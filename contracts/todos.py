@@ -32,14 +32,15 @@ class TodoKind(StrEnum):
     CONFERENCE = "conference"  # 联席会议: a case that waits for the joint conference
     TICKET = "ticket"  # 12345工单: a ticket whose reply the city awaits
     ARCHIVE = "archive"  # 归档
-    HANDED_OVER = "handed_over"  # 交接: a case that a colleague has handed over
     # The subject is an order, or a supervised case that has none.
     APPROVAL = "approval"  # 审批: a request for an extension or a suspension
     REDIRECT = "redirect"  # 改派: a returned or recalled order
     ORDER = "order"  # 工单: an order of the reader's department, community or company
+    SUPERVISION = "supervision"  # 督办
     UNSIGNED = "unsigned"  # an order that nobody has signed for in time
     OVERDUE = "overdue"  # 催办: a late order
-    SUPERVISION = "supervision"  # 督办
+    # The subject is a case.
+    HANDED_OVER = "handed_over"  # 交接: a case that a colleague has handed over
     # The subject is an incident, or a recurring problem.
     ROLL_CALL = "roll_call"  # `count` people are not reached
     PROBLEM = "problem"  # 反复问题 that waits for the joint conference

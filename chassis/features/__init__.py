@@ -5,6 +5,7 @@ from chassis.features.hooks import Hook
 from chassis.features.matters import Matter, NoOpenMatters
 from chassis.features.tables import NAMES_STAFF, ONLY_IDS, erased, impersonal, kept
 from chassis.features.tasks import AfterChanges, Every, ReplyQueues, WhenDue
+from chassis.features.todos import ListedTodos, SelectedTodos
 
 __all__ = [
     "NAMES_STAFF",
@@ -13,9 +14,11 @@ __all__ = [
     "Every",
     "Feature",
     "Hook",
+    "ListedTodos",
     "Matter",
     "NoOpenMatters",
     "ReplyQueues",
+    "SelectedTodos",
     "WhenDue",
     "erased",
     "impersonal",

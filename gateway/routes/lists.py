@@ -40,7 +40,7 @@ def enrich_cases(page: CasePage) -> CasePage:
     return msgspec.structs.replace(
         page,
         items=_with_previews(decided.add_decisions_to_excerpts(page.items)),
-        names=_get_names_by_code(_list_codes_of_cases(page.items)),
+        names=get_names_by_code(_list_codes_of_cases(page.items)),
     )
 
 
@@ -52,19 +52,19 @@ def enrich_triage(page: TriagePage) -> TriagePage:
         *(code for each in suggested for code in (each.category, each.lead)),
     )
     items = _with_colleagues(_with_previews(decided.add_decisions_to_excerpts(page.items)))
-    return msgspec.structs.replace(page, items=items, names=_get_names_by_code(codes))
+    return msgspec.structs.replace(page, items=items, names=get_names_by_code(codes))
 
 
 def enrich_automatic(found: AutomaticCases) -> AutomaticCases:
     """Return automatic dispatches with the names of their departments and categories."""
     codes = (code for each in found.items for code in (each.lead, each.category))
-    return msgspec.structs.replace(found, names=_get_names_by_code(codes))
+    return msgspec.structs.replace(found, names=get_names_by_code(codes))
 
 
 def enrich_dangers(found: OpenDangers) -> OpenDangers:
     """Return open dangers with the names of their places and departments."""
     codes = (code for each in found.items for code in (each.community, each.grid, each.lead, each.moves_to))
-    return msgspec.structs.replace(found, names=_get_names_by_code(codes))
+    return msgspec.structs.replace(found, names=get_names_by_code(codes))
 
 
 def enrich_nearby(found: NearbyCases) -> NearbyCases:
@@ -86,14 +86,14 @@ def enrich_public_matters(found: PublicMatters) -> PublicMatters:
     )
     codes = (code for each in items for code in (each.community, each.grid, each.category, each.lead))
     return msgspec.structs.replace(
-        found, items=items, names=_get_names_by_code((found.community, found.grid, *codes))
+        found, items=items, names=get_names_by_code((found.community, found.grid, *codes))
     )
 
 
 def enrich_orders(page: OrderPage) -> OrderPage:
     """Return a page of orders with excerpts of their cases and with the names of its codes."""
     items = _with_case_excerpts(page.items)
-    return msgspec.structs.replace(page, items=items, names=_get_names_by_code(_list_codes_of_orders(items)))
+    return msgspec.structs.replace(page, items=items, names=get_names_by_code(_list_codes_of_orders(items)))
 
 
 def enrich_order(view: OrderView) -> OrderView:
@@ -108,7 +108,7 @@ def enrich_agenda(found: Agenda) -> Agenda:
     """
     sees_all = DISTRICT.allows(principal().roles)
     items = (*found.waiting, *(item for meeting in found.meetings for item in meeting.items))
-    excerpts = _fetch_excerpts({each.case_id for each in items[:MAX_EXCERPTS]})
+    excerpts = fetch_excerpts({each.case_id for each in items[:MAX_EXCERPTS]})
 
     def with_excerpts(listed: Iterable[AgendaItem]) -> tuple[AgendaItem, ...]:
         return tuple(
@@ -132,7 +132,7 @@ def enrich_agenda(found: Agenda) -> Agenda:
 
 def _with_case_excerpts(views: Iterable[OrderView]) -> tuple[OrderView, ...]:
     views = tuple(views)
-    excerpts = _fetch_excerpts({each.case_id for each in views if not each.sandbox})
+    excerpts = fetch_excerpts({each.case_id for each in views if not each.sandbox})
     previews = _load_preview_urls(each.picture for each in excerpts.values())
     return tuple(_with_case_excerpt(each, excerpts.get(each.case_id), previews) for each in views)
 
@@ -154,7 +154,7 @@ def _get_meaning(category: str, excerpt: CaseExcerpt) -> int | msgspec.UnsetType
     return excerpt.meaning if excerpt.category == category else msgspec.UNSET
 
 
-def _fetch_excerpts(case_ids: set[UUID]) -> dict[UUID, CaseExcerpt]:
+def fetch_excerpts(case_ids: set[UUID]) -> dict[UUID, CaseExcerpt]:
     """Return the excerpts of cases by id; empty while intake is unavailable."""
     if not case_ids:
         return {}
@@ -170,17 +170,23 @@ def _load_preview_urls(pictures: Iterable[UUID | None]) -> dict[UUID, str]:
     return {media_id: encode_data_url(preview) for media_id, preview in found.items()}
 
 
-def _get_names_by_code(codes: Iterable[str | None]) -> dict[str, Name]:
+def get_names_by_code(codes: Iterable[str | None]) -> dict[str, Name]:
+    """Return the names of those codes that have one."""
     known = app_services().names.get() or {}
     return {
         code: known[code] for code in sorted({code for code in codes if code is not None}) if code in known
     }
 
 
+def find_colleagues(case_ids: list[UUID]) -> dict[UUID, str]:
+    """Return the names of the colleagues who are working on these reports."""
+    found = app_services().holds.find(case_ids)
+    return {case_id: each.name for case_id, each in found.items() if each.account_id != principal().subject}
+
+
 def _with_colleagues(items: tuple[TriageItem, ...]) -> tuple[TriageItem, ...]:
     """Add to each report the name of the colleague who is working on it."""
-    found = app_services().holds.find([each.case_id for each in items])
-    held = {case_id: each.name for case_id, each in found.items() if each.account_id != principal().subject}
+    held = find_colleagues([each.case_id for each in items])
     return tuple(msgspec.structs.replace(each, held_by=held.get(each.case_id)) for each in items)
 
 

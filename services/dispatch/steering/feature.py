@@ -3,7 +3,7 @@
 from chassis.features import NAMES_STAFF, Every, Feature, erased, kept
 from services.blackout import TextTable
 from services.dispatch.hooks import CASE_TEXTS
-from services.dispatch.steering import handlers, queries, reminders, supervision_handlers
+from services.dispatch.steering import handlers, queries, reminders, supervision_handlers, todos
 from services.dispatch.steering.matters import MATTERS
 
 STEERING = Feature(
@@ -19,4 +19,5 @@ STEERING = Feature(
         ),
     ),
     matters=MATTERS,
+    todos=todos.TODOS,
 )

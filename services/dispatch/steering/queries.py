@@ -39,20 +39,23 @@ SELECT DISTINCT party.crew FROM (
 ) latest, jsonb_to_recordset(latest.parties) AS party(department text, crew text)
 WHERE party.department = :department AND party.crew IS NOT NULL ORDER BY 1
 """)
-_IS_AT_CENTRE = supervision.c.ended_at.is_(None) & (
+IS_AT_CENTRE = supervision.c.ended_at.is_(None) & (
     work_order.c.id.is_(None) | is_one_of(work_order.c.state, (State.RETURNED, State.RECALLED))
 )
-_RESTRICTION = sa.func.coalesce(work_order.c.restriction, json_at(supervision.c.label, "restriction"))
+RESTRICTION = sa.func.coalesce(work_order.c.restriction, json_at(supervision.c.label, "restriction"))
+NUMBER = sa.func.coalesce(work_order.c.number, text_at(supervision.c.label, "number"))
+# Each supervision with the latest order of its case, if there is one.
+WITH_ORDERS = supervision.outerjoin(
+    work_order_case, work_order_case.c.case_id == supervision.c.case_id
+).outerjoin(work_order, work_order.c.id == work_order_case.c.order_id)
 _SUPERVISIONS = (
     sa.select(
         *supervision.c["case_id", "text", "due_on", "entries", "ended_at"],
-        sa.func.coalesce(work_order.c.number, text_at(supervision.c.label, "number")).label("number"),
-        text_at(_RESTRICTION, "accused_role").label("accused"),
-        _IS_AT_CENTRE.label("at_centre"),
+        NUMBER.label("number"),
+        text_at(RESTRICTION, "accused_role").label("accused"),
+        IS_AT_CENTRE.label("at_centre"),
     )
-    .select_from(supervision)
-    .outerjoin(work_order_case, work_order_case.c.case_id == supervision.c.case_id)
-    .outerjoin(work_order, work_order.c.id == work_order_case.c.order_id)
+    .select_from(WITH_ORDERS)
     .order_by(supervision.c.due_on, supervision.c.case_id)
 )
 _PHONES = sa.text("SELECT unit, phone FROM duty_phone WHERE phone <> ''")
@@ -90,9 +93,7 @@ def list_supervisions(
     is_of_case = isinstance(query, GetCaseSupervision)
     if not (principal.has(Role.INSPECTOR, Role.DISPATCHER) or (is_of_case and principal.has(Role.ARCHIVIST))):
         raise Forbidden
-    wanted = (
-        supervision.c.case_id == query.case_id if isinstance(query, GetCaseSupervision) else _IS_AT_CENTRE
-    )
+    wanted = supervision.c.case_id == query.case_id if isinstance(query, GetCaseSupervision) else IS_AT_CENTRE
     with database.reading() as connection:
         found = fetch_values(connection, dict[str, Any], _SUPERVISIONS.where(wanted))
     return msgspec.convert(

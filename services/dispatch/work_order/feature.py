@@ -17,6 +17,7 @@ from services.dispatch.work_order import (
     queries,
     routes,
     timer_handlers,
+    todos,
 )
 from services.dispatch.work_order.matters import MATTERS
 from services.dispatch.work_order.replies import outcomes
@@ -67,4 +68,5 @@ WORK_ORDERS = Feature(
         ),
     ),
     matters=MATTERS,
+    todos=todos.TODOS,
 )

@@ -241,6 +241,13 @@ def list_page(connection: Connection, filters: OrderFilters) -> list[OrderDetail
     return _fetch_details(connection, query.limit(filters.limit + 1))
 
 
+def select_visible(reader: Principal, department: str | None = None, *, drills: bool = False) -> sa.Subquery:
+    """Select the orders that are not hidden from a reader who lists those of a department, or all."""
+    query = sa.select(_order).outerjoin(_case, _case.c.case_id == _order.c.case_id)
+    query = query.where(_is_visible_to(reader, department))
+    return (query if drills else query.where(~_order.c.sandbox)).subquery()
+
+
 def count_open(connection: Connection) -> dict[str, int]:
     """Return the number of orders in each state that is not final."""
     return {row.state: row.number for row in connection.execute(_OPEN)}

@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.data.sql import equals_any, is_one_of
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from chassis.principal import Principal
@@ -24,7 +23,7 @@ from services.intake.case import models
 from services.intake.case.authority import is_staff_for
 from services.intake.case.case import Case
 from services.intake.case.categorising import is_category_of
-from services.intake.case.lists.expressions import DANGER_RANK, IS_OPEN
+from services.intake.case.lists.expressions import DANGER_RANK, IS_UNANSWERED_DANGER
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
 from services.intake.case.rescues import recognise_danger, save_or_merge_back, send_rescuer
@@ -40,9 +39,7 @@ _MAX_LISTED = 100
 c = models.cases.c
 _UNANSWERED = (
     CaseStore.select()
-    # This is the condition of the index `cases_danger_unanswered`.
-    .where(is_one_of(c.danger_status, ("alerted", "suspected")), IS_OPEN)
-    .where(equals_any(c.state, UNRESOLVED))
+    .where(IS_UNANSWERED_DANGER)
     .order_by(c.beyond_limit, DANGER_RANK, c.danger_due_at.nulls_last(), c.reported_at.desc(), c.case_id)
     .limit(_MAX_LISTED)
 )

@@ -11,6 +11,7 @@ from services.intake.case import (
     queries,
     reorganisation_handlers,
     timers,
+    todos,
 )
 from services.intake.case.lists import own_reports, workload
 from services.intake.case.matters import MATTERS
@@ -57,4 +58,5 @@ CASES = Feature(
         ),
     ),
     matters=MATTERS,
+    todos=todos.TODOS,
 )

@@ -35,6 +35,8 @@ from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, S
 from contracts.registry.views.import_previews import PreviewList
 from contracts.registry.views.lists import CareNeed, ListColumn, ListPurpose, PeopleFilter
 from contracts.registry.views.people import ImportKind, Revealable
+from contracts.todo_queries import TODO_QUERIES, TodoPosition
+from contracts.todos import TodoKind
 from contracts.traces import ListReceived, ListSent
 from contracts.vocabulary import DeliveryChannel
 from tests.contract.samples import (
@@ -141,6 +143,10 @@ QUERIES = (
     table.ListTableIds(**_VIEW),
     table.ListExportedCases(case_ids=(CASE,)),
     intake.CountDesks(),
+    *(
+        each(kinds=(TodoKind.VISIT,), after=TodoPosition(3, AT, AT, str(CASE)), limit=50, with_keys=True)
+        for each in TODO_QUERIES
+    ),
     intake.ListExcerpts(case_ids=(CASE,)),
     intake.ListNearbyCases(
         category="0202", longitude_deg=113.57, latitude_deg=37.87, grid="c01-g03", text="路灯不亮"

@@ -7,7 +7,7 @@ from contracts.categories import Flag, Purpose
 from contracts.procedures import PROCEDURES, CaseAudience, Procedure
 from services.danger_order import build_rank
 from services.intake.case.models import cases, waits
-from services.intake.case.states import By, State
+from services.intake.case.states import UNRESOLVED, By, State
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 
 c = cases.c
@@ -40,6 +40,10 @@ NEXT_DUE_AT = sa.func.coalesce(waits.c.due_at, sa.case((IS_DUE_BY_DEPARTMENT, c.
 
 IS_POSSIBLE_DANGER = json_at(c.alarm, "possible") == inline("true")
 IS_DENIED_DANGER = json_at(c.alarm, "denied") == inline("true")
+# The first two parts are the condition of the index `cases_danger_unanswered`.
+IS_UNANSWERED_DANGER = sa.and_(
+    is_one_of(c.danger_status, ("alerted", "suspected")), IS_OPEN, equals_any(c.state, UNRESOLVED)
+)
 DANGER_RANK = build_rank(danger=c.danger, possible=IS_POSSIBLE_DANGER, denied=IS_DENIED_DANGER)
 
 # The same as `Case.is_complaint` and `Case.procedure`.

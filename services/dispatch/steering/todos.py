@@ -1,0 +1,42 @@
+"""Supervised cases, as to-dos."""
+
+from collections.abc import Iterator
+
+import sqlalchemy as sa
+
+from chassis.data.sql import Query, equals_any, text_at
+from chassis.features import SelectedTodos
+from chassis.principal import Principal
+from contracts.todos import TodoKind
+from contracts.vocabulary import Role
+from services.dispatch.steering.queries import IS_AT_CENTRE, NUMBER, RESTRICTION, WITH_ORDERS
+from services.dispatch.work_order.models import supervision, work_order
+from services.dispatch.work_order.todos import is_confidential
+from services.todos import end_of_day, select_todos
+
+_order = work_order.c
+_IS_DANGER = sa.and_(_order.danger, _order.ended_at.is_(None))
+
+
+def _select(principal: Principal) -> Iterator[Query]:
+    """Select every supervision for an inspector; for a dispatcher, those that no department has."""
+    query = select_todos(
+        TodoKind.SUPERVISION,
+        subject_id=sa.func.coalesce(_order.id, supervision.c.case_id),
+        case_id=supervision.c.case_id,
+        order_id=_order.id,
+        number=NUMBER,
+        **{name: _order[name] for name in ("state", "category", "community", "grid")},
+        department=_order.lead,
+        since=supervision.c.at,
+        due_at=end_of_day(supervision.c.due_on),
+        danger=_IS_DANGER,
+        certain=sa.and_(_IS_DANGER, ~_order.possible),
+        confidential=is_confidential(RESTRICTION),
+    )
+    is_accused = equals_any(text_at(RESTRICTION, "accused_role"), sorted(principal.roles))
+    waits = supervision.c.ended_at.is_(None) if principal.has(Role.INSPECTOR) else IS_AT_CENTRE
+    yield query.select_from(WITH_ORDERS).where(waits, is_accused.is_not(sa.true()))
+
+
+TODOS = (SelectedTodos((TodoKind.SUPERVISION,), (Role.DISPATCHER, Role.INSPECTOR), _select),)

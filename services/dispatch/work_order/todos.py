@@ -1,0 +1,88 @@
+"""The orders that wait for a department or for the guidance centre, as to-dos."""
+
+from collections.abc import Iterator
+
+import sqlalchemy as sa
+from sqlalchemy.dialects.postgresql import TIMESTAMP
+
+from chassis.data.sql import Expression, Query, inline, json_at, text_at
+from chassis.features import SelectedTodos
+from chassis.principal import Principal
+from contracts.procedures import Procedure
+from contracts.todos import TodoKind
+from contracts.vocabulary import Role
+from services.dispatch.responsibility.matrix import SANDBOX
+from services.dispatch.work_order import reads
+from services.dispatch.work_order.lifecycle import Step
+from services.dispatch.work_order.models import work_order_part, work_order_timeline
+from services.dispatch.work_order.party import Waiting
+from services.todos import select_todos
+
+_part, _entry = work_order_part.c, work_order_timeline.c
+_NOW = sa.select(sa.func.cell_now()).scalar_subquery()
+_URGED = inline("$[*] ? (@.urged_at != null && @.department == $department)")
+
+
+def is_confidential(restriction: Expression) -> Expression:
+    """Return whether the restriction of a case makes it confidential; NULL counts as false."""
+    return sa.or_(
+        json_at(restriction, "confidential") == inline("true"),
+        text_at(restriction, "procedure") == inline(Procedure.COMPLAINT),
+    )
+
+
+def _select_orders(kind: TodoKind, orders: sa.Subquery, **columns: Expression) -> Query:
+    order = orders.c
+    department = columns.get("department", order.lead)
+    of_department = sa.func.jsonb_build_object(inline("department"), department)
+    usual = {
+        **{name: order[name] for name in ("case_id", "number", "state", "category", "community", "grid")},
+        "subject_id": order.id,
+        "order_id": order.id,
+        "department": department,
+        "since": order.offered_at,
+        "danger": order.danger,
+        "certain": sa.and_(order.danger, ~order.possible),
+        "confidential": is_confidential(order.restriction),
+        "urged": sa.func.jsonb_path_exists(order.parties, _URGED, of_department),
+    }
+    return select_todos(kind, **usual | columns).select_from(orders)
+
+
+def _select_parts(kind: TodoKind, orders: sa.Subquery) -> Query:
+    query = _select_orders(kind, orders, department=_part.department, due_at=_part.runs_to)
+    return query.join(work_order_part, _part.order_id == orders.c.id)
+
+
+def _select_own(principal: Principal) -> Iterator[Query]:
+    department, community = principal.department, principal.working_community
+    if department is not None:
+        orders = reads.select_visible(principal, department, drills=department == SANDBOX)
+        query = _select_parts(TodoKind.ORDER, orders).where(_part.department == department, _part.open)
+        yield query if community is None else query.where(orders.c.community == community)
+
+
+def _select_requests(principal: Principal) -> Iterator[Query]:
+    orders = reads.select_visible(principal)
+    due_at = sa.select(sa.func.min(_part.runs_to)).where(_part.order_id == orders.c.id).scalar_subquery()
+    asked_at = sa.cast(text_at(orders.c.request, "asked_at"), TIMESTAMP(timezone=True))
+    query = _select_orders(TodoKind.APPROVAL, orders, since=asked_at, due_at=due_at)
+    yield query.where(orders.c.waits == inline(Waiting.APPROVAL))
+
+
+def _select_late(principal: Principal) -> Iterator[Query]:
+    orders = reads.select_visible(principal)
+    # An order is offered again for the first time when the time to sign for it has passed.
+    sign_by = sa.select(sa.func.min(_entry.at)).where(
+        _entry.order_id == orders.c.id, _entry.step == inline(Step.OFFER_AGAIN)
+    )
+    unsigned = _select_orders(TodoKind.UNSIGNED, orders, due_at=sign_by.scalar_subquery())
+    yield unsigned.where(orders.c.waits == inline(Waiting.SIGNATURE))
+    yield _select_parts(TodoKind.OVERDUE, orders).where(_part.runs_to < _NOW)
+
+
+TODOS = (
+    SelectedTodos((TodoKind.ORDER,), (Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE), _select_own),
+    SelectedTodos((TodoKind.APPROVAL,), (Role.DISPATCHER,), _select_requests),
+    SelectedTodos((TodoKind.UNSIGNED, TodoKind.OVERDUE), (Role.DISPATCHER, Role.INSPECTOR), _select_late),
+)

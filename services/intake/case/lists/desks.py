@@ -1,0 +1,64 @@
+"""Which cases wait at each of the caller's desks."""
+
+from typing import NamedTuple
+
+import msgspec
+
+from chassis.principal import Principal
+from contracts.desks import Desk
+from contracts.intake.views.cases import PageOrder
+from contracts.vocabulary import Role
+from services.intake.case.authority import Visibility, get_visibility
+from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.filters import Filters
+from services.intake.case.states import State
+
+
+class _DeskSpec(NamedTuple):
+    """The role that owns a desk, and the filters that select its cases."""
+
+    role: Role
+    filters: Filters
+
+
+_DESKS = {
+    Desk.TRIAGE: _DeskSpec(Role.DISPATCHER, Filters(state=State.REPORTED, at_window=False)),
+    Desk.CONFERENCE: _DeskSpec(Role.DISPATCHER, Filters(state=State.AWAITING_CONFERENCE)),
+    Desk.CHECKS: _DeskSpec(Role.GRID_WORKER, Filters(state=State.ANSWERED)),
+    Desk.VISITS: _DeskSpec(Role.CLERK, Filters()),
+    Desk.WINDOW: _DeskSpec(Role.CLERK, Filters(state=State.REPORTED, at_window=True)),
+    Desk.ARCHIVE: _DeskSpec(Role.ARCHIVIST, Filters(archivable=True)),
+}
+# Whoever can get a case from a colleague.
+COLLEAGUES = tuple(role for role in Role if role not in (Role.RESIDENT, Role.DEPARTMENT, Role.HOTLINE))
+
+
+def list_desks(principal: Principal) -> dict[Desk, Listing]:
+    """Return the caller's desks, each with the list of its cases."""
+    visibility = get_visibility(principal)
+    desks = {}
+    for desk, (role, filters) in _DESKS.items():
+        if principal.has(role):
+            follow_up = principal.account if desk in {Desk.CHECKS, Desk.VISITS} else None
+            own = msgspec.structs.replace(filters, follow_up=follow_up)
+            desks[desk] = build_listing(narrow_to_role(role, visibility), own)
+    if principal.has(Role.INSPECTOR):
+        desks[Desk.VISITS] = build_listing(visibility, Filters(follow_up=principal.account))
+    if principal.has(*COLLEAGUES):
+        desks[Desk.HANDED_OVER] = build_listing(visibility, Filters(handed_to=principal.account))
+    return desks
+
+
+def build_listing(visibility: Visibility, filters: Filters) -> Listing:
+    """Return the list of the visible cases that pass the filters."""
+    return Listing(visibility=visibility, places=visibility, filters=filters, order=PageOrder.OLDEST)
+
+
+def narrow_to_role(role: Role, visibility: Visibility) -> Visibility:
+    """Narrow a visibility to one role, leaving out the caller's own reports and other roles."""
+    own = msgspec.structs.replace(visibility, district=False, reporter_id=None, department=None)
+    if role is Role.GRID_WORKER:
+        return msgspec.structs.replace(own, community=None)
+    if role is Role.CLERK:
+        return msgspec.structs.replace(own, grids=())
+    return visibility

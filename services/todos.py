@@ -1,0 +1,186 @@
+"""Answers a service's part of the list of to-dos 待办 from the declarations of its features."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from functools import lru_cache
+from importlib import import_module
+from typing import Any, NamedTuple
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TIMESTAMP, distinct_on
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.data.sql import Expression, Query, equals_any, fetch_values, inline
+from chassis.features import ListedTodos, SelectedTodos
+from chassis.local_time import SHANGHAI
+from chassis.principal import Principal
+from chassis.processing.queries import QueryRoute, answer
+from contracts.todo_queries import ListTodos, TodoGroup, TodoPart, TodoPosition
+from contracts.todos import Todo, TodoKind
+from services.danger_order import build_rank
+
+_TIME = TIMESTAMP(timezone=True)
+_FLAGS = ("danger", "certain", "danger_denied", "confidential", "urged")
+_COLUMNS: dict[str, sa.types.TypeEngine[Any]] = {
+    **dict.fromkeys(("key", "kind", "subject_id", "title", "number", "state", "category"), sa.Text()),
+    **dict.fromkeys(("community", "grid", "department", "address"), sa.Text()),
+    **dict.fromkeys(("case_id", "order_id"), sa.Uuid()),
+    **dict.fromkeys(("since", "due_at"), _TIME),
+    **dict.fromkeys(_FLAGS, sa.Boolean()),
+    "count": sa.Integer(),
+}
+_DEFAULTS: dict[str, Expression] = {"title": inline(""), **dict.fromkeys(_FLAGS, sa.false())}
+_NOW = sa.bindparam("now", type_=_TIME)
+_NEVER = inline("infinity")
+# One for each member of staff who is at work.
+_CACHED_CALLERS = 512
+
+
+class _Statements(NamedTuple):
+    """The queries for one caller's counts and pages."""
+
+    groups: Query
+    page: Query
+
+
+def select_todos(kind: TodoKind | Expression, **columns: Expression) -> Query:
+    """Select to-dos of a kind, with these fields of `Todo`; `subject_id` and `since` are required.
+
+    `key` is the `case_id` if there is one, or else the `subject_id`. A flag that is NULL counts as false.
+    """
+    given = {
+        "key": columns.get("case_id", columns["subject_id"]),
+        "kind": inline(kind) if isinstance(kind, TodoKind) else kind,
+        **_DEFAULTS,
+        **{name: value.is_(sa.true()) if name in _FLAGS else value for name, value in columns.items()},
+    }
+    assert given.keys() <= _COLUMNS.keys(), "a to-do has no such field"
+    return sa.select(
+        *(sa.cast(given.get(name, sa.null()), type_).label(name) for name, type_ in _COLUMNS.items())
+    )
+
+
+def end_of_day(day: Expression) -> Expression:
+    """Return the due time of something that is due on a local day."""
+    return sa.func.timezone(inline(str(SHANGHAI)), sa.cast(day + inline(1), sa.DateTime))
+
+
+def build_todo(kind: TodoKind, subject_id: object, since: datetime, **fields: Any) -> Todo:
+    """Return a to-do for `ListedTodos`, with the same defaults as `select_todos`."""
+    key = str(fields.get("case_id") or subject_id)
+    defaults = {"key": key, "title": "", "late": False, "danger": False, "confidential": False}
+    return Todo(kind=kind, subject_id=str(subject_id), since=since, **defaults | fields)
+
+
+def answer_todos(message: type[ListTodos]) -> QueryRoute:
+    """Declare the handler that lists the to-dos of all features of a service."""
+    return answer(message, list_todos)
+
+
+def list_todos(database: Database, principal: Principal, query: ListTodos) -> TodoPart:
+    """Return the counts and a page of what waits for the caller in this service."""
+    declared = [each for each in list_declared(query.service) if principal.has(*each.roles)]
+    statements = _build_statements(
+        query.service, principal.subject, principal.roles, tuple(principal.scope.items())
+    )
+    with database.snapshot() as connection:
+        now = cell_now(connection)
+        listed = (each for each in declared if isinstance(each, ListedTodos))
+        found = [todo for each in listed for todo in each.find(connection, principal, now)]
+        params = {"now": now, "listed": msgspec.to_builtins(found), "with_keys": query.with_keys}
+        groups = fetch_values(connection, TodoGroup, statements.groups, params)
+        kinds = [each.kind for each in groups if not query.kinds or each.kind in query.kinds]
+        if not (kinds and query.limit):
+            return TodoPart(groups=tuple(groups))
+        params |= {"kinds": kinds, "limit": query.limit + 1, **_to_params(query.after)}
+        items = _read_page(connection, statements.page, params)
+    return TodoPart(groups=tuple(groups), items=tuple(items[: query.limit]), more=len(items) > query.limit)
+
+
+def list_declared(service: str) -> list[SelectedTodos | ListedTodos]:
+    """Return the to-dos that a service's features declare."""
+    features = import_module(f"services.{service}.service").FEATURES
+    return [each for feature in features for each in feature.todos]
+
+
+def _read_page(connection: Connection, page: Query, params: dict[str, Any]) -> list[Todo]:
+    found = fetch_values(connection, Todo, page, params)
+    return [msgspec.structs.replace(each, also=_list_others(each.also, each.kind)) for each in found]
+
+
+def _list_others(kinds: Sequence[TodoKind], own: TodoKind) -> tuple[TodoKind, ...]:
+    return tuple(each for each in dict.fromkeys(kinds) if each is not own)
+
+
+def _to_params(after: TodoPosition | None) -> dict[str, Any]:
+    position = dict.fromkeys(TodoPosition._fields) if after is None else after._asdict()
+    return {f"after_{name}": value for name, value in position.items()}
+
+
+@lru_cache(_CACHED_CALLERS)
+def _build_statements(
+    service: str, subject: str, roles: frozenset[str], scope: tuple[tuple[str, str], ...]
+) -> _Statements:
+    """Build a caller's queries. They are cached, because building them takes longer than running them."""
+    principal = Principal(subject=subject, roles=roles, scope=dict(scope))
+    selected = (each for each in list_declared(service) if isinstance(each, SelectedTodos))
+    queries = [query for each in selected if principal.has(*each.roles) for query in each.select(principal)]
+    found = sa.union_all(_select_listed(), *queries).subquery("found")
+    return _Statements(_select_groups(found), _select_page(found))
+
+
+def _select_listed() -> Query:
+    """Select the to-dos that are passed as JSON."""
+    rows = sa.func.jsonb_to_recordset(sa.bindparam("listed", type_=JSONB))
+    columns = (sa.column(name, type_) for name, type_ in _COLUMNS.items())
+    listed = rows.table_valued(*columns).render_derived(name="listed", with_types=True)
+    return select_todos(listed.c.kind, **{name: listed.c[name] for name in _COLUMNS if name != "kind"})
+
+
+def _get_precedence(found: sa.Subquery) -> Expression:
+    kinds = sa.cast(inline(f"{{{','.join(TodoKind)}}}"), ARRAY(sa.Text))
+    return sa.func.array_position(kinds, found.c.kind)
+
+
+def _select_each_once(found: sa.Subquery, *columns: Expression) -> sa.Subquery:
+    """Select each matter under its first kind, with its earliest due time in that kind."""
+    key, late = found.c.key.collate("C"), (found.c.due_at < _NOW).is_(sa.true())
+    query = sa.select(*columns, late.label("late")).ext(distinct_on(key))
+    return query.order_by(key, _get_precedence(found), found.c.due_at, found.c.since).subquery("once")
+
+
+def _select_groups(found: sa.Subquery) -> Query:
+    once = _select_each_once(found, found.c.key, found.c.kind).c
+    keys = sa.func.array_agg(once.key).filter(sa.bindparam("with_keys", type_=sa.Boolean))
+    return sa.select(
+        once.kind,
+        once.late,
+        sa.func.count().label("size"),
+        sa.func.coalesce(keys, inline("{}")).label("keys"),
+    ).group_by(once.kind, once.late)
+
+
+def _select_page(found: sa.Subquery) -> Query:
+    also = sa.func.array_agg(found.c.kind).over(
+        partition_by=found.c.key.collate("C"), order_by=_get_precedence(found), rows=(None, None)
+    )
+    once = _select_each_once(found, *found.c, also.label("also"))
+    rank = build_rank(danger=once.c.danger, possible=~once.c.certain, denied=once.c.danger_denied)
+    order = (rank, sa.func.coalesce(once.c.due_at, _NEVER), once.c.since, once.c.key.collate("C"))
+    after_key = sa.bindparam("after_key", type_=sa.Text)
+    after = sa.tuple_(
+        sa.bindparam("after_rank", type_=sa.Integer),
+        sa.func.coalesce(sa.bindparam("after_due_at", type_=_TIME), _NEVER),
+        sa.bindparam("after_since", type_=_TIME),
+        after_key,
+    )
+    return (
+        sa.select(once)
+        .where(equals_any(once.c.kind, "kinds"))
+        .where(sa.or_(sa.cast(after_key, sa.Text).is_(None), sa.tuple_(*order) > after))
+        .order_by(*order)
+        .limit(sa.bindparam("limit", type_=sa.Integer))
+    )
