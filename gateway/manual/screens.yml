@@ -13,7 +13,7 @@
   grid_worker: grid-worker#checking-a-result
   resident: resident#follow-it
   others: staff#a-cases-page
-/messages: { resident: resident#messages-and-your-data, others: staff#tabs-and-messages }
+/messages: { resident: resident#messages-and-your-data, others: staff#the-sidebar }
 /me: { resident: resident#messages-and-your-data, others: staff#signing-in }
 /watches: { resident: resident#look-after-a-neighbour, others: grid-worker#neighbour-watch }
 /volunteers: &volunteers { resident: resident#get-help-or-give-it, others: clerk#volunteers }
@@ -111,4 +111,4 @@
 /invitation: staff#signing-in
 /second-factor: staff#signing-in
 /signed-in: staff#signing-in
-/desk: staff#tabs-and-messages
+/desk: staff#the-sidebar

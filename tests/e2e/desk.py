@@ -34,7 +34,7 @@ def open_desk(browser: Browser, base: str, login: str, path: str) -> Iterator[Pa
     with handset(browser, base, viewport=DESK, service_workers="block") as window:
         window.use_session(new_session(base, login))
         page = window.open(path)
-        page.locator(".bar").wait_for()
+        sidebar(page).wait_for()
         yield page
 
 
@@ -43,14 +43,16 @@ def weekly_report_of(day: date) -> str:
     return f"/cockpit/review#unit=week&since={day}&until={day + timedelta(days=1)}"
 
 
-def open_tab(page: Page, name: str) -> None:
-    """Open a tab of the desk by its name, whether it stands in the bar or under "more"."""
-    bar = page.locator(".bar nav")
-    tab = bar.locator("a", has_text=re.compile(rf"^{name}\s*\d*$"))
-    tab.wait_for(state="attached")
-    if not tab.is_visible():
-        bar.locator("summary").click()
-    tab.click()
+def sidebar(page: Page) -> Locator:
+    """Return the desk's navigation, in either language."""
+    return page.get_by_role("navigation", name=re.compile("^(工作台|Desk)$"))
+
+
+def open_tab(page: Page, section: str, tab: str = "") -> None:
+    """Open a section of the sidebar, and then one of its tabs."""
+    sidebar(page).get_by_title(section, exact=True).click()
+    if tab:
+        page.get_by_role("navigation", name="本栏目的页面").get_by_role("link", name=tab, exact=True).click()
 
 
 def check(page: Page) -> None:
