@@ -104,6 +104,7 @@
 /desk/updates: clerk#confirming-updates
 /desk/grids: operator#cover-for-a-grid
 /reference: operator#reference-data
+/desk/buildings: operator#reference-data
 /desk/operations: operator#when-something-is-wrong
 /desk/history: operator#a-previous-systems-cases
 /desk/cases: cases#finding

@@ -121,7 +121,13 @@ QUERIES = (
     *(each() for each in (asked.ListStaffOfUnits, asked.GetChart, asked.ListOwnAgreements)),
     *(
         each()
-        for each in (asked.ListOwnOffers, asked.GetPartyWork, money.ListBalances, dispatch.CountOpenOrders)
+        for each in (
+            asked.ListOwnOffers,
+            asked.GetPartyStanding,
+            asked.GetPartyWork,
+            money.ListBalances,
+            dispatch.CountOpenOrders,
+        )
     ),
     asked.GetPlaceHistory(code="c01-g01", on=DAY),
     asked.ListAgreements(code="c01"),
@@ -227,6 +233,7 @@ REGISTRY_ANSWERS = (
     ),
     party.PartyReceipt(day=DAY),
     party.Offers(homes=("SFJ",), items=(_OFFER_VIEW,)),
+    party.PartyStanding(is_secretary=True),
     party.PartyWork(
         organisation="c01", is_community=True, branches=(_BRANCH,), groups=(), used=1, offers=(_OFFER_VIEW,)
     ),

@@ -14,6 +14,7 @@ from contracts.registry.commands.people import CorrectPerson
 from contracts.registry.commands.rounds import EndCommitment
 from contracts.registry.queries.organisation import (
     GetChart,
+    GetPartyStanding,
     GetPartyWork,
     ListAgreements,
     ListOwnAgreements,
@@ -105,6 +106,11 @@ def led(town):
     for login in (SECRETARY, "clerk2-west", "officer-sfj", "officer-cgj"):
         town.does("dispatcher", party.NameSecretary, account_id=derive_account_id(login))
     return town
+
+
+def test_staff_learn_whether_they_are_secretary_without_being_refused(led):
+    logins = (SECRETARY, "officer-sfj", "clerk-east")
+    assert [led.ask(GetPartyStanding(), by).is_secretary for by in logins] == [True, True, False]
 
 
 def offers_of(town, by):

@@ -146,6 +146,7 @@ const SECTIONS: Record<SectionName, readonly Desk[]> = {
     { name: 'setup', to: '/desk/setup', roles: ['operator'], page: () => import('./setup/Setup.vue') },
     { name: 'accounts', to: '/accounts', roles: ['operator'], page: () => import('./accounts/Accounts.vue') },
     { name: 'reference', to: '/reference', roles: ['operator'], page: () => import('./reference/Reference.vue') },
+    { name: 'buildings', to: '/desk/buildings', roles: ['operator'], page: () => import('./reference/Buildings.vue') },
     {
       name: 'organisation',
       to: '/desk/organisation',

@@ -19,9 +19,3 @@ void readNames()
     <div class="organisation"><Funds :key="pathSegments[2]!" :supervised="pathSegments[2]" /></div>
   </Frame>
 </template>
-
-<style scoped>
-.organisation {
-  padding: 0;
-}
-</style>

@@ -49,6 +49,8 @@ const reach = computed(() => ({
 
 function formatFigure({ name, numerator, denominator }: CommunityFigure): string {
   if (!denominator) return '–'
+  // It counts grids times days, which means nothing to a reader.
+  if (name === 'grid_days_staffed') return `${Math.floor((100 * numerator) / denominator)}%`
   return AVERAGED_FIGURES.includes(name) ? (numerator / denominator).toFixed(1) : `${numerator} / ${denominator}`
 }
 

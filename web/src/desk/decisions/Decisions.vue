@@ -220,8 +220,7 @@ async function openNewMatter(procedure: Procedure, id: string) {
           <Plus />
           {{ t.start }}
         </button>
-        <ActionMenu :label="t.otherLists">
-          <a class="button" href="/desk/courtyard">{{ t.courtyards }}</a>
+        <ActionMenu>
           <button type="button" class="button" @click="choose(REPRESENTATIVES_KEY)">
             {{ assemblyWords.register }}
           </button>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Vote } from '@lucide/vue'
 import { computed, ref } from 'vue'
 import { useCustomQuery } from '../../api/query'
 import { communities, nameOfCode, readNames } from '../../district/names'
@@ -11,9 +12,10 @@ import { isOffered } from '../../session/session'
 import { isPast } from '../../time/clock'
 import { formatDate } from '../../time/format'
 import Fold from '../../ui/Fold.vue'
+import ItemRow from '../../ui/ItemRow.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
-import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
+import Tag from '../../ui/Tag.vue'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 import { loadOverseenElections, type OverseenElection } from './waiting'
@@ -48,17 +50,19 @@ function describeTask({ election, unanswered }: OverseenElection): string {
   <Frame :title="t.title">
     <PageLayout :heading="t.title" narrow>
       <Listing :query="electionsQuery" :empty="!elections.length" :empty-text="t.nothing">
-        <ul v-if="elections.length" class="card-list">
-          <LinkCard
-            v-for="each in elections"
-            :key="each.election.election_id"
-            :href="`/elections/${each.election.election_id}`"
-            :title="nameOfCode(each.election.community)"
-            :note="`${electionTitle(each.election)} · ${formatDate(each.election.formed_at)}`"
-            :state="describeTask(each) || electionWords.stages[each.election.stage]"
-            :waits="!!describeTask(each)"
-            :late="isPast(each.unanswered[0]?.due_at)"
-          />
+        <ul v-if="elections.length" class="item-rows">
+          <li v-for="each in elections" :key="each.election.election_id">
+            <ItemRow
+              :icon="Vote"
+              :to="`/elections/${each.election.election_id}`"
+              :title="nameOfCode(each.election.community)"
+              :facts="[electionTitle(each.election), formatDate(each.election.formed_at)]"
+            >
+              <Tag :tone="isPast(each.unanswered[0]?.due_at) ? 'late' : describeTask(each) ? 'wait' : undefined">
+                {{ describeTask(each) || electionWords.stages[each.election.stage] }}
+              </Tag>
+            </ItemRow>
+          </li>
         </ul>
       </Listing>
       <Fold :label="t.record">

@@ -113,7 +113,6 @@ defineExpose({ refreshPreview })
         {{ t.sample }}
       </a>
     </template>
-    <template v-if="$slots.buttons" #buttons><slot name="buttons" /></template>
     <p v-if="!isRestored">{{ words.loading }}</p>
     <template v-else>
       <fieldset class="options" :disabled="isBusy" @change="refreshPreview">

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
 import type { ClashingImport } from '../../api/types'
-import { hasRole } from '../../session/session'
 import Frame from '../Frame.vue'
 import Import from './Import.vue'
 import { clearImport } from './job'
@@ -16,9 +15,6 @@ const offerUndo = (clash: ClashingImport) => recent.value?.showPreview({ ...clas
 <template>
   <Frame :title="t.title">
     <Import ref="importer" @saved="recent?.reload()" @undo="offerUndo">
-      <template v-if="hasRole('operator')" #buttons>
-        <a class="button" href="/desk/history">{{ t.history }}</a>
-      </template>
       <RecentImports ref="recent" @undoing="clearImport" @undone="importer?.refreshPreview()" />
     </Import>
   </Frame>

@@ -1,7 +1,6 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
-  history: '历史案件',
   title: '导入文件',
   start: '把一份表格中的居民或房屋一次登记。先检查，再决定是否导入。',
   kind: '文件内容',
@@ -133,7 +132,6 @@ const zh = {
 }
 
 const en: typeof zh = {
-  history: 'Historical cases',
   title: 'Import a file',
   start: 'Register the people or flats of a whole table. Check it first, then decide whether to import it.',
   kind: 'The file contains',

@@ -1,8 +1,10 @@
 <script setup lang="ts">
+import { Siren } from '@lucide/vue'
 import { t as news } from '../../incident/words'
+import ItemRow from '../../ui/ItemRow.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
-import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
+import Tag from '../../ui/Tag.vue'
 import { formatOutlook, formatPlaces } from './labels'
 import { usePolled } from './polling'
 import { seesRollCalls } from './rollCall/access'
@@ -20,18 +22,21 @@ const isUnfinished = (id: string) => !!rollCalls?.value?.incident_ids.includes(i
   <PageLayout :heading="t.title" narrow>
     <template #buttons><Controls /></template>
     <Listing :query="query" :empty="!query.data.value?.items.length" :empty-text="t.none">
-      <ul class="card-list">
-        <LinkCard
-          v-for="each in query.data.value?.items"
-          :key="each.incident_id"
-          :href="`/desk/incidents#${each.incident_id}`"
-          :title="each.title"
-          :note="`${formatPlaces(each.communities)} · ${formatOutlook(each)}`"
-          :state="news.states[each.state] + (isUnfinished(each.incident_id) ? ` · ${care.unfinished}` : '')"
-          :waits="!each.ended_at"
-          :late="each.estimate_passed || isUnfinished(each.incident_id)"
-          @click.exact.prevent="emit('choose', each.incident_id)"
-        />
+      <ul class="item-rows">
+        <li v-for="each in query.data.value?.items" :key="each.incident_id">
+          <ItemRow
+            :icon="Siren"
+            :to="`/desk/incidents#${each.incident_id}`"
+            :title="each.title"
+            :facts="[formatPlaces(each.communities), formatOutlook(each)]"
+            @click.exact.prevent="emit('choose', each.incident_id)"
+          >
+            <Tag v-if="isUnfinished(each.incident_id)" tone="late">{{ care.unfinished }}</Tag>
+            <Tag :tone="each.estimate_passed ? 'late' : each.ended_at ? 'good' : 'wait'">
+              {{ news.states[each.state] }}
+            </Tag>
+          </ItemRow>
+        </li>
       </ul>
     </Listing>
   </PageLayout>

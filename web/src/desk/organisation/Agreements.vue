@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Check } from '@lucide/vue'
 import { shallowRef } from 'vue'
 import { useQuery } from '../../api/query'
 import { url, type Url } from '../../api/routes'
@@ -7,6 +8,7 @@ import { hasRole } from '../../session/session'
 import { formatFullDate, formatDateRange } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
+import Tag from '../../ui/Tag.vue'
 import AgreementForm from './AgreementForm.vue'
 import { useStepDialog } from './stepDialog'
 import { t } from './words'
@@ -50,9 +52,9 @@ function onSaved() {
             <div>
               <h3>
                 {{ agreement.unit }}
-                <span class="tag" :class="{ good: stateOf(agreement) === 'running' }">
+                <Tag :tone="stateOf(agreement) === 'running' ? 'good' : 'wait'">
                   {{ t.agreementStates[stateOf(agreement)] }}
-                </span>
+                </Tag>
               </h3>
               <p class="soft">
                 {{
@@ -93,9 +95,12 @@ function onSaved() {
                 {{ pledge.about }}
                 <span class="soft">{{ formatFullDate(pledge.due_on) }}</span>
                 {{ ' ' }}
-                <span v-if="pledge.late" class="tag bad">{{ t.pledgeLate }}</span>
+                <Tag v-if="pledge.late" tone="late">{{ t.pledgeLate }}</Tag>
               </p>
-              <span v-if="pledge.state === 'kept'" class="tag good">✓ {{ t.kept }}</span>
+              <Tag v-if="pledge.state === 'kept'" tone="good">
+                <Check />
+                {{ t.kept }}
+              </Tag>
               <span v-else-if="pledge.reason" class="soft">{{ pledge.reason }}</span>
               <div v-else-if="hasRole('clerk') && agreement.state !== 'draft'" class="wrap">
                 <button
@@ -119,9 +124,3 @@ function onSaved() {
     </Sheet>
   </div>
 </template>
-
-<style scoped>
-h3 .tag {
-  font-weight: 400;
-}
-</style>

@@ -10,6 +10,7 @@ import { describeDeadline, openItemCount } from '../../elections/office/term'
 import { t as office } from '../../elections/office/words'
 import { account, hasRole, isOffered } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
+import Tag from '../../ui/Tag.vue'
 import { nameOf } from '../../words/words'
 import Supervisors from './Supervisors.vue'
 import { t } from './words'
@@ -39,7 +40,7 @@ const terms = computed(() => allTerms.value.filter(each => each.community === co
           <button type="button" class="button plain" @click="communityCode = community">
             {{ nameOfCode(community) }}
           </button>
-          <span v-if="is_unattended" class="tag bad">{{ t.committees.unattended }}</span>
+          <Tag v-if="is_unattended" tone="late">{{ t.committees.unattended }}</Tag>
           <span v-if="handover && openItemCount(handover)" :class="handover.is_overdue ? 'tag bad' : 'soft'">
             {{ office.handover }} · {{ describeDeadline(handover) }}
           </span>

@@ -4,6 +4,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { Effects, ReorganisationFile, UnitSize } from '../../api/types'
 import { t as careWords } from '../../care/words'
+import Tag from '../../ui/Tag.vue'
 import { localized } from '../../words/words'
 import { formatYuan } from '../money'
 import { formatSquareMetres } from './format'
@@ -129,7 +130,7 @@ const formatMove = (before: string | null, after: string | null): string =>
         <li v-for="person in file.staff" :key="person.account_id" class="wrap apart">
           <span>
             {{ person.name }}
-            <span v-if="person.secretary" class="tag good">{{ t.secretary }}</span>
+            <Tag v-if="person.secretary" tone="good">{{ t.secretary }}</Tag>
           </span>
           <span class="soft">{{ formatMove(person.before, person.after) }}</span>
         </li>

@@ -8,6 +8,7 @@ import { account, isOffered, hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
+import Tag from '../../ui/Tag.vue'
 import { nameOf } from '../../words/words'
 import { formatYuan } from '../money'
 import { useStepDialog, type Field } from './stepDialog'
@@ -195,9 +196,9 @@ const describeLine = (line: LedgerLine): string =>
               <div>
                 <p>
                   {{ task.text }}
-                  <span v-if="task.late" class="tag bad">{{ t.late }}</span>
+                  <Tag v-if="task.late" tone="late">{{ t.late }}</Tag>
                   {{ ' ' }}
-                  <span v-if="task.paused" class="tag">{{ t.paused }}</span>
+                  <Tag v-if="task.paused" tone="wait">{{ t.paused }}</Tag>
                 </p>
                 <p class="soft">
                   {{ nameOfCode(task.department) }} ·
@@ -252,7 +253,7 @@ const describeLine = (line: LedgerLine): string =>
                   <td class="day">{{ t.funds[line.fund] }}</td>
                   <td class="number">{{ line.amount_fen > 0 ? '+' : '' }}{{ formatYuan(line.amount_fen) }}</td>
                   <td class="number">
-                    <span v-if="line.is_reversed" class="tag">{{ t.reversed }}</span>
+                    <Tag v-if="line.is_reversed" tone="wait">{{ t.reversed }}</Tag>
                     <button
                       v-else-if="canReverse(line)"
                       type="button"

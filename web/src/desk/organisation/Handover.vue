@@ -1,10 +1,12 @@
 <script setup lang="ts">
+import { Check } from '@lucide/vue'
 import { computed } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { ElectionRecord, HandoverItem, ReorganisationFile } from '../../api/types'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
+import Tag from '../../ui/Tag.vue'
 import { useStepDialog, type Field } from './stepDialog'
 import { t } from './words'
 
@@ -66,7 +68,7 @@ const signHandover = ({ place, kind }: HandoverItem, itemsOfPlace: HandoverItem[
   <section v-if="handoverByPlace.length" class="card">
     <header class="wrap apart">
       <h3>{{ t.handover }} · {{ file.handover.filter(({ day }) => day).length }} / {{ file.handover.length }}</h3>
-      <span v-if="file.public.handover_overdue" class="tag bad">{{ t.overdue(file.public.handover_overdue) }}</span>
+      <Tag v-if="file.public.handover_overdue" tone="late">{{ t.overdue(file.public.handover_overdue) }}</Tag>
       <span v-else-if="file.public.handover_open" class="soft">
         {{ t.handoverBy(formatFullDate(file.handover_due_on!)) }}
       </span>
@@ -87,7 +89,10 @@ const signHandover = ({ place, kind }: HandoverItem, itemsOfPlace: HandoverItem[
             </th>
             <td v-for="item in row" :key="item.kind">
               <template v-if="item.day">
-                <span class="tag good">✓ {{ monthAndDay(item.day) }}</span>
+                <Tag tone="good">
+                  <Check />
+                  {{ monthAndDay(item.day) }}
+                </Tag>
                 <small class="soft">{{ item.giver }} → {{ item.taker }}</small>
               </template>
               <button
@@ -119,7 +124,10 @@ const signHandover = ({ place, kind }: HandoverItem, itemsOfPlace: HandoverItem[
         <tr v-for="row in electionsByCommunity" :key="row[0]!.community">
           <th scope="row">{{ nameOf(row[0]!.community) }}</th>
           <td v-for="election in row" :key="election.body">
-            <span v-if="election.elected_on" class="tag good">✓ {{ formatFullDate(election.elected_on) }}</span>
+            <Tag v-if="election.elected_on" tone="good">
+              <Check />
+              {{ formatFullDate(election.elected_on) }}
+            </Tag>
             <button
               v-if="file.steps.includes('record_election') && !(election.elected_on && file.public.in_force_on)"
               type="button"

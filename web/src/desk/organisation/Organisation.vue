@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, type Component } from 'vue'
-import { refreshAll } from '../../api/query'
+import { refreshAll, useQuery } from '../../api/query'
 import { readNames } from '../../district/names'
 import { useChoice } from '../../router/choice'
 import { hasRole } from '../../session/session'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Sheet from '../../ui/Sheet.vue'
-import Frame from '../Frame.vue'
+import Panes from '../Panes.vue'
+import Rows from '../Rows.vue'
 import Agreements from './Agreements.vue'
 import Chart from './Chart.vue'
 import Funds from './Funds.vue'
@@ -16,12 +18,12 @@ import Reorganisations from './Reorganisations.vue'
 import StepForm from './StepForm.vue'
 import { t } from './words'
 
-// The organisation page. The URL fragment is `tab` or `tab/selection`.
+// The organisation page. The URL fragment is `part` or `part/selection`.
 
 const Tasks = defineAsyncComponent(() => import('../tasks/Tasks.vue'))
 const Committees = defineAsyncComponent(() => import('./Committees.vue'))
 const PLANNERS = ['dispatcher', 'inspector', 'clerk', 'committee']
-const TABS: Record<string, { component: Component; roles: string[] }> = {
+const PARTS: Record<string, { component: Component; roles: string[] }> = {
   tasks: { component: Tasks, roles: [...PLANNERS, 'department'] },
   chart: { component: Chart, roles: [...PLANNERS, 'department'] },
   committees: { component: Committees, roles: PLANNERS },
@@ -30,10 +32,16 @@ const TABS: Record<string, { component: Component; roles: string[] }> = {
   agreements: { component: Agreements, roles: ['clerk', 'committee'] },
   party: { component: Party, roles: ['clerk', 'committee', 'department'] },
 }
-const allowedTabs = Object.keys(TABS).filter(name => TABS[name]!.roles.some(hasRole))
-const defaultTab = hasRole('department') || hasRole('committee') ? 'tasks' : 'chart'
+const standing = PARTS.party!.roles.some(hasRole) ? useQuery(() => '/party/standing').data : null
+const allowedParts = computed(() =>
+  Object.keys(PARTS).filter(
+    name => PARTS[name]!.roles.some(hasRole) && (name !== 'party' || standing?.value?.is_secretary),
+  ),
+)
+const rows = computed(() => allowedParts.value.map(key => ({ key, name: t.parts[key]!, hint: '' })))
+const defaultPart = hasRole('department') || hasRole('committee') ? 'tasks' : 'chart'
 const { chosen, choose } = useChoice()
-const activeTab = computed(() => allowedTabs.find(name => name === chosen.value.split('/')[0]) ?? defaultTab)
+const activePart = computed(() => allowedParts.value.find(name => name === chosen.value.split('/')[0]) ?? defaultPart)
 const { step, sending } = provideStepDialog()
 void readNames(/* force */ true)
 
@@ -44,45 +52,19 @@ function onStepDone() {
 </script>
 
 <template>
-  <Frame :title="t.title">
-    <div class="stack organisation">
-      <nav class="wrap unprinted" :aria-label="t.title">
-        <button
-          v-for="name in allowedTabs"
-          :key="name"
-          type="button"
-          class="button plain"
-          :aria-current="name === activeTab ? 'page' : undefined"
-          @click="choose(name)"
-        >
-          {{ t.parts[name] }}
-        </button>
-      </nav>
+  <Panes :title="t.title" :chosen="!!chosen" is-menu @back="choose('')">
+    <template #list><Rows :rows="rows" :chosen="activePart" @choose="choose" /></template>
+    <PageLayout class="organisation">
       <p v-if="sending.error" class="notice bad" role="alert">{{ sending.error }}</p>
       <Reorganisations
-        v-if="activeTab === 'reorganisations'"
+        v-if="activePart === 'reorganisations'"
         :chosen="chosen.split('/').slice(1)"
         @choose="choose(['reorganisations', ...$event].join('/'))"
       />
-      <component :is="TABS[activeTab]!.component" v-else />
-    </div>
+      <component :is="PARTS[activePart]!.component" v-else />
+    </PageLayout>
     <Sheet :model-value="!!step" :title="step?.title ?? ''" @update:model-value="step = null">
       <StepForm v-if="step" :step="step" @done="onStepDone" />
     </Sheet>
-  </Frame>
+  </Panes>
 </template>
-
-<style scoped>
-nav {
-  gap: 0;
-  border-bottom: 1px solid var(--line);
-}
-nav .button.plain {
-  border-radius: 0;
-  color: var(--ink-soft);
-}
-nav .button[aria-current] {
-  color: var(--river-deep);
-  box-shadow: inset 0 -3px var(--river);
-}
-</style>

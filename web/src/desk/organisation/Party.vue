@@ -1,6 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
-import { Problem } from '../../api/call'
+import { Check } from '@lucide/vue'
 import { api } from '../../api/client'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
@@ -17,7 +16,6 @@ import { t } from './words'
 
 const partyQuery = useQuery(() => '/party', { isPrivate: true })
 const party = partyQuery.data
-const isForbidden = computed(() => partyQuery.error.value instanceof Problem && partyQuery.error.value.status === 403)
 const { openStep, sendStep, sending } = useStepDialog()
 const UNIT_KINDS = ['branches', 'groups'] as const
 
@@ -65,8 +63,7 @@ const recordService = ({ offer_id }: OfferView) =>
       <h2>{{ nameOfCode(party?.organisation) || t.parts.party }}</h2>
       <p class="soft">{{ t.partyHow }}</p>
     </header>
-    <p v-if="isForbidden" class="aside">{{ t.notSecretary }}</p>
-    <Listing v-else :query="partyQuery" :empty="false" empty-text="">
+    <Listing :query="partyQuery" :empty="false" empty-text="">
       <template v-if="party">
         <section class="card">
           <h3>{{ t.offers(party.used, party.offers.length) }}</h3>
@@ -86,7 +83,8 @@ const recordService = ({ offer_id }: OfferView) =>
                   }}
                 </p>
                 <p v-for="(service, index) in offer.services" :key="index" class="soft">
-                  ✓ {{ formatFullDate(service.day) }} · {{ service.what }} · {{ service.minutes }} {{ t.minutes }}
+                  <Check />
+                  {{ formatFullDate(service.day) }} · {{ service.what }} · {{ service.minutes }} {{ t.minutes }}
                 </p>
               </div>
               <div v-if="party.is_community" class="wrap">

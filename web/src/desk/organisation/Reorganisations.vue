@@ -4,6 +4,7 @@ import { useQuery } from '../../api/query'
 import { hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
+import Tag from '../../ui/Tag.vue'
 import PlanEditor from './PlanEditor.vue'
 import Reorganisation from './Reorganisation.vue'
 import { t } from './words'
@@ -37,9 +38,9 @@ function show(selectedId: string) {
           <div class="wrap apart">
             <button type="button" class="button plain" @click="show(item.reorganisation_id)">{{ item.title }}</button>
             <p class="wrap">
-              <span v-if="item.handover_overdue" class="tag bad">{{ t.overdue(item.handover_overdue) }}</span>
+              <Tag v-if="item.handover_overdue" tone="late">{{ t.overdue(item.handover_overdue) }}</Tag>
               <span class="soft">{{ t.effective(formatFullDate(item.in_force_on ?? item.effective_on)) }}</span>
-              <span class="tag" :class="{ good: item.in_force_on }">{{ t.states[item.state] }}</span>
+              <Tag :tone="item.in_force_on ? 'good' : 'wait'">{{ t.states[item.state] }}</Tag>
             </p>
           </div>
         </li>

@@ -223,7 +223,6 @@ const zh = {
   drop: '不再办理',
   pledgeLate: '已超期',
 
-  notSecretary: '只有党组织书记能看到这里。',
   partyHow: '党员自愿报到。只有本人、社区党委书记和所在单位党组织书记能看到；没有报到的人不会出现在任何名单上。',
   branches: '党支部',
   groups: '党小组',
@@ -465,7 +464,6 @@ const en: typeof zh = {
   drop: 'Give it up',
   pledgeLate: 'Overdue',
 
-  notSecretary: 'Only Party secretaries see this.',
   partyHow:
     'Members offer their help voluntarily. Only they and the secretaries of the community and of their own organisation see an offer, and nobody is listed who has made none.',
   branches: 'Branches',

@@ -5,6 +5,7 @@ import { href } from '../../api/routes'
 import type { OutlinePreview, PreviewedOutline } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
+import FileButton from '../../forms/FileButton.vue'
 import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import SelectField from '../../forms/SelectField.vue'
@@ -25,7 +26,6 @@ const TIMEOUT_S = 120
 /** A sample for the survey bureau: a community and one of its grids. */
 const TEMPLATE_URL = `data:application/geo+json,${encodeURIComponent(JSON.stringify(TEMPLATE))}`
 
-const fileInput = ref<HTMLInputElement>()
 const file = shallowRef<File>()
 const form = useForm({
   draft: false,
@@ -121,8 +121,8 @@ function buildUpload(chosen = new Map<string, string>()): FormData {
   return body
 }
 
-async function onFileChange() {
-  file.value = fileInput.value?.files?.[0]
+async function onFileChange(event: Event) {
+  file.value = (event.target as HTMLInputElement).files?.[0]
   preview.value = undefined
   values.meridian = form.error = statusMessage.value = ''
   values.skipUnmatched = false
@@ -162,9 +162,10 @@ async function save() {
 }
 
 /** Reset the file input, so that choosing the same file again fires `change`. */
-function clearFile() {
-  if (fileInput.value) fileInput.value.value = ''
-  void onFileChange()
+function clearFile(event: Event) {
+  const input = event.target as HTMLInputElement
+  input.value = ''
+  void onFileChange(event)
 }
 </script>
 
@@ -177,15 +178,7 @@ function clearFile() {
       <a :href="href('/reference/outlines')" download="outlines.geojson">{{ t.present }}</a>
     </p>
     <FormField id="outline-file" v-slot="{ control }" :label="t.file" :hint="t.fileHow">
-      <input
-        v-bind="control"
-        ref="fileInput"
-        class="input"
-        type="file"
-        :disabled="form.busy"
-        @click="clearFile"
-        @change="onFileChange"
-      />
+      <FileButton v-bind="control" :file="file" :disabled="form.busy" @click="clearFile" @change="onFileChange" />
     </FormField>
     <SelectField
       v-if="preview?.meridians.length"

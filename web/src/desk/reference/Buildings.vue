@@ -8,6 +8,7 @@ import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { nameOf } from '../../words/words'
+import Frame from '../Frame.vue'
 import BuildingForm from './BuildingForm.vue'
 import BuildingMoveForm from './BuildingMoveForm.vue'
 import { changes, fullGridName, loadReference } from './data'
@@ -64,40 +65,44 @@ function onMoved(message: string) {
 </script>
 
 <template>
-  <PageLayout :heading="t.buildings" narrow>
-    <template #meta>{{ t.buildingsHow }}</template>
-    <section>
-      <SearchField v-model="search" :label="t.findBuilding" is-local />
-      <p role="status">{{ statusMessage }}</p>
-      <Listing :query="buildingsQuery" :empty="!matches.length" :empty-text="t.nothingFound">
-        <ul>
-          <li v-for="building in matches.slice(0, MAX_SHOWN)" :key="building.code">
-            <BuildingMoveForm
-              v-if="building.code === editedCode && isMoving"
-              :building="building"
-              @moved="onMoved"
-              @cancel="editedCode = ''"
-            />
-            <BuildingForm
-              v-else-if="building.code === editedCode"
-              :building="building"
-              @renamed="onRenamed"
-              @removed="finishEditing(t.buildingRemoved(nameOf(building)))"
-              @cancel="editedCode = ''"
-            />
-            <template v-else>
-              <button type="button" class="button plain" @click="startEditing(building)">{{ nameOf(building) }}</button>
-              <span class="soft">{{ [gridName(building), ...listPlannedMoves(building)].join(' · ') }}</span>
-              <button type="button" class="button plain" @click="startEditing(building, { moves: true })">
-                {{ moving.move }}
-              </button>
-            </template>
-          </li>
-        </ul>
-        <p v-if="matches.length > MAX_SHOWN" class="soft">{{ t.moreBuildings(matches.length - MAX_SHOWN) }}</p>
-      </Listing>
-    </section>
-  </PageLayout>
+  <Frame :title="t.buildings">
+    <PageLayout :heading="t.buildings" narrow>
+      <template #meta>{{ t.buildingsHow }}</template>
+      <section>
+        <SearchField v-model="search" :label="t.findBuilding" is-local />
+        <p role="status">{{ statusMessage }}</p>
+        <Listing :query="buildingsQuery" :empty="!matches.length" :empty-text="t.nothingFound">
+          <ul>
+            <li v-for="building in matches.slice(0, MAX_SHOWN)" :key="building.code">
+              <BuildingMoveForm
+                v-if="building.code === editedCode && isMoving"
+                :building="building"
+                @moved="onMoved"
+                @cancel="editedCode = ''"
+              />
+              <BuildingForm
+                v-else-if="building.code === editedCode"
+                :building="building"
+                @renamed="onRenamed"
+                @removed="finishEditing(t.buildingRemoved(nameOf(building)))"
+                @cancel="editedCode = ''"
+              />
+              <template v-else>
+                <button type="button" class="button plain" @click="startEditing(building)">
+                  {{ nameOf(building) }}
+                </button>
+                <span class="soft">{{ [gridName(building), ...listPlannedMoves(building)].join(' · ') }}</span>
+                <button type="button" class="button plain" @click="startEditing(building, { moves: true })">
+                  {{ moving.move }}
+                </button>
+              </template>
+            </li>
+          </ul>
+          <p v-if="matches.length > MAX_SHOWN" class="soft">{{ t.moreBuildings(matches.length - MAX_SHOWN) }}</p>
+        </Listing>
+      </section>
+    </PageLayout>
+  </Frame>
 </template>
 
 <style scoped>

@@ -1,13 +1,15 @@
 <script setup lang="ts">
+import { Plus } from '@lucide/vue'
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import type { CategoryView } from '../../api/types'
 import { t as nearbyWords } from '../../case/public/words'
 import { useChoice } from '../../router/choice'
 import { formatFullDate } from '../../time/format'
-import ActionMenu from '../../ui/ActionMenu.vue'
+import Chips from '../../ui/Chips.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
+import { toOptions } from '../../ui/options'
 import SearchField from '../../ui/SearchField.vue'
 import { nameOf, words } from '../../words/words'
 import { t as districtWords } from '../district/words'
@@ -34,9 +36,17 @@ const PUBLIC = 'public'
 const DISTRICT = 'district'
 const DEPARTMENTS = 'departments'
 const OFFERS = 'offers'
-const BUILDINGS = 'buildings'
 const NEW = 'new'
-const Buildings = defineAsyncComponent(() => import('./Buildings.vue'))
+/** The chip of the settings that are a page each, not a list of items. */
+const OTHERS = 'others'
+const OTHER_PAGES = {
+  [DISTRICT]: () => districtWords.title,
+  [OUTLINES]: () => outlineWords.title,
+  [CATALOGUE]: () => t.catalogue,
+  [REPLIES]: () => t.replies,
+  [PUBLIC]: () => nearbyWords.categories,
+}
+type Chip = Kind | 'time' | typeof OTHERS
 const FileImport = defineAsyncComponent(() => import('./FileImport.vue'))
 const OutlineFile = defineAsyncComponent(() => import('../outlines/OutlineFile.vue'))
 const DistrictForm = defineAsyncComponent(() => import('../district/DistrictForm.vue'))
@@ -46,23 +56,22 @@ const Offers = defineAsyncComponent(() => import('./Offers.vue'))
 const Departments = defineAsyncComponent(() => import('../departments/Departments.vue'))
 
 const { chosen, choose } = useChoice()
-function parseKind(key: string): Kind | 'time' | null {
+function parseKind(key: string): Chip | null {
+  if (key in OTHER_PAGES) return OTHERS
   const [prefix = ''] = key.split('/')
   return prefix in t.kinds ? (prefix as Kind | 'time') : null
 }
-const kind = ref<Kind | 'time'>(parseKind(chosen.value) ?? 'category')
+const kind = ref<Chip>(parseKind(chosen.value) ?? 'category')
 const search = ref('')
 const includeClosed = ref(false)
 const loading = useAction({ concurrent: true })
 
 const code = computed(() => chosen.value.split('/')[1] ?? '')
-const item = computed(() => findItem(kind.value, code.value))
+const item = computed(() => (kind.value === OTHERS ? undefined : findItem(kind.value, code.value)))
 const year = computed(() => yearCalendars.value.find(each => `time/${each.year}` === chosen.value))
 const isValidSelection = computed(
   () =>
-    [HOURS, FILE, OUTLINES, CATALOGUE, REPLIES, PUBLIC, DISTRICT, DEPARTMENTS, OFFERS, BUILDINGS].includes(
-      chosen.value,
-    ) ||
+    [HOURS, FILE, OUTLINES, CATALOGUE, REPLIES, PUBLIC, DISTRICT, DEPARTMENTS, OFFERS].includes(chosen.value) ||
     code.value === NEW ||
     !!item.value ||
     !!year.value,
@@ -73,6 +82,7 @@ const plannedDays = computed(
   () => new Map(changes.value.filter(each => !each.version).map(each => [itemKey(each.kind, each.code), each.on])),
 )
 const rows = computed<Row[]>(() => {
+  if (kind.value === OTHERS) return Object.entries(OTHER_PAGES).map(([key, name]) => ({ key, name: name(), hint: '' }))
   const query = search.value.trim().toLowerCase()
   const listed = (items.value ?? []).filter(each => each.kind === kind.value && (includeClosed.value || !each.isClosed))
   const candidates =
@@ -121,7 +131,7 @@ void load()
 
 async function onSaved(savedCode: string) {
   await load()
-  if (code.value === NEW) choose(itemKey(kind.value, savedCode))
+  if (code.value === NEW && kind.value !== OTHERS) choose(itemKey(kind.value, savedCode))
 }
 
 async function onRemoved() {
@@ -134,36 +144,28 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
 <template>
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #tools>
-      <select v-model="kind" class="input" :aria-label="t.kind">
-        <option v-for="(name, value) in t.kinds" :key="value" :value="value">{{ name }}</option>
-      </select>
-      <SearchField v-model="search" :label="t.find" is-local />
-      <div class="actions wrap">
+      <Chips v-model="kind" :label="t.kind" :options="[...toOptions(t.kinds), { value: OTHERS, name: t.others }]" />
+      <SearchField v-if="kind !== OTHERS" v-model="search" :label="t.find" is-local />
+      <div v-if="kind !== OTHERS" class="wrap">
         <button
           v-if="kind === 'category' || kind === 'place'"
           type="button"
           class="button"
           @click="choose(itemKey(kind, NEW))"
         >
+          <Plus />
           {{ t.add }}
         </button>
         <button v-if="kind === 'category'" type="button" class="button" @click="choose(OFFERS)">
           {{ t.offers }}
         </button>
+        <button v-if="kind === 'department'" type="button" class="button" @click="choose(DEPARTMENTS)">
+          {{ t.manageDepartments }}
+        </button>
         <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
-        <ActionMenu>
-          <button type="button" class="button" @click="choose(BUILDINGS)">{{ t.buildings }}</button>
-          <button type="button" class="button" @click="choose(OUTLINES)">{{ outlineWords.title }}</button>
-          <button type="button" class="button" @click="choose(CATALOGUE)">{{ t.catalogue }}</button>
-          <button type="button" class="button" @click="choose(REPLIES)">{{ t.replies }}</button>
-          <button type="button" class="button" @click="choose(PUBLIC)">{{ nearbyWords.categories }}</button>
-          <button type="button" class="button" @click="choose(DISTRICT)">{{ districtWords.title }}</button>
-          <button type="button" class="button" @click="choose(DEPARTMENTS)">{{ t.manageDepartments }}</button>
-          <a class="button" href="/desk/danger-rules">{{ t.dangerRules }}</a>
-        </ActionMenu>
       </div>
       <p v-if="vacancies" class="fault" role="alert">{{ vacancies }}</p>
-      <div class="list-count">
+      <div v-if="kind !== OTHERS" class="list-count">
         <span class="soft" role="status">{{ items ? t.count(rows.length) : '' }}</span>
         <label class="soft">
           <input v-model="includeClosed" type="checkbox" />
@@ -187,7 +189,6 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
     <PageLayout v-else-if="chosen === OUTLINES" :heading="outlineWords.title" narrow>
       <OutlineFile />
     </PageLayout>
-    <Buildings v-else-if="chosen === BUILDINGS" />
     <Offers v-else-if="chosen === OFFERS" />
     <Catalogue v-else-if="chosen === CATALOGUE" />
     <ReadyTexts v-else-if="chosen === REPLIES" />
@@ -198,7 +199,7 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
     <WorkingHours v-else-if="chosen === HOURS" @saved="load" />
     <YearCalendar v-else-if="year" :key="year.year" :year="year" @saved="load" />
     <ItemPage
-      v-else-if="kind !== 'time'"
+      v-else-if="kind !== 'time' && kind !== OTHERS"
       :key="itemKey(kind, code)"
       :kind="kind"
       :item="item"
@@ -207,12 +208,3 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
     />
   </Panes>
 </template>
-
-<style scoped>
-.actions {
-  justify-content: flex-end;
-}
-.actions > .button {
-  flex: 1 0 auto;
-}
-</style>

@@ -24,7 +24,7 @@ const zh = {
   remit: (places: number, categories: string[], bureau: string): string =>
     `${places}处区域的${categories.join('、')}；${bureau}主管`,
   manageDepartments: '部门管理',
-  dangerRules: '危险识别规则',
+  others: '其他',
   catalogue: '办事指南',
   replies: '常用语',
   repliesHow: '工作人员写备注、提问或说明时，可以直接选用。',
@@ -211,7 +211,7 @@ const en: typeof zh = {
   offerReroutes: now => `Led by ${now} today; mediation is best begun in the community`,
   remit: (places, categories, bureau) => `${categories.join(', ')}; places: ${places}; supervised by ${bureau}`,
   manageDepartments: 'Manage departments',
-  dangerRules: 'Danger rules',
+  others: 'Other',
   catalogue: 'Catalogue of services',
   replies: 'Ready-made texts',
   repliesHow: 'Staff can use them wherever they write a note, a question or a reason.',

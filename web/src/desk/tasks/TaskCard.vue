@@ -10,6 +10,7 @@ import { hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { formatDateTime, formatFullDate } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import Tag from '../../ui/Tag.vue'
 import { nameOf } from '../../words/words'
 import { toTable } from '../lists/columns'
 import { exportTable } from '../lists/exporting'
@@ -57,13 +58,13 @@ const catalogue = props.task.request?.people?.service ? useQuery(() => '/catalog
     <div class="wrap apart">
       <p class="text">
         {{ task.text }}
-        <span v-if="task.withdrawn_at" class="tag">{{ t.withdrawn }}</span>
-        <span v-else-if="task.done_at" class="tag good">{{ t.taskDone }}</span>
-        <span v-else-if="task.rule_by" class="tag" :class="{ bad: isPast(task.rule_by) }">
+        <Tag v-if="task.withdrawn_at" tone="wait">{{ t.withdrawn }}</Tag>
+        <Tag v-else-if="task.done_at" tone="good">{{ t.taskDone }}</Tag>
+        <Tag v-else-if="task.rule_by" :tone="isPast(task.rule_by) ? 'late' : 'wait'">
           {{ (isPast(task.rule_by) ? t.rulingLate : t.disputed)(formatFullDate(task.rule_by)) }}
-        </span>
-        <span v-else-if="task.paused" class="tag bad">{{ t.paused }}</span>
-        <span v-else-if="isPast(task.due_on)" class="tag bad">{{ t.taskOverdue }}</span>
+        </Tag>
+        <Tag v-else-if="task.paused" tone="late">{{ t.paused }}</Tag>
+        <Tag v-else-if="isPast(task.due_on)" tone="late">{{ t.taskOverdue }}</Tag>
       </p>
       <div class="wrap">
         <a v-if="task.canvass_id && hasRole('clerk')" class="button" :href="`/desk/canvasses#${task.canvass_id}`">

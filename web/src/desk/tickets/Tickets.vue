@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Headset } from '@lucide/vue'
 import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import type { TicketCase } from '../../api/types'
@@ -14,6 +15,7 @@ import { isPast } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
 import { certaintyIfDanger, dangersFirst } from '../../ui/danger/certainty'
 import DangerLabel from '../../ui/danger/DangerLabel.vue'
+import ItemRow from '../../ui/ItemRow.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import PageSection from '../../ui/layout/PageSection.vue'
 import Listing from '../../ui/Listing.vue'
@@ -63,15 +65,18 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
           :empty="!openTicketsQuery.data.value?.items.length"
           :empty-text="t.noneWaiting"
         >
-          <ul>
+          <ul class="item-rows">
             <li v-for="ticket in ticketsDangerFirst" :key="ticket.case_id">
-              <a :href="`/cases/${ticket.case_id}`">{{ inOneLanguage(ticket.excerpt ?? '') || ticket.number }}</a>
-              <span :class="{ late: isPast(ticket.due_at) }">{{ ticket.due_at && formatDeadline(ticket.due_at) }}</span>
-              <span class="soft">{{ [ticket.ticket, ticket.urgency].filter(Boolean).join(' · ') }}</span>
-              <span class="soft">
+              <ItemRow
+                :icon="Headset"
+                :to="`/cases/${ticket.case_id}`"
+                :title="inOneLanguage(ticket.excerpt ?? '') || ticket.number"
+                :facts="[describeState(ticket), ticket.ticket, ticket.urgency]"
+                :due="ticket.due_at ? formatDeadline(ticket.due_at) : undefined"
+                :due-tone="isPast(ticket.due_at) ? 'late' : undefined"
+              >
                 <DangerLabel :certainty="certaintyIfDanger(ticket)" />
-                {{ describeState(ticket) }}
-              </span>
+              </ItemRow>
             </li>
           </ul>
         </Listing>
@@ -83,23 +88,5 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
 <style scoped>
 form {
   max-width: 32rem;
-}
-li {
-  display: grid;
-  gap: 0 var(--gap-4);
-  padding: var(--gap-2) 0;
-  border-top: 1px solid var(--line);
-  overflow-wrap: anywhere;
-}
-.late {
-  color: var(--seal);
-}
-@media (min-width: 40rem) {
-  li {
-    grid-template-columns: minmax(0, 1fr) auto;
-  }
-  li > :nth-child(even) {
-    text-align: right;
-  }
 }
 </style>
