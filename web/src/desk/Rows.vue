@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import type { Component } from 'vue'
 import ItemRow from '../ui/ItemRow.vue'
 import Tag from '../ui/Tag.vue'
 
@@ -8,11 +7,11 @@ export interface Row {
   key: string
   name: string
   hint: string
-  icon?: Component
   /** A status label beside the name. */
   state?: string
   /** Highlights the status, because somebody has to act. */
   waits?: boolean
+  isDone?: boolean
   /** How far the row is indented in a tree. */
   level?: number
 }
@@ -25,13 +24,12 @@ const emit = defineEmits<{ choose: [key: string] }>()
     <li v-for="row in rows" :key="row.key" :style="row.level ? { '--level': row.level } : undefined">
       <ItemRow
         :class="{ 'one-line': !row.hint }"
-        :icon="row.icon"
         :title="row.name"
         :facts="[row.hint]"
         :is-current="row.key === chosen"
         @click="emit('choose', row.key)"
       >
-        <Tag v-if="row.state" :tone="row.waits ? 'wait' : undefined">{{ row.state }}</Tag>
+        <Tag v-if="row.state" :tone="row.waits ? 'wait' : row.isDone ? 'good' : undefined">{{ row.state }}</Tag>
       </ItemRow>
     </li>
   </ul>

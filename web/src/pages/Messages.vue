@@ -54,7 +54,7 @@ async function openMessage(message: MessageView) {
   <Frame>
     <h1 v-if="!isAtDesk">{{ words.messages }}</h1>
     <Listing :query="messagesQuery" :empty="!messagesQuery.data.value?.items.length" :empty-text="words.noMessages">
-      <ul>
+      <ul :class="{ 'item-rows': isAtDesk }">
         <li
           v-for="message in messagesQuery.data.value?.items"
           :key="message.message_id"
@@ -102,5 +102,34 @@ button {
 strong {
   color: var(--seal);
   font-size: var(--size-s);
+}
+.item-rows {
+  gap: 0;
+}
+.item-rows button {
+  align-items: baseline;
+  padding: var(--gap-3);
+  border: 0;
+  gap: 0 var(--gap-3);
+  grid-template-columns: auto minmax(0, 1fr) auto;
+}
+.item-rows button:hover {
+  background: var(--ground);
+}
+/* The dot of an unread message. */
+.item-rows button::before {
+  width: 0.5rem;
+  height: 0.5rem;
+  border-radius: 50%;
+  content: '';
+}
+.item-rows [data-unread] button::before {
+  background: var(--lantern-mark);
+}
+.item-rows button > * {
+  grid-column: 2;
+}
+.item-rows button > time {
+  grid-area: 1 / 3;
 }
 </style>

@@ -4,7 +4,9 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { useAction } from '../../api/action'
 import type { StaffAccount } from '../../api/types'
 import { useChoice } from '../../router/choice'
+import Chips from '../../ui/Chips.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import { toOptions } from '../../ui/options'
 import SearchField from '../../ui/SearchField.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { words } from '../../words/words'
@@ -75,9 +77,7 @@ void load()
         <button type="button" class="button" @click="choose(STAFF_FILE_KEY)">{{ t.fromFile }}</button>
       </div>
       <SearchField v-model="search" :label="t.findPeople" is-local />
-      <select v-model="filter" class="input" :aria-label="t.which">
-        <option v-for="(name, value) in t.filters" :key="value" :value="value">{{ name }}</option>
-      </select>
+      <Chips v-model="filter" :label="t.which" :options="toOptions(t.filters)" />
       <div class="list-count">
         <span class="soft" role="status">{{ staff ? t.people(filteredAccounts.length) : '' }}</span>
         <label class="soft">

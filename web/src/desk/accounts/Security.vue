@@ -33,7 +33,7 @@ async function changePassword() {
       <p class="soft">{{ t.secondFactorHow }}</p>
       <a class="button" href="/second-factor">{{ t.setUp }}</a>
     </section>
-    <a href="/me">‹ {{ words.back }}</a>
+    <a href="/me">{{ words.back }}</a>
   </StandalonePage>
 </template>
 

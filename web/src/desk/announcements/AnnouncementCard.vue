@@ -7,6 +7,7 @@ import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { formatDateTime } from '../../time/format'
+import Tag from '../../ui/Tag.vue'
 import { localized } from '../../words/words'
 import { t } from './words'
 
@@ -24,8 +25,7 @@ async function end() {
 <template>
   <li class="card">
     <p class="soft">
-      <strong :class="{ running: !announcement.ended_at }">{{ announcement.ended_at ? t.over : t.running }}</strong>
-      ·
+      <Tag :tone="announcement.ended_at ? undefined : 'wait'">{{ announcement.ended_at ? t.over : t.running }}</Tag>
       {{
         [
           formatDateTime(announcement.made_at),
@@ -61,8 +61,5 @@ async function end() {
 .card {
   gap: var(--gap-2);
   overflow-wrap: anywhere;
-}
-.running {
-  color: var(--lantern);
 }
 </style>

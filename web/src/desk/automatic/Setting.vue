@@ -76,3 +76,9 @@ async function save(enabled: boolean) {
   </PageLayout>
   <p v-else class="aside" role="status">{{ error ? errorMessage(error) : words.loading }}</p>
 </template>
+
+<style scoped>
+h2 {
+  font-size: var(--size-xl);
+}
+</style>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
+import { Monitor } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import { readNames } from '../../district/names'
 import { wideScreen } from '../../router/router'
-import { hasRole } from '../../session/session'
 import { addDays } from '../../time/calendar'
 import { formatTime } from '../../time/format'
 import PageLayout from '../../ui/layout/PageLayout.vue'
@@ -30,7 +30,6 @@ const MAX_HOLDERS = 5
 const ProcedureCounts = defineAsyncComponent(() => import('../petitions/ProcedureCounts.vue'))
 const { query: overviewQuery, overview, steps, late, today } = readOverview()
 const { outlines, isFictional, hasNoMap } = readMap()
-const hasDutyList = hasRole('inspector') || hasRole('operator') || hasRole('dispatcher')
 void readNames()
 
 const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], MAX_COMMUNITIES))
@@ -43,8 +42,10 @@ const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], M
         <header>
           <p v-if="overview" class="soft" role="status">{{ t.asOf(formatTime(overview.at)) }}</p>
           <div class="ways">
-            <a v-if="hasDutyList" href="/desk/duty-list" class="button plain">{{ t.dutyList }}</a>
-            <a href="/cockpit/wall" class="button">{{ t.wall }}</a>
+            <a href="/cockpit/wall" class="button">
+              <Monitor />
+              {{ t.wall }}
+            </a>
           </div>
         </header>
         <Listing :query="overviewQuery" :empty="false" empty-text="">

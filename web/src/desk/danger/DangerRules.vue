@@ -227,11 +227,12 @@ async function loadVersion() {
 .editor :deep(.form-buttons),
 .editor :deep(.form-error) {
   position: sticky;
-  bottom: 0;
+  /* Below the padding of the page, which scrolls. */
+  bottom: calc(-1 * var(--pad));
   padding-block: var(--gap-2);
   background: var(--paper);
 }
 .editor :deep(.form-error) {
-  bottom: calc(var(--touch) + var(--gap-4));
+  bottom: calc(var(--touch) + var(--gap-4) - var(--pad));
 }
 </style>

@@ -17,13 +17,13 @@ import { account, hasRole } from '../../session/session'
 import { now } from '../../time/clock'
 import { formatDate } from '../../time/format'
 import ActionMenu from '../../ui/ActionMenu.vue'
+import ItemRow from '../../ui/ItemRow.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import Panes from '../Panes.vue'
 import Rows from '../Rows.vue'
 import '../../decisions/decisions.css'
-import RowLink from './RowLink.vue'
 import type { Procedure } from './start/matter'
 import { voteKindLabel, voteStateLabel, t } from '../../decisions/words'
 
@@ -34,7 +34,6 @@ const SmallMatter = defineAsyncComponent(() => import('./consultation/SmallMatte
 const StartElection = defineAsyncComponent(() => import('./election/StartElection.vue'))
 const Hearing = defineAsyncComponent(() => import('./Hearing.vue'))
 const Topic = defineAsyncComponent(() => import('./Topic.vue'))
-const WaitingTasks = defineAsyncComponent(() => import('../tasks/WaitingTasks.vue'))
 const WaitingHandover = defineAsyncComponent(() => import('../../elections/office/WaitingHandover.vue'))
 const Vote = defineAsyncComponent(() => import('./Vote.vue'))
 
@@ -228,7 +227,6 @@ async function openNewMatter(procedure: Procedure, id: string) {
         </ActionMenu>
       </div>
       <WaitingHandover v-if="hasRole('committee')" />
-      <WaitingTasks v-if="hasRole('committee')" for-committee />
       <SearchField v-model="search" :label="t.search" is-local />
     </template>
     <template #list>
@@ -246,14 +244,9 @@ async function openNewMatter(procedure: Procedure, id: string) {
         :empty="!tasks.length"
         :empty-text="t.nothingToDo"
       >
-        <ul v-if="tasks.length" class="ruled-list">
+        <ul v-if="tasks.length" class="item-rows">
           <li v-for="{ key, name, hint, task } in tasks" :key="key">
-            <strong>{{ task }}</strong>
-            <p>
-              <RowLink :to="key">{{ name }}</RowLink>
-              {{ ' ' }}
-              <span class="soft">{{ hint }}</span>
-            </p>
+            <ItemRow :title="task" :facts="[name, hint]" @click="openRow(key)"><ChevronRight /></ItemRow>
           </li>
         </ul>
       </Listing>

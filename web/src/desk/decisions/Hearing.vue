@@ -11,6 +11,7 @@ import { formatDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
+import Tag from '../../ui/Tag.vue'
 import Attendance from './hearing/Attendance.vue'
 import Floor from './hearing/Floor.vue'
 import { useParticipants } from './hearing/participants'
@@ -129,7 +130,8 @@ const startFollowUp = () =>
   <Listing v-if="!workflow" :query="workflowQuery" :empty="false" empty-text="" />
   <PageLayout v-else :heading="workflow.title" class="decision">
     <template #above>
-      <span class="soft">{{ t.hearing }} · {{ t.hearingStates[workflow.state] }}</span>
+      <Tag>{{ t.hearingStates[workflow.state] }}</Tag>
+      <span class="soft">{{ t.hearing }}</span>
     </template>
     <p v-if="hearing?.held_at">{{ formatDateTime(hearing.opened_at ?? hearing.held_at) }} · {{ hearing.venue }}</p>
     <div class="now">

@@ -7,6 +7,7 @@ import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
 import { formatDateTime } from '../../time/format'
 import PageLayout from '../../ui/layout/PageLayout.vue'
+import Tag from '../../ui/Tag.vue'
 import type { Procedure } from './start/matter'
 import '../../decisions/decisions.css'
 import { t } from '../../decisions/words'
@@ -43,7 +44,8 @@ async function refresh() {
 <template>
   <PageLayout :heading="topic.title" class="decision" narrow>
     <template #above>
-      <span class="soft">{{ t.topic }} · {{ t.topicStates[topic.state] }} · {{ formatDateTime(topic.raised_at) }}</span>
+      <Tag>{{ t.topicStates[topic.state] }}</Tag>
+      <span class="soft">{{ t.topic }} · {{ formatDateTime(topic.raised_at) }}</span>
     </template>
     <div>
       <p>{{ topic.text }}</p>

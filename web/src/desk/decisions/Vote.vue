@@ -15,6 +15,7 @@ import { formatFullDate, formatDateTime } from '../../time/format'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import '../../decisions/decisions.css'
+import Tag from '../../ui/Tag.vue'
 import { voteStepDefaults, correctionDefaults } from './defaults'
 import NextStep from './NextStep.vue'
 import ObjectionForm from '../../decisions/objections/ObjectionForm.vue'
@@ -130,7 +131,8 @@ async function refresh() {
   <Listing v-if="!vote || vote.election_id" :query="voteQuery" :empty="false" empty-text="" />
   <PageLayout v-else :heading="vote.title" class="decision">
     <template #above>
-      <span class="soft">{{ voteKindLabel(vote) }} · {{ voteStateLabel(vote) }}</span>
+      <Tag>{{ voteStateLabel(vote) }}</Tag>
+      <span class="soft">{{ voteKindLabel(vote) }}</span>
     </template>
     <div>
       <p v-if="vote.text !== vote.title">{{ vote.text }}</p>

@@ -33,7 +33,7 @@ async function markAllRead() {
 
 <template>
   <Frame :title="words.messages">
-    <PageLayout narrow>
+    <PageLayout :heading="words.messages" narrow>
       <template v-if="unreadCount" #buttons>
         <button type="button" class="button" :disabled="marking.busy" @click="markAllRead">
           {{ t.markAll }}

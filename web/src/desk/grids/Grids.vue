@@ -186,9 +186,6 @@ tbody:first-of-type .community th {
   color: var(--lantern);
   font-weight: 600;
 }
-td > .button {
-  margin: calc(-1 * var(--gap-1)) calc(-1 * var(--gap-4));
-}
 @media (min-width: 40rem) {
   .filters {
     grid-template-columns: 1fr 1fr;

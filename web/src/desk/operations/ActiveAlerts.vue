@@ -48,6 +48,9 @@ function formatSince(since: string): string {
 </template>
 
 <style scoped>
+.problems:empty {
+  display: none;
+}
 .problems {
   display: grid;
   gap: var(--gap-3);

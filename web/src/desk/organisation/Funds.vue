@@ -285,7 +285,4 @@ const describeLine = (line: LedgerLine): string =>
 .what {
   min-width: 12rem;
 }
-td .button {
-  min-height: 1.75rem;
-}
 </style>

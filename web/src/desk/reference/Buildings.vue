@@ -68,46 +68,58 @@ function onMoved(message: string) {
   <Frame :title="t.buildings">
     <PageLayout :heading="t.buildings" narrow>
       <template #meta>{{ t.buildingsHow }}</template>
-      <section>
+      <div>
         <SearchField v-model="search" :label="t.findBuilding" is-local />
         <p role="status">{{ statusMessage }}</p>
-        <Listing :query="buildingsQuery" :empty="!matches.length" :empty-text="t.nothingFound">
-          <ul>
-            <li v-for="building in matches.slice(0, MAX_SHOWN)" :key="building.code">
-              <BuildingMoveForm
-                v-if="building.code === editedCode && isMoving"
-                :building="building"
-                @moved="onMoved"
-                @cancel="editedCode = ''"
-              />
-              <BuildingForm
-                v-else-if="building.code === editedCode"
-                :building="building"
-                @renamed="onRenamed"
-                @removed="finishEditing(t.buildingRemoved(nameOf(building)))"
-                @cancel="editedCode = ''"
-              />
-              <template v-else>
-                <button type="button" class="button plain" @click="startEditing(building)">
-                  {{ nameOf(building) }}
-                </button>
-                <span class="soft">{{ [gridName(building), ...listPlannedMoves(building)].join(' · ') }}</span>
-                <button type="button" class="button plain" @click="startEditing(building, { moves: true })">
-                  {{ moving.move }}
-                </button>
-              </template>
-            </li>
-          </ul>
-          <p v-if="matches.length > MAX_SHOWN" class="soft">{{ t.moreBuildings(matches.length - MAX_SHOWN) }}</p>
-        </Listing>
-      </section>
+      </div>
+      <Listing :query="buildingsQuery" :empty="!matches.length" :empty-text="t.nothingFound">
+        <ul>
+          <li v-for="building in matches.slice(0, MAX_SHOWN)" :key="building.code">
+            <BuildingMoveForm
+              v-if="building.code === editedCode && isMoving"
+              :building="building"
+              @moved="onMoved"
+              @cancel="editedCode = ''"
+            />
+            <BuildingForm
+              v-else-if="building.code === editedCode"
+              :building="building"
+              @renamed="onRenamed"
+              @removed="finishEditing(t.buildingRemoved(nameOf(building)))"
+              @cancel="editedCode = ''"
+            />
+            <div v-else class="building">
+              <button type="button" class="button plain" @click="startEditing(building)">
+                {{ nameOf(building) }}
+              </button>
+              <span class="soft">{{ [gridName(building), ...listPlannedMoves(building)].join(' · ') }}</span>
+              <button type="button" class="button plain" @click="startEditing(building, { moves: true })">
+                {{ moving.move }}
+              </button>
+            </div>
+          </li>
+        </ul>
+        <p v-if="matches.length > MAX_SHOWN" class="soft">{{ t.moreBuildings(matches.length - MAX_SHOWN) }}</p>
+      </Listing>
     </PageLayout>
   </Frame>
 </template>
 
 <style scoped>
-li {
-  border-top: 1px solid var(--line);
+.input {
+  margin-top: 0;
+}
+li + li {
+  border-top: 1px solid var(--hair);
+}
+.building {
+  display: grid;
+  align-items: center;
+  margin: var(--gap-1) calc(-1 * var(--gap-4));
+  grid-template-columns: minmax(0, 2fr) minmax(0, 3fr) auto;
+}
+.building > :first-child {
+  justify-self: start;
 }
 li > form {
   padding: var(--gap-3) 0;

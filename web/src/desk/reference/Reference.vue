@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { Plus } from '@lucide/vue'
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import type { CategoryView } from '../../api/types'
@@ -153,7 +152,6 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
           class="button"
           @click="choose(itemKey(kind, NEW))"
         >
-          <Plus />
           {{ t.add }}
         </button>
         <button v-if="kind === 'category'" type="button" class="button" @click="choose(OFFERS)">

@@ -279,6 +279,9 @@ usePageClass('has-report')
 </template>
 
 <style scoped>
+h2 {
+  font-size: var(--size-xl);
+}
 h3,
 h3 + p {
   break-after: avoid;
@@ -294,6 +297,9 @@ header,
 h3 {
   margin: 0 0 var(--gap-2);
   font-size: var(--size-l);
+}
+.ways {
+  align-items: center;
 }
 .numbers {
   display: grid;

@@ -62,6 +62,7 @@ const rows = computed<Row[]>(() =>
     hint: summary || t.hints[step],
     state: isDone ? t.done : t.toDo,
     waits: !isDone,
+    isDone,
   })),
 )
 

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { ChevronRight } from '@lucide/vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
@@ -29,8 +30,9 @@ const setTicked = (step: TickableStep, ticked: boolean) =>
     <ErrorMessage :error="sending.error" />
     <p v-if="unsaved" role="status">{{ t.unsaved }}</p>
     <div v-else class="wrap">
-      <button v-if="progress.isDone" type="button" class="button main" @click="emit('open', next ?? '')">
+      <button v-if="progress.isDone" type="button" class="button" @click="emit('open', next ?? '')">
         {{ next ? t.next(t.names[next]) : t.overview }}
+        <ChevronRight />
       </button>
       <button
         v-if="isTickable(progress.step) && !progress.isDetected"
@@ -47,11 +49,16 @@ const setTicked = (step: TickableStep, ticked: boolean) =>
 
 <style scoped>
 footer {
-  display: grid;
-  gap: var(--gap-2);
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-2) var(--gap-4);
   max-height: 40vh;
   padding: var(--gap-3) var(--pad);
   overflow: auto;
   border-top: 1px solid var(--line);
+}
+footer > :last-child {
+  margin-left: auto;
 }
 </style>

@@ -57,6 +57,8 @@ defineSlots<{
   gap: var(--gap-6);
   padding: var(--pad);
   outline: 0;
+  /* A part that scrolls sideways would otherwise shrink to fit the window. */
+  grid-auto-rows: max-content;
   grid-template-columns: minmax(0, 1fr);
 }
 .page-body.narrow {

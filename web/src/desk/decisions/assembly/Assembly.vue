@@ -18,6 +18,7 @@ import Listing from '../../../ui/Listing.vue'
 import '../../../decisions/decisions.css'
 import ActionForm from '../../../steps/ActionForm.vue'
 import { t as stepWords } from '../../../steps/words'
+import Tag from '../../../ui/Tag.vue'
 import './assembly.css'
 import { t } from '../../../decisions/assembly/words'
 import ObjectionForm from '../../../decisions/objections/ObjectionForm.vue'
@@ -120,7 +121,8 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
   <Listing v-if="!assembly" :query="assemblyQuery" :empty="false" empty-text="" />
   <PageLayout v-else :heading="assembly.title" class="decision assembly" narrow>
     <template #above>
-      <span class="soft">{{ t.kind }} · {{ t.states[assembly.state] }}</span>
+      <Tag>{{ t.states[assembly.state] }}</Tag>
+      <span class="soft">{{ t.kind }}</span>
     </template>
     <div>
       <p>{{ formatDateTime(assembly.opened_at ?? assembly.held_at) }} · {{ assembly.venue }}</p>
@@ -252,7 +254,7 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
 <style scoped>
 .quorum {
   position: sticky;
-  top: 0;
+  top: calc(-1 * var(--pad));
   padding: var(--gap-2) 0;
   background: var(--paper);
   font-size: var(--size-l);

@@ -4,6 +4,7 @@ import { url } from '../../../api/routes'
 import PageLayout from '../../../ui/layout/PageLayout.vue'
 import Listing from '../../../ui/Listing.vue'
 import { t as decisionWords } from '../../../decisions/words'
+import Tag from '../../../ui/Tag.vue'
 import Attendance from './Attendance.vue'
 import { useParticipants } from './participants'
 import Prints from './Prints.vue'
@@ -21,7 +22,7 @@ const reload = () => Promise.all([hearingQuery.refresh(), refreshParticipants()]
   <Listing v-if="!hearing" :query="hearingQuery" :empty="false" empty-text="" />
   <PageLayout v-else :heading="hearing.title" narrow>
     <template #above>
-      <span class="soft">{{ decisionWords.hearingStates[hearing.state] }}</span>
+      <Tag>{{ decisionWords.hearingStates[hearing.state] }}</Tag>
     </template>
     <div>
       <p>{{ t.whenAndWhere(formatMeetingTime(hearing.opened_at ?? hearing.held_at!), hearing.venue) }}</p>

@@ -9,6 +9,7 @@ import PageLayout from '../../../ui/layout/PageLayout.vue'
 import Listing from '../../../ui/Listing.vue'
 import { acceptsMandates } from '../../../elections/mandates/mandates'
 import { t as mandateWords } from '../../../elections/mandates/words'
+import Tag from '../../../ui/Tag.vue'
 import Counts from './Counts.vue'
 import { loadEnvelopes, type Envelope } from './envelopes'
 import HandIn from './HandIn.vue'
@@ -79,7 +80,7 @@ onScopeDispose(() => clearInterval(pollTimer))
   </PageLayout>
   <PageLayout v-else :heading="vote.title">
     <template #above>
-      <span class="soft">{{ t.states[vote.state] }}</span>
+      <Tag>{{ t.states[vote.state] }}</Tag>
     </template>
     <Counts :slips="slipsQuery.data.value" @recorded="slipsQuery.refresh" />
     <template v-if="takesLatePapers">
