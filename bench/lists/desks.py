@@ -12,7 +12,7 @@ TABLE = "/cases/table"
 # The addresses of `web/src/desk/desks.ts`, by who works there. A browser finds out what each one asks for.
 DESKS = {
     "dispatcher": (
-        *("/desk/triage", "/desk/approvals", "/desk/conference", "/desk/cases", "/desk/urging"),
+        *("/desk", "/desk/approvals", "/desk/conference", "/desk/cases", "/desk/urging"),
         *("/desk/announcements", "/desk/elections", "/desk/incidents", "/desk/automatic"),
         *("/desk/danger-rules", "/desk/duty-list", "/desk/organisation", "/desk/grids", "/people"),
         *("/cockpit", "/cockpit/review", "/cockpit/recurring", "/cockpit/wall"),

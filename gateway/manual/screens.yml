@@ -82,7 +82,6 @@
 /desk/courtyard: committee#small-matters
 /desk/hearings: committee#hearings
 /desk/floor: committee#hearings
-/desk/triage: dispatcher#classifying
 /desk/sign-ins: operator#sign-in-records
 /desk/phones: head#changed-phone-numbers
 /desk/automatic: dispatcher#automatic-dispatch

@@ -1,4 +1,4 @@
-import { computed, type ComputedRef } from 'vue'
+import { computed, inject, type ComputedRef, type InjectionKey } from 'vue'
 import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import type { DeadlineView, EvidenceFile, OrderView, Timeline, TimelineEntry } from '../api/types'
@@ -12,6 +12,9 @@ export interface CaseRecord {
   ledger: ComputedRef<DeadlineView[]>
 }
 
+/** Returns the files of a case that a list has loaded ahead, which show until the case's own have arrived. */
+export const PREFETCHED_FILES: InjectionKey<(caseId: string) => EvidenceFile[] | undefined> = Symbol()
+
 /** Return a timeline's entries, with the text of each conference resolution filled in. */
 export const entriesWithResolutions = ({ entries, resolutions = {} }: Timeline): TimelineEntry[] =>
   entries.map(entry => {
@@ -23,6 +26,7 @@ export const entriesWithResolutions = ({ entries, resolutions = {} }: Timeline):
 export function useCaseRecord(caseId: string, ownOrder: () => OrderView | undefined, withLedger: boolean): CaseRecord {
   const params = { case_id: caseId }
   const order = ownOrder()
+  const findPrefetched = inject(PREFETCHED_FILES, undefined)
   const hasCase = !order?.sandbox
   const timeline = hasCase ? useQuery(() => url('/cases/{case_id}/timeline', params)).data : null
   const orders = hasCase ? useQuery(() => url('/cases/{case_id}/orders', params)).data : null
@@ -36,7 +40,7 @@ export function useCaseRecord(caseId: string, ownOrder: () => OrderView | undefi
       const others = (orders?.value?.items ?? []).filter(each => each.order_id !== order?.order_id)
       return order ? [ownOrder()!, ...others] : others
     }),
-    files: computed(() => files.value?.items ?? []),
+    files: computed(() => files.value?.items ?? findPrefetched?.(caseId) ?? []),
     ledger: computed(() => ledger?.value?.items ?? []),
   }
 }

@@ -10,7 +10,8 @@ import { t } from './words'
 
 // Shows the number of unanswered dangers in a banner and in the browser tab's title.
 
-const TRIAGE_PATH = '/desk/triage'
+/** The dispatcher's list shows the alarm itself. */
+const ALARM_PATH = '/desk'
 /** A hidden tab gets no live updates, and the cockpit refreshes only once a minute. */
 const REFRESH_MS = 20_000
 
@@ -29,9 +30,9 @@ useDangersInTitle(
 
 <template>
   <DangerBar
-    :text="count && path !== TRIAGE_PATH ? t.waiting[certainty](count) : ''"
+    :text="count && path !== ALARM_PATH ? t.waiting[certainty](count) : ''"
     :certainty="certainty"
     :action="t.answerNow"
-    :href="TRIAGE_PATH"
+    :href="ALARM_PATH"
   />
 </template>

@@ -32,7 +32,6 @@ const SECTIONS: Record<SectionName, readonly Desk[]> = {
       roles: [...CASE_READERS, 'hotline'],
       page: () => (hasRole('dispatcher') ? import('./triage/Triage.vue') : import('./inbox/Inbox.vue')),
     },
-    { to: '/desk/triage', page: () => import('./triage/Triage.vue') },
 
     { to: '/desk/approvals', page: () => import('./approvals/Approvals.vue') },
     { to: '/desk/visits', page: () => import('./visits/Visits.vue') },

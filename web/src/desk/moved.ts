@@ -12,6 +12,7 @@ const MOVED: Record<string, (hash: string) => string> = {
   '/desk/handed': () => caseTableUrl({ handed_over: true, sort: 'due' }),
   '/desk/recurring': toPage('/cockpit/recurring'),
   '/desk/report': toPage('/cockpit/review'),
+  '/desk/triage': toInbox('triage'),
   '/reference#buildings': () => '/desk/buildings',
 }
 

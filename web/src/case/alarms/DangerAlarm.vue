@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, shallowReactive, shallowRef, watch } from 'vue'
+import { Siren } from '@lucide/vue'
+import { computed, defineAsyncComponent, inject, ref, shallowReactive, shallowRef, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
@@ -16,6 +17,7 @@ import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
 import { named } from '../../words/words'
 import RescuerPhone from '../danger/RescuerPhone.vue'
+import { HAS_PAGE_ALARM } from './pageAlarm'
 import { usePause } from './pause'
 import { t } from './words'
 
@@ -36,6 +38,7 @@ const NOTICE_MS = 15_000
 const EXCERPT_LENGTH = 30
 const UNCLASSIFIED_STATES = ['reported', 'awaiting_reporter']
 
+const isRepeat = !!props.only && inject(HAS_PAGE_ALARM, false)
 const dangersQuery = useQuery(() => '/desks/dangers', { isPrivate: true })
 /** By case id, the version that was answered here. Only a newer version raises the alarm again. */
 const answeredVersions = shallowReactive(new Map<string, number>())
@@ -223,7 +226,7 @@ if (!props.only) {
 </script>
 
 <template>
-  <div class="dangers">
+  <div v-if="!isRepeat" class="dangers" :class="{ banner: !only }">
     <section
       v-if="current"
       ref="box"
@@ -232,6 +235,7 @@ if (!props.only) {
       :aria-label="t.title"
       :data-danger="current.case_id"
     >
+      <span class="danger-icon"><Siren /></span>
       <div class="about">
         <div role="status">
           <h2>
@@ -247,12 +251,12 @@ if (!props.only) {
             <span>{{ highlighted.after }}</span>
             <template v-if="!current.text">{{ t.noWords }}</template>
           </p>
-          <p>
+          <p class="facts">
             {{ formatOrigin(current) }} ·
             <a :href="`/cases/${current.case_id}`">{{ t.openCase }}</a>
           </p>
         </template>
-        <p>
+        <p class="facts">
           <b v-if="current.denied">{{ t.denied }}</b>
           {{ statusText }}
           <RescuerPhone
@@ -263,6 +267,9 @@ if (!props.only) {
           />
           {{ ' ' }}
           <b v-if="current.withheld">{{ t.withheld }}</b>
+        </p>
+        <p v-if="selectedIds?.length && !isConfirmingDismissal" class="facts whose">
+          {{ isOtherCaseSelected ? t.ofAnother : t.ofChosen }}
         </p>
         <CallInDanger v-if="!only" :key="current.case_id" :of="current.case_id" :anonymous="!!current.anonymous" />
       </div>
@@ -288,7 +295,6 @@ if (!props.only) {
         </button>
         <button type="button" class="button plain" @click="isConfirmingDismissal = false">{{ t.leaveIt }}</button>
       </p>
-      <p v-else-if="selectedIds?.length" class="which">{{ isOtherCaseSelected ? t.ofAnother : t.ofChosen }}</p>
     </section>
     <!-- The key scrolls the list back to its top when a new one arrives. -->
     <div
@@ -361,12 +367,26 @@ if (!props.only) {
 </template>
 
 <style scoped>
+.danger-icon {
+  display: grid;
+  place-items: center;
+  width: 2rem;
+  height: 2rem;
+  border-radius: var(--round);
+  background: var(--danger);
+  color: var(--paper);
+}
 .dangers:empty {
   display: none;
 }
 .dangers > section {
-  gap: var(--gap-3) var(--gap-6);
-  padding: var(--gap-3) var(--gap-4);
+  gap: var(--gap-2) var(--gap-3);
+  padding: var(--gap-2) var(--gap-4);
+}
+.banner > section {
+  padding: var(--gap-2) var(--pad);
+  border-left: 0;
+  border-bottom: 1px var(--danger-line) var(--danger);
 }
 .other-dangers {
   max-height: 7rem;
@@ -375,16 +395,29 @@ if (!props.only) {
   overflow-wrap: anywhere;
 }
 .other-dangers p {
-  padding-inline: var(--gap-4);
+  padding: 0 var(--gap-4) 0 calc(var(--pad) - 6px);
+  font-size: var(--size-s);
 }
 .about {
-  display: grid;
+  display: flex;
   flex: 1 1 16rem;
-  gap: var(--gap-1);
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: 0 var(--gap-3);
   min-width: 0;
+}
+.facts {
+  font-size: var(--size-s);
+}
+.whose {
+  color: var(--danger);
+}
+.answers .button:not(.main):not(.plain) {
+  background: var(--paper);
 }
 h2 {
   color: var(--danger);
+  font-size: var(--size-m);
 }
 h2 small {
   margin-left: var(--gap-3);
@@ -393,7 +426,7 @@ h2 small {
 .text {
   max-height: 4.8em;
   overflow: auto;
-  font-size: var(--size-l);
+  font-weight: 600;
   overflow-wrap: anywhere;
 }
 mark {
@@ -410,7 +443,7 @@ mark {
   margin-left: var(--gap-2);
 }
 .line {
-  padding: var(--gap-1) var(--gap-4);
+  padding: var(--gap-1) var(--pad);
   border-bottom: 1px solid var(--line);
 }
 </style>

@@ -3,6 +3,7 @@ import { ChevronLeft, CircleCheckBig } from '@lucide/vue'
 import { computed, ref } from 'vue'
 import type { Todo } from '../../api/types'
 import { navigate, wideScreen } from '../../router/router'
+import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import Frame from '../Frame.vue'
 import { KINDS, pageOf } from './kinds'
@@ -65,6 +66,14 @@ useKeys([{ keys: ['o'], name: () => t.openPage, handler: () => inbox.current && 
             </slot>
           </div>
         </template>
+        <div v-else-if="inbox.isPaused && list.rows.length" class="empty">
+          <CircleCheckBig />
+          <h2>{{ t.allClassified }}</h2>
+          <button type="button" class="button main" @click="inbox.move(1)">
+            {{ t.goOn }}
+            <KeyCap of="j" />
+          </button>
+        </div>
         <div v-else-if="isEmpty" class="empty" data-empty>
           <CircleCheckBig />
           <h2>{{ isAllDone ? t.allDone : t.noneHere }}</h2>

@@ -65,7 +65,7 @@ const triageTask: Loader = () => import('../triage/TaskPane.vue')
 
 /** Every kind, in the order of the chips. */
 export const KINDS: Record<TodoKind, Kind> = {
-  triage: { icon: Split, chip: 'triage', page: casePage },
+  triage: { icon: Split, chip: 'triage', page: casePage, pane: triageTask },
   danger: { icon: Siren, chip: 'triage', page: casePage, pane: triageTask },
   unheard: { icon: Mic, chip: 'triage', page: casePage, pane: triageTask },
   question: { icon: MessageCircleQuestionMark, chip: 'questions', page: casePage, pane: triageTask },

@@ -16,8 +16,8 @@ export interface RowSource {
   kind: TodoKind
   /** Return the server's rows with the source's own in place of those that it knows better. */
   merge: (listed: readonly Todo[]) => Todo[]
-  /** Return how many of the `waiting` matters that the server counts are not among its rows. */
-  countUnlisted: (waiting: number) => number
+  /** Return how many of the `waiting` matters that the server counts are not among its rows; `listed` are in its page. */
+  countUnlisted: (waiting: number, listed: number) => number
   names: () => TodoPage['names']
   isLoading: () => boolean
   hasMore: () => boolean
@@ -55,7 +55,10 @@ export function useList(chip: Ref<ChosenChip>, limit: Ref<number>, source?: RowS
     const ofKind = (todos: readonly Todo[]) => todos.filter(todo => todo.kind === kind)
     const { waiting = 0, late = 0 } = page.value?.counts.find(each => each.kind === kind) ?? {}
     const [shown, loaded] = [ofKind(allRows.value), ofKind(listed.value)]
-    const unlisted = kind === source?.kind ? source.countUnlisted(waiting) : Math.max(0, waiting - loaded.length)
+    const unlisted = Math.max(
+      0,
+      kind === source?.kind ? source.countUnlisted(waiting, loaded.length) : waiting - loaded.length,
+    )
     const shownLate = shown.filter(row => isLate(row, now.value)).length
     const unlistedLate = Math.min(unlisted, Math.max(0, late - shownLate))
     return { chip: KINDS[kind].chip, waiting: shown.length + unlisted, late: shownLate + unlistedLate }

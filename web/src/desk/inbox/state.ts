@@ -49,6 +49,8 @@ function createState(source?: RowSource) {
   /** The matter that the address names, until the list has loaded. */
   let wanted: (Place & { isLink: boolean }) | undefined
   let shownHash = ''
+  /** While it is set, only a row of the source opens by itself. */
+  const isPaused = ref(false)
 
   function remember(how: 'pushState' | 'replaceState' = 'replaceState'): void {
     if (location.pathname !== ownPath) return
@@ -59,9 +61,15 @@ function createState(source?: RowSource) {
   function open(key: string | undefined, how?: 'pushState'): void {
     const index = indexOf(key)
     wanted = undefined
+    isPaused.value = false
     current.value = list.rows[index]
     position = Math.max(0, index)
     remember(how)
+  }
+
+  function pause(): void {
+    open(undefined)
+    isPaused.value = true
   }
 
   /** List the rows from the open one on, and then those above it. */
@@ -113,7 +121,8 @@ function createState(source?: RowSource) {
     if (wanted) openWanted(wanted)
     if (current.value || wanted || !wideScreen.matches) return
     const waiting = list.rows.filter(row => !finishedKeys.has(row.key))
-    if (waiting.length) open((source?.first(waiting) ?? waiting[0]!).key)
+    const first = source?.first(waiting) ?? (isPaused.value ? undefined : waiting[0])
+    if (first) open(first.key)
   }
 
   function followAddress(): void {
@@ -122,6 +131,7 @@ function createState(source?: RowSource) {
     chip.value = place.chip
     limit.value = Math.max(limit.value, rememberedLimit() ?? 0)
     current.value = undefined
+    isPaused.value = false
     wanted = place.id ? { ...place, isLink: !rememberedLimit() } : undefined
   }
 
@@ -134,8 +144,7 @@ function createState(source?: RowSource) {
   followAddress()
   watch([() => list.rows, () => list.isSettled], settle)
   watch(limit, () => wanted || remember())
-  // A link to the same page changes the address without an event of its own.
-  const events = ['popstate', 'hashchange', 'click']
+  const events = ['popstate', 'hashchange']
   events.forEach(name => addEventListener(name, onNavigation))
   onScopeDispose(() => events.forEach(name => removeEventListener(name, onNavigation)))
 
@@ -150,7 +159,8 @@ function createState(source?: RowSource) {
     move,
     finish,
     upcoming,
-    settle,
+    isPaused,
+    pause,
   })
 }
 

@@ -3,24 +3,21 @@ import { useIncidents } from '../../incident/incidents'
 import { t } from '../../incident/words'
 import { account } from '../../session/session'
 
-// Leads to each current incident of the user's area, or else to the list.
+// Leads to each current incident of the user's area.
 
 const incidents = useIncidents(() => account.value?.community)
 </script>
 
 <template>
-  <a v-for="each in incidents" :key="each.incident_id" class="current" :href="`/desk/incidents#${each.incident_id}`">
+  <a v-for="each in incidents" :key="each.incident_id" :href="`/desk/incidents#${each.incident_id}`">
     {{ t.states[each.state] }} · {{ each.title }}
   </a>
-  <a v-if="!incidents.length" href="/desk/incidents">{{ t.list }}</a>
 </template>
 
 <style scoped>
 a {
   display: inline-block;
   padding: var(--gap-1) var(--gap-2);
-}
-.current {
   border-radius: var(--round);
   background: var(--lantern-pale);
   color: var(--lantern);

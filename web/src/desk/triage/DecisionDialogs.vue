@@ -8,6 +8,7 @@ import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { named } from '../../words/words'
 import { t as tableWords } from '../cases/words'
+import type { DialogName } from './choices'
 import { leadOptions } from './leads'
 import MainCaseForm from './MainCaseForm.vue'
 import MergeSelection from './MergeSelection.vue'
@@ -17,9 +18,7 @@ import RefusalForm from './RefusalForm.vue'
 import { useTriage } from './state'
 import { t } from './words'
 
-export type DialogName = 'category' | 'lead' | 'refusal' | 'question' | 'mainCase' | 'split'
-
-/** The dialogs that `DecisionBar` opens. The model names the open one. */
+/** The dialogs of a report's decisions. The model names the open one. */
 defineProps<{ view: CaseView | undefined }>()
 const dialog = defineModel<DialogName | null>({ required: true })
 const emit = defineEmits<{ classify: [category: string] }>()

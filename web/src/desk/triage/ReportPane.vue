@@ -1,56 +1,61 @@
-<script setup lang="ts">
-import { computed, defineAsyncComponent, ref, watch, watchEffect } from 'vue'
+<script lang="ts">
+import { computed, defineAsyncComponent, provide, ref, watch } from 'vue'
 import { errorMessage } from '../../api/action'
+import { refreshAll } from '../../api/query'
+import { allows } from '../../api/steps'
 import type { TriageItem } from '../../api/types'
+import Case from '../../case/Case.vue'
 import { refusals } from '../../case/centre/triageDecisions'
+import { t as confidentialWords } from '../../case/confidential/words'
 import CaseHold from '../../case/queue/CaseHold.vue'
-import { PlaceMap } from '../../map/placeMap'
+import { PREFETCHED_FILES } from '../../case/record'
+import { caseTitle } from '../../district/caseTitle'
+import { preloadComponent } from '../../lib/preload'
 import { categories } from '../../session/session'
-import { nameOf } from '../../words/words'
-import StatusLabel from '../cases/StatusLabel.vue'
+import KeyCap from '../../ui/KeyCap.vue'
+import ActionBar from '../../ui/layout/ActionBar.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import { nameOf, named } from '../../words/words'
 import ConfidentialityPanel from '../confidential/ConfidentialityPanel.vue'
-import DecisionBar from './DecisionBar.vue'
+import { useChoices } from './choices'
+import DecisionButtons from './DecisionButtons.vue'
 import { caseDetails, prefetchDetails } from './details'
-import ReportDetails from './ReportDetails.vue'
 import SimilarCases from './SimilarCases.vue'
 import { useTriage } from './state'
 import { t } from './words'
 
-const EarlierCases = defineAsyncComponent(() => import('../../case/EarlierCases.vue'))
+// Preloaded with the page, because a dispatcher types on as soon as a key opens a dialog.
+const DecisionDialogs = preloadComponent(() => import('./DecisionDialogs.vue'))
+</script>
 
-/** The report that is open in triage, with its context and the decision buttons. */
+<script setup lang="ts">
+/** The report that is open in triage: its case, with the decisions in the bar and similar cases in the rail. */
 const { report } = defineProps<{ report: TriageItem }>()
-const { queue, selection, decisions, merge } = useTriage()
+const { queue, decisions, merge } = useTriage()
+
+const PlaceSuggestions = defineAsyncComponent(() => import('./PlaceSuggestions.vue'))
+
+/** The steps that have buttons here, which hold a decision back so that it can be undone. */
+const OWN_STEPS = ['classify', 'merge', 'refuse', 'ask_reporter', 'split', 'mark_confidential', 'redact']
+/** The details of similar cases load after this delay, so that skimming the list stays fast. */
+const CONTEXT_DELAY_MS = 400
 
 const view = computed(() => caseDetails.get(report.case_id)?.view)
+provide(PREFETCHED_FILES, id => caseDetails.get(id)?.files)
 const refusal = computed(() => refusals.get(report.case_id))
-const supervision = computed(() => queue.currentRow?.tasks.find(task => task.kind === 'supervised'))
-
-/** The map, the history and details of similar cases load after this delay, so that skimming the queue stays fast. */
-const CONTEXT_DELAY_MS = 400
-const isContextShown = ref(false)
 watch(
-  () => report.case_id,
-  (_new, _old, onCleanup) => {
-    isContextShown.value = false
-    const timer = setTimeout(() => (isContextShown.value = true), CONTEXT_DELAY_MS)
+  () => merge.similarCases,
+  (cases, _old, onCleanup) => {
+    const references = cases.map(({ case_id }) => ({ case_id, version: 0 }))
+    const timer = setTimeout(() => prefetchDetails(references), CONTEXT_DELAY_MS)
     onCleanup(() => clearTimeout(timer))
   },
   { immediate: true },
 )
-/** Once shown, the map stays: moving it is much cheaper than building it for each report. */
-const isMapShown = ref(false)
-watch(isContextShown, () => (isMapShown.value = true), { once: true })
-watchEffect(
-  () => {
-    if (isContextShown.value) prefetchDetails(merge.similarCases.map(({ case_id }) => ({ case_id, version: 0 })))
-  },
-  { flush: 'post' },
-)
 
 const confidentiality = ref<InstanceType<typeof ConfidentialityPanel>>()
 
-/** Classify the open or selected reports. A single confidential one may first need a redacted version. */
+/** Classify the open or ticked reports. A single confidential one may first need a redacted version. */
 function classify(code: string) {
   const category = categories.value.find(item => item.code === code)
   const { lead, targets } = decisions
@@ -61,67 +66,83 @@ function classify(code: string) {
 
   const needsRedaction = (report.confidential || category?.procedure === 'complaint') && !view.value?.redaction
   const isUrgent = report.danger || category?.urgency === 'U'
-  const mustRedactFirst = needsRedaction && !isUrgent && !selection.ids.size && !queue.isCurrentGone
+  const mustRedactFirst = needsRedaction && !isUrgent && !queue.ticked.length && !queue.isCurrentGone
   if (mustRedactFirst) void confidentiality.value?.openRedaction(version => send([{ ...targets[0]!, version }]))
   else send(targets)
 }
+const choices = useChoices(() => view.value, classify)
 </script>
 
 <template>
-  <div class="open">
-    <div class="stack">
+  <section class="report-pane" :aria-label="report.number" :data-case="report.case_id">
+    <div class="notices">
       <p v-if="refusal" class="fault" role="alert">
-        <strong>{{ t.kinds.failed }}</strong>
+        <strong>{{ t.failed }}</strong>
         {{ errorMessage(refusal.problem) }}
       </p>
-      <p v-if="queue.isCurrentGone" class="notice" role="status">{{ t.gone(report.number) }}</p>
-      <CaseHold v-else :id="report.case_id" :key="report.case_id" />
-      <ReportDetails :item="report" :names="queue.names" :details="caseDetails.get(report.case_id)" />
-      <p v-if="supervision">
-        <StatusLabel tone="waiting">{{ t.kinds.supervised }}</StatusLabel>
-        {{ ' ' }}
-        <a :href="`/cases/${report.case_id}`">{{ supervision.detail }}</a>
+      <ConfidentialityPanel :id="report.case_id" ref="confidentiality" :key="report.case_id" :view="view" />
+    </div>
+    <Case v-if="view" :key="report.case_id" :view="view" :without="OWN_STEPS">
+      <template #top>
+        <CaseHold v-if="!queue.isCurrentGone" :id="report.case_id" />
+        <PlaceSuggestions v-if="allows(view, 'correct_place')" :view="view" :text="view.text" @done="refreshAll()" />
+      </template>
+      <p v-if="choices.canRedact">
+        <button type="button" class="button" @click="confidentiality?.openRedaction()">
+          {{ view.redaction ? confidentialWords.correct : confidentialWords.write }}
+          <KeyCap of="w" />
+        </button>
       </p>
-      <ConfidentialityPanel
-        :id="report.case_id"
-        ref="confidentiality"
-        :key="`confidentiality ${report.case_id}`"
-        :view="view"
-      />
-      <PlaceMap v-if="isMapShown" :point="view?.point" :grid="report.grid" />
-    </div>
-    <div class="stack">
-      <SimilarCases v-if="merge.similarCases.length" />
-      <p v-else class="soft">{{ t.noSimilar }}</p>
-      <EarlierCases v-if="isContextShown" :case-id="report.case_id" />
-    </div>
-  </div>
-  <DecisionBar :view="view" @classify="classify" @mark-confidential="confidentiality?.markConfidential()" />
+      <template #rail><SimilarCases /></template>
+      <template #actions><DecisionButtons :choices="choices" /></template>
+      <template #menu>
+        <button type="button" class="button" @click="choices.openDialog('lead')">
+          {{ t.chooseLead }}
+          <KeyCap of="l" />
+        </button>
+        <button type="button" class="button" @click="choices.openDialog('mainCase')">{{ t.findMain }}</button>
+        <button v-if="choices.canSplit" type="button" class="button" @click="choices.openDialog('split')">
+          {{ t.split }}
+          <KeyCap of="s" />
+        </button>
+        <button
+          v-if="choices.canMarkConfidential"
+          type="button"
+          class="button"
+          @click="confidentiality?.markConfidential()"
+        >
+          {{ confidentialWords.mark }}
+        </button>
+        <button type="button" class="button" @click="choices.openDialog('refusal')">
+          {{ t.refuse }}
+          <KeyCap of="r" />
+        </button>
+      </template>
+    </Case>
+    <!-- On a slow line or offline, the list's own words are enough to decide. -->
+    <PageLayout v-else :heading="caseTitle(report.text || report.excerpt, report)" :rail-label="t.similar">
+      <template #above>
+        <span class="soft">{{ report.number }}</span>
+      </template>
+      <template #meta>{{ report.address || named(queue.names, report.grid) }}</template>
+      <template #rail><SimilarCases /></template>
+      <template #bar>
+        <ActionBar :label="t.choose"><DecisionButtons :choices="choices" /></ActionBar>
+      </template>
+    </PageLayout>
+    <DecisionDialogs v-model="choices.dialog" :view="view" @classify="classify" />
+  </section>
 </template>
 
 <style scoped>
-.open {
-  display: grid;
-  align-content: start;
-  align-items: start;
-  gap: var(--gap-6);
-  overflow: auto;
-  padding: var(--gap-6) var(--gap-8);
+.notices > :deep(p) {
+  margin: var(--gap-3) var(--pad) 0;
 }
-.notice {
-  padding: var(--gap-2) var(--gap-4);
-  border-radius: var(--round);
-  background: var(--lantern-pale);
-  color: var(--lantern);
-}
-@media (min-width: 80rem) {
-  .open {
-    grid-template-columns: minmax(0, 1fr) 19rem;
-  }
-}
-@media (max-width: 47.99rem) {
-  .open {
-    padding-inline: var(--gap-4);
+@media screen and (min-width: 60rem) {
+  .report-pane {
+    display: grid;
+    height: 100%;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
   }
 }
 </style>

@@ -1,9 +1,12 @@
 <script setup lang="ts">
+import { Merge } from '@lucide/vue'
 import { computed } from 'vue'
 import { caseTitle } from '../../district/caseTitle'
 import { caseStateLabel } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
 import KeyCap from '../../ui/KeyCap.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
+import MetaLine from '../../ui/MetaLine.vue'
 import { words } from '../../words/words'
 import { caseDetails, thumbnailUrl } from './details'
 import { useTriage } from './state'
@@ -11,38 +14,33 @@ import { t } from './words'
 
 // Open cases that may be duplicates. The highlighted one is the target of a merge.
 
-const { merge, selection } = useTriage()
+const { merge, queue } = useTriage()
 const cards = computed(() =>
   merge.similarCases.map(item => {
     const details = caseDetails.get(item.case_id)
-    return { item, view: details?.view, thumbnail: details?.files.map(thumbnailUrl).find(Boolean) }
+    const distance = item.distance_m !== null && t.away(words.metres(item.distance_m))
+    return { item, distance, view: details?.view, thumbnail: details?.files.map(thumbnailUrl).find(Boolean) }
   }),
 )
 </script>
 
 <template>
-  <section class="stack" :aria-label="t.similar">
-    <h3>{{ t.similar }}</h3>
+  <PageSection v-if="cards.length" class="similar" :heading="t.similar" :aria-label="t.similar">
     <ul>
-      <li
-        v-for="({ item, view, thumbnail }, index) in cards"
-        :key="item.case_id"
-        :class="{ marked: index === merge.similarIndex }"
-      >
+      <li v-for="({ item, distance, view, thumbnail }, index) in cards" :key="item.case_id">
         <button
           type="button"
-          class="card"
+          class="similar-case"
           :aria-pressed="index === merge.similarIndex"
           @click="merge.similarIndex = index"
         >
-          <img v-if="thumbnail" :src="thumbnail" alt="" />
-          <span class="text">{{ caseTitle(view?.text ?? item.excerpt, view) }}</span>
-          <span v-if="view?.address">{{ view.address }}</span>
-          <span class="soft">{{ item.number }}</span>
-          <span class="soft">
-            {{ item.distance_m === null ? '' : t.away(words.metres(item.distance_m)) }}
-            <template v-if="view">{{ formatDateTime(view.reported_at) }} · {{ caseStateLabel(view) }}</template>
+          <span class="lines">
+            <span class="text">{{ caseTitle(view?.text ?? item.excerpt, view) }}</span>
+            <MetaLine :parts="[view && caseStateLabel(view), distance, view?.address]" />
+            <MetaLine :parts="[view && formatDateTime(view.reported_at)]" />
+            <span class="soft">{{ item.number }}</span>
           </span>
+          <img v-if="thumbnail" :src="thumbnail" alt="" />
         </button>
         <button
           v-if="index === merge.similarIndex"
@@ -51,37 +49,38 @@ const cards = computed(() =>
           :title="t.similarHow"
           @click="merge.intoSimilar"
         >
-          {{ selection.ids.size > 1 ? t.mergeAllInto(selection.ids.size) : t.mergeInto }}
-          <KeyCap v-if="selection.ids.size < 2" of="m" />
+          <Merge />
+          {{ queue.ticked.length > 1 ? t.mergeAllInto(queue.ticked.length) : t.mergeInto }}
+          <KeyCap v-if="queue.ticked.length < 2" of="m" />
         </button>
       </li>
     </ul>
-  </section>
+  </PageSection>
 </template>
 
 <style scoped>
-ul {
-  display: grid;
-  gap: var(--gap-3);
-  grid-template-columns: repeat(auto-fill, minmax(13rem, 1fr));
-}
+ul,
 li {
   display: grid;
-  align-content: start;
   gap: var(--gap-2);
+  grid-template-columns: minmax(0, 1fr);
 }
-.card {
-  gap: var(--gap-1);
-  padding: var(--gap-3);
+.similar-case {
+  display: grid;
+  gap: var(--gap-2);
+  padding: var(--gap-2) var(--gap-3);
   border: 1px solid var(--line);
   border-radius: var(--round);
   background: none;
+  color: inherit;
   text-align: left;
   cursor: pointer;
 }
-.marked .card {
+.similar-case[aria-pressed='true'] {
   border-color: var(--river);
-  box-shadow: inset 0 0 0 1px var(--river);
+}
+.lines {
+  display: grid;
 }
 .text {
   display: -webkit-box;
@@ -91,7 +90,7 @@ li {
 }
 img {
   width: 100%;
-  height: 7rem;
+  height: 5rem;
   border-radius: 4px;
   object-fit: cover;
 }

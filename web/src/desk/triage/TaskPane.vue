@@ -1,54 +1,33 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import Recordings from '../../case/voice/Recordings.vue'
-import { readNames } from '../../district/names'
-import Actions from '../../steps/Actions.vue'
-import { withOnlyPrivacySteps } from '../../steps/redaction'
-import { useKeys } from '../../ui/keys'
-import RedactionForm from '../confidential/RedactionForm.vue'
+import { defineAsyncComponent, watch } from 'vue'
+import type { Todo } from '../../api/types'
+import { useInbox } from '../inbox/state'
+import { t as inboxWords } from '../inbox/words'
 import CasePane from '../queue/CasePane.vue'
-import Visit from '../visits/Visit.vue'
-import OpenQuestion from './OpenQuestion.vue'
-import type { Task } from './rows'
-import { t } from './words'
 
-/** An item of the triage queue other than a new report, such as a follow-up visit or an open question. */
-const { task } = defineProps<{ task: Task }>()
+/** A case that waits for something other than its category, such as a recording or an open question. */
+const { todo } = defineProps<{ todo: Todo }>()
 const emit = defineEmits<{ done: [] }>()
-void readNames()
+const inbox = useInbox()
 
-const isVisit = task.kind === 'visit' || task.kind === 'check'
-const visit = ref<InstanceType<typeof Visit>>()
-if (isVisit)
-  useKeys([
-    { keys: ['t'], name: () => t.showPhone, handler: () => visit.value?.reveal() },
-    { keys: [...'012345n'], name: () => t.recordVisit, handler: key => visit.value?.press(key) },
-  ])
+const RedactionForm = defineAsyncComponent(() => import('../confidential/RedactionForm.vue'))
+
+/** A row that leaves the list this soon after a form was sent was done here, and not by a colleague. */
+const OWN_CHANGE_MS = 10_000
+let sentAt = -Infinity
+const noteSending = () => (sentAt = performance.now())
+watch(
+  () => inbox.list.rows.some(row => row.key === todo.key && row.kind === todo.kind),
+  isListed => !isListed && performance.now() - sentAt < OWN_CHANGE_MS && emit('done'),
+)
 </script>
 
 <template>
-  <div class="task">
-    <Visit v-if="isVisit" :id="task.caseId" ref="visit" @done="emit('done')" />
-    <div v-else-if="['redaction', 'question', 'unheard'].includes(task.kind)" class="stack">
-      <h2>{{ t.kinds[task.kind] }}</h2>
-      <p class="soft">
-        {{ task.detail }} ·
-        <a :href="`/cases/${task.caseId}`">{{ t.openCase }}</a>
-      </p>
-      <RedactionForm v-if="task.kind === 'redaction'" :id="task.caseId" @done="emit('done')" />
-      <OpenQuestion v-else-if="task.kind === 'question'" :id="task.caseId" @done="emit('done')" />
-      <template v-else>
-        <p>{{ task.title }}</p>
-        <Recordings :id="task.caseId" @done="emit('done')" />
-      </template>
-    </div>
-    <CasePane v-else :id="task.caseId">
-      <template #now="{ view }">
-        <a v-if="task.kind === 'overdue'" href="/desk/urging">{{ t.allOverdue }}</a>
-        <Actions v-else-if="task.kind === 'release'" :view="withOnlyPrivacySteps(view)" @done="emit('done')" />
-        <a v-else-if="task.kind !== 'supervised'" class="button main" :href="`/cases/${task.caseId}`">
-          {{ t.decideOnCasePage }}
-        </a>
+  <div class="task" @submit.capture="noteSending">
+    <CasePane :id="todo.case_id!" :without="todo.kind === 'redaction' ? ['redact'] : []" @done="noteSending">
+      <template #top>
+        <p class="what">{{ inboxWords.kinds[todo.kind].what }}</p>
+        <RedactionForm v-if="todo.kind === 'redaction'" :id="todo.case_id!" @done="emit('done')" />
       </template>
     </CasePane>
   </div>
@@ -56,11 +35,12 @@ if (isVisit)
 
 <style scoped>
 .task {
-  position: relative;
-  overflow: auto;
+  height: 100%;
 }
-.stack {
-  max-width: 48rem;
-  padding: var(--gap-6);
+.what {
+  padding: var(--gap-2) var(--gap-3);
+  border-radius: var(--round);
+  background: var(--lantern-pale);
+  color: var(--lantern);
 }
 </style>

@@ -1,27 +1,25 @@
-import { computed, proxyRefs, ref, shallowRef, watch } from 'vue'
+import { computed, proxyRefs, ref, watch } from 'vue'
 import { errorMessage } from '../../api/action'
 import type { TriageItem } from '../../api/types'
 import { enqueueDecisions, refusals, undo, type TriageStep, type StepBody } from '../../case/centre/triageDecisions'
+import type { InboxState } from '../inbox/state'
 import type { Queue } from './queue'
 import { t } from './words'
 
-const NOTICE_MS = 8000
-
 export type Decisions = ReturnType<typeof useDecisions>
 
-/** Applies a decision to the selected reports or the open one, announces it, and opens the next report. */
-export function useDecisions(queue: Queue, selectedIds: Set<string>) {
-  const notice = shallowRef<{ text: string; mainCaseId?: string | undefined }>()
+/** Applies a decision to the ticked reports or the open one, announces it, and opens the next report. */
+export function useDecisions(inbox: InboxState, queue: Queue) {
   /** Overrides the category's lead department for the next classification. */
   const lead = ref<{ key: string; name: string }>()
-  /** The reports that the next decision applies to. There are none while a task is open. */
+  /** The reports that the next decision applies to. There are none while another kind of row is open. */
   const targets = computed(() => {
     if (!queue.currentReport) return []
-    return selectedIds.size ? queue.reports.filter(report => selectedIds.has(report.case_id)) : [queue.currentReport]
+    return queue.ticked.length ? queue.ticked : [queue.currentReport]
   })
 
   function notify(text: string, mainCaseId?: string): void {
-    notice.value = { text, mainCaseId }
+    inbox.notice = { text, link: mainCaseId ? { name: t.openMain, to: `/cases/${mainCaseId}` } : undefined }
   }
 
   function decide<S extends TriageStep>(
@@ -35,12 +33,12 @@ export function useDecisions(queue: Queue, selectedIds: Set<string>) {
     const ids = reports.map(report => report.case_id)
     const leavesCurrent = queue.isCurrentGone || ids.includes(current.case_id)
     const nextId = leavesCurrent ? queue.nextReportId(ids) : current.case_id
-    if (queue.isCurrentGone && !selectedIds.size) notify(t.gone(current.number))
+    if (queue.isCurrentGone && !queue.ticked.length) notify(t.gone(current.number))
     else {
       enqueueDecisions(reports.map(({ case_id: caseId, number, version }) => ({ caseId, number, version, step, body })))
       notify(ids.length > 1 ? t.several(message, ids.length) : message, (body as { master?: string }).master)
     }
-    selectedIds.clear()
+    inbox.ticks.keys.clear()
     lead.value = undefined
     queue.open(nextId)
   }
@@ -64,22 +62,18 @@ export function useDecisions(queue: Queue, selectedIds: Set<string>) {
 
   watch(() => queue.page, dropObsoleteRefusals)
   watch(
-    () => queue.currentRow?.key,
+    () => inbox.current?.key,
     () => {
-      if (!selectedIds.size) lead.value = undefined
+      if (!queue.ticked.length) lead.value = undefined
     },
   )
   // A success message is no longer true once part of the decision is refused.
   watch(
     () => refusals.size,
     (count, previousCount) => {
-      if (count > previousCount) notice.value = undefined
+      if (count > previousCount) inbox.notice = undefined
     },
   )
-  watch(notice, (_new, _old, onCleanup) => {
-    const timer = setTimeout(() => (notice.value = undefined), NOTICE_MS)
-    onCleanup(() => clearTimeout(timer))
-  })
 
-  return proxyRefs({ notice, lead, targets, notify, decide, undoLast })
+  return proxyRefs({ lead, targets, notify, decide, undoLast })
 }

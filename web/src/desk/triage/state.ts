@@ -1,23 +1,34 @@
-import { inject, provide, watch, type InjectionKey } from 'vue'
-import { useFilters } from '../cases/filterState'
-import { useSelection } from '../cases/selection'
+import { inject, provide, shallowRef, watch, type InjectionKey } from 'vue'
+import type { TableFilters } from '../cases/address'
+import { readPlace } from '../inbox/address'
+import { provideInbox } from '../inbox/state'
 import { useDecisions } from './decisions'
 import { useMerge } from './merge'
 import { useQueue } from './queue'
+import { asRowSource, useReports } from './reports'
+
+/** The filters belong to the chip 分类, and are kept in the history's entry, which Back and a reload restore. */
+const rememberedFilters = (): TableFilters =>
+  (readPlace().chip === 'triage' && (history.state as { filters?: TableFilters } | null)?.filters) || {}
 
 function createState() {
-  const filters = useFilters()
-  const queue = useQueue(filters)
-  const selection = useSelection(() => queue.reports.map(report => report.case_id))
-  watch(filters, () => selection.ids.clear())
-  const decisions = useDecisions(queue, selection.ids)
-  return { filters, queue, selection, decisions, merge: useMerge(queue, decisions) }
+  const filters = shallowRef(rememberedFilters())
+  const reports = useReports(filters)
+  const inbox = provideInbox(asRowSource(reports))
+  watch(
+    () => inbox.chip,
+    () => (filters.value = rememberedFilters()),
+  )
+  watch(filters, () => history.replaceState({ ...(history.state as object | null), filters: filters.value }, ''))
+  const queue = useQueue(inbox, reports)
+  const decisions = useDecisions(inbox, queue)
+  return { inbox, filters, queue, decisions, merge: useMerge(queue, decisions) }
 }
 
 type TriageState = ReturnType<typeof createState>
 const TRIAGE: InjectionKey<TriageState> = Symbol()
 
-/** Create the state that the parts of the triage page share. */
+/** Create the dispatcher's list, and the state that the parts of triage share. */
 export function provideTriage(): TriageState {
   const state = createState()
   provide(TRIAGE, state)

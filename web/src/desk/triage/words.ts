@@ -1,58 +1,12 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
-  title: '分类',
-  waiting: (n: number, isMore: boolean): string => `${n}${isMore ? '件以上' : '件'}待分类`,
   matching: (n: number, isMore: boolean): string => `筛选出${n}${isMore ? '件以上' : '件'}`,
-  allDone: '全部分类完毕',
-  allDoneHow: '新的上报会自动出现在这里。',
 
   // The list
   cityUrgency: (said: string): string => `12345：${said}`,
-  kinds: {
-    failed: '没有办成',
-    unheard: '语音待听',
-    redaction: '等转办稿',
-    release: '等您先看',
-    supervised: '督办',
-    erasure: '涂黑待复核',
-    overdue: '工单超期',
-    check: '等您核查',
-    visit: '等您回访',
-    timeClaim: '办结时间待认定',
-    question: '等待答复',
-  },
-  unsigned: '未按时签收',
-  allOverdue: '查看全部超期工单',
-  decideOnCasePage: '到案件页办理',
-  showPhone: '查看上报人电话',
-  recordVisit: '登记回访结果',
-  noSimilar: '附近没有相似的在办案件',
-  dangerRules: '危险识别规则',
-  heldBy: (name: string): string => `${name}正在办理`,
-  dueIn: (when: string): string => `${when}到期`,
-  late: (when: string): string => `${when}已到期`,
+  failed: '没有办成',
   cameBack: (n: number): string => `有${n}件未能处理，点此查看`,
-
-  // The case
-  reported: '上报',
-  channels: {
-    app: '手机',
-    web: '网页',
-    counter: '服务窗口',
-    hotline: '热线',
-    phone: '电话',
-    door: '上门',
-    meeting: '会议决议',
-  } as Record<string, string>,
-  anonymous: '匿名',
-  noContact: '未留联系方式',
-  supporters: (n: number): string => `${n}人附议`,
-  merged: (n: number): string => `已并入${n}件`,
-  answer: '答复',
-  noAnswer: '还没有答复',
-  addition: '补充说明',
-  openCase: '打开案件',
 
   // What can be done
   suggested: '建议的类别',
@@ -124,16 +78,12 @@ const zh = {
   wasFaster: (number: string, why: string): string => `${number}：${why}`,
 
   // Several at once
-  select: '选中',
   selected: (n: number): string => `已选${n}件，下一步对它们一起生效`,
-  selectAll: '全部选中',
-  clear: '取消选择',
   mergeSelected: '并为一件',
   intoMain: (n: number, number: string): string => `将${n}件并入主案${number}`,
   makeMain: '设为主案',
 
   chooseLead: '指定主办部门',
-  automatic: '自动派单',
   likelyLead: '办过类似案件',
   usualLead: '按类别确定',
   ledBy: (department: string): string => `主办：${department}`,
@@ -141,69 +91,21 @@ const zh = {
   // Filters
   filter: '筛选',
   filtered: (n: number): string => `筛选（${n}项）`,
-  noneMatches: '没有符合条件的待分类上报',
   showAll: '清除条件',
   checkOutliers: '下面的上报像是另一件事。不该并入的，请返回列表取消勾选。',
   looksLike: (category: string): string => `这件更像“${category}”，请核对`,
   inTable: '在案件表中打开',
 
   // Keys
-  next: '下一件',
-  previous: '上一件',
   takeSuggestion: '采用建议的类别',
 }
 
 const en: typeof zh = {
-  title: 'Triage',
-  waiting: (n, isMore) => `${n}${isMore ? ' or more' : ''} to sort`,
   matching: (n, isMore) => `${n}${isMore ? ' or more' : ''} found`,
-  allDone: 'Everything is sorted',
-  allDoneHow: 'New reports appear here by themselves.',
 
   cityUrgency: said => `12345: ${said}`,
-  kinds: {
-    failed: 'Not done',
-    unheard: 'Unheard recording',
-    redaction: 'Needs its version',
-    release: 'Read it first',
-    supervised: 'Supervised',
-    erasure: 'Erasure to review',
-    overdue: 'Overdue order',
-    check: 'Check the result',
-    visit: 'Call the reporter',
-    timeClaim: 'Overdue result',
-    question: 'Awaiting an answer',
-  },
-  unsigned: 'not signed in time',
-  allOverdue: 'All overdue orders',
-  decideOnCasePage: 'Decide on the case’s page',
-  showPhone: 'Show the reporter’s number',
-  recordVisit: 'Record the return visit',
-  noSimilar: 'No similar open case nearby',
-  dangerRules: 'Danger rules',
-  heldBy: name => `${name} is working on it`,
-  dueIn: when => `due ${when}`,
-  late: when => `was due ${when}`,
+  failed: 'Not done',
   cameBack: n => `${n} could not be decided; open the first`,
-
-  reported: 'Reported',
-  channels: {
-    app: 'App',
-    web: 'Web',
-    counter: 'Service window',
-    hotline: 'Hotline',
-    phone: 'Phone call',
-    door: 'At the door',
-    meeting: 'Decided by a meeting',
-  },
-  anonymous: 'anonymous',
-  noContact: 'no contact details',
-  supporters: n => (n === 1 ? 'one supporter' : `${n} supporters`),
-  merged: n => (n === 1 ? 'one merged report' : `${n} merged reports`),
-  answer: 'Answer',
-  noAnswer: 'No answer yet',
-  addition: 'Added',
-  openCase: 'Open the case',
 
   suggested: 'Suggested categories',
   suggestedHow: 'Learned from how the district has sorted before. You decide.',
@@ -269,32 +171,25 @@ const en: typeof zh = {
   gone: number => `${number} waits no longer. A colleague may have sorted it.`,
   wasFaster: (number, why) => `${number}: ${why}`,
 
-  select: 'Select',
   selected: n => `${n} selected. The next step applies to all of them`,
-  selectAll: 'Select all',
-  clear: 'Clear the selection',
   mergeSelected: 'Merge them into one',
   intoMain: (n, number) => `Merge ${n} into the main case ${number}`,
   makeMain: 'Make it the main case',
 
   chooseLead: 'Choose the lead department',
-  automatic: 'Automatic dispatch',
   likelyLead: 'Has handled similar cases',
   usualLead: 'That of the category',
   ledBy: department => `Lead: ${department}`,
 
   filter: 'Filter',
   filtered: n => `Filter (${n})`,
-  noneMatches: 'No waiting report matches',
   showAll: 'Clear the filters',
   checkOutliers: 'These look like something else. To leave one out, go back and untick it.',
   looksLike: category => `This one looks more like “${category}”; check it`,
   inTable: 'Open in the table',
 
-  next: 'Next',
-  previous: 'Previous',
   takeSuggestion: 'Take a suggested category',
 }
 
-/** The texts of the triage desk. */
+/** The texts of triage. */
 export const t = bilingual(zh, en)

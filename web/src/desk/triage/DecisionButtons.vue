@@ -1,0 +1,81 @@
+<script setup lang="ts">
+import KeyCap from '../../ui/KeyCap.vue'
+import { named } from '../../words/words'
+import type { Choices } from './choices'
+import { useTriage } from './state'
+import { t } from './words'
+
+/** The buttons of the bar that decide the open report, or the ticked ones. */
+defineProps<{ choices: Choices }>()
+const { queue, decisions } = useTriage()
+</script>
+
+<template>
+  <p v-if="queue.ticked.length" class="chosen" role="status">{{ t.selected(queue.ticked.length) }}</p>
+  <div class="likely wrap" role="group" :aria-label="t.suggested">
+    <button
+      v-for="(suggestion, index) in choices.suggestions"
+      :key="suggestion.category"
+      type="button"
+      class="button"
+      :class="{ main: choices.isConfident && !index }"
+      :title="t.suggestedHow"
+      @click="choices.classify(suggestion.category)"
+    >
+      <span>
+        {{ named(queue.names, suggestion.category) }}
+        <small>{{ t.goesTo(decisions.lead?.name ?? named(queue.names, suggestion.lead)) }}</small>
+      </span>
+      <KeyCap :of="`${index + 1}`" />
+    </button>
+    <button
+      type="button"
+      class="button"
+      :class="choices.isConfident ? 'plain' : 'main'"
+      @click="choices.openDialog('category')"
+    >
+      {{ choices.suggestions.length ? t.more : t.choose }}
+      <KeyCap of="enter" />
+    </button>
+  </div>
+  <div class="others wrap">
+    <button v-if="decisions.lead" type="button" class="button plain" @click="choices.openDialog('lead')">
+      {{ t.ledBy(decisions.lead.name) }}
+      <KeyCap of="l" />
+    </button>
+    <button v-if="queue.ticked.length > 1" type="button" class="button plain" @click="choices.startMerge">
+      {{ t.mergeSelected }}
+      <KeyCap of="m" />
+    </button>
+    <button v-if="choices.canAsk" type="button" class="button plain" @click="choices.openDialog('question')">
+      {{ t.ask }}
+      <KeyCap of="a" />
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.chosen {
+  width: 100%;
+  color: var(--river-deep);
+  font-weight: 600;
+}
+.likely .button {
+  min-height: 3.25rem;
+  line-height: 1.4;
+  text-align: left;
+}
+small {
+  display: block;
+  font-size: var(--size-s);
+  font-weight: 400;
+}
+.others {
+  flex: 1;
+  justify-content: flex-end;
+}
+.plain {
+  padding: 0 var(--gap-2);
+  white-space: nowrap;
+}
+</style>
