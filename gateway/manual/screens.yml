@@ -111,4 +111,4 @@
 /invitation: staff#signing-in
 /second-factor: staff#signing-in
 /signed-in: staff#signing-in
-/desk: staff#the-sidebar
+/desk: { dispatcher: dispatcher#classifying, others: staff#to-do }

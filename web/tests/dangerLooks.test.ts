@@ -1,16 +1,12 @@
 import { expect, test, vi } from 'vitest'
-import { type Component, h, nextTick } from 'vue'
+import { type Component, nextTick } from 'vue'
 import { refreshAll } from '../src/api/query'
-import type { CasePage, OrderPage, TriageItem } from '../src/api/types'
+import type { CasePage } from '../src/api/types'
 import DangerAlarm from '../src/case/alarms/DangerAlarm.vue'
 import PendingDangers from '../src/danger/PendingDangers.vue'
 import CockpitDangers from '../src/desk/cockpit/Dangers.vue'
 import IncidentRows from '../src/desk/incidents/CaseRows.vue'
 import { toQueueRows } from '../src/desk/queue/cases'
-import QueueList from '../src/desk/triage/QueueList.vue'
-import { buildRows, type Task } from '../src/desk/triage/rows'
-import { provideTriage } from '../src/desk/triage/state'
-import { mergeOrderPages } from '../src/desk/urging/overdue'
 import PhoneRows from '../src/phone/CaseRows.vue'
 import GridDangers from '../src/phone/round/GridDangers.vue'
 import LockedDangers from '../src/signin/lock/LockedDangers.vue'
@@ -71,27 +67,6 @@ test("a desk's rows keep the certainty, and a danger from an earlier release cou
   const items = [LEAK, { ...SHOCK, certain: undefined }, { ...LEAK, danger: false }]
   const rows = toQueueRows({ items } as unknown as CasePage)
   expect(rows.map(row => row.certainty)).toEqual(['possible', 'certain', undefined])
-})
-
-test('an overdue certain danger stands before a possible one, and that before a denied one', () => {
-  const reports = [{ ...danger('没事', false), danger_denied: true }, LEAK] as unknown as TriageItem[]
-  const overdue: Task = { kind: 'overdue', caseId: '触电', title: '', detail: '', danger: true, certain: true }
-  expect(buildRows(reports, [overdue], () => false).map(row => row.key)).toEqual(['overdue 触电', '翻水', '没事'])
-  const pages = [{ items: [LEAK] }, { items: [SHOCK] }] as unknown as OrderPage[]
-  expect(mergeOrderPages(pages).map(order => order.order_id)).toEqual(['触电', '翻水'])
-})
-
-test('the next report is not a possible danger while a certain one waits above it', async () => {
-  let triage!: ReturnType<typeof provideTriage>
-  function setup() {
-    triage = provideTriage()
-    return () => h(QueueList, { keepsPageScroll: false })
-  }
-  const { looks } = showWith([SHOCK, LEAK, danger('异响', false)], { setup })
-  await waitUntil(() => triage.queue.currentReport)
-  triage.queue.open('翻水')
-  expect(triage.queue.nextReportId(['翻水'])).toBe('触电')
-  expect(new Set(looks())).toEqual(new Set(['certain', 'possible']))
 })
 
 test('the alarm does not open on a selected leak while an electrocution waits, but shows it on request', async () => {

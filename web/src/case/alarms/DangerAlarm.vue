@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { Siren } from '@lucide/vue'
 import { computed, defineAsyncComponent, inject, ref, shallowReactive, shallowRef, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { isFinalRefusal } from '../../api/call'
@@ -12,6 +11,7 @@ import { wideScreen } from '../../router/router'
 import { useNow } from '../../time/clock'
 import { formatRelative } from '../../time/format'
 import { byCertainty, certaintyOf } from '../../ui/danger/certainty'
+import DangerIcon from '../../ui/danger/DangerIcon.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
@@ -235,7 +235,7 @@ if (!props.only) {
       :aria-label="t.title"
       :data-danger="current.case_id"
     >
-      <span class="danger-icon"><Siren /></span>
+      <DangerIcon />
       <div class="about">
         <div role="status">
           <h2>
@@ -367,15 +367,6 @@ if (!props.only) {
 </template>
 
 <style scoped>
-.danger-icon {
-  display: grid;
-  place-items: center;
-  width: 2rem;
-  height: 2rem;
-  border-radius: var(--round);
-  background: var(--danger);
-  color: var(--paper);
-}
 .dangers:empty {
   display: none;
 }

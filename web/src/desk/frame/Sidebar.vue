@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Bell, ChartColumn, CircleQuestionMark, FolderOpen, Inbox, Settings, SquarePen, Users, Vote } from '@lucide/vue'
-import { computed, ref, watch } from 'vue'
+import { computed, watch } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { district, readDistrict } from '../../district/district'
@@ -10,6 +10,7 @@ import { path } from '../../router/router'
 import { account } from '../../session/session'
 import { nameOf, words } from '../../words/words'
 import { findHome, listSections, type SectionName } from '../desks'
+import { useTodoCount } from '../inbox/count'
 import { t } from './words'
 
 /** The desk's navigation. `section` is the one that the open page belongs to. */
@@ -27,7 +28,7 @@ const ICONS = {
 }
 const MAX_SHOWN_COUNT = 99
 const sections = computed(listSections)
-const todoCount = ref(0)
+const todoCount = useTodoCount()
 const { data: messagePage } = useQuery(() => url('/messages', { everything: true, limit: 1 }), {
   canWait: true,
   isPrivate: true,
@@ -63,7 +64,7 @@ const post = computed(() => {
     >
       <component :is="ICONS[name]" />
       <span class="word">{{ t.sections[name] }}</span>
-      <span v-if="name === 'todo' && todoCount" class="number badge">{{ todoCount }}</span>
+      <span v-if="name === 'todo' && todoCount?.waiting" class="number badge">{{ todoCount.waiting }}</span>
     </a>
     <a
       class="entry foot"

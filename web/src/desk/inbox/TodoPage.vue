@@ -62,7 +62,7 @@ useKeys([{ keys: ['o'], name: () => t.openPage, handler: () => inbox.current && 
           <p v-if="inbox.isCurrentGone" class="gone unprinted" role="status">{{ t.gone }}</p>
           <div class="pane">
             <slot name="pane">
-              <component :is="pane" :key="inbox.current.key" :todo="inbox.current" @done="inbox.finish" />
+              <component :is="pane" :key="inbox.current.key" :todo="inbox.current" @done="inbox.finish($event)" />
             </slot>
           </div>
         </template>

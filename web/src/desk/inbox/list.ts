@@ -1,4 +1,4 @@
-import { computed, proxyRefs, type Ref } from 'vue'
+import { computed, proxyRefs, ref, watch, type Ref } from 'vue'
 import { readPages, useCustomQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { Todo, TodoKind, TodoPage } from '../../api/types'
@@ -10,6 +10,8 @@ import { byUrgency, isLate } from './rows'
 import { t } from './words'
 
 export const PAGE_SIZE = 50
+const TICK_MS = 15_000
+const MAX_AGE_MS = MINUTE_MS
 
 /** Supplies the rows of one kind in place of the server's list, because its pane needs more than a to-do holds. */
 export interface RowSource {
@@ -29,21 +31,26 @@ export interface RowSource {
 /** The rows of the chosen chip, and the counts of all. */
 export function useList(chip: Ref<ChosenChip>, limit: Ref<number>, source?: RowSource) {
   /** A short list is loaded whole and filtered here, so that a chip answers at once. */
-  let isLong = false
+  const isLong = ref(false)
   const address = computed(() => {
-    const kind = chip.value !== 'all' && isLong ? kindsOf(chip.value).join() : undefined
+    const kind = chip.value !== 'all' && isLong.value ? kindsOf(chip.value).join() : undefined
     return url('/desks/todos', { kind, limit: limit.value })
   })
   const query = useCustomQuery(() => address.value, {
     isPrivate: true,
     async ask(asked) {
       const answer = await readPages(asked)
-      isLong = sumCounts(answer.counts).waiting > PAGE_SIZE
+      isLong.value = sumCounts(answer.counts).waiting > PAGE_SIZE
       return { ...answer, asked }
     },
   })
   const page = query.data
-  const now = useNow(MINUTE_MS / 2)
+  const now = useNow(TICK_MS)
+  // Only changes of cases are pushed. A deadline that passes and a service that returns are not.
+  watch(now, () => {
+    const isIncomplete = !!query.error.value || !!page.value?.missing.length
+    if (!document.hidden && (isIncomplete || Date.now() - query.at.value > MAX_AGE_MS)) void query.refresh()
+  })
 
   /** A newer server may know kinds that this client cannot show. */
   const listed = computed(() => page.value?.items.filter(todo => todo.kind in KINDS) ?? [])

@@ -1,0 +1,147 @@
+import { beforeEach, expect, test, vi } from 'vitest'
+import { defineComponent, h, type SetupContext } from 'vue'
+import { refreshAll } from '../src/api/query'
+import { useTodoCount } from '../src/desk/inbox/count'
+import Inbox from '../src/desk/inbox/Inbox.vue'
+import { KINDS } from '../src/desk/inbox/kinds'
+import { byUrgency, groupRows } from '../src/desk/inbox/rows'
+import { wideScreen } from '../src/router/router'
+import { inHours, lateTodo, press, showTodos, todo, type World } from './todos'
+import { waitFor, waitUntil } from './waiting'
+
+vi.mock('../src/desk/Frame.vue', () => ({
+  default: (_: object, { slots }: SetupContext) => h('div', slots.default!()),
+}))
+
+beforeEach(() => {
+  vi.spyOn(wideScreen, 'matches', 'get').mockReturnValue(true)
+  Element.prototype.scrollIntoView = () => {}
+})
+
+const Pane = defineComponent({
+  props: ['todo', 'todos'],
+  emits: ['done'],
+  setup(props, { emit }) {
+    const finish = () => emit('done', '办好了')
+    return () => h('div', [h('textarea'), h('button', { onClick: finish }, props.todos ? '一起办' : '办完')])
+  },
+})
+const loadPane = () => Promise.resolve({ __esModule: true, default: Pane })
+KINDS.topic.pane = KINDS.topic.bulk = loadPane
+
+const topics = (...keys: string[]): World => ({ todos: keys.map(key => todo(key, 'topic')) })
+
+test('rows are grouped by danger, then by the district’s day of their deadline', () => {
+  const now = Date.parse('2026-03-02T10:00:00+08:00')
+  const rows = [
+    todo('undated', 'task'),
+    todo('tomorrow', 'task', { due_at: '2026-03-03T00:30:00+08:00' }),
+    todo('tonight', 'task', { due_at: '2026-03-02T23:30:00+08:00' }),
+    todo('just passed', 'task', { due_at: '2026-03-02T09:59:00+08:00' }),
+    todo('denied', 'triage', { danger: true, danger_denied: true }),
+    todo('possible', 'triage', { danger: true }),
+    todo('certain', 'unsigned', { danger: true, certain: true }),
+  ].sort(byUrgency)
+  expect(groupRows(rows, now).map(({ group, rows }) => `${group}: ${rows.map(row => row.key).join()}`)).toEqual([
+    'danger: certain,possible,denied',
+    'late: just passed',
+    'today: tonight',
+    'later: tomorrow,undated',
+  ])
+})
+
+test('related kinds share a chip, which narrows the rows, and the sidebar has the same total', async () => {
+  const WithCount = defineComponent(() => {
+    const count = useTodoCount()
+    return () => [h(Inbox), h('output', count.value?.waiting)]
+  })
+  const list = showTodos(WithCount, { todos: [lateTodo('a', 'task'), todo('b', 'vote'), todo('c', 'hearing')] })
+  await list.opens('a')
+  expect(list.chips()).toEqual(['全部3', '委托事项1', '议事2'])
+  expect(list.texts('output')).toEqual(['3'])
+  list.click('议事')
+  await list.opens('b')
+  expect([list.rows(), location.hash]).toEqual([['b', 'c'], '#decisions/b'])
+})
+
+test('a long list counts the rows that are not loaded, and loads them on demand', async () => {
+  const todos = Array.from({ length: 60 }, (_, index) => todo(`${index}`, 'task'))
+  const list = showTodos(Inbox, { todos })
+  await list.opens('0')
+  expect([list.chips()[0], list.rows().length]).toEqual(['全部60', 50])
+  list.click('显示更多')
+  await waitFor(() => expect(list.rows()).toHaveLength(60))
+})
+
+test('a link to a chip finds its rows beyond the first page of all', async () => {
+  const todos = [...Array.from({ length: 60 }, (_, index) => lateTodo(`${index}`, 'task')), todo('last', 'vote')]
+  await showTodos(Inbox, { todos }, '#vote/last').opens('last')
+})
+
+test('a missing service is named in plain words, and the list does not claim that all is done', async () => {
+  const { page } = showTodos(Inbox, { todos: [], missing: ['dispatch'] })
+  await waitFor(() => expect(page.textContent).toContain('工单和审批暂时读不到'))
+  expect(page.textContent).not.toMatch(/dispatch|都办完了/)
+})
+
+test('the next row opens when one is done, and after the last the one above it', async () => {
+  const world = topics('a', 'b', 'c')
+  const list = showTodos(Inbox, world)
+  await list.opens('a')
+  await press('j')
+  for (const next of ['c', 'a']) {
+    await waitUntil(() => list.page.querySelector('textarea'))
+    world.todos = world.todos.filter(each => each.key !== list.current())
+    list.click('办完')
+    await list.opens(next)
+  }
+  expect(list.page.textContent).toContain('办好了')
+})
+
+test('a refresh neither moves the selection nor drops what is typed, even if the row has gone', async () => {
+  const world = topics('a', 'b')
+  const list = showTodos(Inbox, world)
+  const field = await waitUntil(() => list.page.querySelector('textarea'))
+  world.todos = [lateTodo('new', 'topic'), todo('b', 'topic')]
+  refreshAll()
+  await waitFor(() => expect(list.rows()).toEqual(['new', 'b']))
+  expect(list.page.querySelector('textarea')).toBe(field)
+  expect(list.page.textContent).toContain('已不在待办里')
+})
+
+test('ticked rows are of one kind, and are finished together', async () => {
+  const list = showTodos(Inbox, { todos: [...topics('a', 'b').todos, todo('c', 'task', { due_at: inHours(99) })] })
+  await list.opens('c')
+  await press('x', 'j', '*')
+  await waitFor(() => expect(list.page.textContent).toContain('一起办'))
+  expect(list.page.textContent).toContain('已选2件')
+  list.click('一起办')
+  await list.opens('c')
+})
+
+test('a kind without a pane leads to its page with Enter', async () => {
+  await showTodos(Inbox, { todos: [todo('h', 'hearing')] }).opens('h')
+  await press('Enter')
+  expect(location.pathname + location.hash).toBe('/desk/decisions#hearing-h')
+})
+
+test('a link opens the row of its order', async () => {
+  const todos = [todo('a', 'topic'), todo('b', 'topic', { order_id: 'order' })]
+  await showTodos(Inbox, { todos }, '#all/order').opens('b')
+})
+
+test('a link to a matter that is not listed leads to its own page', async () => {
+  showTodos(Inbox, topics('a'), '#visit/old')
+  await waitFor(() => expect(location.pathname).toBe('/cases/old'))
+})
+
+test('a reload keeps the open row, and stays in the list if that row is done', async () => {
+  const first = showTodos(Inbox, topics('a', 'b'))
+  await first.opens('a')
+  await press('j')
+  first.unmount()
+  const second = showTodos(Inbox, topics('a', 'b'), location.hash, history.state as object)
+  await second.opens('b')
+  second.unmount()
+  await showTodos(Inbox, topics('a'), location.hash, history.state as object).opens('a')
+})

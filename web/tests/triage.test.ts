@@ -1,0 +1,91 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { h, type SetupContext } from 'vue'
+import { refreshAll } from '../src/api/query'
+import { pendingDecisions, undo } from '../src/case/centre/triageDecisions'
+import Triage from '../src/desk/triage/Triage.vue'
+import { wideScreen } from '../src/router/router'
+import { inHours, lateTodo, press, showTodos, todo } from './todos'
+import { waitFor } from './waiting'
+
+vi.mock('../src/desk/Frame.vue', () => ({
+  default: (_: object, { slots }: SetupContext) => h('div', slots.default!()),
+}))
+
+beforeEach(() => {
+  vi.spyOn(wideScreen, 'matches', 'get').mockReturnValue(true)
+  Element.prototype.scrollIntoView = () => {}
+})
+afterEach(() => {
+  while (undo().length);
+})
+
+const report = (id: string, dueInHours: number, more: object = {}) => ({
+  case_id: id,
+  number: id,
+  excerpt: id,
+  version: 1,
+  reported_at: inHours(-1),
+  due_at: inHours(dueInHours),
+  suggestions: [1, 2].map(rank => ({ category: `${id}${rank}`, share: 0.5 })),
+  ...more,
+})
+const decided = () => [...pendingDecisions.values()].map(({ body }) => (body as { category: string }).category)
+
+test('quick keys classify one report each, past the late orders between them', async () => {
+  const todos = [lateTodo('order', 'task', 9), lateTodo('between', 'task', 2), todo('a', 'triage')]
+  const list = showTodos(Triage, { todos, reports: [report('a', -3), report('b', 1), report('c', 2)] })
+  await list.opens('a')
+  expect(list.rows()).toEqual(['order', 'a', 'between', 'b', 'c'])
+  await press('1', '2')
+  expect(decided()).toEqual(['a1', 'b2'])
+  expect([list.current(), ...list.chips()]).toEqual(['c', '全部3', '分类1', '委托事项2'])
+})
+
+test('after the last report no other kind opens, which a surplus key would hit', async () => {
+  const list = showTodos(Triage, { todos: [lateTodo('other', 'task')], reports: [report('a', 1)] })
+  await list.opens('a')
+  await press('1', '1')
+  expect([decided(), list.current()]).toEqual([['a1'], undefined])
+  await press('j')
+  expect(list.current()).toBe('other')
+})
+
+test('undo brings the report back, opens it and counts it', async () => {
+  const list = showTodos(Triage, { todos: [], reports: [report('a', 1), report('b', 2)] })
+  await list.opens('a')
+  await press('1', 'z')
+  expect([decided(), list.current(), list.chips()[0]]).toEqual([[], 'a', '全部2'])
+})
+
+test('a key does not hit the next report when a colleague has taken the open one', async () => {
+  const world = { todos: [], reports: [report('a', 1), report('b', 2)] }
+  const list = showTodos(Triage, world)
+  await list.opens('a')
+  world.reports.shift()
+  refreshAll()
+  await waitFor(() => expect(list.rows()).toEqual(['b']))
+  await press('1')
+  expect([decided(), list.current()]).toEqual([[], 'b'])
+})
+
+test('one key decides the ticked reports, and no row of another kind', async () => {
+  const list = showTodos(Triage, { todos: [lateTodo('other', 'task')], reports: [report('a', 1), report('b', 2)] })
+  await list.opens('a')
+  await press('*', '1')
+  expect([decided(), list.rows()]).toEqual([['a1', 'a1'], ['other']])
+})
+
+test('a report with a recording opens first, and is listed once', async () => {
+  const todos = [todo('spoken', 'triage', { also: ['unheard'] })]
+  const list = showTodos(Triage, { todos, reports: [report('typed', 1), report('spoken', 2)] })
+  await list.opens('spoken')
+  expect(list.rows()).toEqual(['typed', 'spoken'])
+})
+
+test('the next report is not a possible danger while a certain one waits above it', async () => {
+  const reports = [true, false, false].map((certain, id) => report(`${id}`, id, { danger: true, certain }))
+  const list = showTodos(Triage, { todos: [], reports })
+  await list.opens('0')
+  await press('j', '1')
+  expect(list.current()).toBe('0')
+})
