@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { nextTick } from 'vue'
-import UpdatePane from '../src/desk/updates/UpdatePane.vue'
+import UpdateReview from '../src/desk/updates/UpdateReview.vue'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor, waitUntil } from './waiting'
@@ -14,7 +14,7 @@ function openPane(changes = {}) {
   const details = { kind: 'move_in', household: 'h', on: '2026-03-01', name: '周晓峰', birthday: '1998-05-12' }
   const update = { update_id: 'u', state: 'waiting', details, submitted_at: AT, due_at: AT, matches: [], ...changes }
   const page = document.createElement('div')
-  mount(page, UpdatePane, { update })
+  mount(page, UpdateReview, { update })
   const sent = () => server.received.filter(({ path }) => path.endsWith('/confirmation')).map(({ body }) => body)
   return { page, sent, button: page.querySelector<HTMLButtonElement>('.main')! }
 }

@@ -6,13 +6,9 @@ import HolderLink from './HolderLink.vue'
 import PhoneChange from './PhoneChange.vue'
 import { t } from './words'
 
-/** Lists the district's phone number changes that await confirmation, or were made close to a vote. */
-const { only } = defineProps<{ only: 'pending' | 'near_vote' }>()
-const changesQuery = useListQuery(
-  () => url('/phones/changes', { pending: only === 'pending', near_vote: only === 'near_vote' }),
-  undefined,
-  { isPrivate: true },
-)
+/** Lists the changes of phone numbers in the district; with `nearVote`, those made close to a vote. */
+const { nearVote } = defineProps<{ nearVote: boolean }>()
+const changesQuery = useListQuery(() => url('/phones/changes', { near_vote: nearVote }), undefined, { isPrivate: true })
 </script>
 
 <template>

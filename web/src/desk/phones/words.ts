@@ -1,10 +1,13 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
-  title: '号码核实',
-  lists: { pending: '待核实', near_vote: '表决前后变更', shared: '多户共用' },
+  title: '号码变更',
+  toConfirm: '待核实的手机号',
+  toConfirmHow: '社区新填或更换的手机号，核实前看不到此前的保密件，也不能在近期的表决中网上投票。',
+  check: '核实',
+  lists: { all: '全部变更', near_vote: '表决前后变更', shared: '多户共用' },
   about: {
-    pending: '社区新填或更换的手机号，核实前看不到此前的保密件，也不能在近期的表决中网上投票。点姓名核实。',
+    all: '工作人员为已登记的居民新填、更换或删除的手机号。',
     near_vote: '编制名册前30天起变更过的号码，包括事后改回的。请留意同一人经手多次的情况。',
     shared: '同一个号码登记在几户名下。可能是子女替父母留的，也可能有人冒用。',
   },
@@ -28,10 +31,13 @@ const zh = {
 
 const en: typeof zh = {
   title: 'Phone numbers',
-  lists: { pending: 'To confirm', near_vote: 'Changed around a vote', shared: 'Several households' },
+  toConfirm: 'Phone numbers to confirm',
+  toConfirmHow:
+    'Until it is confirmed, a number that a community has added or changed opens no earlier confidential report and casts no online ballot in a vote held around that time.',
+  check: 'Check',
+  lists: { all: 'All changes', near_vote: 'Changed around a vote', shared: 'Several households' },
   about: {
-    pending:
-      'Until it is confirmed, a number that a community has added or changed opens no earlier confidential report and casts no online ballot in a vote held around that time. Choose a name to confirm it.',
+    all: 'Numbers that staff have added, changed or removed for residents who were already on record.',
     near_vote:
       'Numbers changed from 30 days before a roll was compiled, even if changed back. Look for many changes by one member of staff.',
     shared: 'One number for several households may be a relative’s, or somebody may be acting in their names.',

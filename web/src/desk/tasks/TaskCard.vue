@@ -1,22 +1,16 @@
 <script setup lang="ts">
 import { useAction } from '../../api/action'
-import { api, download } from '../../api/client'
-import { useQuery } from '../../api/query'
+import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import type { EntryView, OwnTask, TaskCounts } from '../../api/types'
-import DistrictPhones from '../../district/DistrictPhones.vue'
+import type { EntryView, OwnTask } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import { hasRole } from '../../session/session'
-import { localDay } from '../../time/calendar'
-import { formatDateTime, formatFullDate } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import Tag from '../../ui/Tag.vue'
-import { nameOf } from '../../words/words'
 import { toTable } from '../lists/columns'
 import { exportTable } from '../lists/exporting'
-import { formatYuan } from '../money'
-import CountList from './CountList.vue'
-import { countsOf, describeRequest, historyOf, hasOpenRelease, stepsOf, type TaskStep } from './task'
+import { hasOpenRelease, stepsOf, type TaskStep } from './task'
+import TaskDetails from './TaskDetails.vue'
+import TaskState from './TaskState.vue'
 import { t } from './words'
 
 /** A task with its history and the user's next steps. */
@@ -25,7 +19,6 @@ defineEmits<{ step: [step: TaskStep] }>()
 
 const LIST_TIMEOUT_S = 40
 const saving = useAction()
-const isPast = (day: string) => day < localDay()
 
 const saveNames = () =>
   saving.run(async () => {
@@ -36,21 +29,6 @@ const saveNames = () =>
     )
     await exportTable(nameOfCode(props.task.community), headings, rows)
   })
-const saveCounts = (counts: TaskCounts) =>
-  saving.run(() => {
-    const cells = countsOf(counts, props.task)
-    const community = nameOfCode(props.task.community)
-    return exportTable(
-      community,
-      [t.community, ...cells.map(([label]) => label)],
-      [[community, ...cells.map(([, count]) => count)]],
-    )
-  })
-const saveFile = (media_id: string, name: string) =>
-  saving.run(() =>
-    download(url('/tasks/{task_id}/media/{media_id}', { task_id: props.task.task_id, media_id }), {}, name),
-  )
-const catalogue = props.task.request?.people?.service ? useQuery(() => '/catalogue').data : null
 </script>
 
 <template>
@@ -58,13 +36,7 @@ const catalogue = props.task.request?.people?.service ? useQuery(() => '/catalog
     <div class="wrap apart">
       <p class="text">
         {{ task.text }}
-        <Tag v-if="task.withdrawn_at" tone="wait">{{ t.withdrawn }}</Tag>
-        <Tag v-else-if="task.done_at" tone="good">{{ t.taskDone }}</Tag>
-        <Tag v-else-if="task.rule_by" :tone="isPast(task.rule_by) ? 'late' : 'wait'">
-          {{ (isPast(task.rule_by) ? t.rulingLate : t.disputed)(formatFullDate(task.rule_by)) }}
-        </Tag>
-        <Tag v-else-if="task.paused" tone="late">{{ t.paused }}</Tag>
-        <Tag v-else-if="isPast(task.due_on)" tone="late">{{ t.taskOverdue }}</Tag>
+        <TaskState :task="task" />
       </p>
       <div class="wrap">
         <a v-if="task.canvass_id && hasRole('clerk')" class="button" :href="`/desk/canvasses#${task.canvass_id}`">
@@ -90,35 +62,8 @@ const catalogue = props.task.request?.people?.service ? useQuery(() => '/catalog
         </button>
       </div>
     </div>
-    <p class="soft">
-      {{ nameOfCode(task.department) }} → {{ nameOfCode(task.community) }} · {{ item && nameOf(item) }} · {{ t.dueOn }}
-      {{ formatFullDate(task.due_on) }} · {{ t.amount }} {{ formatYuan(task.funding_fen) }}
-    </p>
-    <p v-if="task.disputed_at && !forDistrict">
-      {{ t.meanwhile }}
-      <DistrictPhones />
-    </p>
-    <p v-if="task.request">{{ describeRequest(task.request, catalogue?.items) }}</p>
-    <div v-for="({ at, labels, text, report }, index) in historyOf(task)" :key="index" class="line">
-      <p class="soft">{{ [formatDateTime(at), ...labels].join(' · ') }}</p>
-      <p v-if="text">{{ text }}</p>
-      <CountList v-if="report?.counts" :counts="report.counts" :task="task" />
-      <div v-if="report" class="wrap">
-        <button v-if="report.counts" type="button" class="button plain" @click="saveCounts(report.counts)">
-          {{ t.exportCounts }}
-        </button>
-        <button
-          v-for="({ media_id }, position) in report.evidence"
-          :key="media_id"
-          type="button"
-          class="button plain"
-          @click="saveFile(media_id, t.file(position + 1))"
-        >
-          {{ t.file(position + 1) }}
-        </button>
-      </div>
-    </div>
     <ErrorMessage v-if="saving.error" :error="saving.error" />
+    <TaskDetails :task="task" :item="item" :for-district="forDistrict" />
   </li>
 </template>
 
@@ -128,10 +73,5 @@ li {
 }
 .text {
   flex: 1 1 20rem;
-}
-.line {
-  padding-left: var(--gap-3);
-  border-left: 3px solid var(--line);
-  white-space: pre-line;
 }
 </style>

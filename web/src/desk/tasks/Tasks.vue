@@ -5,31 +5,14 @@ import type { OwnTask } from '../../api/types'
 import { account, hasRole } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
-import { nameOf } from '../../words/words'
-import CheckForm from './CheckForm.vue'
-import ConfirmForm from './ConfirmForm.vue'
-import DisputeForm from './DisputeForm.vue'
 import ProposalForm from './ProposalForm.vue'
-import ReleaseForm from './ReleaseForm.vue'
-import ReopenForm from './ReopenForm.vue'
-import ReportForm from './ReportForm.vue'
-import RulingForm from './RulingForm.vue'
 import TaskCard from './TaskCard.vue'
 import { type TaskStep } from './task'
+import TaskStepForm from './TaskStepForm.vue'
 import { t } from './words'
 
 // 委托事项: the tasks of the user's department or community, and for the district the disputed ones.
 
-const FORMS = {
-  dispute: DisputeForm,
-  rule: RulingForm,
-  correct: RulingForm,
-  start: CheckForm,
-  restart: CheckForm,
-  release: ReleaseForm,
-  reportDone: ReportForm,
-  notDone: ReopenForm,
-}
 const ownDepartment = account.value?.department ?? ''
 const hasOwnTasks = ['department', 'committee', 'clerk'].some(hasRole)
 // One account can both give tasks and rule on them.
@@ -46,9 +29,6 @@ const ownItems = computed(
 const isProposing = ref(false)
 const opened = shallowRef<{ step: TaskStep; task: OwnTask } | null>(null)
 const itemOf = (task: OwnTask) => entryList.value?.items.find(({ code }) => code === task.item)
-const claimedItem = computed(() =>
-  opened.value && ['dispute', 'rule', 'correct'].includes(opened.value.step) ? itemOf(opened.value.task) : undefined,
-)
 
 function onDone() {
   isProposing.value = false
@@ -92,17 +72,7 @@ function onDone() {
     <Sheet :model-value="!!opened" :title="opened ? t[opened.step] : ''" @update:model-value="opened = null">
       <div v-if="opened" class="stack">
         <p class="soft">{{ opened.task.text }}</p>
-        <div v-if="claimedItem">
-          <p>{{ t.claimed(nameOf(claimedItem)) }}</p>
-          <p v-if="claimedItem.basis" class="soft">{{ t.basis(claimedItem.basis) }}</p>
-        </div>
-        <ConfirmForm
-          v-if="opened.step === 'retract' || opened.step === 'revoke'"
-          :task="opened.task"
-          :step="opened.step"
-          @done="onDone"
-        />
-        <component :is="FORMS[opened.step]" v-else :task="opened.task" @done="onDone" />
+        <TaskStepForm :task="opened.task" :step="opened.step" :item="itemOf(opened.task)" @done="onDone" />
       </div>
     </Sheet>
   </div>

@@ -1,185 +1,28 @@
 <script setup lang="ts">
-import { computed, nextTick, onScopeDispose, ref } from 'vue'
-import { useAction } from '../../api/action'
-import { api } from '../../api/client'
+import { computed } from 'vue'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
-import type { RegisterUpdateReceipt, RegisterUpdateView } from '../../api/types'
-import { t as facts } from '../../care/facts/words'
-import {
-  describeDetails,
-  describeNeeds,
-  isArrival,
-  isOfHousehold,
-  joinParts,
-  listHouseholdRows,
-  updateTitle,
-  useDoor,
-} from '../../care/updates/updates'
+import type { Todo } from '../../api/types'
 import { t } from '../../care/updates/words'
-import { t as care } from '../../care/words'
-import ChoiceField from '../../forms/ChoiceField.vue'
-import { formatDateTime, formatFullDate } from '../../time/format'
-import ErrorMessage from '../../ui/ErrorMessage.vue'
-import KeyCap from '../../ui/KeyCap.vue'
-import { useKeys } from '../../ui/keys'
-import { localized } from '../../words/words'
-import DetailList from '../queue/DetailList.vue'
-import DecisionForm from './DecisionForm.vue'
+import Listing from '../../ui/Listing.vue'
+import UpdateReview from './UpdateReview.vue'
 
-/** One update beside what is on record, with the clerk's steps. Its parent mounts it anew for each state. */
-const { update } = defineProps<{ update: RegisterUpdateView }>()
-const emit = defineEmits<{ settled: [message: string] }>()
+/** 居民变动: loads an update that waits for the clerk. */
+const { todo } = defineProps<{ todo: Todo }>()
+const emit = defineEmits<{ done: [message: string] }>()
 
-const door = useDoor(() => update.details.household).data
-const pane = ref<HTMLElement>()
-const step = ref<'correct' | 'decline' | 'undo'>()
-const confirming = useAction()
-
-/** The next update appears at once, and a second press must not confirm it unread. */
-const READING_MS = 500
-const isReady = ref(false)
-const timer = setTimeout(() => (isReady.value = true), READING_MS)
-onScopeDispose(() => clearTimeout(timer))
-
-const ANOTHER = 'another'
-const choice = ref('')
-const matches = computed(() =>
-  update.matches.map(({ person_id, address, has_left, phone }) => ({
-    value: person_id,
-    label: joinParts(address ? localized(address) : t.elsewhere, has_left && t.hasLeft, phone),
-  })),
-)
-const choices = computed(() => [
-  ...matches.value.map(({ value, label }) => ({ value, label: joinParts(t.samePerson, label) })),
-  { value: ANOTHER, label: t.anotherPerson },
-])
-
-const rows = computed((): [string, string | null | undefined][] => {
-  const { details, original, settled_at: settledAt } = update
-  const residents = door.value?.items.map(({ name, age }) => care.person(name, age))
-  return [
-    [t.on, formatFullDate(details.on)],
-    [t.birthday, details.birthday && formatFullDate(details.birthday)],
-    [t.idNumber, details.id_number],
-    [t.phone, details.phone],
-    [t.relation, care.relations[details.relation ?? '']],
-    [facts.fields.tenure, details.tenure && facts.options.tenure[details.tenure]],
-    [facts.careNeeds, describeNeeds(details.needs)],
-    ...listHouseholdRows(update),
-    [t.note, details.note],
-    [t.movesFrom, update.needs_choice ? null : matches.value[0]?.label],
-    [t.onRecord, residents && (residents.join(facts.separator) || t.nobody)],
-    [
-      t.submitted,
-      joinParts(update.is_question ? t.byRegister : update.submitted_by, formatDateTime(update.submitted_at)),
-    ],
-    [t.original, original && joinParts(updateTitle(original), describeDetails(original))],
-    [
-      t.states[update.state],
-      settledAt ? joinParts(update.settled_by, formatDateTime(settledAt)) : t.due(formatDateTime(update.due_at)),
-    ],
-    [t.reason, update.reason],
-  ]
-})
-const obstacle = computed(() => {
-  const { kind, birthday, person_id, stays_in_district, destination, owners } = update.details
-  if (update.is_question) return t.questions[kind] ?? ''
-  if (update.person_status) return t.overtaken[update.person_status] ?? ''
-  if (stays_in_district && !destination) return t.needsDestination
-  if (kind === 'sale' && !owners?.length) return t.needsOwner
-  if (update.needs_choice && !choice.value) return t.needsChoice
-  if (isArrival(kind)) return birthday ? '' : t.needsBirthday
-  return person_id || isOfHousehold(kind) ? '' : t.needsPerson
-})
-
-function onDone({ state }: RegisterUpdateReceipt) {
-  // A correction that finds namesakes leaves the update waiting.
-  if (state === 'waiting') {
-    step.value = undefined
-    choice.value = ''
-  }
-  emit('settled', joinParts(t.states[state], updateTitle(update.details)))
-}
-
-async function confirmUpdate() {
-  if (!isReady.value || step.value || obstacle.value) return
-  const body = choice.value === ANOTHER ? { is_another_person: true } : { same_as: choice.value || null }
-  await confirming.run(async () =>
-    onDone(await api.post(url('/register-updates/{update_id}/confirmation', update), body)),
-  )
-}
-
-async function begin(next: typeof step.value) {
-  step.value = next
-  await nextTick()
-  pane.value?.querySelector('input')?.focus()
-}
-
-if (update.state === 'waiting')
-  useKeys([
-    { keys: ['y'], name: () => t.confirm, handler: () => void confirmUpdate() },
-    { keys: ['e'], name: () => t.correct, handler: () => void begin('correct') },
-    { keys: ['n'], name: () => t.decline, handler: () => void begin('decline') },
-  ])
+const query = useQuery(() => url('/register-updates', { update_id: todo.subject_id }), { isPrivate: true })
+const update = computed(() => query.data.value?.items[0])
 </script>
 
 <template>
-  <article ref="pane" class="stack">
-    <header>
-      <h2>{{ updateTitle(update.details) }}</h2>
-      <a :href="`/people#${update.details.person_id ?? update.details.household}`">{{ localized(update.address) }}</a>
-    </header>
-    <DetailList :items="rows" />
-    <DecisionForm v-if="step" :key="step" :update="update" :step="step" @done="onDone" @cancel="step = undefined" />
-    <template v-else-if="update.state === 'waiting'">
-      <ChoiceField
-        v-if="update.needs_choice"
-        v-model="choice"
-        name="same_as"
-        :label="t.namesakes"
-        :options="choices"
-        list
-        required
-      />
-      <p v-if="update.details.kind === 'vacancy' && door?.items.length" class="card">
-        {{ t.stayOnRecord(door.items.length) }}
-      </p>
-      <p>{{ obstacle || t.effects[update.details.kind] }}</p>
-      <ErrorMessage :error="confirming.error" />
-      <div class="wrap">
-        <button
-          v-if="!update.is_question"
-          type="button"
-          class="button main"
-          :disabled="!isReady || confirming.busy || !!obstacle"
-          @click="confirmUpdate"
-        >
-          {{ t.confirm }}
-          <KeyCap of="y" />
-        </button>
-        <button type="button" class="button" :class="{ main: update.is_question }" @click="begin('correct')">
-          {{ update.is_question ? t.answer : t.correct }}
-          <KeyCap of="e" />
-        </button>
-        <button type="button" class="button" @click="begin('decline')">
-          {{ t.decline }}
-          <KeyCap of="n" />
-        </button>
-      </div>
-    </template>
-    <div v-else-if="update.state === 'confirmed'" class="wrap">
-      <button type="button" class="button" @click="begin('undo')">{{ t.undo }}</button>
-    </div>
-  </article>
+  <Listing :query="query" :empty="!update" :empty-text="t.gone">
+    <UpdateReview
+      v-if="update"
+      :key="update.state"
+      :update="update"
+      @corrected="query.refresh"
+      @settled="emit('done', $event)"
+    />
+  </Listing>
 </template>
-
-<style scoped>
-article {
-  max-width: 44rem;
-  margin: 0 auto;
-  padding: var(--gap-6) var(--gap-4);
-}
-.wrap .button {
-  width: auto;
-}
-</style>
