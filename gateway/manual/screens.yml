@@ -25,7 +25,7 @@
 /desk/window: { clerk: clerk#the-one-window, others: hotline#taking-a-call }
 /desk/applications: clerk#applications
 /desk/conference: { committee: committee#the-joint-conference, others: dispatcher#the-joint-conference }
-/desk/urging: { inspector: head#supervising-a-case, others: dispatcher#urging-and-supervising }
+/desk/supervision: { inspector: head#supervising-a-case, others: dispatcher#urging-and-supervising }
 /desk/organisation:
   committee: committee#tasks-from-departments
   department: department#tasks-for-a-committee
@@ -50,7 +50,6 @@
 /data: resident#messages-and-your-data
 /today: grid-worker#planning-the-day
 /checks: grid-worker#checking-a-result
-/desk/checks: grid-worker#checking-a-result
 /diary: grid-worker#visits-and-the-diary
 /diary/:id: grid-worker#visits-and-the-diary
 /disputes/:id: { grid_worker: grid-worker#settling-a-quarrel, others: clerk#mediation }
@@ -63,7 +62,6 @@
 /watches/:id: grid-worker#neighbour-watch
 /lists: clerk#making-a-list
 /cards: grid-worker#printing-service-cards
-/desk/visits: clerk#return-visits
 /people: clerk#keeping-the-register
 /desk/imports: clerk#importing-residents
 /desk/papers: clerk#paper-ballots
@@ -86,21 +84,18 @@
 /desk/phones: head#changed-phone-numbers
 /desk/automatic: dispatcher#automatic-dispatch
 /desk/incidents: incident#the-page
-/desk/approvals: dispatcher#returns-extensions-and-suspensions
 /desk/announcements: { dispatcher: dispatcher#announcements, others: committee#announcements }
 /desk/duty-list: dispatcher#duty-list
 /desk/danger-rules: dispatcher#danger-rules
 /orders: department#find-an-order
 /desk/orders: department#find-an-order
 /orders/:id: department#sign-or-return
-/desk/archive: archivist#archiving
 /cockpit: head#how-things-stand
 /cockpit/wall: head#how-things-stand
 /cockpit/review: head#the-monday-meeting
 /cockpit/recurring: head#recurring-problems
 /desk/setup: operator#going-live
 /accounts: operator#accounts
-/desk/updates: clerk#confirming-updates
 /desk/grids: operator#cover-for-a-grid
 /reference: operator#reference-data
 /desk/buildings: operator#reference-data

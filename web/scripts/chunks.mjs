@@ -84,7 +84,7 @@ const GROUPS = {
   deadlines: ['case/queue/CaseHold.vue', 'case/queue/due.ts'],
   caseParts: ['case/incident/state.ts', 'case/names.ts', 'case/pictures.ts', 'case/words.ts'],
   desks: ['desk/Frame.vue', 'desk/Panes.vue', 'desk/Rows.vue', 'desk/cases/address.ts'],
-  queues: ['desk/queue/DetailList.vue', 'desk/queue/Filters.vue', 'desk/queue/Queue.vue', 'desk/queue/queue.ts'],
+  queues: ['desk/queue/Queue.vue', 'desk/queue/queue.ts'],
   caseSearch: ['desk/cases/CaseSearch.vue', 'desk/cases/StatusLabel.vue', 'desk/cases/selection.ts'],
 }
 

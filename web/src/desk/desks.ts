@@ -32,12 +32,6 @@ const SECTIONS: Record<SectionName, readonly Desk[]> = {
       roles: [...CASE_READERS, 'hotline'],
       page: () => (hasRole('dispatcher') ? import('./triage/Triage.vue') : import('./inbox/Inbox.vue')),
     },
-
-    { to: '/desk/approvals', page: () => import('./approvals/Approvals.vue') },
-    { to: '/desk/visits', page: () => import('./visits/Visits.vue') },
-    { to: '/desk/checks', page: () => import('./visits/Checks.vue') },
-    { to: '/desk/archive', page: () => import('./archive/Archive.vue') },
-    { to: '/desk/updates', page: () => import('./updates/Updates.vue') },
   ],
   intake: [
     { name: 'window', to: '/desk/window', roles: ['clerk', 'hotline'], page: () => import('./window/Window.vue') },
@@ -61,7 +55,7 @@ const SECTIONS: Record<SectionName, readonly Desk[]> = {
       roles: [...COMMUNITY, 'department'],
       page: () => import('./orders/Orders.vue'),
     },
-    { name: 'urging', to: '/desk/urging', roles: CENTRE, page: () => import('./urging/Urging.vue') },
+    { name: 'supervision', to: '/desk/supervision', roles: CENTRE, page: () => import('./urging/Supervision.vue') },
     {
       name: 'conference',
       to: '/desk/conference',

@@ -1,3 +1,4 @@
+import { hasRole } from '../session/session'
 import { caseTableUrl } from './cases/address'
 
 /** Lead to a chip of the inbox, and to the row that the old address names. */
@@ -6,13 +7,20 @@ const toPage = (path: string) => (hash: string) => path + (hash && `#${hash}`)
 
 /** Addresses that sent messages and bookmarks still have. Each function takes the old address's hash. */
 const MOVED: Record<string, (hash: string) => string> = {
+  '/desk/approvals': toInbox('approval'),
+  '/desk/archive': toInbox('archive'),
   '/desk/calls': toPage('/desk/window'),
+  '/desk/checks': toInbox('check'),
   '/desk/community#notices': () => '/desk/announcements',
   '/desk/community#report': () => '/desk/public-reports',
   '/desk/handed': () => caseTableUrl({ handed_over: true, sort: 'due' }),
+  '/desk/phones#pending': () => '/desk#phone',
   '/desk/recurring': toPage('/cockpit/recurring'),
   '/desk/report': toPage('/cockpit/review'),
   '/desk/triage': toInbox('triage'),
+  '/desk/updates': toInbox('register_update'),
+  '/desk/urging': hash => (hasRole('dispatcher') ? toInbox('overdue') : toPage('/desk/supervision'))(hash),
+  '/desk/visits': toInbox('visit'),
   '/reference#buildings': () => '/desk/buildings',
 }
 

@@ -37,7 +37,7 @@ async function openMessage(message: MessageView) {
     return navigate(`/${receipts.length ? 'votes' : 'recount'}/${message.vote_id}`)
   }
   if (message.vote_id && hasRole('resident')) return navigate(`/votes/${message.vote_id}`)
-  if (message.template.startsWith('update.')) return navigate(hasRole('clerk') ? '/desk/updates' : '/residents')
+  if (message.template.startsWith('update.')) return navigate(hasRole('clerk') ? '/desk#register_update' : '/residents')
   if (message.template === 'week.figures') return navigate('/cockpit/review')
   if (message.template.startsWith('care.')) return navigate('/today')
   if (message.template.startsWith('team.')) return navigate('/volunteers')

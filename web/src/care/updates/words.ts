@@ -56,7 +56,6 @@ const zh = {
   hasLeft: '已迁出',
   elsewhere: '住址不在本社区',
   needsChoice: '请先问清是不是同一人。是同一人的，原登记会迁到这一户，并改用所填号码。',
-  next: '下一条／上一条',
   late: '已超期',
   needsPerson: '这个姓名对不上这一户的登记，请点“更正”选人，或退回。',
   stayOnRecord: (people: number): string =>
@@ -214,7 +213,6 @@ const en: typeof zh = {
   hasLeft: 'moved out',
   elsewhere: 'No address in this community',
   needsChoice: 'Ask whether it is the same person. If so, their record moves here and takes these numbers.',
-  next: 'Next / previous',
   late: 'Overdue',
   needsPerson: 'The name does not identify anybody here. Correct it, or decline.',
   stayOnRecord: people =>

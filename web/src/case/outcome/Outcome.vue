@@ -8,7 +8,7 @@ import SharedResult from './SharedResult.vue'
 import { t } from './words'
 
 /** On a merged case, the result and its reporter's answer. On a main case, the form for that result. */
-const props = defineProps<{ view: CaseView }>()
+const props = defineProps<{ view: CaseView; readOnly?: boolean }>()
 
 const { data: outcome, refresh } = useQuery(() => url('/cases/{case_id}/outcome', props.view))
 watch(
@@ -25,6 +25,11 @@ watch(
   />
   <section v-else-if="outcome?.finished_at" class="card stack" :aria-label="t.title">
     <h2>{{ t.title }}</h2>
-    <OutcomeAnswer :case-id="view.case_id" :outcome="outcome" :is-own="!!view.mine" :has-caller="!view.anonymous" />
+    <OutcomeAnswer
+      :case-id="view.case_id"
+      :outcome="readOnly ? { ...outcome, actions: [] } : outcome"
+      :is-own="!!view.mine"
+      :has-caller="!view.anonymous"
+    />
   </section>
 </template>

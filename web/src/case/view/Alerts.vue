@@ -24,7 +24,8 @@ const IncidentCard = defineAsyncComponent(() => import('../../incident/IncidentC
 const IncidentUpdates = defineAsyncComponent(() => import('../incident/Updates.vue'))
 const Outcome = defineAsyncComponent(() => import('../outcome/Outcome.vue'))
 
-const { view, order, subject, caseId, names, entries, timelineLines, text, advice, isPhone } = useCase()
+const { view, order, subject, caseId, names, entries, timelineLines, text, advice, isPhone, isOutcomeAskedInBar } =
+  useCase()
 const { isDanger, isResponder, isLead, hasDangerBanner, canSupervise } = useCase()
 
 const mayBeDanger = computed(() => !!view.value && isPossibleDanger(view.value))
@@ -102,5 +103,5 @@ watchEffect(async () => {
     :id="caseId"
     :is-answered="isAnswered(view)"
   />
-  <Outcome v-if="view && (view.master_id || view.merged_count)" :view="view" />
+  <Outcome v-if="view && (view.master_id || view.merged_count)" :view="view" :read-only="isOutcomeAskedInBar" />
 </template>

@@ -22,6 +22,7 @@ import { t } from '../words'
 interface CaseProps {
   view: CaseView | null
   order?: DepartmentOrder | undefined
+  without?: string[] | undefined
 }
 
 const TOAST_MS = 4000
@@ -116,6 +117,8 @@ function createState(props: CaseProps, isPhone: boolean) {
     isDanger,
     isResponder: computed(() => isDanger.value && hasRole('grid_worker') && !props.view?.mine),
     hasDangerBanner,
+    /** A pane's bar takes the answer of a merged report's caller. */
+    isOutcomeAskedInBar: computed(() => !!props.without?.includes('answer_outcome')),
     canSupervise,
     /** The order that urging and supervision apply to: the user's own, or the latest. */
     supervisedOrder: computed(() => props.order ?? orders.value[0]),

@@ -3,13 +3,8 @@ import { bilingual } from '../../words/words'
 const zh = {
   title: '审批',
   decided: '已处理，没有要决定的事',
-  nothing: '没有要决定的。部门申请延期、挂起或退回工单时会出现在这里。',
-  views: { all: '全部', approval: '延期和挂起', redirect: '待改派', signature: '超期未签收' } as Record<string, string>,
-  extension: (days: number): string => `延期${days}天`,
-  suspension: '挂起',
   plan: '列入计划',
   redirect: '改派',
-  unsigned: '未签收',
   grant: '同意',
   deny: '不同意',
   redirectTo: (department: string): string => `改派给${department}`,
@@ -17,7 +12,6 @@ const zh = {
   granted: '已同意',
   denied: '已告知部门：不同意',
   redirected: '已改派',
-  recalled: '已收回，请改派。',
   asks: {
     extension: (who: string, days: number): string => `${who}申请延期${days}天`,
     plan: (who: string, day: string): string => `${who}申请列入计划，${day}起办理`,
@@ -35,24 +29,15 @@ const zh = {
   reason: '理由',
   legalBasis: '职责依据',
   suggested: '建议改派',
+  redirectBy: '改派时限',
   askedAt: '申请时间',
 }
 
 const en: typeof zh = {
   title: 'Approvals',
   decided: 'Nothing is left to decide',
-  nothing: 'Nothing to decide. Requests and returned orders appear here.',
-  views: {
-    all: 'Everything',
-    approval: 'Extensions and suspensions',
-    redirect: 'To redirect',
-    signature: 'Not signed in time',
-  },
-  extension: days => `${days} more ${days === 1 ? 'day' : 'days'}`,
-  suspension: 'Suspend',
   plan: 'Make it a plan',
   redirect: 'Redirect',
-  unsigned: 'Not signed',
   grant: 'Grant',
   deny: 'Deny',
   redirectTo: department => `Redirect to ${department}`,
@@ -60,7 +45,6 @@ const en: typeof zh = {
   granted: 'Granted',
   denied: 'Denied. The department is told.',
   redirected: 'Redirected',
-  recalled: 'Recalled. Redirect it next.',
   asks: {
     extension: (who, days) => `${who} asks for ${days} more ${days === 1 ? 'day' : 'days'}`,
     plan: (who, day) => `${who} asks to plan the work for ${day}`,
@@ -75,6 +59,7 @@ const en: typeof zh = {
   reason: 'Reason',
   legalBasis: 'Legal basis',
   suggested: 'Suggested',
+  redirectBy: 'Redirect by',
   askedAt: 'Asked',
 }
 

@@ -1,11 +1,7 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
-  title: '归档',
-  all: '可以归档，最早上报的在前',
-  nothing: '没有可以归档的案件。结案后，上报人满意的立即可以归档，其余的15天后自动归档。',
   archive: (n: number): string => (n === 1 ? '归档' : `归档${n}件`),
-  archiveIt: '归档',
   how: '案件封存后不能再改动。',
   reallyArchive: (n: number): string =>
     `归档${n === 1 ? '这个案件' : `这${n}件案件`}？归档后不能更正，也不能重新办理。`,
@@ -23,12 +19,7 @@ const zh = {
 }
 
 const en: typeof zh = {
-  title: 'Archive',
-  all: 'Ready to archive, oldest first',
-  nothing:
-    'Nothing to archive. Closed cases can be archived at once if the reporter is satisfied; the others archive themselves after 15 days.',
   archive: n => (n === 1 ? 'Archive' : `Archive ${n}`),
-  archiveIt: 'Archive',
   how: 'Archiving seals the case, so that it cannot be changed any more.',
   reallyArchive: n =>
     `Archive ${n === 1 ? 'this case' : `these ${n} cases`}? An archived case cannot be corrected or reopened.`,
@@ -45,5 +36,5 @@ const en: typeof zh = {
   score: 'Score',
 }
 
-/** The texts of the archive's desk. */
+/** The texts of archiving. */
 export const t = bilingual(zh, en)

@@ -22,7 +22,6 @@ const zh = {
   reopen: '恢复排查',
   confirmEnd: (n: number): string => `还有${n}个没完成，结束后汇总表会如实显示。确定结束吗？`,
   overdueHow: '超期的排查由服务中心负责：请安排补查、自己录入结果，或结束排查。',
-  overdueNotice: (title: string, n: number): string => `“${title}”已超期，还有${n}个没完成`,
   enter: '录入或更正结果',
   exportTotals: '导出汇总表',
   exportPremises: '导出场所明细',
@@ -61,7 +60,6 @@ const en: typeof zh = {
   confirmEnd: n => `End it with ${n} not done? The totals will say so.`,
   overdueHow:
     'The service centre answers for an overdue check: arrange the remaining visits, enter their results yourself, or end it.',
-  overdueNotice: (title, n) => `“${title}” is overdue, with ${n} not done`,
   enter: 'Enter or correct results',
   exportTotals: 'Export the totals',
   exportPremises: 'Export the premises',

@@ -1,37 +1,31 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import { errorMessage } from '../../api/action'
 import { callerId } from '../../api/call'
-import { api } from '../../api/client'
-import { useQuery, useListQuery } from '../../api/query'
-import { filteredUrl, url, type Filter } from '../../api/routes'
+import { refreshAll, useQuery, useListQuery } from '../../api/query'
+import { filteredUrl, type Filter } from '../../api/routes'
 import { describeDue } from '../../case/queue/due'
 import DepartmentTools from '../../case/steering/DepartmentTools.vue'
 import { orderBadges } from '../../case/steering/marks'
 import { orderTitle } from '../../district/caseTitle'
 import { laterCycleName } from '../../district/procedures/words'
-import { runConcurrently } from '../../lib/async'
-import { printPage } from '../../print/print'
 import { hasRole } from '../../session/session'
 import { formatRelative } from '../../time/format'
 import { certaintyIfDanger } from '../../ui/danger/certainty'
-import KeyCap from '../../ui/KeyCap.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { named, words } from '../../words/words'
-import Filters from '../queue/Filters.vue'
 import { useQueue, type QueueRow } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
+import Filters from './Filters.vue'
 import OrderPane from './OrderPane.vue'
+import SignButton from './SignButton.vue'
 import { t } from './words'
 
-// 工单: a department's orders by deadline. They can be signed in bulk.
+// 工单: all orders of a department, including its colleagues' and the finished ones.
 
 const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, string>> = {
   open: { order: 'due' },
   mine: { mine: 'true', order: 'due' },
-  late: { overdue: 'true', order: 'due' },
   offered: { state: 'offered', order: 'due' },
-  signed: { state: 'signed', order: 'due' },
   suspended: { state: 'suspended', order: 'due' },
   completed: { state: 'completed' },
   returned: { state: 'returned' },
@@ -47,7 +41,6 @@ const views = computed(() => {
 })
 const filter = ref(FILTERS.open!)
 const search = ref('')
-const searchField = ref<InstanceType<typeof SearchField>>()
 const PAGE_SIZE = 50
 const ordersUrl = () => filteredUrl('/department/orders', search.value ? { q: search.value } : filter.value)
 const ordersQuery = useListQuery(ordersUrl, PAGE_SIZE)
@@ -75,38 +68,14 @@ const rows = computed<QueueRow[]>(() =>
   })),
 )
 
-const queue = useQueue(
-  () => rows.value,
-  [
-    { keys: ['s'], name: () => t.sign, handler: () => void sign() },
-    { keys: ['e'], name: () => t.complete, handler: (): void => void (step.value = 'complete') },
-    { keys: ['p'], name: () => t.print, handler: printPage },
-    { keys: ['/'], name: () => t.find, handler: () => (searchField.value?.$el as HTMLElement).focus() },
-  ],
-  { canPick: true },
-)
-const { selectedKey, checkedKeys, notice, step } = queue
+const queue = useQueue(() => rows.value, { canPick: true })
+const { selectedKey, checkedKeys, notice } = queue
 queue.resetOnChange(() => [search.value, filter.value])
-const idsToSign = computed(() =>
-  (checkedKeys.value.length ? checkedKeys.value : [selectedKey.value]).filter(needsSignature),
-)
 
-async function sign() {
-  const orderIds = idsToSign.value
-  if (!orderIds.length) return
-  const failed = await runConcurrently(orderIds, id =>
-    api.post(url('/department/orders/{order_id}/signature', { order_id: id }), {}),
-  )
-  const [firstError] = failed.values()
-  const signedCount = orderIds.length - failed.size
-  notice.value = [
-    signedCount && t.signed(signedCount),
-    firstError && t.notSigned(failed.size, errorMessage(firstError)),
-  ]
-    .filter(Boolean)
-    .join(' ')
-  checkedKeys.value = [...failed.keys()]
-  await ordersQuery.refresh()
+function onSigned(message: string) {
+  notice.value = message
+  checkedKeys.value = []
+  refreshAll()
 }
 
 /** The next order opens at once, so the list links back to the one just completed. */
@@ -115,7 +84,6 @@ const lastCompletedId = ref('')
 function onDone(message: string) {
   if (message === t.completed) lastCompletedId.value = selectedKey.value
   notice.value = message
-  step.value = ''
   queue.advance()
   void ordersQuery.refresh()
 }
@@ -131,8 +99,8 @@ function onDone(message: string) {
     can-pick
   >
     <template #tools>
-      <SearchField ref="searchField" v-model="search" :label="t.find" />
-      <Filters v-if="!search" v-model="filter" list="department_orders" :views="views" by="community" />
+      <SearchField v-model="search" :label="t.find" />
+      <Filters v-if="!search" v-model="filter" :views="views" />
       <a v-if="hasRole('committee') || hasRole('clerk')" class="button" href="/disputes/new">
         {{ words.recordDispute }}
       </a>
@@ -144,18 +112,8 @@ function onDone(message: string) {
       </p>
     </template>
     <template #bulk>
-      <button type="button" class="button main" :disabled="!idsToSign.length" @click="sign">
-        {{ t.signAll(idsToSign.length) }}
-        <KeyCap of="s" />
-      </button>
+      <SignButton :ids="checkedKeys.filter(needsSignature)" is-bulk @signed="onSigned" />
     </template>
-    <OrderPane
-      v-if="selectedKey"
-      :id="selectedKey"
-      :key="selectedKey"
-      v-model:step="step"
-      @sign="sign"
-      @done="onDone"
-    />
+    <OrderPane v-if="selectedKey" :key="selectedKey" :todo="{ order_id: selectedKey }" @done="onDone" />
   </Queue>
 </template>

@@ -80,7 +80,9 @@ function onChanged(message: string) {
             <p>{{ t.questions[update.details.kind] }}</p>
             <button type="button" class="button" @click="openUpdateId = update.update_id">{{ t.answer }}</button>
           </template>
-          <a v-else-if="update.state === 'waiting'" href="/desk/updates">{{ t.title }}</a>
+          <a v-else-if="update.state === 'waiting'" :href="`/desk#register_update/${update.update_id}`">
+            {{ t.title }}
+          </a>
         </li>
       </ol>
     </Listing>

@@ -18,7 +18,6 @@ import { useKeys } from '../../ui/keys'
 import { nameOf, words } from '../../words/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
-import UpdatesLink from '../updates/UpdatesLink.vue'
 import HomePage from './HomePage.vue'
 import PersonPage from './PersonPage.vue'
 import { findCommunityCode, searchRegister, canEditRegister, canSeeFacts, type SearchResults } from './register'
@@ -177,7 +176,6 @@ useKeys([
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
-        <UpdatesLink v-if="hasRole('clerk')" />
         <a v-if="hasRole('clerk')" class="button" href="/desk/canvasses">{{ canvass.title }}</a>
         <AppForm
           v-if="canEdit"

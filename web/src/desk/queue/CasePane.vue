@@ -37,7 +37,7 @@ const loaded = computed((): Loaded => ({ view: view.value!, order: order.value }
 /** Colleagues see each other's presence at an order only while it is active. */
 const isHeld = computed(() => !order.value || ['offered', 'signed', 'suspended'].includes(order.value.state))
 
-defineExpose({ view, order, refresh: query.refresh })
+defineExpose({ view, order, error: query.error, refresh: query.refresh })
 </script>
 
 <template>

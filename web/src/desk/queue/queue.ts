@@ -21,8 +21,6 @@ export interface QueueState {
   checkedKeys: Ref<string[]>
   /** A confirmation that disappears after a few seconds. */
   notice: Ref<string>
-  /** The action whose form is open. It is cleared when the selection changes. */
-  step: Ref<string>
   choose: (key: string) => void
   toggleChecked: (key: string) => void
   /** Select the next row, after the current one has been dealt with. */
@@ -35,13 +33,11 @@ const NOTICE_MS = 8000
 const wideScreen = matchMedia('(min-width: 60rem)')
 
 /** A queue's selection and shortcuts: `J` and `K` move, and `X` ticks a row if `canPick`. */
-export function useQueue(rows: () => QueueRow[], pageShortcuts: Shortcut[] = [], { canPick = false } = {}): QueueState {
+export function useQueue(rows: () => QueueRow[], { canPick = false } = {}): QueueState {
   const { chosen: selectedKey, choose } = useChoice()
   const keys = computed(() => rows().map(({ key }) => key))
   const checkedKeys = ref<string[]>([])
   const notice = ref('')
-  const step = ref('')
-  watch(selectedKey, () => (step.value = ''), { flush: 'sync' })
   let timer: ReturnType<typeof setTimeout> | undefined
   watch(notice, text => {
     clearTimeout(timer)
@@ -95,12 +91,11 @@ export function useQueue(rows: () => QueueRow[], pageShortcuts: Shortcut[] = [],
   })
   onMounted(selectFirst)
   useKeys([
-    ...pageShortcuts,
     { keys: ['j', 'arrowdown'], name: () => t.next, handler: () => moveSelection(1) },
     { keys: ['k', 'arrowup'], name: () => t.previous, handler: () => moveSelection(-1) },
     ...(canPick
       ? [{ keys: ['x'], name: () => t.pickIt, handler: () => selectedKey.value && toggleChecked(selectedKey.value) }]
       : []),
   ] as Shortcut[])
-  return { selectedKey, checkedKeys, notice, step, choose, toggleChecked, advance, resetOnChange }
+  return { selectedKey, checkedKeys, notice, choose, toggleChecked, advance, resetOnChange }
 }

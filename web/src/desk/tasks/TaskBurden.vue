@@ -3,12 +3,10 @@ import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { nameOfCode } from '../../district/names'
-import { hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import Listing from '../../ui/Listing.vue'
 import ScrollingTable from '../lists/ScrollingTable.vue'
 import { formatYuan } from '../money'
-import WaitingTasks from './WaitingTasks.vue'
 import { t } from './words'
 
 // What each department asks of communities, for the cockpit.
@@ -38,6 +36,5 @@ const rows = computed(() =>
       <ScrollingTable :label="t.burden" :headings="t.burdenColumns" :rows="rows" numeric />
     </Listing>
     <p class="soft">{{ t.burdenHow }}</p>
-    <WaitingTasks v-if="hasRole('dispatcher') || hasRole('inspector')" for-district />
   </section>
 </template>

@@ -1,53 +1,44 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
-  title: '催办督办',
-  views: { behind: '超期未签收、超期未办结', offered: '全部待签收', supervised: '督办中', petitions: '信访' },
+  title: '督办',
+  views: { supervised: '督办中', petitions: '信访', offered: '待签收' },
+  overdueCases: '全部超期案件',
   nothing: {
-    behind: '没有超期的工单。',
     offered: '工单都已签收。',
     petitions: '没有在办的信访。',
     supervised: '没有督办中的案件。打开任一未结的案件，点“督办”。',
   },
   ofSupervision: (left: string): string => `督办期限：${left}`,
   ofCompletion: (left: string): string => `办结期限：${left}`,
-  lateToSign: '签收已超期',
   atCentre: '待中心派遣',
   unsigned: '未签收',
   urged: '已催办',
   answered: '已反馈',
-  openCase: '打开案件',
   export: '导出 Excel',
   supervisedList: '督办清单',
   columns: ['编号', '内容', '承办单位', '状态', '督办要求', '督办期限', '最新进展'],
 }
 
 const en: typeof zh = {
-  title: 'Urge and supervise',
-  views: {
-    behind: 'Overdue: to sign or to complete',
-    offered: 'All that are not signed',
-    supervised: 'Under supervision',
-    petitions: 'Petitions',
-  },
+  title: 'Supervision',
+  views: { supervised: 'Under supervision', petitions: 'Petitions', offered: 'Not signed' },
+  overdueCases: 'All overdue cases',
   nothing: {
-    behind: 'No order is overdue.',
     offered: 'All orders are signed.',
     petitions: 'No petition is open.',
     supervised: 'No case is under supervision. Open any case that is not closed, and choose Supervise.',
   },
   ofSupervision: left => `Supervision: ${left}`,
   ofCompletion: left => `To complete: ${left}`,
-  lateToSign: 'Overdue to sign',
   atCentre: 'At the centre',
   unsigned: 'Not signed',
   urged: 'Urged',
   answered: 'Answered',
-  openCase: 'Open the case',
   export: 'Export to Excel',
   supervisedList: 'Under supervision',
   columns: ['Number', 'Report', 'Department', 'State', 'Instruction', 'Due', 'Latest progress'],
 }
 
-/** The texts of the lists of overdue and supervised orders. */
+/** The texts of the lists of supervised cases. */
 export const t = bilingual(zh, en)

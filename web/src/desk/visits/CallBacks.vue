@@ -7,8 +7,8 @@ import { t } from '../../case/outcome/words'
 import { hasRole } from '../../session/session'
 import { formatDateTime } from '../../time/format'
 
-/** The callers of merged cases who have not said whether it is fixed; with `main`, those of one incident. */
-const props = defineProps<{ main?: string }>()
+/** The callers of the incident `main` who have not said whether it is fixed. */
+const props = defineProps<{ main: string }>()
 
 const Sheet = defineAsyncComponent(() => import('../../ui/Sheet.vue'))
 const CallBackForm = defineAsyncComponent(() => import('./CallBackForm.vue'))
@@ -16,7 +16,7 @@ const CallBackForm = defineAsyncComponent(() => import('./CallBackForm.vue'))
 const PAGE = 20
 const offset = ref(0)
 const mayCall = hasRole('dispatcher') || hasRole('hotline') || hasRole('clerk')
-const address = () => url('/call-backs', { offset: offset.value, ...(props.main && { main: props.main }) })
+const address = () => url('/call-backs', { offset: offset.value, main: props.main })
 const query = mayCall ? useQuery(address, { canWait: true }) : undefined
 const data = computed(() => query?.data.value)
 watch(data, page => {
@@ -33,7 +33,7 @@ function onDone(fixed: boolean | null) {
 
 <template>
   <div v-if="data?.total || notice || selected" class="call-backs unprinted">
-    <details v-if="data?.total" class="fold" :open="!!main || offset > 0">
+    <details v-if="data?.total" class="fold" open>
       <summary>{{ t.callBacks(data.total) }}</summary>
       <ul>
         <li v-for="caller in data.items" :key="caller.case_id">

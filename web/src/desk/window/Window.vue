@@ -40,7 +40,6 @@ const ActiveIncidents = defineAsyncComponent(() => import('../../incident/Active
 const Receipt = defineAsyncComponent(() => import('./Receipt.vue'))
 const DistrictPhones = defineAsyncComponent(() => import('../../district/DistrictPhones.vue'))
 const CallResults = defineAsyncComponent(() => import('../calls/CallResults.vue'))
-const CallBacks = defineAsyncComponent(() => import('../visits/CallBacks.vue'))
 const PlaceSuggestions = defineAsyncComponent(() => import('../../place/PlaceSuggestions.vue'))
 const QuestionResults = defineAsyncComponent(() => import('../calls/QuestionResults.vue'))
 const SuggestedAnswers = defineAsyncComponent(() => import('./SuggestedAnswers.vue'))
@@ -196,7 +195,6 @@ async function submit() {
       <header>
         <h2>{{ t.title }}</h2>
         <p class="soft">{{ t.how }}</p>
-        <CallBacks v-if="!isClerk" />
         <div v-if="isClerk" class="procedures wrap">
           <a class="button" href="/disputes/new">{{ words.recordDispute }}</a>
           <button type="button" class="button" @click="openApplications">{{ t.applications }}</button>

@@ -177,7 +177,7 @@ function errandNote({ address, change, papers_elsewhere: isElsewhere, lacks_prin
     </details>
     <section v-if="checksQuery && (checksQuery.data.value?.items.length || wideScreen.matches)">
       <h2>
-        <a v-if="wideScreen.matches" href="/desk/checks">{{ words.checks }}</a>
+        <a v-if="wideScreen.matches" href="/desk#check">{{ words.checks }}</a>
         <template v-else>{{ words.checks }}</template>
       </h2>
       <CheckRows :page="checksQuery.data.value" />

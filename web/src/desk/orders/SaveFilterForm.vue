@@ -7,7 +7,7 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
-/** Saves a queue's filter under a name. */
+/** Saves a filter of orders under a name. */
 const { filter } = defineProps<{ filter: Body<'/me/filters/{name}', 'put'> }>()
 const emit = defineEmits<{ saved: [] }>()
 const form = useForm({ draft: `filter-name ${filter.list}`, initial: { name: '' } })

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { useQuery, useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
@@ -8,47 +8,30 @@ import { describeDue } from '../../case/queue/due'
 import { orderTitle } from '../../district/caseTitle'
 import { inOneLanguage } from '../../district/title'
 import { canDownload } from '../../lib/capabilities'
-import { hasRole } from '../../session/session'
 import { endOfDay } from '../../time/calendar'
-import { certaintyIfDanger } from '../../ui/danger/certainty'
+import Chips from '../../ui/Chips.vue'
+import { certaintyIfDanger, dangersFirst } from '../../ui/danger/certainty'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import { toOptions } from '../../ui/options'
 import { words } from '../../words/words'
+import { caseTableUrl } from '../cases/address'
 import { petitionRow } from '../petitions/rows'
+import CasePane from '../queue/CasePane.vue'
 import { useQueue, type QueueRow } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
-import { earliestDuePart, mergeOrderPages, OVERDUE, UNSIGNED, dutyContact } from './overdue'
+import { earliestDuePart, dutyContact } from './overdue'
 import { t } from './words'
 
-// 催办督办: overdue orders, supervised cases and petitions. Inspectors start on the supervised ones.
+// 督办: the cases that the guidance centre keeps an eye on, whether or not they wait for it.
 
-const UrgedCase = defineAsyncComponent(() => import('./UrgedCase.vue'))
-
-const view = ref<keyof typeof t.views>(hasRole('dispatcher') ? 'behind' : 'supervised')
-const FILTERS = {
-  behind: OVERDUE,
-  offered: { state: 'offered', order: 'due' },
-  supervised: { supervised: true },
-} as const
-const viewOrdersQuery = useListQuery(
-  () => url('/orders', view.value === 'petitions' ? OVERDUE : FILTERS[view.value]),
+const view = ref<keyof typeof t.views>('supervised')
+const ordersQuery = useListQuery(
+  () => url('/orders', view.value === 'offered' ? { state: 'offered', order: 'due' } : { supervised: true }),
   50,
 )
-const unsignedOrdersQuery = useListQuery(() => url('/orders', UNSIGNED), 50)
 const petitionsQuery = useQuery(() => '/petitions')
 const dutyPhones = useQuery(() => '/duty-phones').data
 const centreCases = useQuery(() => '/centre-supervisions').data
-const activeLists = computed(() =>
-  view.value === 'behind' ? [unsignedOrdersQuery, viewOrdersQuery] : [viewOrdersQuery],
-)
-/** Lets the queue page through the active lists as if they were one. */
-const combinedList = {
-  ...viewOrdersQuery,
-  hasMore: () => activeLists.value.some(({ hasMore }) => hasMore()),
-  more: () => activeLists.value.filter(list => list.hasMore()).forEach(list => list.more()),
-}
-
-const isLateToSign = (order: OrderView) =>
-  unsignedOrdersQuery.data.value?.items.some(each => each.order_id === order.order_id)
 
 function statusLabel({ state, parts = [] }: OrderView): string {
   if (parts.some(each => each.urged_at)) return t.urged
@@ -61,12 +44,11 @@ function dueAt(order: OrderView): string | null | undefined {
   return order.state === 'completed' ? null : endOfDay(order.supervision.due_on)
 }
 
-/** Describe an order's deadline, and say whether it is for supervision, signing or completion where that is unclear. */
+/** Describe an order's deadline, and say whether it is for supervision or completion. */
 function deadlineLabel(order: OrderView) {
   const due = describeDue(dueAt(order))
-  if (due && view.value === 'supervised' && order.supervision) return { ...due, text: t.ofSupervision(due.text) }
-  if (!due || due.isLate || order.state !== 'offered') return due
-  return isLateToSign(order) ? { text: t.lateToSign, isLate: true } : { ...due, text: t.ofCompletion(due.text) }
+  const describe = view.value === 'supervised' && order.supervision ? t.ofSupervision : t.ofCompletion
+  return due && { ...due, text: describe(due.text) }
 }
 
 /** Supervised cases without a department. They are listed before the orders. */
@@ -84,9 +66,8 @@ const centreRows = computed<QueueRow[]>(() =>
 )
 
 const orderRows = computed<QueueRow[]>(() => {
-  const pages = activeLists.value.map(({ data }) => data.value)
-  const orders = mergeOrderPages(pages)
-  const names = Object.assign({}, ...pages.map(page => page?.names))
+  const orders = [...(ordersQuery.data.value?.items ?? [])].sort(dangersFirst)
+  const names = ordersQuery.data.value?.names ?? {}
   if (view.value === 'supervised') orders.sort((a, b) => (dueAt(a) ?? '').localeCompare(dueAt(b) ?? ''))
   return orders.map(order => ({
     key: order.case_id,
@@ -117,24 +98,25 @@ const exportAll = () => exporting.run(async () => (await import('./exporting')).
     :title="t.title"
     :rows="rows"
     :queue="queue"
-    :query="view === 'petitions' ? petitionsQuery : combinedList"
+    :query="view === 'petitions' ? petitionsQuery : ordersQuery"
     :empty-text="t.nothing[view]"
   >
     <template #tools>
-      <select v-model="view" class="input" :aria-label="t.title">
-        <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
-      </select>
-      <button
-        v-if="canDownload && view === 'supervised' && rows.length"
-        type="button"
-        class="button"
-        :disabled="exporting.busy"
-        @click="exportAll"
-      >
-        {{ t.export }}
-      </button>
+      <Chips v-model="view" :label="t.title" :options="toOptions(t.views)" />
+      <div class="wrap">
+        <button
+          v-if="canDownload && view === 'supervised' && rows.length"
+          type="button"
+          class="button"
+          :disabled="exporting.busy"
+          @click="exportAll"
+        >
+          {{ t.export }}
+        </button>
+        <a :href="caseTableUrl({ due: 'late', sort: 'due' })">{{ t.overdueCases }}</a>
+      </div>
       <ErrorMessage :error="exporting.error" />
     </template>
-    <UrgedCase v-if="selectedKey" :id="selectedKey" :key="selectedKey" />
+    <CasePane v-if="selectedKey" :id="selectedKey" :key="selectedKey" />
   </Queue>
 </template>

@@ -6,22 +6,20 @@ import { afterPageLoads } from '../../api/query'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
 import { communities, readNames, streets } from '../../district/names'
-import { account, isOffered, places } from '../../session/session'
+import { isOffered } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
+import { t as queueWords } from '../queue/words'
 import { t } from './words'
 
 const CategoryField = defineAsyncComponent(() => import('../../pickers/CategoryField.vue'))
 const SaveFilterForm = defineAsyncComponent(() => import('./SaveFilterForm.vue'))
 
-/** Filters a queue by view, place and category, and manages the user's saved filters. */
+/** Filters a department's orders by view, place and category, and manages the user's saved filters. */
 const props = defineProps<{
-  list: 'cases' | 'orders' | 'department_orders'
   /** The built-in filters. The first is the default. */
   views: Record<string, { name: string; parameters: Record<string, string> }>
-  /** The kind of place to filter by. */
-  by: 'community' | 'grid'
 }>()
 const parameters = defineModel<Record<string, string>>({ required: true })
 
@@ -29,6 +27,7 @@ const parameters = defineModel<Record<string, string>>({ required: true })
 const isSameFilter = (a: Record<string, string>, b: Record<string, string>): boolean =>
   Object.keys({ ...a, ...b }).every(key => key === 'order' || a[key] === b[key])
 
+const LIST = 'department_orders'
 const SAVED_PREFIX = 'saved '
 const [defaultView] = Object.keys(props.views) as [string]
 const view = ref(defaultView)
@@ -39,16 +38,12 @@ const isDialogOpen = ref(false)
 const deleting = useAction({ concurrent: true })
 const savedFilters = ref<SavedFilter[]>([])
 
-const ownCommunity = account.value?.community
-const placeOptions = computed(() => {
-  const grids = places.value.filter(({ tier, parent }) => tier === 'grid' && (!ownCommunity || parent === ownCommunity))
-  return (props.by === 'community' ? communities.value : grids).filter(
-    each => isOffered(each) && (!street.value || each.street === street.value),
-  )
-})
+const placeOptions = computed(() =>
+  communities.value.filter(each => isOffered(each) && (!street.value || each.street === street.value)),
+)
 const currentFilter = computed(() => ({
   ...(props.views[view.value] ?? props.views[defaultView]!).parameters,
-  ...(place.value && { [props.by]: place.value }),
+  ...(place.value && { community: place.value }),
   ...(street.value && { street: street.value }),
   ...(category.value && { category: category.value }),
 }))
@@ -59,7 +54,7 @@ watch(currentFilter, filter => {
 
 const loadSavedFilters = async () => {
   const page = await api.get('/me/filters').catch(() => null)
-  if (page) savedFilters.value = page.items.filter(({ list }) => list === props.list)
+  if (page) savedFilters.value = page.items.filter(({ list }) => list === LIST)
 }
 void readNames()
 void afterPageLoads().then(loadSavedFilters)
@@ -78,7 +73,7 @@ const selectedOption = computed({
 })
 
 function applyFilter(filter: SavedFilter) {
-  const { [props.by]: savedPlace, street: savedStreet, category: savedCategory, ...rest } = filter.parameters
+  const { community: savedPlace, street: savedStreet, category: savedCategory, ...rest } = filter.parameters
   street.value = savedStreet ?? ''
   place.value = savedPlace ?? ''
   category.value = savedCategory ?? ''
@@ -108,7 +103,7 @@ function clear() {
     <Sheet v-model="isDialogOpen" :title="t.filters">
       <div class="fields">
         <select
-          v-if="by === 'community' && (streets.length || street)"
+          v-if="streets.length || street"
           v-model="street"
           class="input"
           :aria-label="t.street"
@@ -117,11 +112,11 @@ function clear() {
           <option value="">{{ t.everyStreet }}</option>
           <option v-for="each in streets" :key="each" :value="each">{{ each }}</option>
         </select>
-        <select v-model="place" class="input" :aria-label="t.place">
-          <option value="">{{ by === 'community' ? t.everyCommunity : t.everyPlace }}</option>
+        <select v-model="place" class="input" :aria-label="t.community">
+          <option value="">{{ t.everyCommunity }}</option>
           <option v-for="each in placeOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
-        <CategoryField v-model="category" :label="t.category" hide-label with-groups :none="t.everyCategory" />
+        <CategoryField v-model="category" :label="queueWords.category" hide-label with-groups :none="t.everyCategory" />
         <button v-if="hasCriteria" type="button" class="button plain clear" @click="clear">{{ t.clear }}</button>
       </div>
       <h3>{{ t.savedFilters }}</h3>
@@ -134,7 +129,7 @@ function clear() {
           </button>
         </li>
       </ul>
-      <SaveFilterForm :filter="{ list, parameters: currentFilter }" @saved="loadSavedFilters" />
+      <SaveFilterForm :filter="{ list: LIST, parameters: currentFilter }" @saved="loadSavedFilters" />
       <ErrorMessage :error="deleting.error" />
     </Sheet>
   </div>
