@@ -39,9 +39,11 @@ class HistoryEntry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True
       lead, and `person_id` the reporter. A report about a building's common parts may have no `household`.
     - `application`: the same, but `title` is the service and `person_id` the applicant. `submitter_id` is a
       relative who applied for them, and `missing_papers` are the papers that it waits for.
+      One that another community holds has no `case_id`, because it cannot be opened.
     - `errand`: `id` is the commitment, `state` its state, `person_id` who signed, and `by` who runs it.
     - `visit`: `id` is the diary entry, `title` what was heard, `state` the result (`spoke`, `phoned`,
-      `not_home`, `declined`), and `by` the author. `detail` is a promise that was made.
+      `not_home`, `declined`), and `by` the author. `detail` is a promise that was made. It is
+      `confidential` if only the grid's workers and its author may read it.
     - `check`: `id` is the canvass. For a person or a household, `state` is the latest result (`passed`,
       `failed`, `not_home`, `refused`, `gone`), or absent until somebody has called; `detail` is the note.
       For a building, `done` of `total` have been checked.
@@ -58,6 +60,7 @@ class HistoryEntry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True
     state: str | None = None
     due_at: datetime | None = None
     is_late: bool = False
+    confidential: bool = False
     case_id: UUID | None = None
     number: str | None = None
     person_id: UUID | None = None
@@ -79,6 +82,7 @@ class HistoryResident(msgspec.Struct, frozen=True, kw_only=True):
 
     person_id: UUID
     household: str | None = None
+    former_households: tuple[str, ...] = ()
 
 
 class HistorySubject(msgspec.Struct, frozen=True, kw_only=True):
@@ -112,6 +116,11 @@ class HistoryRange(msgspec.Struct, frozen=True, kw_only=True):
         """Return whether the timeline has entries of a kind."""
         return self.kind in (None, kind)
 
+    def covers(self, entry: HistoryEntry) -> bool:
+        """Return whether an entry that is not open belongs on this page or a later one."""
+        is_older = self.before is None or (entry.at, entry.id) < (self.before.at, self.before.id)
+        return is_older and self.includes(entry.kind)
+
 
 class HistoryPart(msgspec.Struct, frozen=True, kw_only=True):
     """What a service or a feature contributes: `open` matters on the first page, and the timeline's `items`.
@@ -121,6 +130,16 @@ class HistoryPart(msgspec.Struct, frozen=True, kw_only=True):
 
     open: tuple[HistoryEntry, ...] = ()
     items: tuple[HistoryEntry, ...] = ()
+
+    @classmethod
+    def of(cls, entries: Iterable[HistoryEntry], wanted: HistoryRange) -> "HistoryPart":
+        """Return those of some entries that a page needs."""
+        entries = tuple(entries)
+        found = cls(
+            open=tuple(each for each in entries if each.is_open and wanted.before is None),
+            items=tuple(each for each in entries if not each.is_open and wanted.covers(each)),
+        )
+        return merge_parts([found], wanted.limit)
 
 
 class History(msgspec.Struct, frozen=True, kw_only=True):

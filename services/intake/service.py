@@ -10,6 +10,7 @@ from services.intake.erasure.feature import ERASURE
 from services.intake.export.feature import EXPORTS
 from services.intake.feature import GENERAL
 from services.intake.figures.feature import FIGURES
+from services.intake.history.feature import HISTORY
 from services.intake.hotline.feature import HOTLINE
 from services.intake.incident.feature import INCIDENTS
 from services.intake.nearby.feature import NEARBY
@@ -31,6 +32,7 @@ FEATURES = (
     PUBLICATION,
     TRIAGE,
     EXPORTS,
+    HISTORY,
     NEARBY,
     RECURRING,
     REPLIES,

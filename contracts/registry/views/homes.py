@@ -71,10 +71,11 @@ class HomeDetails(msgspec.Struct, frozen=True, kw_only=True):
     `doors` has the one household, or all of a building's, whose `doorways` are named too. `workers` are the
     names of those who look after the grid today. Only a household has `members`, `watches` and `looks`, and
     only a building `premises`. `looks` are the latest disclosures of its members' data, one for each reader,
-    day and reason; a grid worker gets none.
+    day and reason, without those made for a case; a grid worker gets none.
 
     `is_carer` is true for the community's service centre and the grid's worker. Only they get full names,
-    care needs, tenure, vacancy, premises, visits and watches, and only they have a history to read.
+    ages, care needs, visits and watches, and only they have a history to read. Tenure, vacancy and premises
+    are for the service centre alone.
     """
 
     path: tuple[PlaceAbove, ...]

@@ -1,0 +1,1 @@
+"""The cases in the history of a person, a household or a building."""

@@ -1,0 +1,118 @@
+"""The query handler for the reports and applications in a history."""
+
+from collections.abc import Mapping
+from datetime import datetime
+from uuid import UUID
+
+import sqlalchemy as sa
+from msgspec.structs import replace
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.data.sql import Query
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from contracts.history import MAX_OPEN_ENTRIES, HistoryEntry, HistoryKind, HistoryPart
+from contracts.intake.history_queries import ListCaseHistory
+from contracts.limits import EXCERPT_CHARACTERS
+from contracts.procedures import Procedure
+from contracts.vocabulary import Role
+from services.intake.case.case import Case
+from services.intake.case.lists.expressions import IS_OPEN
+from services.intake.case.models import cases
+from services.intake.case.records import get_application, get_decision
+from services.intake.case.repository import CaseStore, WaitStore
+from services.intake.case.states import UNRESOLVED
+from services.intake.case.steps.urging import get_deadline, is_overdue
+from services.intake.case.time_limits import Wait
+from services.intake.history.conditions import is_listed_application, is_listed_report
+from services.intake.reference.meanings import list_meaning_keys
+from services.intake.reference.public_categories import load_public_meanings
+
+c = cases.c
+
+
+def list_case_history(database: Database, principal: Principal, query: ListCaseHistory) -> HistoryPart:
+    """Return the subject's cases to its service centre, and none to anybody else.
+
+    The gateway has learnt from registry that the residents belong to the subject's community.
+    """
+    if not principal.has(Role.CLERK) or query.subject.community != principal.scope.get("community"):
+        return HistoryPart()
+    with database.reading() as connection:
+        params = {"meanings": list_meaning_keys(load_public_meanings(connection))}
+        # A case may be closed between two statements.
+        found = {
+            case.case_id: case
+            for each in _select_cases(query, principal.communities)
+            for case in CaseStore.fetch(connection, each, params)
+        }
+        waits, now = WaitStore.find(connection, list(found)), cell_now(connection)
+    homes = {each.person_id: each.household for each in query.subject.residents}
+    entries = [
+        _build_entry(case, waits.get(case.case_id), homes, now)
+        if case.community in principal.communities
+        else _limit_to_progress(_build_entry(case, None, homes, now), case)
+        for case in found.values()
+    ]
+    return HistoryPart.of(entries, query.range)
+
+
+def _select_cases(query: ListCaseHistory, communities: tuple[str, ...]) -> list[Query]:
+    """Select the page of the timeline and, for the first page, the open cases."""
+    listed = {
+        HistoryKind.APPLICATION: is_listed_application(query.subject),
+        HistoryKind.REPORT: is_listed_report(query.subject, communities),
+    }
+    newest, wanted = CaseStore.select().order_by(c.reported_at.desc(), c.case_id.desc()), query.range
+    past = newest.where(~IS_OPEN).limit(wanted.limit)
+    if wanted.before is not None:
+        past = past.where(sa.tuple_(c.reported_at, c.case_id) < (wanted.before.at, wanted.before.id))
+    queries = [past.where(condition) for kind, condition in listed.items() if wanted.includes(kind)]
+    if wanted.before is None:
+        queries += [newest.where(IS_OPEN, condition).limit(MAX_OPEN_ENTRIES) for condition in listed.values()]
+    return queries
+
+
+def _build_entry(
+    case: Case, wait: Wait | None, homes: Mapping[UUID, str | None], now: datetime
+) -> HistoryEntry:
+    application, decision = get_application(case), get_decision(case)
+    is_open = case.closed_at is None and case.aside_at is None
+    is_application = case.procedure is Procedure.APPLICATION
+    return HistoryEntry(
+        kind=HistoryKind.APPLICATION if is_application else HistoryKind.REPORT,
+        id=case.case_id,
+        case_id=case.case_id,
+        number=case.number,
+        title=application.item.name if application else case.text[:EXCERPT_CHARACTERS],
+        state=case.state,
+        is_open=is_open,
+        at=case.reported_at,
+        due_at=get_deadline(case, wait).due_at if is_open else None,
+        is_late=is_open and is_overdue(case, wait, now),
+        person_id=case.reporter_id if is_application or case.reporter_id in homes else None,
+        submitter_id=case.submitter_id if case.submitter_id != case.reporter_id else None,
+        household=homes.get(case.reporter_id) if case.reporter_id else None,
+        department=case.lead,
+        missing_papers=application.missing if application and case.state in UNRESOLVED else (),
+        finding=decision.finding if decision else None,
+        score=case.score,
+    )
+
+
+def _limit_to_progress(entry: HistoryEntry, case: Case) -> HistoryEntry:
+    """Return what a window may know of an application at another window, which it cannot open."""
+    return replace(
+        entry,
+        case_id=None,
+        title=entry.title if get_application(case) else "",
+        due_at=None,
+        is_late=False,
+        submitter_id=None,
+        missing_papers=(),
+        score=None,
+    )
+
+
+QUERIES = (answer(ListCaseHistory, list_case_history),)
