@@ -11,6 +11,7 @@ from services.governance.election.feature import ELECTIONS
 from services.governance.feature import GENERAL
 from services.governance.funds.feature import FUNDS
 from services.governance.hearing.feature import HEARINGS
+from services.governance.history.feature import HISTORY
 from services.governance.meeting.feature import MEETINGS
 from services.governance.reference.feature import REFERENCE
 from services.governance.reorganisation.feature import REORGANISATION
@@ -23,6 +24,7 @@ from services.governance.vote.feature import VOTES
 FEATURES = (
     DEPARTURES,
     COMMUNITY_REPORTS,
+    HISTORY,
     ELECTIONS,
     REORGANISATION,
     FUNDS,

@@ -1,0 +1,1 @@
+"""The decisions in the history of a building."""
