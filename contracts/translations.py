@@ -291,6 +291,7 @@ SENTENCES = {
     "only the election committee rules on the roll; ask a member": (
         "选民资格由居民选举委员会决定，请联系其成员"
     ),
+    "send either a place or a person": "请指定一处住址或一位居民",
     "the register differs on this identity number; check it, or ask the service centre": (
         "这个身份证号与已登记的信息不符，请核对，或向社区服务中心查询"
     ),

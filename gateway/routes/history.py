@@ -105,12 +105,8 @@ def _list_other_queries(subject: HistorySubject, wanted: HistoryRange) -> list[Q
 
 
 def _collect_names(found: HistoryPart, addresses: dict[str, Name]) -> dict[str, Name]:
-    departments, entries = app_services().names.get() or {}, (*found.open, *found.items)
-    return {
-        **{
-            each.department: departments[each.department]
-            for each in entries
-            if each.department in departments
-        },
-        **{each.household: addresses[each.household] for each in entries if each.household in addresses},
+    departments = app_services().names.get() or {}
+    codes = {
+        code for each in (*found.open, *found.items) for code in (each.department, each.household) if code
     }
+    return {code: name for code in sorted(codes) if (name := addresses.get(code) or departments.get(code))}

@@ -4,12 +4,15 @@ from collections.abc import Callable, Mapping, Sequence
 from uuid import UUID
 
 import msgspec
+from sqlalchemy import Connection
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.features import Hook
 from contracts.changes import Change
+from contracts.history import HistoryEntry
 from contracts.intake.erasure import DeletedPerson
 from contracts.registry.views.updates import UpdateDetails
+from services.registry.history_scope import HistoryScope
 
 _SERVICE = "services.registry.service"
 
@@ -71,6 +74,10 @@ APPLY_EMERGENCY_CONTACT = Hook[Callable[[UUID, UnitOfWork], None]](_SERVICE)
 # back when the result is corrected. The id is that of the update.
 HAND_IN_FINDING = Hook[Callable[[UUID, UpdateDetails, UnitOfWork], None]](_SERVICE)
 RETRACT_FINDING = Hook[Callable[[UUID, UnitOfWork], None]](_SERVICE)
+
+# Functions that return a feature's entries in the history of a person, a household or a building: the open
+# ones, and at least the wanted page of the others. Each lets only its own readers see them.
+LIST_HISTORY = Hook[Callable[[Connection, HistoryScope], Sequence[HistoryEntry]]](_SERVICE)
 
 # A deletion runs these three in turn, in one transaction.
 # 1. Functions that have to decrypt data. They are left out if an arrival is undone or the key was destroyed.

@@ -14,6 +14,7 @@ from services.registry.care.volunteers.feature import VOLUNTEERS
 from services.registry.care.watches.feature import WATCHES
 from services.registry.committees.feature import COMMITTEES
 from services.registry.feature import GENERAL
+from services.registry.homes.feature import HOMES
 from services.registry.lists.feature import LISTS
 from services.registry.messaging.announcements.feature import ANNOUNCEMENTS
 from services.registry.messaging.feature import MESSAGING
@@ -34,6 +35,7 @@ from services.registry.updates.feature import UPDATES
 
 # Hooks run in this order, so a feature comes before those whose rows it reads or refers to.
 FEATURES = (
+    HOMES,
     LISTS,
     UPDATES,
     REORGANISATION,

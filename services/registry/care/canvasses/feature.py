@@ -4,7 +4,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.features import NAMES_STAFF, Feature, Matter, erased, kept
 from contracts.changes import Change
 from contracts.intake.erasure import DeletedPerson
-from services.registry.care.canvasses import following, handlers, queries, roll_call
+from services.registry.care.canvasses import following, handlers, history, queries, roll_call
 from services.registry.care.canvasses.repository import Targets
 from services.registry.care.rounds.matters import DEPARTURES, FOLLOWED
 from services.registry.hooks import (
@@ -13,6 +13,7 @@ from services.registry.hooks import (
     DELETE_UNREADABLE,
     ENCRYPTED_TABLES,
     ERASE_MENTIONS,
+    LIST_HISTORY,
     TRANSFER_BUILDINGS,
     EncryptedTable,
 )
@@ -27,6 +28,7 @@ CANVASSES = Feature(
     queries=(*queries.QUERIES, *roll_call.QUERIES),
     tables=(erased("canvass_target"), kept("canvass"), kept("canvass_part", why=NAMES_STAFF)),
     hooks=(
+        LIST_HISTORY.attach(history.list_checks),
         APPLY_PERSON_CHANGES.attach(following.follow_persons),
         TRANSFER_BUILDINGS.attach(following.follow_buildings),
         ERASE_MENTIONS.attach(_erase_door_notes, following.report_deletion),

@@ -178,7 +178,7 @@ def _load_and_log_access(database: Database, principal: Principal, found: Progre
         today = to_local_day(cell_now(connection))
         canvass = Canvasses.find(connection, [found.canvass_id])[found.canvass_id]
         targets = repository.list_targets(connection, found)
-        readable = _add_diary_notes(connection, principal, canvass, targets)
+        readable = add_diary_notes(connection, principal, canvass, targets)
         views = _build_target_views(connection, found, targets=readable, today=today)
         if canvass.incident_id and not found.is_ended:
             views = sort_by_risk(
@@ -215,7 +215,7 @@ def _add_phone_flags(connection: Connection, views: Sequence[CanvassTargetView])
     ]
 
 
-def _add_diary_notes(
+def add_diary_notes(
     connection: Connection, principal: Principal, canvass: Canvass, targets: Sequence[Target]
 ) -> list[Target]:
     """Replace the targets' notes with the current text of their diary entries.

@@ -189,9 +189,14 @@ def follow_moves(connection: Connection, found: Collection[Target]) -> list[Targ
 
 
 def list_progress(
-    connection: Connection, grids: Collection[str], *, only: UUID | None = None, running: bool = False
+    connection: Connection,
+    grids: Collection[str],
+    *,
+    only: UUID | None = None,
+    running: bool = False,
+    building: str | None = None,
 ) -> list[Progress]:
-    """Return the progress in these grids of all canvasses, the `running` ones, or `only` one."""
+    """Return the progress of all canvasses, the `running` ones or `only` one, in grids or one `building`."""
     part, target = parts.c, targets.c
     query = (
         sa.select(
@@ -209,6 +214,8 @@ def list_progress(
     )
     if only is not None:
         query = query.where(part.canvass_id == only)
+    if building is not None:
+        query = query.where(part.building == building)
     if running:
         query = query.where(part.ended_at.is_(None))
     return [Progress(*row) for row in connection.execute(query)]

@@ -1,7 +1,7 @@
 """Grid workers' rounds, diaries and commitments."""
 
 from chassis.features import Feature, erased, impersonal
-from services.registry.care.rounds import cards, cover, directory, following, handlers, queries
+from services.registry.care.rounds import cards, cover, directory, following, handlers, history, queries
 from services.registry.care.rounds.matters import MATTERS
 from services.registry.deleted_persons import NOBODY
 from services.registry.hooks import (
@@ -10,6 +10,7 @@ from services.registry.hooks import (
     DELETE_UNREADABLE,
     ENCRYPTED_TABLES,
     ERASE_MENTIONS,
+    LIST_HISTORY,
     TRANSFER_BUILDINGS,
     EncryptedTable,
 )
@@ -36,6 +37,7 @@ ROUNDS = Feature(
     queries=(*directory.QUERIES, *queries.QUERIES, *cards.QUERIES),
     tables=(erased("commitment", "diary_entry", "diary_version"), impersonal("service_card")),
     hooks=(
+        LIST_HISTORY.attach(history.list_visits, history.list_errands),
         APPLY_PERSON_CHANGES.attach(following.follow_persons),
         TRANSFER_BUILDINGS.attach(following.follow_buildings),
         ERASE_MENTIONS.attach(following.report_deletion),

@@ -79,7 +79,7 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
     require_carer(principal)
     assert principal.account is not None, "only accounts look after households"
     with database.reading() as connection:
-        now, reader = cell_now(connection), _load_reader(connection, principal)
+        now, reader = cell_now(connection), load_reader(connection, principal)
         today = to_local_day(now)
         due = repository.list_due(connection, reader, until=today + _AHEAD, limit=MAX_DUE)
         ended = repository.list_lapsed(connection, reader, since=now - _ENDED_SHOWN_FOR, limit=MAX_DUE)
@@ -161,7 +161,7 @@ def list_entries(database: Database, principal: Principal, query: ListEntries) -
     if not 1 <= query.limit <= MAX_PAGE_SIZE:
         raise Invalid(f"1 to {MAX_PAGE_SIZE}", field="limit")
     with database.reading() as connection:
-        reader = _load_reader(connection, principal)
+        reader = load_reader(connection, principal)
         found = repository.list_entries(
             connection,
             reader,
@@ -267,7 +267,7 @@ def list_errands(database: Database, principal: Principal, query: ListErrands) -
     with database.reading() as connection:
         found = repository.list_errands(
             connection,
-            _load_reader(connection, principal),
+            load_reader(connection, principal),
             household=query.household,
             behind=CURSORS.decode(query.cursor),
             limit=query.limit + 1,
@@ -285,7 +285,7 @@ def get_errand(database: Database, principal: Principal, query: GetErrand) -> Er
     require_carer(principal)
     with database.reading() as connection:
         found = repository.list_errands(
-            connection, _load_reader(connection, principal), only=query.commitment_id
+            connection, load_reader(connection, principal), only=query.commitment_id
         )
         if not found:
             raise NotFound
@@ -337,7 +337,8 @@ def _build_errand_views(connection: Connection, found: Sequence[Commitment]) -> 
     )
 
 
-def _load_reader(connection: Connection, principal: Principal) -> Reader:
+def load_reader(connection: Connection, principal: Principal) -> Reader:
+    """Return the grids whose diary and commitments the caller may read."""
     return Reader(
         principal.account, list(list_own_grids(connection, principal)), list(list_worked_grids(principal))
     )

@@ -80,11 +80,12 @@ def load_speakers(
 
 
 def _build_masked_view(person: Person, today: date) -> Dweller:
-    age = _compute_age(person.birthday, person.died_on or today)
+    age = compute_age(person.birthday, person.died_on or today)
     return Dweller(person_id=person.person_id, name=masking.mask_name(person.name), age=age)
 
 
-def _compute_age(born: date, today: date) -> int:
+def compute_age(born: date, today: date) -> int:
+    """Return an age in whole years."""
     return today.year - born.year - ((today.month, today.day) < (born.month, born.day))
 
 

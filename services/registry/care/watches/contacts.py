@@ -21,9 +21,8 @@ from services.registry.care.rounds.watch_participants import takes_part
 from services.registry.care.watches.relatives import find_emergency_contact
 from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.person import Person
+from services.registry.residents.people.reasons import WATCH_ALARM
 from services.registry.residents.people.repository import PersonStore, log_reveal
-
-_REASON = "邻里守望警报 alarm of a neighbour watch"
 
 
 def reveal_contacts(database: Database, context: Context, query: RevealWatchContacts) -> WatchContacts:
@@ -46,7 +45,7 @@ def reveal_contacts(database: Database, context: Context, query: RevealWatchCont
                 person_id=each.person_id,
                 revealed_to=principal.subject,
                 fields=[*fields, FACTS] if relative and each.person_id == watch.person_id else fields,
-                reason=_REASON,
+                reason=WATCH_ALARM,
             )
     metrics.REVEALS.inc(len(persons))
     items = tuple(

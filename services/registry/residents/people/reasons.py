@@ -7,6 +7,9 @@ from msgspec import UNSET, UnsetType
 
 from contracts.vocabulary import Name
 
+WATCH_ALARM = "邻里守望警报 alarm of a neighbour watch"
+HOUSEHOLD_OPENED = "查看住户情况 opening the page of the household"
+BUILDING_OPENED = "查看楼栋情况 opening the page of the building"
 _STOCK = (
     "在窗口发放 handed out at the window",
     "选举委员会成员设置密码 a password for a member of an election committee",
@@ -14,7 +17,9 @@ _STOCK = (
     "电话联系 a call",
     "走访和关怀 visits and care",
     "志愿服务记录证明 certificate",
-    "邻里守望警报 alarm of a neighbour watch",
+    WATCH_ALARM,
+    HOUSEHOLD_OPENED,
+    BUILDING_OPENED,
     "查看选民资格决定 reading the rulings on a roll",
     "社区服务 community services",
     "入住当天搬家 moved on the day of arrival",

@@ -68,10 +68,15 @@ def make_blank_record(building: str) -> BuildingRecord:
 def get_building_facts(database: Database, principal: Principal, query: GetBuildingFacts) -> BuildingFacts:
     """Return a building's empty flats and its premises. Raises: Forbidden, NotFound."""
     with database.reading() as connection:
-        blank = make_blank_record(_find_building(connection, principal, query.place))
-        record = BuildingRecords.find(connection, [blank.record_id]).get(blank.record_id, blank)
-        arrivals = connection.execute(_LAST_ARRIVALS, {"households": list(record.vacant)})
-        occupied = {household for household, day in arrivals if day > record.vacant[household]}
+        return load_building_facts(connection, _find_building(connection, principal, query.place))
+
+
+def load_building_facts(connection: Connection, building: str) -> BuildingFacts:
+    """Return a building's premises, and the flats that were found empty and have had no arrival since."""
+    blank = make_blank_record(building)
+    record = BuildingRecords.find(connection, [blank.record_id]).get(blank.record_id, blank)
+    arrivals = connection.execute(_LAST_ARRIVALS, {"households": list(record.vacant)})
+    occupied = {household for household, day in arrivals if day > record.vacant[household]}
     return BuildingFacts(vacant=tuple(sorted(record.vacant.keys() - occupied)), premises=record.premises)
 
 

@@ -1,0 +1,95 @@
+"""The query handler that collects the features' parts of a history."""
+
+from collections import defaultdict
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import to_local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import NotFound
+from contracts.history import HistoryPart, HistoryRange, HistoryResident, HistorySubject
+from contracts.registry.events import Tier
+from contracts.registry.queries.homes import ListHomeHistory
+from contracts.registry.views.homes import HomeHistory
+from contracts.vocabulary import Name
+from services.registry.care.rounds.authority import require_carer
+from services.registry.history_scope import HistoryScope
+from services.registry.homes.looks import log_look
+from services.registry.homes.subject import Subject, find_arrivals, find_household_starts, load_subject
+from services.registry.hooks import LIST_HISTORY
+
+_FORMER_HOMES = sa.text(
+    "SELECT DISTINCT person_id, household FROM residence WHERE person_id = ANY(:persons) ORDER BY household"
+)
+
+
+def list_history(database: Database, principal: Principal, query: ListHomeHistory) -> HomeHistory:
+    """Return registry's part of a history, and log the look. Raises: Forbidden, Invalid, NotFound."""
+    require_carer(principal)
+    with database.reading() as connection:
+        subject = load_subject(connection, principal, place=query.place, person_id=query.person_id)
+        if not subject.is_carer:
+            raise NotFound
+        scope = build_scope(connection, principal, subject, person_id=query.person_id, wanted=query.range)
+        entries = [entry for each in LIST_HISTORY.collect() for entry in each(connection, scope)]
+        residents = _list_residents(connection, scope)
+    log_look(database, principal, scope.persons, is_building=subject.building is not None)
+    doorways = (each for each in subject.parts if each.tier == Tier.DOORWAY)
+    places = (*(each.code for each in subject.path), *(each.code for each in doorways))
+    return HomeHistory(
+        subject=HistorySubject(
+            community=subject.community,
+            residents=residents,
+            building=subject.building,
+            places=places if subject.building else (),
+        ),
+        part=HistoryPart.of(entries, query.range),
+        addresses={each.code: Name(zh=each.name_zh, en=each.name_en) for each in subject.households},
+    )
+
+
+def build_scope(
+    connection: Connection,
+    principal: Principal,
+    subject: Subject,
+    *,
+    person_id: UUID | None = None,
+    wanted: HistoryRange = HistoryRange(),  # noqa: B008
+) -> HistoryScope:
+    """Return what belongs to the history of a subject, or of one of its persons."""
+    persons, arrivals, starts = (
+        subject.persons,
+        find_arrivals(subject.stays),
+        find_household_starts(subject.stays),
+    )
+    if person_id is not None:
+        persons = {person_id: persons[person_id]}
+        starts = {flat: max(day, arrivals[person_id]) for flat, day in starts.items()}
+    return HistoryScope(
+        principal=principal,
+        persons=persons,
+        arrivals=arrivals if person_id is None else {},
+        households=starts,
+        building=subject.building,
+        range=wanted,
+        today=to_local_day(cell_now(connection)),
+    )
+
+
+def _list_residents(connection: Connection, scope: HistoryScope) -> tuple[HistoryResident, ...]:
+    former = defaultdict(list)
+    for person_id, household in connection.execute(_FORMER_HOMES, {"persons": list(scope.persons)}):
+        if household != scope.persons[person_id]:
+            former[person_id].append(household)
+    return tuple(
+        HistoryResident(person_id=person_id, household=household, former_households=tuple(former[person_id]))
+        for person_id, household in scope.persons.items()
+    )
+
+
+QUERIES = (answer(ListHomeHistory, list_history),)
