@@ -71,8 +71,6 @@
 /office/:id: { resident: taking-office#collecting-your-account, others: taking-office#the-handover }
 /books/:id: taking-office#the-supervisory-committee
 /party: clerk#party-work
-/desk/search: hotline#when-somebody-asks-what-became-of-it
-/desk/questions: hotline#answering-a-question
 /desk/tickets: hotline#the-citys-12345-tickets
 /desk/decisions: committee#beginning-a-matter
 /elections/:id: { dispatcher: election#the-district, others: election#the-steps }

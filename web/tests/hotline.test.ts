@@ -1,13 +1,6 @@
 import { expect, test } from 'vitest'
 import { earlierCityDeadline } from '../src/case/cityDeadline'
-import { parseCaseNumber } from '../src/desk/calls/caseNumber'
 import { rowsWithDifferentGrid, rowsToPlaceTogether } from '../src/desk/tickets/placing'
-
-test('a whole number is read however it is spaced, and six digits or a phone are none', () => {
-  for (const typed of ['14030320260302000001', '140303 20260302 000001', '１40303－20260302—000001'])
-    expect(parseCaseNumber(typed)).toBe('140303-20260302-000001')
-  expect(['000001', '13900000001'].map(parseCaseNumber)).toEqual(['', ''])
-})
 
 test('placing a row places the unplaced rows with its address, but not those without any', () => {
   const rows = ['河边', '河边', '河边', '桥下', '', ''].map((address, row) => ({ row, address }))

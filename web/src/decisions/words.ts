@@ -64,8 +64,6 @@ const zh = {
   needsDecision: '这件事还要由居民决定吗？如果要，请先开会或表决，再交办。',
   toTopic: '回到议题，提交会议或表决',
   nothing: '还没有议事。',
-  search: '查找标题',
-  notFound: '没有这样的标题。',
   choose: '请在左边选择。',
   states: {
     draft: '草拟',
@@ -294,8 +292,6 @@ const en: typeof zh = {
   needsDecision: 'If residents have to decide this, hold an assembly or a vote before you hand on any work.',
   toTopic: 'Put the topic to an assembly or a vote',
   nothing: 'No matters yet.',
-  search: 'Find a title',
-  notFound: 'No title like this.',
   choose: 'Choose from the list.',
   states: {
     draft: 'Draft',

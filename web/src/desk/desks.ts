@@ -44,8 +44,6 @@ const SECTIONS: Record<SectionName, readonly Desk[]> = {
     },
     { name: 'tickets', to: '/desk/tickets', roles: ['hotline'], page: () => import('./tickets/Tickets.vue') },
     { name: 'reporting', to: '/report', roles: ['grid_worker'] },
-    { to: '/desk/questions', page: () => import('./calls/FindQuestions.vue') },
-    { to: '/desk/search', page: () => import('./search/FindCalls.vue') },
   ],
   cases: [
     { name: 'cases', to: '/desk/cases', roles: CASE_READERS, page: () => import('./cases/CaseTable.vue') },

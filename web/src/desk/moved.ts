@@ -1,9 +1,16 @@
 import { hasRole } from '../session/session'
 import { caseTableUrl } from './cases/address'
+import { findHome } from './desks'
+import { isSearchOpen } from './search/opening'
 
 /** Lead to a chip of the inbox, and to the row that the old address names. */
 export const toInbox = (chip: string) => (row: string) => `/desk#${chip}${row && `/${row}`}`
 const toPage = (path: string) => (hash: string) => path + (hash && `#${hash}`)
+
+function toSearch(): string {
+  isSearchOpen.value = true
+  return findHome()
+}
 
 /** Addresses that sent messages and bookmarks still have. Each function takes the old address's hash. */
 const MOVED: Record<string, (hash: string) => string> = {
@@ -15,8 +22,10 @@ const MOVED: Record<string, (hash: string) => string> = {
   '/desk/community#report': () => '/desk/public-reports',
   '/desk/handed': () => caseTableUrl({ handed_over: true, sort: 'due' }),
   '/desk/phones#pending': () => '/desk#phone',
+  '/desk/questions': toSearch,
   '/desk/recurring': toPage('/cockpit/recurring'),
   '/desk/report': toPage('/cockpit/review'),
+  '/desk/search': toSearch,
   '/desk/triage': toInbox('triage'),
   '/desk/updates': toInbox('register_update'),
   '/desk/urging': hash => (hasRole('dispatcher') ? toInbox('overdue') : toPage('/desk/supervision'))(hash),

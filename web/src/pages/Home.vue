@@ -10,7 +10,7 @@ const Report = lazyPage(() => import('../phone/Report.vue'))
 const GridDangers = defineAsyncComponent(() => import('../phone/round/GridDangers.vue'))
 const Orders = lazyPage(() => import('../phone/Orders.vue'))
 const Cases = lazyPage(() => import('./Cases.vue'))
-const FindCalls = lazyPage(() => import('../desk/search/FindCalls.vue'))
+const Window = lazyPage(() => import('../desk/window/Window.vue'))
 </script>
 
 <template>
@@ -19,6 +19,6 @@ const FindCalls = lazyPage(() => import('../desk/search/FindCalls.vue'))
     <GridDangers v-if="hasRole('grid_worker')" />
   </Report>
   <MyCommunity v-else-if="hasRole('resident')" />
-  <FindCalls v-else-if="account?.roles.join() === 'hotline'" />
+  <Window v-else-if="account?.roles.join() === 'hotline'" />
   <Cases v-else />
 </template>

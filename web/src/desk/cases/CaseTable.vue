@@ -1,19 +1,18 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowReactive, shallowRef, watch } from 'vue'
+import { computed, ref, shallowReactive, shallowRef, watch } from 'vue'
 import { api } from '../../api/client'
 import type { Body } from '../../api/routes'
 import type { TableRow } from '../../api/types'
 import PendingErasures from '../../case/erasure/PendingErasures.vue'
-import DistrictPhones from '../../district/DistrictPhones.vue'
 import { readNames } from '../../district/names'
 import { hasRole } from '../../session/session'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import HistoricalResults from '../tickets/HistoricalResults.vue'
 import BulkActions from './BulkActions.vue'
-import CaseSearch from './CaseSearch.vue'
 import DecidedWork from './DecidedWork.vue'
 import Export from './Export.vue'
 import FilterChips from './FilterChips.vue'
@@ -31,7 +30,7 @@ void readNames()
 const filters = useFilters()
 // Kept in the history entry, so that going back from a case restores the page.
 const offset = ref(Number((history.state as { offset?: number } | null)?.offset) || 0)
-watch(offset, current => history.replaceState({ offset: current }, ''))
+watch(offset, current => history.replaceState({ ...history.state, offset: current }, ''))
 const pageQuery = readByPost(
   (): Body<'/cases/table'> => ({
     ...toRequestBody(filters.value),
@@ -83,7 +82,7 @@ function onBulkDone(errors: Map<string, string>, message: string) {
   void pageQuery.refresh()
 }
 
-const searchField = ref<InstanceType<typeof CaseSearch>>()
+const top = ref<HTMLElement>()
 const rowLinks = () => [...document.querySelectorAll<HTMLElement>('.results .matter > a')]
 const focusedIndex = () => rowLinks().findIndex(link => link.closest('tr')!.contains(document.activeElement))
 const moveFocus = (by: number) => rowLinks()[Math.max(0, focusedIndex() + by)]?.focus()
@@ -91,14 +90,10 @@ function turnPage(by: number) {
   const nextOffset = offset.value + by * PAGE_SIZE
   if (nextOffset < 0 || nextOffset >= rowCount.value) return
   offset.value = nextOffset
-  searchField.value?.$el.scrollIntoView({ block: 'nearest' })
+  top.value?.scrollIntoView({ block: 'nearest' })
 }
 
-onMounted(() => {
-  if (!location.hash) searchField.value?.focus()
-})
 useKeys([
-  { keys: ['/'], name: () => t.focus, handler: () => searchField.value?.focus() },
   { keys: ['j', 'arrowdown'], name: () => t.next, handler: () => moveFocus(1) },
   { keys: ['k', 'arrowup'], name: () => t.previous, handler: () => moveFocus(-1) },
   { keys: ['enter', 'o'], name: () => t.openCase, handler: () => rowLinks()[focusedIndex()]?.click() },
@@ -117,81 +112,66 @@ useKeys([
 
 <template>
   <Frame :title="t.title">
-    <div class="cases">
+    <PageLayout>
       <PendingErasures v-if="hasRole('dispatcher') || hasRole('inspector')" />
-      <div class="wrap">
-        <CaseSearch ref="searchField" v-model="filters" class="words" @keydown.down.prevent="moveFocus(1)" />
+      <div ref="top" class="controls">
         <SavedViews v-model="filters" />
+        <Filters v-model="filters" />
+        <FilterChips v-model="filters" />
       </div>
-      <Filters v-model="filters" />
-      <FilterChips v-model="filters" />
-      <div class="wrap actions">
-        <strong role="status">{{ summary }}</strong>
-        <span v-if="page?.related && pageQuery.isCurrent.value" class="soft">{{ t.related(page.related) }}</span>
-        <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">
-          {{ t.selected(selected.length) }} · {{ t.clear }}
-          <KeyCap of="escape" />
-        </button>
-        <BulkActions :rows="selected" @done="onBulkDone" />
-        <span role="status">{{ notice }}</span>
-        <Export :filters="filters" :selected="selected.map(row => row.case_id)" />
+      <div class="controls">
+        <div class="wrap actions">
+          <strong role="status">{{ summary }}</strong>
+          <span v-if="page?.related && pageQuery.isCurrent.value" class="soft">{{ t.related(page.related) }}</span>
+          <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">
+            {{ t.selected(selected.length) }} · {{ t.clear }}
+            <KeyCap of="escape" />
+          </button>
+          <BulkActions :rows="selected" @done="onBulkDone" />
+          <span role="status">{{ notice }}</span>
+          <Export :filters="filters" :selected="selected.map(row => row.case_id)" />
+        </div>
+        <Listing
+          :query="pageQuery"
+          :empty="!rows.length"
+          :empty-text="filters.handed_over ? t.noneHandedOver : t.nothing"
+        >
+          <Rows
+            v-if="rows.length"
+            v-model="filters"
+            :rows="rows"
+            :selection="selection"
+            :errors="errorsByCase"
+            :aria-busy="!pageQuery.isCurrent.value"
+          />
+        </Listing>
+        <nav v-if="rowCount > PAGE_SIZE" class="wrap pages" :aria-label="t.pages">
+          <button type="button" class="button" :disabled="!offset" @click="turnPage(-1)">
+            {{ t.previousPage }}
+            <KeyCap of="p" />
+          </button>
+          <span>{{ t.pageOf(offset / PAGE_SIZE + 1, Math.ceil(rowCount / PAGE_SIZE)) }}</span>
+          <button type="button" class="button" :disabled="offset + PAGE_SIZE >= rowCount" @click="turnPage(1)">
+            {{ t.nextPage }}
+            <KeyCap of="n" />
+          </button>
+        </nav>
       </div>
-      <Listing
-        :query="pageQuery"
-        :empty="!rows.length"
-        :empty-text="filters.handed_over ? t.noneHandedOver : t.nothing"
-      >
-        <Rows
-          v-if="rows.length"
-          v-model="filters"
-          :rows="rows"
-          :selection="selection"
-          :errors="errorsByCase"
-          :aria-busy="!pageQuery.isCurrent.value"
-        />
-      </Listing>
-      <template v-if="page && !rows.length && filters.q && hasRole('clerk')">
-        <p>
-          <a href="/desk/window">{{ t.byPhone }}</a>
-        </p>
-        <p>
-          {{ t.elsewhere }}
-          <DistrictPhones />
-        </p>
-      </template>
-      <nav v-if="rowCount > PAGE_SIZE" class="wrap pages" :aria-label="t.pages">
-        <button type="button" class="button" :disabled="!offset" @click="turnPage(-1)">
-          {{ t.previousPage }}
-          <KeyCap of="p" />
-        </button>
-        <span>{{ t.pageOf(offset / PAGE_SIZE + 1, Math.ceil(rowCount / PAGE_SIZE)) }}</span>
-        <button type="button" class="button" :disabled="offset + PAGE_SIZE >= rowCount" @click="turnPage(1)">
-          {{ t.nextPage }}
-          <KeyCap of="n" />
-        </button>
-      </nav>
       <DecidedWork :search="filters.q ?? ''" />
-      <HistoricalResults :search="filters.q ?? ''" />
-    </div>
+      <HistoricalResults :search="filters.q ?? ''" :without-private="filters.without_private" />
+    </PageLayout>
   </Frame>
 </template>
 
 <style scoped>
-.cases {
+.controls {
   display: grid;
-  align-content: start;
-  gap: var(--gap-2);
-  min-height: 100%;
-  padding: var(--gap-4) var(--gap-4) var(--gap-8);
-  background: var(--paper);
+  gap: var(--gap-3);
   grid-template-columns: minmax(0, 1fr);
-}
-.words {
-  width: min(24rem, 100%);
 }
 .actions {
   position: sticky;
-  top: 0;
+  top: calc(-1 * var(--pad));
   z-index: 1;
   padding: var(--gap-2) 0;
   background: var(--paper);

@@ -8,11 +8,9 @@ import { t } from './words'
 /** Search results among work assigned by meetings. Its text is stored with the decision, so the table's search misses it. */
 const props = defineProps<{ search: string }>()
 const READER_ROLES = ['dispatcher', 'archivist', 'inspector', 'clerk', 'committee']
-const DEBOUNCE_MS = 300
 const { data: results } = useSearch(
   () => (READER_ROLES.some(hasRole) ? props.search : ''),
   q => api.post('/decided-work/search', { q, community: account.value?.community ?? null }),
-  DEBOUNCE_MS,
 )
 </script>
 

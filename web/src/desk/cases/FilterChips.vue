@@ -1,9 +1,10 @@
 <script setup lang="ts">
+import { X } from '@lucide/vue'
 import { computed } from 'vue'
 import { nameOfCode } from '../../district/names'
 import { words } from '../../words/words'
 import { t as cockpitWords } from '../cockpit/words'
-import type { PartialFilters, TableFilters } from './address'
+import { WITHOUT_WORDS, type PartialFilters, type TableFilters } from './address'
 import { mergeFilters } from './filterState'
 import { t } from './words'
 
@@ -11,10 +12,11 @@ import { t } from './words'
 const filters = defineModel<TableFilters>({ required: true })
 
 const chips = computed(() => {
-  const { step, open, department, archivable, handed_over: handed, figure, group, counts, work } = filters.value
+  const { q, step, open, department, archivable, handed_over: handed, figure, group, counts, work } = filters.value
   const figureLabel =
     figure && [group !== '*' && nameOfCode(group), t.figures[figure] ?? t.figure].filter(Boolean).join(' ')
   const all: [label: string | false | 0 | undefined, removal: PartialFilters][] = [
+    [q && t.containing(q), WITHOUT_WORDS],
     [step && words.stepOf(step), { step: undefined }],
     [open && t.open, { open: undefined }],
     [department && t.nowWith(nameOfCode(department)), { department: '' }],
@@ -44,8 +46,20 @@ const formula = computed(() => {
       :aria-label="t.drop(label)"
       @click="filters = mergeFilters(filters, removal)"
     >
-      {{ label }} ×
+      {{ label }}
+      <X />
     </button>
     <span class="soft">{{ formula }}</span>
   </p>
 </template>
+
+<style scoped>
+.button {
+  min-height: calc(var(--touch) - 0.5rem);
+  padding: 0 0.625rem;
+  border-radius: 1.25rem;
+  background: var(--river-pale);
+  color: var(--river-deep);
+  font-size: var(--size-s);
+}
+</style>

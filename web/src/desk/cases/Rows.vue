@@ -2,17 +2,19 @@
 import type { TableRow } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
 import { liveCertainty } from '../../danger/state'
+import { caseTitle } from '../../district/caseTitle'
 import { categoryLabel, nameOfCode } from '../../district/names'
 import RegisterLink from '../../district/RegisterLink.vue'
 import { hasRole } from '../../session/session'
-import { awaitsRedirect, caseStateLabel } from '../../steps/caseState'
+import { caseStateLabel } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
 import DangerLabel from '../../ui/danger/DangerLabel.vue'
+import Tag from '../../ui/Tag.vue'
 import type { TableFilters } from './address'
 import { mergeFilters } from './filterState'
-import HighlightedTitle from './HighlightedTitle.vue'
+import Highlighted from './Highlighted.vue'
 import type { Selection } from './selection'
-import StatusLabel, { type Tone } from './StatusLabel.vue'
+import { caseTone } from './tone'
 import { t } from './words'
 
 /** One page of the table. A column's heading sorts by it; a click with Shift selects a range. */
@@ -38,13 +40,7 @@ const sortArrow = (column: Column): string => {
 }
 /** Department staff open the work order instead of the case. */
 const rowUrl = ({ case_id: id, order_id: order }: TableRow): string =>
-  hasRole('department') && order ? `/desk/orders#${order}` : `/cases/${id}`
-
-function stateTone(row: TableRow): Tone {
-  if (['closed', 'archived', 'merged', 'refused', 'cancelled'].includes(row.state)) return 'neutral'
-  const isUnderWay = ['classified', 'in_progress', 'answered', 'checked'].includes(row.state) && !awaitsRedirect(row)
-  return isUnderWay ? 'active' : 'waiting'
-}
+  hasRole('department') && order ? `/orders/${order}` : `/cases/${id}`
 
 function subtitle({ number, confidential, counts }: TableRow): string {
   return [number, confidential && t.confidential, counts && t.counts, counts === false && t.countsNot]
@@ -96,7 +92,10 @@ function subtitle({ number, confidential, counts }: TableRow): string {
             </label>
           </td>
           <td class="matter">
-            <a :href="rowUrl(row)"><HighlightedTitle :found="row" /></a>
+            <a :href="rowUrl(row)">
+              <Tag v-if="row.related" class="related">{{ t.isRelated }}</Tag>
+              <Highlighted :text="caseTitle(row.excerpt, row)" :words="row.matches ?? []" />
+            </a>
             <small class="soft">
               {{ subtitle(row) }}
               <DangerLabel :certainty="liveCertainty(row)" />
@@ -110,7 +109,7 @@ function subtitle({ number, confidential, counts }: TableRow): string {
             {{ describeDue(row.due_at)?.text }}
           </td>
           <td class="state">
-            <StatusLabel :tone="stateTone(row)">{{ caseStateLabel(row) }}</StatusLabel>
+            <Tag :tone="caseTone(row)">{{ caseStateLabel(row) }}</Tag>
           </td>
           <td class="name">{{ nameOfCode(row.lead) }}</td>
           <td class="name">{{ categoryLabel(row) }}</td>
@@ -183,8 +182,16 @@ a,
 small {
   display: block;
 }
-a {
+.matter > a {
   min-height: 1.5rem;
+  color: inherit;
+  text-decoration: none;
+}
+.matter > a:hover {
+  text-decoration: underline;
+}
+.related {
+  margin-right: var(--gap-2);
 }
 .late {
   color: var(--seal);

@@ -10,11 +10,11 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { hasRole } from '../../session/session'
 import ActionMenu from '../../ui/ActionMenu.vue'
-import KeyCap from '../../ui/KeyCap.vue'
+import Chips from '../../ui/Chips.vue'
 import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
-import { parseFilters, toParameters, type TableFilters } from './address'
-import { areFiltersEqual } from './filterState'
+import { parseFilters, toParameters, WITHOUT_WORDS, type TableFilters } from './address'
+import { areFiltersEqual, mergeFilters } from './filterState'
 import { t } from './words'
 
 /** The table's preset views, and the user's own. */
@@ -34,7 +34,7 @@ const savedViews = computed(
 const toFilters = ({ parameters }: SavedFilter): TableFilters =>
   parseFilters({ ...parameters, ...(parameters.order === 'oldest' && { sort: 'reported' }) })
 /** Search words are left out, because they may name somebody. */
-const parametersToSave = computed(() => toParameters({ ...filters.value, q: '' }))
+const parametersToSave = computed(() => toParameters({ ...filters.value, ...WITHOUT_WORDS }))
 const canSave = computed(() => Object.keys(parametersToSave.value).length > 0)
 const isDialogOpen = ref(false)
 const form = useForm({ draft: 'table-view', initial: { name: '' } })
@@ -51,34 +51,28 @@ const deleteView = (name: string) =>
 function applyView(view: SavedFilter | undefined) {
   if (view) filters.value = toFilters(view)
 }
+/** The chips: the presets, and then the user's own views. Choosing one keeps the search words. */
+const views = computed(() =>
+  [
+    ...Object.entries(presets.value).map(([name, preset]) => ({ name, filters: preset })),
+    ...savedViews.value.map(view => ({ name: view.name, filters: toFilters(view) })),
+  ].map((view, index) => ({ ...view, value: String(index) })),
+)
+const chosenView = computed({
+  get: () => views.value.find(view => areFiltersEqual(view.filters, parametersToSave.value))?.value ?? '',
+  set(index) {
+    const { q, without_private } = filters.value
+    filters.value = mergeFilters(views.value[Number(index)]!.filters, { q, without_private })
+  },
+})
 useKeys([
   { keys: ['1', '2', '3'], name: () => t.openSaved, handler: key => applyView(savedViews.value[Number(key) - 1]) },
 ])
 </script>
 
 <template>
-  <div class="views wrap" role="group" :aria-label="t.views">
-    <button
-      v-for="(preset, label) in presets"
-      :key="label"
-      type="button"
-      class="button plain"
-      :aria-pressed="areFiltersEqual(preset, filters)"
-      @click="filters = preset"
-    >
-      {{ label }}
-    </button>
-    <button
-      v-for="(view, index) in savedViews"
-      :key="view.name"
-      type="button"
-      class="button plain"
-      :aria-pressed="areFiltersEqual(toFilters(view), filters)"
-      @click="applyView(view)"
-    >
-      {{ view.name }}
-      <KeyCap v-if="index < 3" :of="`${index + 1}`" />
-    </button>
+  <div class="views wrap">
+    <Chips v-model="chosenView" :label="t.views" :options="views" />
     <ActionMenu v-if="canSave || savedViews.length" :label="t.manageViews">
       <button v-if="canSave" type="button" class="button" @click="isDialogOpen = true">{{ t.save }}</button>
       <button v-for="{ name } in savedViews" :key="name" type="button" class="button" @click="deleteView(name)">
@@ -99,12 +93,3 @@ useKeys([
     </Sheet>
   </div>
 </template>
-
-<style scoped>
-.plain {
-  padding: 0 var(--gap-3);
-}
-[aria-pressed='true'] {
-  background: var(--river-pale);
-}
-</style>

@@ -2,6 +2,8 @@
 export interface TableFilters {
   /** Words of the text, the number or the address. */
   q?: string
+  /** The words may name somebody, so they find no private matter. */
+  without_private?: boolean
   state?: string
   /** One of the six steps. */
   step?: number
@@ -50,7 +52,7 @@ const TEXT_FILTERS = [
   'until',
 ]
 const DRILL_DOWN_FILTERS = ['figure', 'scope', 'group', 'work', 'sort']
-const BOOLEAN_FILTERS = ['open', 'handed_over', 'archivable', 'counts', 'descending']
+const BOOLEAN_FILTERS = ['open', 'handed_over', 'archivable', 'counts', 'descending', 'without_private']
 
 /** Convert the non-empty filters to strings. */
 export const toParameters = (filters: PartialFilters): Record<string, string> =>
@@ -60,9 +62,11 @@ export const toParameters = (filters: PartialFilters): Record<string, string> =>
       .map(([name, value]) => [name, String(value)]),
   )
 
-/** Put filters into a URL's fragment, which browsers never send to a server. */
+export const WITHOUT_WORDS: PartialFilters = { q: undefined, without_private: undefined }
+
+/** Put filters into a URL's fragment. Search words are left out, since they may be a name. */
 export function urlWithFilters(page: string, filters: PartialFilters): string {
-  const fragment = String(new URLSearchParams(toParameters(filters)))
+  const fragment = String(new URLSearchParams(toParameters({ ...filters, ...WITHOUT_WORDS })))
   return fragment ? `${page}#${fragment}` : page
 }
 

@@ -2,17 +2,53 @@ import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Sha
 import { useCustomQuery, type Query } from '../../api/query'
 import type { Body } from '../../api/routes'
 import { communities } from '../../district/names'
-import { isOffered } from '../../session/session'
+import { navigate } from '../../router/router'
+import { account, isOffered } from '../../session/session'
 import { nameOf } from '../../words/words'
-import { urlWithFilters, parseFilters, toParameters, type PartialFilters, type TableFilters } from './address'
+import {
+  CASE_TABLE_PATH,
+  urlWithFilters,
+  parseFilters,
+  toParameters,
+  type PartialFilters,
+  type TableFilters,
+} from './address'
+
+type Words = Pick<TableFilters, 'q' | 'without_private'>
+
+/** Search words by history entry, so that Back restores them. They may be names, so the entry has only a key. */
+const wordsByEntry = new Map<string, Words>()
+watch(
+  () => account.value?.account_id,
+  () => wordsByEntry.clear(),
+)
+
+function saveInHistory(page: string, filters: TableFilters): void {
+  const { q, without_private } = filters
+  const wordsKey = q && `${Date.now()}-${wordsByEntry.size}`
+  if (wordsKey) wordsByEntry.set(wordsKey, { q, ...(without_private && { without_private }) })
+  history.replaceState({ ...history.state, wordsKey }, '', urlWithFilters(page, filters))
+}
+
+const readFromHistory = (): TableFilters => ({
+  ...parseFilters(location.hash),
+  ...wordsByEntry.get(history.state?.wordsKey),
+})
+
+/** Open the table with all cases that contain some words. */
+export function showCasesWith(words: Words): void {
+  history.pushState(null, '', CASE_TABLE_PATH)
+  saveInHistory(CASE_TABLE_PATH, words)
+  navigate(CASE_TABLE_PATH, 'replaceState', history.state)
+}
 
 /** The page's filters, kept in sync with the URL fragment. */
 export function useFilters(): ShallowRef<TableFilters> {
   const page = location.pathname
-  const filters = shallowRef(parseFilters(location.hash))
-  watch(filters, current => history.replaceState(history.state, '', urlWithFilters(page, current)), { flush: 'sync' })
+  const filters = shallowRef(readFromHistory())
+  watch(filters, current => saveInHistory(page, current), { flush: 'sync', immediate: !!filters.value.q })
   function syncFromUrl(): void {
-    const urlFilters = parseFilters(location.hash)
+    const urlFilters = readFromHistory()
     if (location.pathname === page && !areFiltersEqual(urlFilters, filters.value)) filters.value = urlFilters
   }
   // A link to the same page changes the address without an event of its own.

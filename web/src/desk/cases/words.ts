@@ -37,7 +37,6 @@ const zh = {
   isRelated: '相关',
   related: (cases: number): string => `另列${cases}件相关案件，逐件勾选后才会处理或导出`,
   nothing: '没有符合条件的结果。换个说法，或减少条件。姓名、电话、备注和处理结果不在搜索范围内。',
-  byPhone: '按电话查：到“一口受理”填上对方的电话，旁边就会列出',
   elsewhere: '这里只有本社区的案件。其他社区的，请打电话向区指导中心或热线查询。',
   noneHandedOver: '没有符合条件的交接案件。同事交接过来的，会列在这里，直到归档或再交给别人。',
   confidential: '保密',
@@ -47,6 +46,7 @@ const zh = {
   previousPage: '上一页',
 
   // Filters
+  containing: (words: string): string => `含“${words}”`,
   any: '全部',
   street: '街道',
   since: '上报日期从',
@@ -115,7 +115,6 @@ const zh = {
   next: '下一件',
   previous: '上一件',
   openCase: '打开案件',
-  focus: '输入查找内容',
   openSaved: '打开保存的视图',
 }
 
@@ -153,7 +152,6 @@ const en: typeof zh = {
   isRelated: 'Related',
   related: cases => `${count(cases)} related: tick each one to act on it or export it`,
   nothing: 'Nothing matches. Try other words, or fewer filters. Names, phones, notes and results are not searched.',
-  byPhone: 'To find somebody’s cases by their phone, enter it at the one window',
   elsewhere: 'Only your community’s cases are here. For any other, ring the guidance centre or the hotline.',
   noneHandedOver:
     'No such case has been handed over to you. Those that colleagues hand over stay here until they are archived or handed on.',
@@ -163,6 +161,7 @@ const en: typeof zh = {
   nextPage: 'Next page',
   previousPage: 'Previous page',
 
+  containing: words => `With “${words}”`,
   any: 'All',
   street: 'Street office',
   since: 'Reported from',
@@ -233,7 +232,6 @@ const en: typeof zh = {
   next: 'Next',
   previous: 'Previous',
   openCase: 'Open the case',
-  focus: 'Type what to find',
   openSaved: 'Open a saved view',
 }
 

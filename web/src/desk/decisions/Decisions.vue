@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Plus } from '@lucide/vue'
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { combinePaging, loadMoreWhile } from '../../api/paging'
 import { useListQuery, useQuery, type Query } from '../../api/query'
 import { url } from '../../api/routes'
@@ -20,7 +20,6 @@ import ActionMenu from '../../ui/ActionMenu.vue'
 import ItemRow from '../../ui/ItemRow.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
-import SearchField from '../../ui/SearchField.vue'
 import Panes from '../Panes.vue'
 import Rows from '../Rows.vue'
 import '../../decisions/decisions.css'
@@ -53,8 +52,6 @@ const electionsQuery = useQuery(() => url('/elections', { community }))
 const courtyard = readMatters()
 const lists = [assembliesQuery, votesQuery, hearingsQuery, hearingDraftsQuery, topicsQuery, courtyard.query]
 const paging = combinePaging(lists)
-const search = ref('')
-for (const list of lists) loadMoreWhile(list, () => !!search.value)
 void readNames()
 
 const ASSEMBLY_PREFIX = 'assembly-'
@@ -173,12 +170,9 @@ const toRow = (entry: Matter) => ({
   waits: rank(entry) === 0,
   task: entry.task ?? t.carryOn,
 })
-const allRows = computed(() =>
-  [...matters.value].sort((a, b) => rank(a) - rank(b) || b.at.localeCompare(a.at)).map(toRow),
-)
-const rows = computed(() => allRows.value.filter(({ name }) => name.toLowerCase().includes(search.value.toLowerCase())))
+const rows = computed(() => [...matters.value].sort((a, b) => rank(a) - rank(b) || b.at.localeCompare(a.at)).map(toRow))
 /** The matters that wait for the committee, oldest first. */
-const tasks = computed(() => allRows.value.filter(row => row.waits).reverse())
+const tasks = computed(() => rows.value.filter(row => row.waits).reverse())
 const unloadedList = computed(() => lists.find(list => !list.data.value))
 
 const selectedTopic = computed(() => itemsIn(topicsQuery).find(each => TOPIC_PREFIX + each.topic_id === chosen.value))
@@ -227,14 +221,9 @@ async function openNewMatter(procedure: Procedure, id: string) {
         </ActionMenu>
       </div>
       <WaitingHandover v-if="hasRole('committee')" />
-      <SearchField v-model="search" :label="t.search" is-local />
     </template>
     <template #list>
-      <Listing
-        :query="{ ...votesQuery, ...paging }"
-        :empty="!rows.length"
-        :empty-text="search ? t.notFound : t.nothing"
-      >
+      <Listing :query="{ ...votesQuery, ...paging }" :empty="!rows.length" :empty-text="t.nothing">
         <Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="openRow" />
       </Listing>
     </template>

@@ -16,8 +16,8 @@ const community = ref('')
   <section class="stack">
     <h3>{{ t.withoutNumber }}</h3>
     <p class="soft">{{ t.askCentre }}</p>
-    <select v-model="community" class="input" :aria-label="t.community">
-      <option value="">{{ t.community }}</option>
+    <select v-model="community" class="input" :aria-label="t.placeOfCase">
+      <option value="">{{ t.placeOfCase }}</option>
       <option v-for="each in communities.filter(place => isOffered(place))" :key="each.code" :value="each.code">
         {{ nameOf(each) }}
       </option>
@@ -25,9 +25,3 @@ const community = ref('')
     <LocalOffices v-if="community" :key="community" :place="community" />
   </section>
 </template>
-
-<style scoped>
-section {
-  max-width: 40rem;
-}
-</style>

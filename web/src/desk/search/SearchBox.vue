@@ -1,27 +1,48 @@
 <script setup lang="ts">
 import { Search } from '@lucide/vue'
-import { defineAsyncComponent, nextTick, onMounted, onUnmounted, ref, watch } from 'vue'
+import { defineAsyncComponent, onMounted, onUnmounted, ref, watch } from 'vue'
 import { isLocked } from '../../api/call'
 import { ListCasesQueryLimits } from '../../api/lengths'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import { describeReach, t } from './boxWords'
-import { isSearchOpen, searchText } from './opening'
+import { isSearchOpen, RESULTS_ID, searchText } from './opening'
 
 // The search in the top bar. The dialog and its field load with the page, so no key is lost while the results' code loads.
 
 const SearchResults = defineAsyncComponent(() => import('./SearchResults.vue'))
 const dialog = ref<HTMLDialogElement>()
 const field = ref<HTMLInputElement>()
+const results = ref<InstanceType<typeof SearchResults>>()
+const activeId = ref('')
+const isEnterPending = ref(false)
+watch([searchText, isSearchOpen], () => (isEnterPending.value = false), { flush: 'sync' })
 
-async function showDialog() {
+/** Safari ends a composition before the key that confirms it, and marks that key only by this code. */
+const INPUT_METHOD_KEY = 229
+const isForInputMethod = (event: KeyboardEvent): boolean => event.isComposing || event.keyCode === INPUT_METHOD_KEY
+
+function onFieldKey(event: KeyboardEvent) {
+  if (isForInputMethod(event)) return
+  if (event.key === 'Enter') isEnterPending.value = true
+  else if (event.key === 'ArrowDown') results.value?.move(1)
+  else if (event.key === 'ArrowUp') results.value?.move(-1)
+  else return
+  event.preventDefault()
+}
+
+function onEscape(event: KeyboardEvent) {
+  event.preventDefault()
+  if (!isForInputMethod(event) && !results.value?.back()) isSearchOpen.value = false
+}
+
+function showDialog() {
   if (!isSearchOpen.value) return dialog.value?.close()
-  await nextTick()
   if (!dialog.value?.open) dialog.value?.showModal()
   field.value?.focus()
   field.value?.select()
 }
-watch(isSearchOpen, showDialog)
+watch(isSearchOpen, showDialog, { flush: 'post' })
 
 /** Unlike `/`, Ctrl-K also works while a field has the focus. */
 function openOnCtrlK(event: KeyboardEvent) {
@@ -32,7 +53,7 @@ function openOnCtrlK(event: KeyboardEvent) {
 useKeys([{ keys: ['/'], name: () => t.search, handler: () => (isSearchOpen.value = true) }], /* isFallback */ true)
 onMounted(() => {
   addEventListener('keydown', openOnCtrlK)
-  if (isSearchOpen.value) void showDialog()
+  if (isSearchOpen.value) showDialog()
 })
 onUnmounted(() => removeEventListener('keydown', openOnCtrlK))
 </script>
@@ -44,20 +65,37 @@ onUnmounted(() => removeEventListener('keydown', openOnCtrlK))
       <span>{{ describeReach() }}</span>
       <KeyCap of="/" />
     </button>
-    <dialog ref="dialog" :aria-label="t.search" @close="isSearchOpen = false" @click.self="isSearchOpen = false">
+    <dialog
+      ref="dialog"
+      :aria-label="t.search"
+      @close="isSearchOpen = false"
+      @click.self="isSearchOpen = false"
+      @keydown.esc="onEscape"
+    >
       <div v-if="isSearchOpen" class="palette">
         <Search class="glass" />
         <input
           ref="field"
           v-model="searchText"
+          role="combobox"
+          aria-autocomplete="list"
+          :aria-controls="results && RESULTS_ID"
+          :aria-expanded="!!results && !!activeId"
+          :aria-activedescendant="(results && activeId) || undefined"
           autocomplete="off"
           spellcheck="false"
           enterkeyhint="search"
           :aria-label="t.search"
           :placeholder="describeReach()"
           :maxlength="ListCasesQueryLimits.q.maxlength"
+          @keydown="onFieldKey"
         />
-        <SearchResults v-if="field" :field="field" />
+        <SearchResults
+          ref="results"
+          v-model:active-id="activeId"
+          v-model:is-enter-pending="isEnterPending"
+          @refocus="field?.focus()"
+        />
       </div>
     </dialog>
   </div>

@@ -1,14 +1,16 @@
 import { ref, watch } from 'vue'
+import { isLocked } from '../../api/call'
 import { account } from '../../session/session'
 
 export const isSearchOpen = ref(false)
 /** What was last typed. It may be a name, so it stays in memory and ends with the session. */
 export const searchText = ref('')
+/** Where the district's staff look for residents. */
+export const searchCommunity = ref('')
 
-watch(
-  () => account.value?.account_id,
-  () => {
-    searchText.value = ''
-    isSearchOpen.value = false
-  },
-)
+export const RESULTS_ID = 'search-results'
+
+watch([() => account.value?.account_id, isLocked], () => {
+  searchText.value = searchCommunity.value = ''
+  isSearchOpen.value = false
+})

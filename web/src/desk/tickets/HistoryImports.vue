@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { useQuery } from '../../api/query'
@@ -10,15 +9,12 @@ import { formatFullDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import PageSection from '../../ui/layout/PageSection.vue'
-import SearchField from '../../ui/SearchField.vue'
 import Frame from '../Frame.vue'
-import HistoricalResults from './HistoricalResults.vue'
 import SheetImport from './SheetImport.vue'
 
 // Lets an operator import a previous system's closed cases, and undo a faulty import.
 
 const importsQuery = useQuery(() => '/history/imports')
-const search = ref('')
 const removing = useAction()
 const removeImport = ({ import_id: id, cases }: HistoryImport) =>
   removing.run(async () => {
@@ -44,8 +40,6 @@ const removeImport = ({ import_id: id, cases }: HistoryImport) =>
           </li>
         </ul>
         <ErrorMessage :error="removing.error" />
-        <SearchField v-model="search" :label="t.findHistory" />
-        <HistoricalResults :search="search" :empty-text="t.notFound" />
       </PageSection>
     </PageLayout>
   </Frame>

@@ -26,7 +26,6 @@ async function loadBlankForms() {
         <a class="button" href="/volunteers">{{ care.volunteers }}</a>
       </ActionMenu>
       <a class="button plain" href="/desk/hearings">{{ t.hearings }}</a>
-      <a class="button plain" href="/desk/questions">{{ t.answeredQuestions }}</a>
       <PrintOut class="plain" :label="t.printForms" :prepare="loadBlankForms"><component :is="BlankForms" /></PrintOut>
       <a v-if="canPrint" class="button plain" href="/cards">{{ t.printCards }}</a>
     </div>

@@ -51,7 +51,6 @@ const zh = {
   fromPaper: '录入纸质表',
   visit: '走访记录',
   needsPlace: '请选择楼栋或网格。对方说不清的，选一个最近的，并把原话写在“具体位置”里，调度员可以更正。',
-  answeredQuestions: '查找答复过的咨询',
   hearings: '听证会报名、签到，表决、选举和会议异议',
   printForms: '打印空白表',
   printCards: '打印服务卡（单元门口的二维码）',
@@ -116,7 +115,6 @@ const en: typeof zh = {
   visit: 'A visit',
   needsPlace:
     'Choose a building or a grid. If they cannot say, take the nearest and put their words under Exact place; the dispatcher can correct it.',
-  answeredQuestions: 'Find an answered question',
   hearings: 'Hearings, and objections to votes, elections and assemblies',
   printForms: 'Print blank forms',
   printCards: 'Print service cards (doorway QR codes)',
