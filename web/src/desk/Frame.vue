@@ -35,7 +35,9 @@ const section = findSection(address)
 const tabs = computed(() =>
   (section ? listTabs(section) : []).map(({ name, to }) => ({ value: to, to, name: t.desks[name] })),
 )
-const showsTabs = computed(() => tabs.value.length > 1 && tabs.value.some(({ to }) => to === address))
+const showsTabs = computed(
+  () => !props.trail?.length && tabs.value.length > 1 && tabs.value.some(({ to }) => to === address),
+)
 const steps = computed(() => {
   const start = section && { name: t.sections[section], to: tabs.value[0]?.to }
   if (!props.trail?.length) return [{ name: start?.name ?? props.title ?? '', to: undefined }]

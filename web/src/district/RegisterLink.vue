@@ -4,7 +4,8 @@ import { buildingLink, householdLink, mayOpenHomes, personLink } from './links'
 
 // A resident's name or an address: a link to its page for those who may open it, and plain text for everybody else.
 
-const props = defineProps<{ person?: string | null; household?: string | null; building?: string | null }>()
+type Key = string | null | undefined
+const props = defineProps<{ person?: Key; household?: Key; building?: Key }>()
 
 const href = computed(() => {
   if (!mayOpenHomes()) return undefined

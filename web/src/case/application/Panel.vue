@@ -53,7 +53,7 @@ const advice = computed(
 )
 const step = ref<
   '' | 'supply' | 'check' | 'discontinue' | 'passOn' | 'send' | 'ask' | 'answer' | 'void' | 'withdraw' | 'takeBack'
->('')
+>(location.hash === '#supply' && allows(props.view, 'supply_papers') ? 'supply' : '')
 const isLeftWithWindow = computed(
   () => allows(props.view, 'discontinue') && props.caseView.absences?.some(({ cause }) => cause === 'deceased'),
 )

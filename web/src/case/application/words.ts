@@ -23,7 +23,6 @@ const zh = {
   take: '受理申请',
   takeIncomplete: '登记并告知所缺材料',
   open: '在办的申请',
-  find: '按住址、事项或编号查找',
   noneOpen: '没有在办的申请。',
   toCheck: '待窗口核对',
   beingChecked: '社区窗口正在核对材料。受理了或者还缺材料，都会通知申请人和提交人。',
@@ -39,7 +38,6 @@ const zh = {
   answerBy: (day: string): string => `承诺在${day}前答复。`,
   tooYoung: (age: number, minimum: number): string =>
     `所选申请人${age}岁，本事项要求年满${minimum}周岁。家人代办的，请选享受待遇的本人。`,
-  ofHousehold: '只列出所选住户的申请。',
   takeBack: '选错了人或事项',
   takeBackWhy: '错在哪里',
   takeBackHint: '办理单位已签收，须由其结束这件申请。申请人也能看到这段话。正确的申请现在就可以另行受理。',
@@ -96,7 +94,6 @@ const en: typeof zh = {
   take: 'Take the application',
   takeIncomplete: 'Record it and list what is missing',
   open: 'Open applications',
-  find: 'Find by address, service or number',
   noneOpen: 'There are no open applications.',
   toCheck: 'Waiting for the window',
   beingChecked:
@@ -113,7 +110,6 @@ const en: typeof zh = {
   answerBy: day => `An answer is promised by ${day}.`,
   tooYoung: (age, minimum) =>
     `This person is ${age}, and the service starts at ${minimum}. If a relative has come, choose the person whom it is for.`,
-  ofHousehold: 'Only those of the chosen household.',
   takeBack: 'Wrong person or service',
   takeBackWhy: 'What is wrong',
   takeBackHint:

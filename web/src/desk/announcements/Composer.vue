@@ -11,6 +11,7 @@ import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import NumberWarning from '../../forms/NumberWarning.vue'
 import TextField from '../../forms/TextField.vue'
+import { consumePrefill } from '../../place/prefill'
 import { isOffered, places } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
 import { formatDateTime } from '../../time/format'
@@ -31,6 +32,7 @@ const form = useForm({
   initial: { places: [] as string[], text: '', danger: false, public: true, without_sms: false },
 })
 const { values } = form
+Object.assign(values, consumePrefill())
 const announcementsQuery = useQuery(() => '/announcements')
 const previewRequest = computed(() => ({
   places: values.places,

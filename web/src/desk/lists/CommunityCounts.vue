@@ -38,7 +38,6 @@ watch(counts, found => {
 
 <template>
   <div class="stack">
-    <h2 v-if="community">{{ nameOfCode(community) }}</h2>
     <NumberTiles :numbers="counts?.total" />
     <p class="soft">{{ t.countsOnly }}</p>
     <ErrorMessage :error="error || counting.error" />

@@ -46,12 +46,16 @@ ul {
   gap: 0;
   width: 100%;
   height: 100%;
-  padding: var(--gap-2) var(--gap-1);
-  border: 1px solid var(--line);
+  padding: var(--gap-3) var(--gap-1);
+  border: 0;
   border-radius: var(--round);
+  background: var(--ground);
   font-weight: 400;
   line-height: 1.3;
   text-align: center;
+}
+button.tile:hover {
+  background: var(--river-pale);
 }
 b {
   font-size: var(--size-xl);

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, onActivated, onDeactivated, ref, watch } from 'vue'
+import RegisterLink from '../../district/RegisterLink.vue'
 import AppForm from '../../forms/AppForm.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import { canDownload } from '../../lib/capabilities'
@@ -17,8 +18,8 @@ import SavedViews from './SavedViews.vue'
 import ScrollingTable from './ScrollingTable.vue'
 import { t } from './words'
 
-/** The numbers and lists of the residents `within` a community or some grids. Listening to `choose` links names. */
-defineProps<{ title: string; within: string[]; onChoose?: (personId: string) => void }>()
+/** The numbers and lists of the residents `within` a community or some grids. */
+defineProps<{ title: string; within: string[] }>()
 
 const ApprovalFields = defineAsyncComponent(() => import('./ApprovalFields.vue'))
 
@@ -110,14 +111,9 @@ onActivated(() => wasHidden && refresh())
         :label="t.title"
         v-bind="toTable(listing, values.columns, shownCount)"
       >
-        <button
-          v-if="onChoose && values.columns[column]?.source === 'name'"
-          type="button"
-          class="name"
-          @click="onChoose(listing.rows[row]!.person_id)"
-        >
+        <RegisterLink v-if="values.columns[column]?.source === 'name'" :person="listing.rows[row]!.person_id">
           {{ cell }}
-        </button>
+        </RegisterLink>
         <a v-else-if="cell && values.columns[column]?.source.endsWith('phone')" :href="`tel:${cell}`">{{ cell }}</a>
         <template v-else>{{ cell }}</template>
       </ScrollingTable>
@@ -134,20 +130,16 @@ onActivated(() => wasHidden && refresh())
 </template>
 
 <style scoped>
+h2 {
+  font-size: var(--size-xl);
+}
 h2,
 .toolbar > p {
   margin-right: auto;
 }
 .toolbar {
   padding-top: var(--gap-3);
-  border-top: 1px solid var(--line);
-}
-.name {
-  padding: 0;
-  border: 0;
-  background: none;
-  color: var(--river);
-  cursor: pointer;
+  border-top: 1px solid var(--hair);
 }
 @media (min-width: 60rem) {
   .fold[open] > summary {

@@ -26,7 +26,7 @@ async function enter() {
 
 <template>
   <AppForm :form="form" :action="enter" :submit-label="t.enter" @cancel="emit('cancel')">
-    <h4>{{ t.kinds[kind] }}</h4>
+    <h3>{{ t.kinds[kind] }}</h3>
     <UpdateFields :model-value="form.values" :household="household" is-kind-fixed />
     <p>{{ t.effects[kind] }}</p>
   </AppForm>

@@ -40,6 +40,7 @@ async function register() {
 
 <template>
   <AppForm :form="form" :action="register" :submit-label="t.register" @cancel="emit('cancel')">
+    <h3>{{ t.register }}</h3>
     <TextField
       v-model="values.name"
       name="name"
@@ -66,9 +67,9 @@ async function register() {
 
 <style scoped>
 form {
-  padding: var(--gap-4);
-  border-radius: var(--rounder);
-  background: var(--ground);
   grid-template-columns: repeat(auto-fit, minmax(13rem, 1fr));
+}
+h3 {
+  grid-column: 1 / -1;
 }
 </style>

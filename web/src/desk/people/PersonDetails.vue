@@ -4,16 +4,23 @@ import { api } from '../../api/client'
 import { RevealLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PersonRevealed, PersonView } from '../../api/types'
+import RegisterLink from '../../district/RegisterLink.vue'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { formatFullDate } from '../../time/format'
+import PhoneNumber from './PhoneNumber.vue'
 import { canEditRegister } from './register'
 import { t } from './words'
 
 /** A resident's record. Personal values are masked until the user gives a reason, which is logged. */
-const props = defineProps<{ person: PersonView; home: string }>()
-const emit = defineEmits<{ revealed: []; openHome: [] }>()
+const props = defineProps<{
+  person: PersonView
+  /** Given for a carer, who sees the name at once and the phone after a click. */
+  fullName?: string | undefined
+  home: string
+}>()
+const emit = defineEmits<{ revealed: [] }>()
 
 const MASKED_FIELDS = ['name', 'birthday', 'phone', 'id_number', 'address'] as const
 type MaskedField = (typeof MASKED_FIELDS)[number]
@@ -31,12 +38,17 @@ const { values } = form
 
 const masked = computed<Record<MaskedField, string | null>>(() => {
   const { name, born_in: year, phone, id_number: number, address } = props.person
-  return { name, birthday: t.born(year) || null, phone, id_number: number, address }
+  return { name: props.fullName ?? name, birthday: t.born(year) || null, phone, id_number: number, address }
 })
 const displayValue = (field: MaskedField) =>
   field === 'birthday' && revealed.value.birthday
     ? formatFullDate(revealed.value.birthday)
     : (revealed.value[field] ?? masked.value[field])
+/** A carer needs no reason for the phone of somebody who lives here. */
+const isOneClick = (field: MaskedField) =>
+  field === 'phone' && !!props.fullName && !!props.person.phone && !!props.person.household
+const isMasked = (field: MaskedField) =>
+  !!masked.value[field] && !revealed.value[field] && !(field === 'name' && props.fullName)
 const otherDetails = computed(() => {
   const { relation, since, died_on: died } = props.person
   const kind = props.person.id_number && t.idKinds[props.person.id_kind ?? '']
@@ -77,10 +89,13 @@ async function reveal() {
       :class="{ plain: revealed[field], asked: fieldToReveal === field }"
     >
       <dt class="soft">{{ t.fields[field] }}</dt>
-      <dd>
+      <dd v-if="isOneClick(field)">
+        <PhoneNumber :key="person.phone!" :person="person" @revealed="emit('revealed')" />
+      </dd>
+      <dd v-else>
         <span class="value">{{ displayValue(field) ?? t.none }}</span>
         <button
-          v-if="canEditRegister() && masked[field] && !revealed[field] && fieldToReveal !== field"
+          v-if="canEditRegister() && isMasked(field) && fieldToReveal !== field"
           type="button"
           class="button plain"
           :aria-label="t.show(t.fields[field]!)"
@@ -111,9 +126,9 @@ async function reveal() {
     <div v-if="person.household || !person.died_on">
       <dt class="soft">{{ t.fields.household }}</dt>
       <dd>
-        <button v-if="person.household" type="button" class="button plain home" @click="emit('openHome')">
-          {{ home }}
-        </button>
+        <RegisterLink v-if="person.household" :household="home ? person.household : null">
+          {{ home || t.away }}
+        </RegisterLink>
         <span v-else>{{ t.away }}</span>
       </dd>
     </div>
@@ -132,19 +147,18 @@ dl > div {
   align-content: center;
   align-items: baseline;
   min-height: var(--touch);
-  border-top: 1px solid var(--line);
+  border-top: 1px solid var(--hair);
   gap: 0 var(--gap-4);
   grid-template-columns: 7rem minmax(0, 1fr);
 }
 dl > div:last-child {
-  border-bottom: 1px solid var(--line);
+  border-bottom: 1px solid var(--hair);
 }
 dd {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
-  justify-content: space-between;
-  gap: 0 var(--gap-4);
+  gap: 0 var(--gap-2);
   min-width: 0;
   overflow-wrap: anywhere;
   font-variant-numeric: tabular-nums;
@@ -154,10 +168,6 @@ dd {
 }
 .plain .value {
   font-weight: 600;
-}
-.home {
-  margin-left: calc(-1 * var(--gap-4));
-  text-align: left;
 }
 form {
   width: 100%;

@@ -51,7 +51,7 @@ dl > div {
   display: grid;
   align-items: center;
   min-height: var(--touch);
-  border-top: 1px solid var(--line);
+  border-top: 1px solid var(--hair);
   gap: 0 var(--gap-4);
   grid-template-columns: 7rem minmax(0, 1fr);
   overflow-wrap: anywhere;

@@ -6,7 +6,7 @@ import PremisesForm from './PremisesForm.vue'
 import { t } from './words'
 
 /** The shops and other premises of a building. */
-defineProps<{ building: string; premises: BuildingPremises[] }>()
+defineProps<{ building: string; premises: readonly BuildingPremises[] }>()
 const emit = defineEmits<{ changed: [] }>()
 
 /** The id of the entry whose form is open, or `new`. */
@@ -33,7 +33,7 @@ function onSaved() {
         <span class="soft">{{ [facts.premisesUses[entry.use], entry.location].filter(Boolean).join(' · ') }}</span>
         <button
           type="button"
-          class="button plain"
+          class="button plain unprinted"
           :aria-label="`${t.edit} ${entry.name}`"
           @click="editing = entry.premises_id"
         >
@@ -44,15 +44,15 @@ function onSaved() {
   </ul>
   <p v-else class="soft">{{ t.noPremises }}</p>
   <PremisesForm v-if="editing === 'new'" :building="building" @saved="onSaved" @cancel="editing = ''" />
-  <div v-else>
+  <div v-else class="unprinted">
     <button type="button" class="button" @click="editing = 'new'">{{ t.addPremises }}</button>
   </div>
 </template>
 
 <style scoped>
 li {
-  padding: var(--gap-2);
-  border-top: 1px solid var(--line);
+  padding: var(--gap-1) 0;
+  border-top: 1px solid var(--hair);
 }
 li > p {
   display: flex;

@@ -6,7 +6,7 @@ import { t } from './words'
 
 /** Marks a flat as empty, or removes the mark. */
 const props = defineProps<{ household: string; isVacant: boolean; residents: number }>()
-const emit = defineEmits<{ changed: [] }>()
+const emit = defineEmits<{ changed: []; cancel: [] }>()
 
 const form = useForm({ draft: false, initial: {} })
 
@@ -17,7 +17,13 @@ async function toggle() {
 </script>
 
 <template>
-  <AppForm :form="form" :action="toggle" :submit-label="isVacant ? t.unmarkVacant : t.markVacant" secondary>
+  <AppForm
+    :form="form"
+    :action="toggle"
+    :submit-label="isVacant ? t.unmarkVacant : t.markVacant"
+    @cancel="emit('cancel')"
+  >
+    <h3>{{ isVacant ? t.unmarkVacant : t.markVacant }}</h3>
     <p v-if="residents" class="soft">{{ updates.stayOnRecord(residents) }}</p>
   </AppForm>
 </template>

@@ -4,6 +4,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
 import { hasRole } from '../../session/session'
+import PageSection from '../../ui/layout/PageSection.vue'
 import ConfirmPhoneForm from './ConfirmPhoneForm.vue'
 import PhoneChange from './PhoneChange.vue'
 import { t } from './words'
@@ -22,20 +23,15 @@ watch(
 </script>
 
 <template>
-  <section v-if="changes.length">
-    <h3>{{ t.changes }}</h3>
+  <PageSection v-if="changes.length" :heading="t.changes">
     <ol aria-live="polite">
       <li v-for="change in changes" :key="change.change_id"><PhoneChange :change="change" /></li>
     </ol>
     <ConfirmPhoneForm v-if="canConfirm" :person-id="person.person_id" @done="changesQuery.refresh" />
-  </section>
+  </PageSection>
 </template>
 
 <style scoped>
-h3 {
-  margin: 0 0 var(--gap-3);
-  font-size: var(--size-l);
-}
 li {
   padding: var(--gap-3) 0;
   border-top: 1px solid var(--line);

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, watch } from 'vue'
 import { errorMessage } from '../../api/action'
 import { TakeApplicationLimits } from '../../api/lengths'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { emptyPerson, resolvePerson } from '../../care/casePerson'
 import CasePersonField from '../../care/CasePersonField.vue'
+import HouseholdMatters from '../../care/history/HouseholdMatters.vue'
 import { useHouseholdMembers } from '../../care/residents'
 import ApplicationCards from '../../case/application/ApplicationCards.vue'
 import PaperFields from '../../case/application/PaperFields.vue'
@@ -21,8 +22,9 @@ import { consumePrefill } from '../../place/prefill'
 import { navigate } from '../../router/router'
 import { account, isOffered, places } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import Listing from '../../ui/Listing.vue'
-import SearchField from '../../ui/SearchField.vue'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 
@@ -48,7 +50,6 @@ const form = useForm({
   files: ['evidence'],
 })
 const { values, files } = form
-const search = ref('')
 
 const services = computed(() => catalogue.data.value?.items.filter(each => each.offered) ?? [])
 const service = computed(() => services.value.find(each => each.code === values.item))
@@ -73,13 +74,12 @@ const errands = computed(
         each.errand && each.state === 'open' && !each.lapsed && household.value && each.household === household.value,
     ) ?? [],
 )
-const ofHousehold = computed(
-  () => openQuery.data.value?.items.filter(each => !household.value || each.household === household.value) ?? [],
+const openApplications = computed(() => openQuery.data.value?.items ?? [])
+const isRepeat = computed(
+  () =>
+    !!household.value &&
+    openApplications.value.some(each => each.household === household.value && each.name === service.value?.name),
 )
-const listed = computed(() =>
-  ofHousehold.value.filter(each => `${each.name} ${each.address} ${each.number}`.includes(search.value.trim())),
-)
-const isRepeat = computed(() => !!household.value && ofHousehold.value.some(each => each.name === service.value?.name))
 watch(household, (_, previous) => {
   if (previous) values.errand = ''
 })
@@ -106,11 +106,8 @@ async function take() {
 
 <template>
   <Frame :title="t.title">
-    <article class="page">
-      <header>
-        <h2>{{ t.title }}</h2>
-        <p class="soft">{{ t.how }}</p>
-      </header>
+    <PageLayout :heading="t.title" :rail-label="t.open" narrow wide-rail>
+      <template #meta>{{ t.how }}</template>
       <AppForm :form="form" :action="take" :submit-label="isIncomplete ? t.takeIncomplete : t.take">
         <CasePersonField v-model="values.applicant" :label="t.applicant" />
         <EarlierDecisions
@@ -168,14 +165,14 @@ async function take() {
           />
         </template>
       </AppForm>
-      <aside class="beside stack">
-        <h3>{{ t.open }}</h3>
-        <p v-if="household" class="soft">{{ t.ofHousehold }}</p>
-        <SearchField v-model="search" :label="t.find" is-local />
-        <Listing :query="openQuery" :empty="!listed.length" :empty-text="t.noneOpen">
-          <ApplicationCards :items="listed" />
-        </Listing>
-      </aside>
-    </article>
+      <template #rail>
+        <HouseholdMatters v-if="household" :key="household" :household="household" />
+        <PageSection v-else :heading="t.open">
+          <Listing :query="openQuery" :empty="!openApplications.length" :empty-text="t.noneOpen">
+            <ApplicationCards :items="openApplications" />
+          </Listing>
+        </PageSection>
+      </template>
+    </PageLayout>
   </Frame>
 </template>

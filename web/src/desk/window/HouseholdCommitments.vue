@@ -1,39 +1,43 @@
 <script setup lang="ts">
+import { DoorOpen } from '@lucide/vue'
 import { computed } from 'vue'
 import { useQuery } from '../../api/query'
+import HouseholdMatters from '../../care/history/HouseholdMatters.vue'
+import { t as historyWords } from '../../care/history/words'
 import { commitmentLink } from '../../care/round/link'
-import { t as roundWords } from '../../care/round/words'
 import Watches from '../../care/Watches.vue'
-import { formatFullDate } from '../../time/format'
-import LinkCard from '../../ui/LinkCard.vue'
+import { formatDate } from '../../time/format'
+import ItemRow from '../../ui/ItemRow.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import { t } from './words'
 
-/** The open watches, visits, promises and errands of the visitor's household. */
+/** The open matters of the visitor's household, and its watches, regular visits and promises. */
 const props = defineProps<{ household: string | null }>()
 const round = useQuery(() => '/round').data
 const commitments = computed(
-  () => round.value?.items.filter(each => props.household && each.household === props.household) ?? [],
+  () =>
+    round.value?.items.filter(
+      each => props.household && each.household === props.household && each.kind !== 'errand' && !each.confidential,
+    ) ?? [],
 )
 </script>
 
 <template>
-  <section>
-    <h3>{{ t.now }}</h3>
-    <Watches :filter="household ? { household } : {}" />
-    <p v-if="!household" class="soft">{{ t.nothingOpen }}</p>
-    <ul class="stack">
-      <LinkCard
-        v-for="commitment in commitments"
-        :key="commitment.commitment_id"
-        :href="commitmentLink(commitment)"
-        :title="commitment.confidential ? roundWords.confidential : commitment.about"
-        note=""
-        :state="
-          commitment.errand?.office
-            ? roundWords.withOffice(commitment.errand.office)
-            : formatFullDate(commitment.due_on)
-        "
-      />
+  <div class="stack">
+    <HouseholdMatters v-if="household" :key="household" :household="household" />
+    <PageSection v-else :heading="historyWords.open">
+      <p class="soft">{{ t.nothingOpen }}</p>
+    </PageSection>
+    <ul v-if="commitments.length">
+      <li v-for="commitment in commitments" :key="commitment.commitment_id">
+        <ItemRow
+          :icon="DoorOpen"
+          :title="commitment.about || historyWords.kinds.visit"
+          :facts="[historyWords.by(formatDate(commitment.due_on))]"
+          :to="commitmentLink(commitment)"
+        />
+      </li>
     </ul>
-  </section>
+    <Watches :filter="household ? { household } : {}" />
+  </div>
 </template>

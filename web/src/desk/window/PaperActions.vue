@@ -5,6 +5,7 @@ import { t as care } from '../../care/words'
 import { canPrint } from '../../lib/capabilities'
 import PrintOut from '../../print/PrintOut.vue'
 import ActionMenu from '../../ui/ActionMenu.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import { t } from './words'
 
 // Links for entering paper forms, and a button that prints blank ones.
@@ -17,8 +18,8 @@ async function loadBlankForms() {
 </script>
 
 <template>
-  <section class="history">
-    <div class="wrap">
+  <PageSection :heading="t.otherWork">
+    <div class="links">
       <ActionMenu :label="t.fromPaper" align-start>
         <a class="button" href="/diary/new">{{ t.visit }}</a>
         <a class="button" href="/errands/new">{{ roundWords.authorisation }}</a>
@@ -29,5 +30,18 @@ async function loadBlankForms() {
       <PrintOut class="plain" :label="t.printForms" :prepare="loadBlankForms"><component :is="BlankForms" /></PrintOut>
       <a v-if="canPrint" class="button plain" href="/cards">{{ t.printCards }}</a>
     </div>
-  </section>
+  </PageSection>
 </template>
+
+<style scoped>
+.links {
+  display: grid;
+  justify-items: start;
+  margin: 0 calc(-1 * var(--gap-3));
+}
+.links > :deep(.button) {
+  padding: 0 var(--gap-3);
+  font-weight: 400;
+  text-align: left;
+}
+</style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, nextTick, ref, shallowRef } from 'vue'
+import { computed, defineAsyncComponent, nextTick, ref, shallowRef, watch } from 'vue'
 import { errorMessage } from '../../api/action'
 import { NoteCallerLimits, PhoneNumberLimits, RecordQuestionLimits, ReportCaseLimits } from '../../api/lengths'
 import { useQuery } from '../../api/query'
@@ -8,6 +8,7 @@ import { t as callWords } from '../../case/calls/words'
 import ComplaintField from '../../case/complaint/ComplaintField.vue'
 import DangerQuestion from '../../case/danger/DangerQuestion.vue'
 import { selectableCategories } from '../../district/categories'
+import { usesPart } from '../../district/district'
 import { toCategoryItems } from '../../pickers/items'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
@@ -20,15 +21,27 @@ import type { JoiningDraft } from '../../incident/incidents'
 import { redactHomes } from '../../place/offlineLedger'
 import { resolveGrid, gridOf, emptyPlace, findPlace, resolvePoint } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
-import { navigateWithPrefill } from '../../place/prefill'
+import { consumePrefill, navigateWithPrefill } from '../../place/prefill'
 import { account, hasRole } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
 import { t as valueWords } from '../../steps/values/words'
+import ActionBar from '../../ui/layout/ActionBar.vue'
+import PageLayout from '../../ui/layout/PageLayout.vue'
+import PageSection from '../../ui/layout/PageSection.vue'
 import { likelyCategories } from '../../words/likely'
 import { nameOf, words } from '../../words/words'
 import { caller, findOrCreateCaller, clearCaller, findPhoneOwner, type PhoneOwner } from '../calls/caller'
 import Frame from '../Frame.vue'
-import { emptyMatter, canSettle, HOUSEHOLD_KINDS, isSettled, createsCase, lastReceipt, submitMatter } from './matter'
+import {
+  emptyMatter,
+  canSettle,
+  HOUSEHOLD_KINDS,
+  isSettled,
+  createsCase,
+  lastReceipt,
+  submitMatter,
+  type Visitor,
+} from './matter'
 import { t } from './words'
 
 const SentApplications = defineAsyncComponent(() => import('../../case/application/SentApplications.vue'))
@@ -107,6 +120,20 @@ function chooseHome(code: string | null) {
     : {}
   values.place = { ...emptyPlace(), address: place.address, ...homePlace }
 }
+
+/** A visitor from the register replaces the one in the draft, whose words stay. */
+async function chooseVisitor({ household, person, building }: Visitor) {
+  await form.loaded
+  if (building) values.place = { ...emptyPlace(), address: values.place.address, grid: building }
+  if (!household) return
+  chooseHome(household)
+  // The picker clears the person when the household changes.
+  await nextTick()
+  if (person) values.person = person
+}
+void chooseVisitor(consumePrefill())
+// The household's address is known only once the homes have loaded.
+watch(home, (chosen, before) => chosen && !before && !values.place.grid && chooseHome(chosen.code))
 
 /** The phone whose earlier calls are shown. */
 const lookedUpPhone = ref('')
@@ -191,17 +218,15 @@ async function submit() {
 
 <template>
   <Frame :title="t.title">
-    <article class="page">
-      <header>
-        <h2>{{ t.title }}</h2>
-        <p class="soft">{{ t.how }}</p>
-        <div v-if="isClerk" class="procedures wrap">
-          <a class="button" href="/disputes/new">{{ words.recordDispute }}</a>
-          <button type="button" class="button" @click="openApplications">{{ t.applications }}</button>
-        </div>
-        <SentApplications v-if="isClerk" />
-      </header>
-      <AppForm :form="form" :action="submit">
+    <PageLayout :heading="t.title" :rail-label="t.beside" narrow wide-rail>
+      <template #meta>{{ t.how }}</template>
+      <template v-if="isClerk" #buttons>
+        <a class="button" href="/disputes/new">{{ words.recordDispute }}</a>
+        <button v-if="usesPart('applications')" type="button" class="button" @click="openApplications">
+          {{ t.applications }}
+        </button>
+      </template>
+      <AppForm id="matter" :form="form" :action="submit">
         <ActiveIncidents
           :place="isClerk ? account?.community : null"
           :draft="{ incident: values.incident, text: values.text, category: values.category[0] ?? null }"
@@ -338,22 +363,11 @@ async function submit() {
             </FormField>
           </div>
         </template>
-        <!-- Leaving the phone's field changes the page's height, so the focus moves only once the click is complete. -->
-        <div>
-          <button
-            ref="sendButton"
-            class="button main"
-            :disabled="form.busy"
-            @mousedown.prevent
-            @mouseup="sendButton?.focus()"
-          >
-            {{ form.busy ? callWords.saving : submitLabel }}
-          </button>
-        </div>
       </AppForm>
-      <aside class="beside">
+      <template #rail>
+        <HouseholdCommitments v-if="isClerk" :household="home?.code ?? null" />
         <SuggestedAnswers v-if="values.text" :text="values.text" @chosen="applyAnswer" />
-        <template v-if="isReport">
+        <div v-if="isReport" class="similar">
           <SimilarReports
             :category="values.category[0] ?? null"
             :point="resolvePoint(values.place)"
@@ -361,53 +375,53 @@ async function submit() {
             :text="values.text"
           />
           <p class="soft how">{{ callWords.nearbyHow }}</p>
-        </template>
-        <template v-if="lookedUpPhone && showsPhoneField">
-          <section>
-            <h3>{{ callWords.earlier }}</h3>
-            <CallResults
-              :key="lookedUpPhone"
-              :search="lookedUpPhone"
-              :empty-text="questionResults?.hasResults ? '' : callWords.noneEarlier"
-            />
-          </section>
+        </div>
+        <PageSection v-if="lookedUpPhone && showsPhoneField" :heading="callWords.earlier">
+          <CallResults
+            :key="lookedUpPhone"
+            :search="lookedUpPhone"
+            :empty-text="questionResults?.hasResults ? '' : callWords.noneEarlier"
+          />
           <QuestionResults ref="questionResults" :search="lookedUpPhone" />
           <p class="soft">
             {{ isClerk ? callWords.askHotline : callWords.askCentre }}
             <DistrictPhones v-if="isClerk" />
           </p>
-        </template>
-        <HouseholdCommitments v-if="isClerk" :household="home?.code ?? null" />
-      </aside>
-      <PaperActions v-if="isClerk" />
-    </article>
+        </PageSection>
+        <SentApplications v-if="isClerk" />
+        <PaperActions v-if="isClerk" />
+      </template>
+      <template #bar>
+        <ActionBar :label="t.title">
+          <!-- Leaving the phone's field changes the page, so the focus moves only once the click is complete. -->
+          <button
+            ref="sendButton"
+            form="matter"
+            class="button main"
+            :disabled="form.busy"
+            @mousedown.prevent
+            @mouseup="sendButton?.focus()"
+          >
+            {{ form.busy ? callWords.saving : submitLabel }}
+          </button>
+        </ActionBar>
+      </template>
+    </PageLayout>
   </Frame>
 </template>
 
 <style scoped>
-.beside {
-  display: grid;
-  gap: var(--gap-6);
-  grid-template-columns: minmax(0, 1fr);
-}
-.beside :deep(h2) {
-  font-size: var(--size-l);
+.page-layout :deep(.page-rail h2),
+.page-layout :deep(.page-rail h3) {
+  font-size: var(--size-m);
 }
 /* Hide the hint once there are similar reports. */
-.beside :deep(.card) + .how {
+.similar :deep(.card) + .how {
   display: none;
-}
-@media (max-width: 59.99rem) {
-  .page {
-    padding-top: var(--gap-4);
-  }
 }
 /* Reserves space for the lazily loaded picker. */
 .visitor {
   min-height: calc(1.6em + var(--gap-2) + var(--touch));
-}
-.procedures {
-  margin-top: var(--gap-2);
 }
 .pair {
   display: grid;

@@ -32,6 +32,13 @@ export const emptyMatter = () => ({
 })
 export type Matter = ReturnType<typeof emptyMatter>
 
+/** Whom or what the window is opened for, from a page of the register. */
+export interface Visitor {
+  household?: string
+  person?: string
+  building?: string
+}
+
 /** What is printed on the visitor's receipt. */
 export interface MatterReceipt {
   case?: CaseReceipt | undefined

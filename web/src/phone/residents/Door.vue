@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { errorMessage } from '../../api/action'
 import { Problem } from '../../api/call'
 import type { GridResident } from '../../api/types'
@@ -14,7 +14,9 @@ import Frame from '../Frame.vue'
 import CallButton from './CallButton.vue'
 import UpdateList from './UpdateList.vue'
 
-// Who lives behind a door, what they need, and how to reach them.
+// Who lives behind a door, what they need, how to reach them, and what has happened.
+
+const DoorHistory = defineAsyncComponent(() => import('./DoorHistory.vue'))
 
 const household = id.value
 const visit: string | undefined = history.state?.visit
@@ -58,6 +60,7 @@ const knownFacts = ({ facts }: GridResident) => describeFacts(facts ?? {}).filte
           <CallButton v-if="resident.facts?.emergency_phone" :person-id="resident.person_id" emergency />
         </div>
       </article>
+      <DoorHistory v-if="door" :household="household" :members="door.items" />
     </div>
   </Frame>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, watchEffect } from 'vue'
+import { computed, defineAsyncComponent, watchEffect } from 'vue'
 import { TakeErrandLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { ErrandView } from '../../api/types'
@@ -11,7 +11,7 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { readHomes } from '../../place/offlineLedger'
 import { consumePrefill } from '../../place/prefill'
-import { navigate, id } from '../../router/router'
+import { hasDesk, navigate, id } from '../../router/router'
 import { account } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { localized, nameOf } from '../../words/words'
@@ -24,6 +24,8 @@ const emit = defineEmits<{ closed: [] }>()
 
 const DEFAULT_DAYS = 30
 const MAX_DAYS = 366
+const HouseholdMatters = defineAsyncComponent(() => import('../../care/history/HouseholdMatters.vue'))
+
 const BLANK_TERMS = { household: null, about: '', scope: '', deputy: '', until: null, originals: '', copies: '' }
 const form = useForm({
   draft: existing ? `errand-correction ${existing.commitment_id} ${existing.earlier.length}` : `errand ${id.value}`,
@@ -90,6 +92,12 @@ async function save() {
     >
       <p v-if="values.household" class="soft">{{ values.person ? t.principalReads : t.choosePrincipal }}</p>
     </ResidentPicker>
+    <HouseholdMatters
+      v-if="hasDesk && values.household && !existing"
+      :key="values.household"
+      class="card"
+      :household="values.household"
+    />
     <TextField
       id="about"
       v-model="values.about"
