@@ -6,20 +6,21 @@ import { Letterhead } from '../district/lazyLetterhead'
 import { primaryStep } from '../steps/schema'
 import { now } from '../time/clock'
 import PageLayout from '../ui/layout/PageLayout.vue'
-import { provideBar } from './bar/bar'
+import { provideBar, RANK } from './bar/bar'
 import CaseBar from './bar/CaseBar.vue'
 import { MAX_HEADING_LENGTH, caseDeadline, orderDeadline, firstSentence } from './course'
 import CaseHead from './desk/CaseHead.vue'
 import CaseRail from './desk/CaseRail.vue'
-import StageProgress from './StageProgress.vue'
+import DeskTimeline from './desk/DeskTimeline.vue'
+import StageProgress from './desk/StageProgress.vue'
+import { t } from './desk/words'
+import CaseHold from './queue/CaseHold.vue'
 import { addedSinceResult, redirectNumbers, actorName, type TimelineLine } from './timeline'
-import Timeline from './Timeline.vue'
 import Alerts from './view/Alerts.vue'
 import Records from './view/Records.vue'
 import Report from './view/Report.vue'
 import Standing from './view/Standing.vue'
 import { provideCase } from './view/state'
-import { t } from './words'
 
 /** A case at a desk, as a page or a pane, for every role. The server decides what the user sees and may do. */
 const props = defineProps<{
@@ -29,6 +30,8 @@ const props = defineProps<{
   order?: DepartmentOrder | undefined
   /** The steps that the slot `actions` offers, which the bar's menu leaves out. Setting `step` still opens their forms. */
   without?: string[] | undefined
+  /** Tell colleagues that the user is working on the case, even while no form is open. */
+  isHeld?: boolean
 }>()
 /** The step whose form is open above the bar, or empty. */
 const step = defineModel<string>('step', { default: '' })
@@ -46,14 +49,13 @@ defineSlots<{
 }>()
 
 const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
-const AssignmentAndNotes = defineAsyncComponent(() => import('./steering/AssignmentAndNotes.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Seal = defineAsyncComponent(() => import('./Seal.vue'))
 
 /** Whoever skims through a list has moved on by then, so what is of second rank is never asked for. */
 const SETTLE_MS = 400
 
-provideBar()
+const { claims, openForms } = provideBar()
 const state = provideCase(props, false)
 const { caseId, names, entries, orders, ledger, timelineLines, text, hasProceeding, stepsOfProceeding } = state
 const { withoutReplacedSteps, toast, onStepDone } = state
@@ -81,6 +83,12 @@ const otherOrders = computed(() =>
     .map(order => (order === activeOrder.value ? order : withoutReplacedSteps(order))),
 )
 
+const awaitsUser = computed(
+  () =>
+    [props.view, activeOrder.value].some(subject => subject && primaryStep(subject)) ||
+    [...claims].some(rank => rank() > RANK.fallback),
+)
+
 function onBarDone(name: string, receipt: unknown) {
   onStepDone()
   emit('done', name, receipt)
@@ -88,54 +96,68 @@ function onBarDone(name: string, receipt: unknown) {
 </script>
 
 <template>
-  <PageLayout class="case on-desk" :rail-label="t.factsTitle">
-    <Letterhead on-paper />
-    <CaseHead :heading="isTooLongForHeading ? firstSentence(text) : text" />
-    <Alerts />
-    <StageProgress
-      v-if="view && !order?.sandbox"
-      :view="view"
-      :entries="entries"
-      :late="!!deadline && deadline.due < now()"
-      :actor-name="entry => actorName(entry, names)"
-    />
-    <slot name="top" />
-    <Standing />
-    <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(timelineLines)" />
-    <div class="report"><Report :shows-text="isTooLongForHeading" /></div>
-    <AssignmentAndNotes v-if="order" :order="order" />
-    <slot :lines="timelineLines" />
-    <Timeline v-if="timelineLines.length" :lines="timelineLines" />
-    <Orders
-      v-if="otherOrders.length"
-      :orders="otherOrders"
-      :anonymous="!!view?.anonymous"
-      :active-order="activeOrder"
-      :redirects="redirectNumbers(entries)"
-      :ledger="ledger"
-      :names="names"
-      @done="onStepDone"
-    />
-    <template v-if="isSettled">
-      <Records />
-      <Seal v-if="view?.seal && !order" :case-id="caseId" />
-    </template>
-    <template #rail>
-      <CaseRail :deadline="deadline" :active-order="activeOrder" :is-settled="isSettled"><slot name="rail" /></CaseRail>
-    </template>
-    <template #bar>
-      <p class="told" role="status">{{ toast }}</p>
-      <CaseBar v-model="step" :active-order="activeOrder" :without="without" @done="onBarDone">
-        <slot name="actions" :replaced="hasProceeding ? stepsOfProceeding : []" />
-        <template v-if="$slots.menu" #menu><slot name="menu" /></template>
-      </CaseBar>
-    </template>
-  </PageLayout>
+  <article class="case on-desk">
+    <PageLayout :rail-label="t.facts">
+      <Letterhead on-paper />
+      <CaseHead :heading="isTooLongForHeading ? firstSentence(text) : text" />
+      <Alerts />
+      <StageProgress
+        v-if="view && !order?.sandbox"
+        :view="view"
+        :entries="entries"
+        :late="!!deadline && deadline.due < now()"
+        :awaits-user="awaitsUser"
+        :actor-name="entry => actorName(entry, names)"
+      />
+      <slot name="top" />
+      <Standing />
+      <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(timelineLines)" />
+      <div class="report"><Report :shows-text="isTooLongForHeading" /></div>
+      <slot :lines="timelineLines" />
+      <DeskTimeline v-if="timelineLines.length" :lines="timelineLines" />
+      <Orders
+        v-if="otherOrders.length"
+        :orders="otherOrders"
+        :anonymous="!!view?.anonymous"
+        :active-order="activeOrder"
+        :redirects="redirectNumbers(entries)"
+        :ledger="ledger"
+        :names="names"
+        @done="onStepDone"
+      />
+      <template v-if="isSettled">
+        <Records />
+        <Seal v-if="view?.seal && !order" :case-id="caseId" />
+      </template>
+      <template #rail>
+        <CaseRail :deadline="deadline" :active-order="activeOrder" :is-settled="isSettled">
+          <slot name="rail" />
+        </CaseRail>
+      </template>
+      <template #bar>
+        <p class="told" role="status">{{ toast }}</p>
+        <CaseHold v-if="isHeld || openForms" :id="caseId" class="held" />
+        <CaseBar v-model="step" :active-order="activeOrder" :without="without" @done="onBarDone">
+          <slot name="actions" :replaced="hasProceeding ? stepsOfProceeding : []" />
+          <template v-if="$slots.menu" #menu><slot name="menu" /></template>
+        </CaseBar>
+      </template>
+    </PageLayout>
+  </article>
 </template>
 
 <style scoped>
 .case {
-  --picture-width: 11rem;
+  --picture-width: 9.5rem;
+
+  display: contents;
+}
+.case .held {
+  padding: var(--gap-1) var(--pad);
+  border-radius: 0;
+}
+.case :deep(.standing:not(.back)) {
+  background: var(--ground);
 }
 .report {
   display: grid;
@@ -147,7 +169,7 @@ function onBarDone(name: string, receipt: unknown) {
   display: none;
 }
 .case :deep(h3),
-.case :deep(section > h2) {
+.case :deep(section h2) {
   margin: 0;
   font-size: var(--size-m);
   font-weight: 600;
@@ -160,5 +182,10 @@ function onBarDone(name: string, receipt: unknown) {
   border-radius: var(--round);
   background: var(--ink);
   color: var(--paper);
+}
+@media (min-width: 90rem) {
+  .case {
+    --picture-width: 11.25rem;
+  }
 }
 </style>

@@ -5,12 +5,14 @@ import { url } from '../api/routes'
 import { caseTitle } from '../district/caseTitle'
 import { caseStateLabel } from '../steps/caseState'
 import { formatDate } from '../time/format'
+import ItemRow from '../ui/ItemRow.vue'
+import PageSection from '../ui/layout/PageSection.vue'
 import { t } from './words'
 
 /** Lists earlier cases at the same place and, if the user may know the reporter, by the same person. */
 const props = defineProps<{ caseId: string }>()
 
-const earlierCases = useQuery(() => url('/cases/{case_id}/earlier', { case_id: props.caseId })).data
+const earlierCases = useQuery(() => url('/cases/{case_id}/earlier', { case_id: props.caseId }), { canWait: true }).data
 const lists = computed(() => {
   const { place = [], reporter } = earlierCases.value ?? {}
   return [
@@ -21,29 +23,21 @@ const lists = computed(() => {
 </script>
 
 <template>
-  <section v-for="{ title, cases } in lists" :key="title" class="earlier unprinted">
-    <h3>{{ title }}</h3>
+  <PageSection v-for="{ title, cases } in lists" :key="title" class="earlier unprinted" :heading="title">
     <ul>
       <li v-for="earlier in cases" :key="earlier.case_id">
-        <a :href="`/cases/${earlier.case_id}`">{{ caseTitle(earlier.excerpt, earlier) }}</a>
-        <span class="soft">{{ formatDate(earlier.reported_at) }} · {{ caseStateLabel(earlier) }}</span>
+        <ItemRow
+          :to="`/cases/${earlier.case_id}`"
+          :title="caseTitle(earlier.excerpt, earlier)"
+          :facts="[formatDate(earlier.reported_at), caseStateLabel(earlier)]"
+        />
       </li>
     </ul>
-  </section>
+  </PageSection>
 </template>
 
 <style scoped>
-li {
-  display: grid;
-  padding: var(--gap-2) 0;
-  border-top: 1px solid var(--line);
-}
-h3 + ul {
-  margin-top: var(--gap-2);
-}
-a {
-  overflow: hidden;
-  text-overflow: ellipsis;
-  white-space: nowrap;
+ul {
+  margin: calc(-1 * var(--gap-2)) calc(-1 * var(--gap-3));
 }
 </style>

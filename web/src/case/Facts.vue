@@ -18,6 +18,9 @@ const props = defineProps<{
   subject: CaseView | OrderView
   names: Names
   isWorkOpen?: boolean
+  /** Beside a case at a desk, whose heading has the number. */
+  isInRail?: boolean
+  placeLink?: string | undefined
 }>()
 
 /** A missed check-in has its address on the watch's card. */
@@ -41,34 +44,51 @@ function describeTicket(ticket: NonNullable<CaseView['city_ticket']>): string {
 /** An incident's card shows its area; its main case has only the first grid. */
 const hasPlace = computed(() => props.view?.incident_id !== props.subject.case_id)
 const cityDue = computed(() => props.view && !hasRole('resident') && earlierCityDeadline(props.view))
+
+/** A fact, with a second line of less weight. */
+interface Fact {
+  name: string
+  lines: (string | false | null | undefined)[]
+  link?: string | undefined
+}
 const facts = computed(() => {
-  const { view, subject, names } = props
+  const { view, subject, names, isInRail } = props
   const at = 'reported_at' in subject ? subject.reported_at : subject.offered_at
   const wasQueued = view?.channel === 'app' && Date.parse(at) - Date.parse(view.occurred_at) > NOTABLE_WAIT_MS
   const writtenAt = wasQueued && t.madeAt(formatDateTime(view.occurred_at))
   // Whoever chooses to be anonymous gets a confidential report; other callers just left no number.
   const anonymityNote = view?.anonymous && (view.confidential ? t.anonymous : t.noContact)
-  const reportDetails = view && [formatDateTime(at), t.channels[view.channel], writtenAt, anonymityNote]
-  const address =
-    view?.address === null && (hasRole('inspector') || hasRole('archivist')) ? t.addressWithheld : view?.address
-  return [
-    [words.where, hasPlace.value ? [names.place(subject.grid, at), address].filter(Boolean).join(' ') : ''],
-    [words.category, subject.category && names.category(subject.category, at)],
-    [t.lead, view?.lead && names.department(view.lead, view.updated_at)],
-    [t.reported, reportDetails?.filter(Boolean).join(' · ')],
-    [words.number, subject.number],
-    [t.cityTicket, view?.city_ticket && describeTicket(view.city_ticket)],
-  ].filter(([, value]) => value)
+  const source = view ? [t.channels[view.channel], writtenAt, anonymityNote] : []
+  const withheld = view?.address === null && (hasRole('inspector') || hasRole('archivist')) && t.addressWithheld
+  const [grid, address] = hasPlace.value ? [names.place(subject.grid, at), view?.address] : []
+  const note = hasPlace.value && withheld
+  const all: Fact[] = [
+    isInRail
+      ? { name: t.place, lines: [address, grid, note], link: address ? props.placeLink : undefined }
+      : { name: words.where, lines: [[grid, address, note].filter(Boolean).join(' ')] },
+    { name: words.category, lines: [subject.category && names.category(subject.category, at)] },
+    { name: t.lead, lines: [view?.lead && names.department(view.lead, view.updated_at)] },
+    isInRail
+      ? { name: t.source, lines: source }
+      : { name: t.reported, lines: [[view && formatDateTime(at), ...source].filter(Boolean).join(' · ')] },
+    { name: words.number, lines: [!isInRail && subject.number] },
+    { name: t.cityTicket, lines: [view?.city_ticket && describeTicket(view.city_ticket)] },
+  ]
+  return all.map(fact => ({ ...fact, lines: fact.lines.filter(Boolean) })).filter(({ lines }) => lines.length)
 })
 </script>
 
 <template>
-  <section>
+  <section :class="{ 'in-rail': isInRail }">
     <p v-if="cityDue" class="fault">{{ t.cityDueFirst(formatDateTime(cityDue)) }}</p>
     <dl>
-      <div v-for="[name, value] in facts" :key="name!">
+      <div v-for="{ name, lines: [first, ...others], link } in facts" :key="name">
         <dt>{{ name }}</dt>
-        <dd>{{ value }}</dd>
+        <dd>
+          <a v-if="link" :href="link">{{ first }}</a>
+          <template v-else>{{ first }}</template>
+          <p v-for="(line, index) in others" :key="index" class="soft">{{ line }}</p>
+        </dd>
       </div>
     </dl>
     <p v-if="isWorkOpen && hasPlace && view && !view.address && !view.decision && !isWatchAlarm(view)">
@@ -103,6 +123,16 @@ dt {
 }
 dt:lang(en) {
   min-width: 5.5em;
+}
+.in-rail dl div {
+  align-items: baseline;
+}
+.in-rail dt {
+  font-size: var(--size-s);
+}
+.in-rail dt:lang(zh) {
+  width: 3.2em;
+  min-width: 0;
 }
 dd {
   overflow-wrap: anywhere;

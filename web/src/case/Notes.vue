@@ -1,73 +1,44 @@
 <script setup lang="ts">
-import { computed } from 'vue'
-import { AddNoteLimits } from '../api/lengths'
+import { computed, ref } from 'vue'
 import { useQuery } from '../api/query'
 import { url } from '../api/routes'
-import AppForm from '../forms/AppForm.vue'
-import { useForm } from '../forms/form'
-import TextField from '../forms/TextField.vue'
-import PickField from '../steps/PickField.vue'
-import SavedRepliesButton from '../steps/SavedRepliesButton.vue'
-import { formatTime, formatDate } from '../time/format'
+import { formatDateTime } from '../time/format'
+import { useBar } from './bar/bar'
+import BarForm from './bar/BarForm.vue'
+import NoteForm from './NoteForm.vue'
 import { t } from './words'
 
-/** 内部备注: internal notes on a case. Choosing a colleague hands the case over. */
+/** 内部备注: internal notes on a case. At a desk their form opens in the bar. */
 const props = defineProps<{ caseId: string }>()
 
-const notesQuery = useQuery(() => url('/cases/{case_id}/notes', { case_id: props.caseId }))
-const colleagues = useQuery(() => url('/cases/{case_id}/colleagues', { case_id: props.caseId })).data
-const form = useForm({ draft: `note ${props.caseId}`, initial: { text: '', to: [] as string[] } })
-const { values } = form
-
+const hasBar = !!useBar()
+const notesQuery = useQuery(() => url('/cases/{case_id}/notes', { case_id: props.caseId }), { canWait: hasBar })
 const notes = computed(() => notesQuery.data.value?.items ?? [])
-const colleagueItems = computed(() =>
-  (colleagues.value?.items ?? []).map(colleague => ({
-    key: colleague.account_id,
-    name: colleague.name,
-    hint: colleague.roles.map(role => t.roles[role] ?? role).join(' '),
-  })),
-)
+const isWriting = ref(false)
 
-async function addNote() {
-  const [to] = values.to
-  await form.post(url('/cases/{case_id}/notes', { case_id: props.caseId }), {
-    text: values.text.trim(),
-    ...(to && { to }),
-  })
+function onDone() {
+  isWriting.value = false
   void notesQuery.refresh()
 }
 </script>
 
 <template>
   <section v-if="notesQuery.data.value" class="notes unprinted">
-    <h2>{{ t.notes }}</h2>
-    <p class="soft">{{ t.notesHow }}</p>
-    <ul>
+    <header>
+      <h2>{{ t.notes }}</h2>
+      <button v-if="hasBar" type="button" class="button plain" @click="isWriting = true">{{ t.writeNote }}</button>
+    </header>
+    <ul v-if="notes.length">
       <li v-for="note in notes" :key="note.note_id">
         <p class="soft">
-          {{ note.by_name ?? t.left }} · {{ formatDate(note.at) }} {{ formatTime(note.at) }}
+          {{ note.by_name ?? t.left }} · {{ formatDateTime(note.at) }}
           <strong v-if="note.to">{{ t.handedTo(note.to_name ?? t.left) }}</strong>
         </p>
         <p class="user-text">{{ note.text }}</p>
       </li>
     </ul>
-    <AppForm :form="form" :action="addNote">
-      <TextField
-        id="note"
-        v-model="values.text"
-        name="text"
-        :label="t.newNote"
-        rows="2"
-        v-bind="AddNoteLimits.text"
-        required
-      />
-      <template #buttons="{ disabled }">
-        <SavedRepliesButton v-model="values.text" />
-        <label for="to">{{ t.handTo }}</label>
-        <PickField id="to" v-model="values.to" :items="colleagueItems" :label="t.handTo" />
-        <button class="button submit" :disabled="disabled">{{ values.to.length ? t.handOver : t.addNote }}</button>
-      </template>
-    </AppForm>
+    <NoteForm v-if="!hasBar" :case-id="caseId" @done="onDone" />
+    <BarForm v-else-if="isWriting"><NoteForm :case-id="caseId" @done="onDone" @cancel="isWriting = false" /></BarForm>
   </section>
 </template>
 
@@ -76,15 +47,14 @@ async function addNote() {
   display: grid;
   gap: var(--gap-2);
 }
-form {
-  margin-top: var(--gap-2);
-}
-.submit {
-  margin-left: auto;
+header {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
 }
 li {
   padding: var(--gap-3) 0;
-  border-top: 1px solid var(--line);
+  border-top: 1px solid var(--hair);
 }
 li strong {
   margin-left: var(--gap-3);

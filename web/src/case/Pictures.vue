@@ -4,6 +4,7 @@ import { allows } from '../api/steps'
 import type { CaseView, EvidenceFile } from '../api/types'
 import CasePhoto from '../media/CasePhoto.vue'
 import { ActionForm } from '../steps/lazyForm'
+import BarForm from './bar/BarForm.vue'
 import { groupFilesByStage } from './pictures'
 import { t } from './words'
 
@@ -67,44 +68,46 @@ function onDone() {
           />
           <Player v-else-if="file.kind === 'sound'" :file="file" :number="sounds.indexOf(file) + 1" />
           <CasePhoto v-else :file="file" :label="t.picture(group.label, index + 1)" />
-          <button
-            v-if="isAllowed('remove_evidence') && file.stage === 'report'"
-            type="button"
-            class="button plain unprinted"
-            :aria-label="t.removeFile(index + 1)"
-            @click="openForm('remove_evidence', file)"
-          >
-            {{ t.remove }}
-          </button>
-          <button
-            v-if="canReplace(file)"
-            type="button"
-            class="button plain unprinted"
-            :aria-label="t.replaceFile(index + 1)"
-            @click="openForm('correct_result', file)"
-          >
-            {{ t.replace }}
-          </button>
-          <template v-if="file.media_id === view?.released_picture">
-            <span class="soft">{{ t.released }}</span>
+          <div class="wrap tools">
             <button
-              v-if="isAllowed('withdraw_picture')"
+              v-if="isAllowed('remove_evidence') && file.stage === 'report'"
               type="button"
               class="button plain unprinted"
-              @click="openForm('withdraw_picture', file)"
+              :aria-label="t.removeFile(index + 1)"
+              @click="openForm('remove_evidence', file)"
             >
-              {{ t.takeBack }}
+              {{ t.remove }}
             </button>
-          </template>
-          <button
-            v-else-if="canPublish(file)"
-            type="button"
-            class="button plain unprinted"
-            :aria-label="t.releaseFile(t.picture(group.label, index + 1))"
-            @click="openForm('release_picture', file)"
-          >
-            {{ t.release }}
-          </button>
+            <button
+              v-if="canReplace(file)"
+              type="button"
+              class="button plain unprinted"
+              :aria-label="t.replaceFile(index + 1)"
+              @click="openForm('correct_result', file)"
+            >
+              {{ t.replace }}
+            </button>
+            <template v-if="file.media_id === view?.released_picture">
+              <span class="soft">{{ t.released }}</span>
+              <button
+                v-if="isAllowed('withdraw_picture')"
+                type="button"
+                class="button plain unprinted"
+                @click="openForm('withdraw_picture', file)"
+              >
+                {{ t.takeBack }}
+              </button>
+            </template>
+            <button
+              v-else-if="canPublish(file)"
+              type="button"
+              class="button plain unprinted"
+              :aria-label="t.releaseFile(t.picture(group.label, index + 1))"
+              @click="openForm('release_picture', file)"
+            >
+              {{ t.release }}
+            </button>
+          </div>
         </li>
       </ul>
     </figure>
@@ -112,14 +115,9 @@ function onDone() {
   <p v-if="expiredCount" class="soft">{{ t.filesExpired(expiredCount) }}</p>
   <p v-if="lostCount" class="soft">{{ t.filesLost(lostCount) }}</p>
   <SummaryForm v-if="view && sounds.some(({ stage }) => stage === 'report')" :view="view" @done="emit('done')" />
-  <ActionForm
-    v-if="selection && isAllowed(selection.step)"
-    :key="selection.step + selection.media_id"
-    :view="formSubject"
-    :step="selection.step"
-    @done="onDone"
-    @cancel="selection = null"
-  />
+  <BarForm v-if="selection && isAllowed(selection.step)" :key="selection.step + selection.media_id">
+    <ActionForm :view="formSubject" :step="selection.step" @done="onDone" @cancel="selection = null" />
+  </BarForm>
 </template>
 
 <style scoped>
@@ -153,6 +151,17 @@ video,
 .document {
   display: grid;
   place-items: center;
+}
+.tools {
+  gap: 0;
+}
+.tools > .button {
+  padding: 0 var(--gap-2);
+}
+:root[data-room='desk'] .tools > .button {
+  min-height: 1.75rem;
+  font-size: var(--size-s);
+  font-weight: 400;
 }
 .chosen > :first-child {
   outline: 3px solid var(--seal);

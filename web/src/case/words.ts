@@ -1,14 +1,7 @@
 import { bilingual } from '../words/words'
 
 const zh = {
-  copyLink: '复制链接',
-  copied: '链接已复制',
-  print: '打印',
-
   // How long it may take
-  timeLeft: '还剩',
-  late: '已超期',
-  due: (date: string, weekday: string, clock: string): string => `${date}${weekday} ${clock} 到期`,
   provisionalShort: '暂定，等放假安排公布',
   provisional: '期限暂定：这段时间的放假、调休安排还没有录入',
   asDecided: '按议定的日期。',
@@ -34,7 +27,6 @@ const zh = {
   recalled: '工单已收回，等待区指导中心改派',
 
   // What can be done
-  factsTitle: '案件信息',
   mayNow: '现在可以做',
   waitsFor: (who: string): string => `现在由${who}办理。`,
   nothingLeft: '没有需要您做的。',
@@ -270,7 +262,9 @@ const zh = {
   filesLost: (count: number): string => `${count}份文件已不在系统中。`,
 
   // Where
+  place: '位置',
   reported: '上报',
+  source: '来源',
   askTheChecker: '办错了，要退回重办？',
   askTheCheckerHow: '请网格员选“核查不通过”，案件就会退回，那时可以换部门。',
   cityTicket: '12345工单',
@@ -346,6 +340,7 @@ const zh = {
   notes: '内部备注',
   dangerOnTheSpot: '需要救援的，请直接打电话。现场情况可以写在本页末尾的“内部备注”里（要联网），交接给调度员。',
   notesHow: '只有本案的工作人员能看到，上报人和部门看不到。',
+  writeNote: '写内部备注',
   newNote: '新备注',
   addNote: '添加备注',
   handTo: '交接给',
@@ -367,13 +362,6 @@ const zh = {
 }
 
 const en: typeof zh = {
-  copyLink: 'Copy link',
-  copied: 'Link copied',
-  print: 'Print',
-
-  timeLeft: 'Time left',
-  late: 'Overdue',
-  due: (date, weekday, clock) => `Due ${weekday} ${date}, ${clock}`,
   provisionalShort: 'Provisional until the holidays are published',
   provisional: 'Provisional: the holidays and make-up working days of this period have not been entered yet',
   asDecided: 'The date that was decided.',
@@ -401,7 +389,6 @@ const en: typeof zh = {
   returned: 'Returned; the guidance centre redirects it',
   recalled: 'Recalled; the guidance centre redirects it',
 
-  factsTitle: 'Facts',
   mayNow: 'What you can do now',
   waitsFor: who => `It is with: ${who}.`,
   nothingLeft: 'Nothing for you to do.',
@@ -645,7 +632,9 @@ const en: typeof zh = {
     `${count === 1 ? 'One file was' : `${count} files were`} deleted when the retention period ended.`,
   filesLost: count => `${count === 1 ? 'One file is' : `${count} files are`} no longer stored.`,
 
+  place: 'Place',
   reported: 'Reported',
+  source: 'Source',
   askTheChecker: 'Wrong work, to be done again?',
   askTheCheckerHow:
     'Ask the grid worker to fail the check, which sends the case back. It can then go to another department.',
@@ -723,6 +712,7 @@ const en: typeof zh = {
   dangerOnTheSpot:
     'Ring for rescue yourself. With a network, write what you found in a note at the end of this page, and hand it to a dispatcher.',
   notesHow: 'Only the staff of this case see them, not its reporter and not the departments.',
+  writeNote: 'Write an internal note',
   newNote: 'New note',
   addNote: 'Add note',
   handTo: 'Hand over to',

@@ -14,14 +14,16 @@ interface Bar {
 
 const BAR: InjectionKey<Bar> = Symbol()
 
-export function provideBar(): void {
-  provide(BAR, {
+export function provideBar(): Bar {
+  const bar: Bar = {
     buttonArea: ref(),
     formArea: ref(),
     openForms: ref(0),
     hasPaneButtons: ref(false),
-    claims: shallowReactive(new Set<() => number>()),
-  })
+    claims: shallowReactive(new Set()),
+  }
+  provide(BAR, bar)
+  return bar
 }
 
 /** Return the bar of the surrounding case. A phone has none. */

@@ -17,6 +17,17 @@ const KEYS: Record<string, string> = {
   fail_check: 'n',
   archive: 'a',
 }
+const MENU_STEPS = [
+  ...RARE_STEPS,
+  'add_text',
+  'confirm_danger',
+  'correct_rating',
+  'correct_result',
+  'excuse_part',
+  'recall',
+  'ask_suspension',
+  'unmerge',
+]
 /** More would not fit into one line of a pane. */
 const MAX_BUTTONS = 4
 
@@ -31,7 +42,7 @@ export const listOffers = (subjects: StepSubject[]): Offer[] =>
 /** Choose the offers that get a button, the one that moves the case forward first. The others go into the menu. */
 export function chooseButtons(offers: Offer[]): { primary: Offer | undefined; buttons: Offer[] } {
   const primary = offers.find(({ step, subject }) => step === primaryStep(subject))
-  const common = offers.filter(offer => offer !== primary && !RARE_STEPS.includes(offer.step))
+  const common = offers.filter(offer => offer !== primary && !MENU_STEPS.includes(offer.step))
   common.sort((a, b) => Number(!!b.key) - Number(!!a.key))
   return { primary, buttons: (primary ? [primary, ...common] : common).slice(0, MAX_BUTTONS) }
 }

@@ -5,7 +5,7 @@ import PrintButton from '../../print/PrintButton.vue'
 import Tag from '../../ui/Tag.vue'
 import type { Tone } from '../../ui/tone'
 import { useCase } from '../view/state'
-import { t } from '../words'
+import { t } from './words'
 
 /** A case's state, number and title, with buttons to copy its link and to print it. */
 defineProps<{ heading: string }>()

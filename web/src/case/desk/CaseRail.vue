@@ -1,13 +1,14 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
 import type { OrderView } from '../../api/types'
-import { categories, hasRole } from '../../session/session'
+import { buildingLink, householdLink, mayOpenHomes } from '../../district/links'
+import { account, categories, hasRole } from '../../session/session'
 import { mayRing } from '../absence/absences'
 import type { DeadlineSpan } from '../course'
-import Deadline from '../Deadline.vue'
 import Facts from '../Facts.vue'
 import { useCase } from '../view/state'
 import { t } from '../words'
+import Deadline from './Deadline.vue'
 
 /** Beside a case: its deadline, its facts, whom to call, and related cases once it `isSettled`. */
 defineProps<{ deadline: DeadlineSpan | null; activeOrder: OrderView | undefined; isSettled: boolean }>()
@@ -17,10 +18,18 @@ const CallReporter = defineAsyncComponent(() => import('../handling/CallReporter
 const SupervisorActions = defineAsyncComponent(() => import('../steering/SupervisorActions.vue'))
 const LocalOffices = defineAsyncComponent(() => import('../../district/offices/LocalOffices.vue'))
 const EarlierCases = defineAsyncComponent(() => import('../EarlierCases.vue'))
+const AssignmentAndNotes = defineAsyncComponent(() => import('../steering/AssignmentAndNotes.vue'))
 const DossierButton = defineAsyncComponent(() => import('../dossier/DossierButton.vue'))
 
 const { view, order, subject, caseId, names, hasProceeding, isCaseStaff } = useCase()
 const { canSupervise, supervisedOrder, onStepDone } = useCase()
+/** The page of the case's household or building. A community's staff have only their own register. */
+const placeLink = computed(() => {
+  const { household, building, community } = view.value ?? {}
+  const ownCommunity = account.value?.community
+  if (!mayOpenHomes() || (ownCommunity && ownCommunity !== community)) return undefined
+  return household ? householdLink(household) : building ? buildingLink(building) : undefined
+})
 /** The category as it is defined today, unless its code has got another meaning. */
 const category = computed(() => {
   const found = categories.value.find(({ code }) => code === subject.value.category)
@@ -39,6 +48,8 @@ const category = computed(() => {
     :category="category"
   />
   <Facts
+    is-in-rail
+    :place-link="placeLink"
     :view="view"
     :subject="view ?? subject"
     :names="names"
@@ -64,6 +75,7 @@ const category = computed(() => {
     </details>
   </div>
   <slot />
+  <AssignmentAndNotes v-if="isSettled && order" :order="order" />
   <EarlierCases v-if="isSettled && isCaseStaff" :case-id="caseId" />
   <div v-if="view && (hasRole('archivist') || hasRole('inspector'))" class="part unprinted">
     <DossierButton :case-id="caseId" />

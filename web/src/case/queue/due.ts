@@ -1,4 +1,4 @@
-import { now } from '../../time/clock'
+import { DAY_MS, HOUR_MS, MINUTE_MS, now } from '../../time/clock'
 import { formatDuration } from '../../time/format'
 import { t } from './words'
 
@@ -7,11 +7,21 @@ export interface Due {
   isLate: boolean
 }
 
+/** Below this many days or hours, dropping the next unit would hide much of the time. */
+const FEW_UNITS = 3
+
+/** Format the time that is left: `7小时`, but `1小时57分钟`. */
+export function formatTimeLeft(ms: number): string {
+  const [unit, next] = ms >= DAY_MS ? [DAY_MS, HOUR_MS] : [HOUR_MS, MINUTE_MS]
+  const hasRest = ms >= unit && ms < FEW_UNITS * unit && ms % unit >= next
+  return hasRest ? t.both(formatDuration(ms), formatDuration(ms % unit)) : formatDuration(ms)
+}
+
 /** Describe the time remaining or overdue. */
 export function describeDue(at: string | null | undefined): Due | null {
   if (!at) return null
   const remainingMs = Date.parse(at) - now()
   return remainingMs < 0
     ? { text: t.lateBy(formatDuration(-remainingMs)), isLate: true }
-    : { text: t.dueIn(formatDuration(remainingMs)), isLate: false }
+    : { text: t.dueIn(formatTimeLeft(remainingMs)), isLate: false }
 }

@@ -135,9 +135,9 @@ async function supervise() {
       >
         {{ t.end }}
       </button>
+      <ErrorMessage v-if="sending.error" class="said" :error="sending.error" />
+      <p v-else-if="hasUrged" class="soft said" role="status">{{ openParts.length ? t.urgedNow : t.urgedCentre }}</p>
     </BarButtons>
-    <ErrorMessage v-if="sending.error" :error="sending.error" />
-    <p v-else-if="hasUrged" class="soft" role="status">{{ openParts.length ? t.urgedNow : t.urgedCentre }}</p>
   </div>
 </template>
 
@@ -145,6 +145,9 @@ async function supervise() {
 .steer {
   display: grid;
   gap: var(--gap-2);
+}
+.said {
+  align-self: center;
 }
 .steer:empty {
   display: none;

@@ -1,18 +1,15 @@
 <script setup lang="ts">
-import { defineAsyncComponent, ref } from 'vue'
+import { ref } from 'vue'
 import type { AgendaItem } from '../../api/types'
-import { caseTitle } from '../../district/caseTitle'
-import { categoryLabel, nameOfCode } from '../../district/names'
-import { formatRelative, formatFullDate } from '../../time/format'
+import { nameOfCode } from '../../district/names'
+import { formatFullDate } from '../../time/format'
 import { words } from '../../words/words'
+import AgendaCase from './AgendaCase.vue'
 import { t } from './words'
 
-const CaseBrief = defineAsyncComponent(() => import('../queue/CaseBrief.vue'))
-
-/** Lists agenda items. Each expands to show its case. */
+/** Lists agenda items. */
 defineProps<{ items: AgendaItem[] }>()
 defineSlots<{ default(props: { item: AgendaItem }): unknown }>()
-const expandedId = ref('')
 /** The server sends excerpts for the first page only. Later items load their case when shown. */
 const PAGE_SIZE = 10
 const visibleCount = ref(PAGE_SIZE)
@@ -21,34 +18,11 @@ const visibleCount = ref(PAGE_SIZE)
 <template>
   <ol>
     <li v-for="item in items.slice(0, visibleCount)" :key="item.item_id">
-      <CaseBrief
-        v-if="expandedId === item.item_id || item.excerpt == null"
-        :id="item.case_id"
-        :short="expandedId !== item.item_id"
-      />
-      <h3 v-else>{{ caseTitle(item.excerpt, item) }}</h3>
-      <p class="soft">
-        {{
-          [
-            categoryLabel(item, item.escalated_at),
-            nameOfCode(item.community),
-            item.number,
-            t.escalated(formatRelative(Date.parse(item.escalated_at))),
-          ].join(' · ')
-        }}
-      </p>
+      <AgendaCase :item="item" class="agenda-case" />
       <p v-if="item.outcome" class="outcome">
         {{ item.lead ? t.adopted(nameOfCode(item.lead), formatFullDate(item.due_on!)) : t.declined }}
       </p>
       <p v-if="item.text">{{ item.text }}</p>
-      <button
-        type="button"
-        class="button plain see"
-        :aria-expanded="expandedId === item.item_id"
-        @click="expandedId = expandedId === item.item_id ? '' : item.item_id"
-      >
-        {{ expandedId === item.item_id ? t.hide : t.seeCase }}
-      </button>
       <slot :item="item" />
     </li>
   </ol>
@@ -64,16 +38,12 @@ li {
   padding: var(--gap-4) 0;
   border-top: 1px solid var(--line);
 }
-h3 {
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
+.agenda-case {
+  width: auto;
+  margin: 0 calc(-1 * var(--gap-3));
 }
 .outcome {
   color: var(--river);
   font-weight: 600;
-}
-.see {
-  justify-self: start;
-  padding: 0;
 }
 </style>

@@ -36,7 +36,6 @@ const zh = {
   correctNotice: '更正通知',
   correctAttendance: '更正到会情况',
   seeCase: '查看案件',
-  hide: '收起',
   minutes: {
     print: '打印会议纪要',
     title: '会议纪要',
@@ -87,7 +86,6 @@ const en: typeof zh = {
   correctNotice: 'Correct the notice',
   correctAttendance: 'Correct the attendance',
   seeCase: 'Show the case',
-  hide: 'Hide',
   minutes: {
     print: 'Print the minutes',
     title: 'Minutes',

@@ -4,7 +4,6 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { CaseView, DepartmentOrder } from '../../api/types'
 import Case from '../../case/Case.vue'
-import CaseHold from '../../case/queue/CaseHold.vue'
 import type { TimelineLine } from '../../case/timeline'
 import Listing from '../../ui/Listing.vue'
 
@@ -48,10 +47,10 @@ defineExpose({ view, order, error: query.error, refresh: query.refresh })
       :view="view"
       :order="order"
       :without="without"
+      :is-held="isHeld"
       @done="(name, receipt) => emit('done', name, receipt)"
     >
       <template #top>
-        <CaseHold v-if="isHeld" :id="(order ?? view)!.case_id" />
         <slot name="top" v-bind="loaded" />
       </template>
       <template #actions="{ replaced }"><slot name="actions" v-bind="loaded" :replaced="replaced" /></template>

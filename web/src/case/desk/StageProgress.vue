@@ -1,18 +1,21 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { CaseView, TimelineEntry } from '../api/types'
-import { stepWordsOf } from '../district/procedures/steps/words'
-import { stateName } from '../district/procedures/words'
-import { formatTime, formatDate } from '../time/format'
-import { words } from '../words/words'
-import { stageEntries, awaitsDangerDecision } from './course'
-import { t } from './words'
+import type { CaseView, TimelineEntry } from '../../api/types'
+import { stepWordsOf } from '../../district/procedures/steps/words'
+import { stateName } from '../../district/procedures/words'
+import { formatDate, formatDateTime } from '../../time/format'
+import { words } from '../../words/words'
+import { stageEntries, awaitsDangerDecision } from '../course'
+import { t } from '../words'
+import { t as deskWords } from './words'
 
-/** A progress bar of a case's six stages, with when and by whom each was started. */
+/** A progress bar of a case's six stages, with when and by whom each was reached. The awaited one is amber. */
 const props = defineProps<{
   view: CaseView
   entries: TimelineEntry[]
   late: boolean
+  /** The awaited step is the user's. */
+  awaitsUser: boolean
   actorName: (entry: TimelineEntry) => string
 }>()
 
@@ -35,11 +38,15 @@ const latestEvent = computed(() => {
   const last = props.entries.filter(({ step, late }) => !['remind', 'move'].includes(step) && !late).pop()
   return last && last.position !== stages.value[props.view.step - 1]?.position ? last : null
 })
-const stageClasses = (step: number) => ({
-  past: step < props.view.step,
-  now: step === props.view.step,
-  late: step === props.view.step && props.late,
+const awaited = computed(() => {
+  const { step, state } = props.view
+  if (awaitsHandingOver.value) return HANDING_OVER
+  return step && !['merged', 'refused', 'cancelled'].includes(state) ? step : -1
 })
+function toneOf(index: number) {
+  if (index === awaited.value) return props.late ? 'late' : 'wait'
+  return index < props.view.step ? 'good' : undefined
+}
 </script>
 
 <template>
@@ -47,21 +54,24 @@ const stageClasses = (step: number) => ({
     <li
       v-for="(entry, index) in stages"
       :key="index"
-      :class="stageClasses(index + 1)"
+      :class="{ awaited: index === awaited }"
+      :data-tone="toneOf(index)"
       :aria-current="index + 1 === view.step ? 'step' : undefined"
     >
       <strong>{{ (own?.stages ?? words.steps)[index] }}</strong>
       <template v-if="entry">
-        <time :datetime="entry.at">{{ formatDate(entry.at) }} {{ formatTime(entry.at) }}</time>
+        <time :datetime="entry.at" :title="formatDateTime(entry.at)">{{ formatDate(entry.at) }}</time>
         <span>{{ actorName(entry) }}</span>
         <span v-if="latestEvent && index + 1 === view.step" class="latest">
-          {{ own?.deeds[latestEvent.step] ?? t.deeds[latestEvent.step] }} {{ formatDate(latestEvent.at) }}
+          {{ own?.deeds[latestEvent.step] ?? t.deeds[latestEvent.step] }}
         </span>
       </template>
-      <span v-else-if="index === HANDING_OVER && awaitsHandingOver">{{ stateName(view) }}</span>
-      <span v-else-if="view.step && index + 1 >= view.step">
-        {{ index === 1 && awaitsDangerDecision(view) ? t.alarmLimit : (own?.ahead ?? t.ahead)[index] }}
-      </span>
+      <template v-else-if="view.step && index + 1 >= view.step">
+        <b v-if="index === awaited && awaitsUser" class="unprinted">{{ deskWords.awaitsYou }}</b>
+        <span v-if="index === HANDING_OVER && awaitsHandingOver">{{ stateName(view) }}</span>
+        <span v-else-if="index === 1 && awaitsDangerDecision(view)">{{ t.alarmLimit }}</span>
+        <span v-else-if="index !== awaited || !awaitsUser">{{ (own?.ahead ?? t.ahead)[index] }}</span>
+      </template>
     </li>
   </ol>
 </template>
@@ -75,47 +85,39 @@ const stageClasses = (step: number) => ({
 li {
   display: grid;
   align-content: start;
-  padding: var(--gap-3) var(--gap-2) 0 0;
-  border-top: 4px solid var(--line);
   color: var(--ink-soft);
   font-size: var(--size-s);
+  line-height: 1.5;
+  overflow-wrap: anywhere;
+}
+li::before {
+  margin-bottom: var(--gap-2);
+  border: 2px solid var(--tone, var(--line));
+  border-radius: 2px;
+  content: '';
 }
 strong {
-  margin-bottom: var(--gap-1);
-  font-size: var(--size-l);
-  font-weight: 500;
+  font-size: var(--size-m);
+  font-weight: 400;
+}
+[data-tone] strong {
+  color: var(--ink);
 }
 time {
-  color: var(--ink);
   font-variant-numeric: tabular-nums;
 }
 .latest {
-  margin-top: var(--gap-1);
   color: var(--river);
-  font-weight: 600;
 }
-.past,
-.now {
-  border-color: var(--river);
+.awaited,
+.awaited strong {
+  color: var(--tone);
 }
-.past strong {
-  color: var(--ink);
+.awaited strong,
+b {
+  font-weight: 650;
 }
-.now {
-  margin-top: -4px;
-  border-top-width: 8px;
-}
-.now strong {
-  color: var(--river);
-  font-weight: 700;
-}
-.late {
-  border-color: var(--seal);
-}
-.late strong {
-  color: var(--seal);
-}
-@media (max-width: 48rem) {
+@media screen and (max-width: 40rem) {
   .course {
     row-gap: var(--gap-4);
     grid-template-columns: repeat(3, minmax(0, 1fr));
