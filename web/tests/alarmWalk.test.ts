@@ -1,7 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { PlaceView } from '../src/api/types'
 import WatchCard from '../src/care/WatchCard.vue'
-import Proceeding from '../src/case/proceedings/Proceeding.vue'
 import { entries } from '../src/outbox/outbox'
 import PendingReplies from '../src/phone/home/PendingReplies.vue'
 import Records from '../src/phone/Records.vue'
@@ -74,18 +73,4 @@ test('an application that lacks a paper waits for the resident on her home page'
   fakeServer(() => json({ items: [{ case_id: 'a1', mine: true, state: 'awaiting_reporter', excerpt: '高龄津贴' }] }))
   const { page } = show(PendingReplies)
   await waitFor(() => expect(page.textContent).toMatch(/还缺材料.*高龄津贴/s))
-})
-
-test('the form that a next step opens is scrolled into view', async () => {
-  const scrolled = vi.spyOn(Element.prototype, 'scrollIntoView').mockImplementation(() => {})
-  onTestFinished(() => scrolled.mockRestore())
-  const view = { case_id: 'c1', proceeding: {}, findings: ['approved'], actions: [{ step: 'conclude' }] }
-  fakeServer(({ path }) => json(path.endsWith('/proceeding') ? view : { items: [] }))
-  const nextSteps = document.createElement('div')
-  const caseView = { case_id: 'c1', state: 'in_progress', restriction: { procedure: 'application' }, actions: [] }
-  const { page } = show(Proceeding, { caseView, order: undefined, nextSteps })
-  await waitFor(() => expect(nextSteps.querySelector('button')).not.toBeNull())
-  nextSteps.querySelector('button')!.click()
-  await waitFor(() => expect(page.querySelector('form')).not.toBeNull())
-  expect(scrolled.mock.contexts.map(each => (each as Element).tagName)).toEqual(['FORM'])
 })

@@ -2,11 +2,11 @@ import { expect, onTestFinished, test } from 'vitest'
 import type { Component } from 'vue'
 import type { CaseView, ProceedingView } from '../src/api/types'
 import PaperList from '../src/case/application/PaperList.vue'
-import Deadline from '../src/case/Deadline.vue'
+import Deadline from '../src/case/desk/Deadline.vue'
 import PhoneHeader from '../src/case/PhoneHeader.vue'
 import Proceeding from '../src/case/proceedings/Proceeding.vue'
 import { wordingOf } from '../src/case/proceedings/wording'
-import StageProgress from '../src/case/StageProgress.vue'
+import StageProgress from '../src/case/desk/StageProgress.vue'
 import StatusSummary from '../src/case/StatusSummary.vue'
 import ApplyForm from '../src/phone/apply/ApplyForm.vue'
 import Records from '../src/phone/Records.vue'
@@ -120,8 +120,8 @@ test('the stage of handing over has a time only once the decision has been hande
   const decided = { step: 'work_order.completed', state: 'answered', position: 1, at: '2020-01-03T02:00:00Z' }
   const handed = { step: 'pass_check', state: 'checked', position: 2, at: '2020-01-04T02:00:00Z' }
   const timeOf = (state: string, entries: object[]) =>
-    show(StageProgress, { view: { ...CASE, state }, entries, late: false, actorName: () => '' })
-      .querySelector('.now time')
+    show(StageProgress, { view: { ...CASE, state }, entries, late: false, awaitsUser: false, actorName: () => '' })
+      .querySelector('[aria-current] time')
       ?.getAttribute('datetime')
   expect(timeOf('answered', [decided])).toBeUndefined()
   expect(timeOf('checked', [decided, handed])).toBe(handed.at)

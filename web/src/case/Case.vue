@@ -85,8 +85,9 @@ const otherOrders = computed(() =>
 
 const awaitsUser = computed(
   () =>
-    [props.view, activeOrder.value].some(subject => subject && primaryStep(subject)) ||
-    [...claims].some(rank => rank() > RANK.fallback),
+    [props.view, activeOrder.value].some(
+      subject => subject && ![undefined, 'answer_question'].includes(primaryStep(subject)),
+    ) || [...claims].some(rank => rank() > RANK.fallback),
 )
 
 function onBarDone(name: string, receipt: unknown) {
@@ -98,7 +99,7 @@ function onBarDone(name: string, receipt: unknown) {
 <template>
   <article class="case on-desk">
     <PageLayout :rail-label="t.facts">
-      <Letterhead on-paper />
+      <Letterhead print-only />
       <CaseHead :heading="isTooLongForHeading ? firstSentence(text) : text" />
       <Alerts />
       <StageProgress
@@ -148,7 +149,7 @@ function onBarDone(name: string, receipt: unknown) {
 
 <style scoped>
 .case {
-  --picture-width: 9.5rem;
+  --picture-width: 14rem;
 
   display: contents;
 }
@@ -182,10 +183,5 @@ function onBarDone(name: string, receipt: unknown) {
   border-radius: var(--round);
   background: var(--ink);
   color: var(--paper);
-}
-@media (min-width: 90rem) {
-  .case {
-    --picture-width: 11.25rem;
-  }
 }
 </style>

@@ -68,7 +68,7 @@ function onDone() {
           />
           <Player v-else-if="file.kind === 'sound'" :file="file" :number="sounds.indexOf(file) + 1" />
           <CasePhoto v-else :file="file" :label="t.picture(group.label, index + 1)" />
-          <div class="wrap tools">
+          <div class="file-actions">
             <button
               v-if="isAllowed('remove_evidence') && file.stage === 'report'"
               type="button"
@@ -152,13 +152,16 @@ video,
   display: grid;
   place-items: center;
 }
-.tools {
-  gap: 0;
+.file-actions {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: center;
 }
-.tools > .button {
+.file-actions > .button {
   padding: 0 var(--gap-2);
 }
-:root[data-room='desk'] .tools > .button {
+:root[data-room='desk'] .file-actions > .button {
   min-height: 1.75rem;
   font-size: var(--size-s);
   font-weight: 400;

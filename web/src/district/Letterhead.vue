@@ -4,8 +4,8 @@ import { nameOf } from '../words/words'
 import { district, emblemUrl, readDistrict } from './district'
 import DistrictPhones from './DistrictPhones.vue'
 
-/** The district's emblem, name and phone numbers. With `onPaper` it is seen in print alone; `icon` stands in for an emblem. */
-const props = defineProps<{ onPaper?: boolean; icon?: string }>()
+/** The district's emblem, name and phone numbers. With `printOnly` it is seen in print alone; `icon` stands in for an emblem. */
+const props = defineProps<{ printOnly?: boolean; icon?: string }>()
 
 const picture = computed(() => emblemUrl(district.value) || props.icon)
 // The page serves without it, so a failure is not shown; the next page asks again.
@@ -13,7 +13,7 @@ if (!district.value?.code) readDistrict().catch(() => null)
 </script>
 
 <template>
-  <div v-if="picture || district?.code" class="letterhead" :class="{ 'on-paper': onPaper }">
+  <div v-if="picture || district?.code" class="letterhead" :class="{ 'on-paper': printOnly }">
     <img v-if="picture" :src="picture" alt="" width="56" height="56" />
     <div v-if="district?.code">
       <strong>{{ nameOf(district) }}</strong>

@@ -11,7 +11,7 @@ import BarMenu from '../../ui/layout/BarMenu.vue'
 import { t as confidentialWords } from '../confidential/words'
 import { useCase } from '../view/state'
 import { t } from '../words'
-import { RANK, useBar, useIsMain } from './bar'
+import { useBar } from './bar'
 import BarForm from './BarForm.vue'
 import { chooseButtons, listOffers } from './offers'
 import StepButtons from './StepButtons.vue'
@@ -23,10 +23,8 @@ const step = defineModel<string>({ required: true })
 const emit = defineEmits<{ done: [step: string, receipt: unknown] }>()
 defineSlots<{ default?(): unknown; menu?(): unknown }>()
 
-const { view, order, hasDangerBanner, viewForActions, withoutReplacedSteps } = useCase()
+const { view, order, viewForActions, withoutReplacedSteps } = useCase()
 const { buttonArea, formArea, openForms, hasPaneButtons } = useBar()!
-// The banner above the case has the filled button while it asks for a decision.
-useIsMain(() => (hasDangerBanner.value ? RANK.danger : RANK.none))
 const stepButtons = ref<unknown>()
 watchEffect(() => (hasPaneButtons.value = !stepButtons.value))
 

@@ -19,7 +19,6 @@ const KEYS: Record<string, string> = {
 }
 const MENU_STEPS = [
   ...RARE_STEPS,
-  'add_text',
   'confirm_danger',
   'correct_rating',
   'correct_result',
@@ -42,7 +41,8 @@ export const listOffers = (subjects: StepSubject[]): Offer[] =>
 /** Choose the offers that get a button, the one that moves the case forward first. The others go into the menu. */
 export function chooseButtons(offers: Offer[]): { primary: Offer | undefined; buttons: Offer[] } {
   const primary = offers.find(({ step, subject }) => step === primaryStep(subject))
-  const common = offers.filter(offer => offer !== primary && !MENU_STEPS.includes(offer.step))
+  const isRare = ({ step }: Offer) => MENU_STEPS.includes(step) || (!!primary && step === 'add_text')
+  const common = offers.filter(offer => offer !== primary && !isRare(offer))
   common.sort((a, b) => Number(!!b.key) - Number(!!a.key))
   return { primary, buttons: (primary ? [primary, ...common] : common).slice(0, MAX_BUTTONS) }
 }

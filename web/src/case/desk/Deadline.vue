@@ -46,7 +46,7 @@ const explanation = computed(() => {
 <template>
   <section :data-tone="tone">
     <div class="head">
-      <h3 class="soft">{{ deskWords.limits[span.reason] ?? deskWords.limit }}</h3>
+      <h3 class="soft">{{ (!hasOwnDates && deskWords.limits[span.reason]) || deskWords.limit }}</h3>
       <p class="left soft">
         {{ isLate ? deskWords.late(formatDuration(remainingMs)) : deskWords.left(formatTimeLeft(remainingMs)) }}
       </p>

@@ -33,9 +33,9 @@ const stages = computed(() => {
   )
   return started
 })
-/** The latest event within the current stage, such as a passed check. */
+/** The latest change of state within the current stage, such as a passed check. */
 const latestEvent = computed(() => {
-  const last = props.entries.filter(({ step, late }) => !['remind', 'move'].includes(step) && !late).pop()
+  const last = props.entries.filter(({ state }, index) => state !== props.entries[index - 1]?.state).pop()
   return last && last.position !== stages.value[props.view.step - 1]?.position ? last : null
 })
 const awaited = computed(() => {

@@ -10,6 +10,7 @@ import TextField from '../../forms/TextField.vue'
 import { hasRole } from '../../session/session'
 import { toLocalMinute, toTimestamp } from '../../time/calendar'
 import Sheet from '../../ui/Sheet.vue'
+import BarButtons from '../bar/BarButtons.vue'
 import RollCallWarning from './RollCallWarning.vue'
 import UpdateFields from './UpdateFields.vue'
 import { t } from './words'
@@ -62,8 +63,12 @@ async function end() {
   <div v-if="incident && incident.state !== 'dismissed'" class="updates unprinted">
     <button v-if="hasEnded" type="button" class="button plain" @click="isEnding = true">{{ t.correct }}</button>
     <template v-else>
-      <button v-if="isAnswered" type="button" class="button main" @click="isEnding = true">{{ t.end }}</button>
-      <button type="button" class="button" @click="startUpdate">{{ t.update }}</button>
+      <BarButtons v-slot="{ main }" :rank="isAnswered ? 'procedure' : 'none'">
+        <button v-if="isAnswered" type="button" class="button" :class="{ main }" @click="isEnding = true">
+          {{ t.end }}
+        </button>
+        <button type="button" class="button" @click="startUpdate">{{ t.update }}</button>
+      </BarButtons>
       <slot />
       <p v-if="incident.state === 'open'" class="soft">{{ isAnswered ? t.completed : t.endsLater }}</p>
     </template>

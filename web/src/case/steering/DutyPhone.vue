@@ -42,7 +42,8 @@ async function save() {
     />
   </AppForm>
   <p v-else-if="phones">
-    {{ name }} {{ t.dutyPhone }}
+    <span class="soft unit">{{ name }} {{ t.dutyPhone }}</span>
+    {{ ' ' }}
     <a v-if="phone" :href="`tel:${phone}`">{{ phone }}</a>
     <span v-else class="soft">{{ t.noPhone }}</span>
     <button v-if="editable" type="button" class="button plain" :aria-label="t.setPhone(name)" @click="isEditing = true">
@@ -50,3 +51,9 @@ async function save() {
     </button>
   </p>
 </template>
+
+<style scoped>
+.unit {
+  display: block;
+}
+</style>

@@ -12,6 +12,8 @@ import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import BarButtons from '../bar/BarButtons.vue'
+import BarForm from '../bar/BarForm.vue'
 import CallBack from '../calls/CallBack.vue'
 import { t } from './words'
 
@@ -49,29 +51,25 @@ async function endTicket() {
 
 <template>
   <section v-if="canEnd || isAtTriage || (form.error && view.state !== 'cancelled')" class="ending unprinted">
-    <AppForm
-      v-if="canEnd && ending"
-      :form="form"
-      :action="endTicket"
-      :submit-label="ending.name"
-      @cancel="values.way = form.error = ''"
-    >
-      <h3>{{ ending.name }}</h3>
-      <p v-if="view.danger" class="fault">{{ t.endsDanger }}</p>
-      <TextField
-        ref="textField"
-        v-model="values.text"
-        name="text"
-        :label="ending.asks"
-        :hint="t.endingHow"
-        rows="3"
-        :maxlength="AddTextLimits.text.maxlength - ending.begins.length"
-        required
-      />
-    </AppForm>
-    <template v-else-if="canEnd">
+    <BarForm v-if="canEnd && ending">
+      <AppForm :form="form" :action="endTicket" :submit-label="ending.name" @cancel="values.way = form.error = ''">
+        <h3>{{ ending.name }}</h3>
+        <p v-if="view.danger" class="fault">{{ t.endsDanger }}</p>
+        <TextField
+          ref="textField"
+          v-model="values.text"
+          name="text"
+          :label="ending.asks"
+          :hint="t.endingHow"
+          rows="3"
+          :maxlength="AddTextLimits.text.maxlength - ending.begins.length"
+          required
+        />
+      </AppForm>
+    </BarForm>
+    <template v-if="canEnd">
       <p>{{ t.mayEnd }}</p>
-      <div class="wrap">
+      <BarButtons v-if="!ending">
         <button
           v-for="(option, name) in t.endings"
           :key="name"
@@ -81,7 +79,7 @@ async function endTicket() {
         >
           {{ option.name }}
         </button>
-      </div>
+      </BarButtons>
     </template>
     <p v-else-if="isAtTriage">{{ t.dispatcherEnds }}</p>
     <ErrorMessage v-if="!canEnd" :error="form.error" />

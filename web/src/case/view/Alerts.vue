@@ -8,6 +8,7 @@ import { certaintyOf } from '../../ui/danger/certainty'
 import DangerNotice from '../../ui/danger/DangerNotice.vue'
 import Emergency from '../../ui/Emergency.vue'
 import { words } from '../../words/words'
+import { RANK, useIsMain } from '../bar/bar'
 import { isAnswered } from '../incident/state'
 import { t } from '../words'
 import { useCase } from './state'
@@ -32,6 +33,10 @@ const mayBeDanger = computed(() => !!view.value && isPossibleDanger(view.value))
 /** Ask whether somebody is in danger: the reporter, or staff who may add text on their behalf. */
 const showsDangerQuestion = computed(
   () => mayBeDanger.value && (view.value!.mine || (allows(view.value!, 'add_text') && !hasRole('dispatcher'))),
+)
+// A question about a danger stands at the top, and has the one filled button.
+useIsMain(() =>
+  hasDangerBanner.value || (showsDangerQuestion.value && !view.value!.danger_denied) ? RANK.danger : RANK.none,
 )
 const RESCUE_DISPATCH_STEPS = ['confirm_danger', 'classify', 'correct_category']
 /** A danger detected in text that the reporter added later. It tops the reporter's page for a day. */

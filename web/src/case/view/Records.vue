@@ -15,7 +15,9 @@ const ERASING_ROLES = ['dispatcher', 'inspector', 'clerk', 'committee', 'hotline
 
 const { view, order, caseId, names, files, isPhone, isCaseStaff } = useCase()
 /** Internal notes show to desk staff, and to a grid worker who must tell the centre what they found at a danger. */
-const showsNotes = computed(() => isCaseStaff && (hasDesk.value || (hasRole('grid_worker') && !!view.value?.danger)))
+const showsNotes = computed(
+  () => isCaseStaff && (!isPhone || hasDesk.value || (hasRole('grid_worker') && !!view.value?.danger)),
+)
 const showsErasures = !order.value && ERASING_ROLES.some(role => hasRole(role))
 const erasableFiles = computed(() =>
   files.value.filter(file => view.value?.evidence.some(({ media_id }) => media_id === file.media_id)),

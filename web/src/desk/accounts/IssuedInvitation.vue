@@ -33,7 +33,7 @@ usePageClass('has-invitation')
       <p v-if="isLocalhostLink(invitation.link)" class="fault">{{ t.localLink }}</p>
       <section class="slip">
         <div>
-          <Letterhead on-paper />
+          <Letterhead print-only />
           <p class="soft">{{ words.qiaotou }} · {{ t.slip }}</p>
           <h3>{{ account.display_name }}</h3>
           <p>

@@ -30,7 +30,7 @@ const lists = computed(() =>
 
 <template>
   <section>
-    <Letterhead on-paper />
+    <Letterhead print-only />
     <h1>{{ t.reportOn(incident.title) }}</h1>
     <div class="terms">
       <p>{{ t.asOf(formatFullDateTime(now)) }} · {{ news.states[incident.state] }} {{ incident.number }}</p>

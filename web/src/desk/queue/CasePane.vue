@@ -47,6 +47,7 @@ defineExpose({ view, order, error: query.error, refresh: query.refresh })
       :view="view"
       :order="order"
       :without="without"
+      class="in-pane"
       :is-held="isHeld"
       @done="(name, receipt) => emit('done', name, receipt)"
     >
@@ -60,3 +61,15 @@ defineExpose({ view, order, error: query.error, refresh: query.refresh })
     </Case>
   </Listing>
 </template>
+
+<style scoped>
+/* The pictures of the report, the result and the check fit into one line. */
+.case.in-pane {
+  --picture-width: 9.25rem;
+}
+@media (min-width: 90rem) {
+  .case.in-pane {
+    --picture-width: 10.75rem;
+  }
+}
+</style>

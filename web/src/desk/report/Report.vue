@@ -142,7 +142,7 @@ usePageClass('has-report')
     <PageLayout class="report">
       <header>
         <div>
-          <Letterhead on-paper />
+          <Letterhead print-only />
           <p class="soft">{{ t.titles[selectedPeriod.unit] }}</p>
           <h2>{{ formatPeriod(period) }}</h2>
         </div>

@@ -28,7 +28,7 @@ const totalMinutes = computed(() => certificate.value?.lines.reduce((sum, { minu
 <template>
   <Frame back="/volunteers">
     <article class="card">
-      <Letterhead on-paper />
+      <Letterhead print-only />
       <h1>{{ t.certificate }}</h1>
       <p v-if="!certificate?.lines.length" role="status">
         {{ certificate ? t.noService : loading.error || words.loading }}

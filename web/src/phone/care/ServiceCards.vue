@@ -39,7 +39,7 @@ const cards = computed(() =>
           <a class="label" :href="`/card/${card.code}`">{{ localized(card.doorway) }}</a>
           <QrCode :to="`/card/${card.code}`" />
           <p>{{ t.scan }}</p>
-          <Letterhead on-paper />
+          <Letterhead print-only />
         </li>
       </ul>
     </Listing>
