@@ -110,6 +110,7 @@ useKeys([
 }
 .ticked {
   position: sticky;
+  z-index: 2;
   bottom: 0;
   gap: var(--gap-1);
   padding: var(--gap-3) var(--pad);

@@ -87,7 +87,11 @@ watch(
 
 <style scoped>
 h2 {
-  padding: var(--gap-3) var(--gap-3) var(--gap-1);
+  position: sticky;
+  z-index: 1;
+  top: 0;
+  padding: var(--gap-2) var(--gap-3) var(--gap-1);
+  background: var(--paper);
   color: var(--ink-soft);
   font-size: var(--size-s);
   font-weight: 600;
@@ -103,7 +107,7 @@ li {
   position: relative;
 }
 .item-row {
-  scroll-margin: 2.25rem 0;
+  scroll-margin: 4rem 0;
 }
 /* The box takes the place of the row's icon. */
 label {

@@ -1,4 +1,5 @@
 import type { Todo, TodoPage } from '../../api/types'
+import { dutyUnitCode } from '../../case/steering/marks'
 import { caseTitle } from '../../district/caseTitle'
 import { inOneLanguage } from '../../district/title'
 import { daysBetween } from '../../time/calendar'
@@ -49,7 +50,8 @@ export function titleOf(todo: Todo, names: Names): string {
 export function factsOf(todo: Todo, names: Names): string[] {
   const { chip, facts } = KINDS[todo.kind]
   const isAboutDepartment = chip === 'urging' || chip === 'approvals'
-  const where = (isAboutDepartment && named(names, todo.department)) || placeOf(todo, names)
+  const where =
+    (isAboutDepartment && named(names, dutyUnitCode(todo.department ?? '', todo.community))) || placeOf(todo, names)
   const title = titleOf(todo, names)
   return [
     t.kinds[todo.kind].name,

@@ -71,7 +71,7 @@ small {
   font-weight: 400;
 }
 .others {
-  flex: 1;
+  flex: 1 0 auto;
   justify-content: flex-end;
 }
 .plain {

@@ -26,7 +26,7 @@ details {
   font-size: var(--size-s);
 }
 summary {
-  padding: var(--gap-2) 0;
+  padding: var(--gap-1) 0;
   cursor: pointer;
 }
 </style>

@@ -53,7 +53,12 @@ useKeys(
       <p class="soft" role="status">
         {{ queue.page ? t.matching(queue.reports.length, !!queue.page.next_cursor) : '' }}
       </p>
-      <button v-if="queue.reports.length" type="button" class="button plain" @click="inbox.ticks.toggleAll">
+      <button
+        v-if="queue.reports.length && !queue.ticked.length"
+        type="button"
+        class="button plain"
+        @click="inbox.ticks.toggleAll"
+      >
         {{ inboxWords.tickAll }}
         <KeyCap of="*" />
       </button>

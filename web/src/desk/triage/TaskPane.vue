@@ -1,6 +1,10 @@
 <script setup lang="ts">
-import { defineAsyncComponent, watch } from 'vue'
-import type { Todo } from '../../api/types'
+import { computed, ref, watch } from 'vue'
+import { allows } from '../../api/steps'
+import type { CaseView, Todo, TodoKind } from '../../api/types'
+import { stepLabel } from '../../steps/offered'
+import KeyCap from '../../ui/KeyCap.vue'
+import { useKeys } from '../../ui/keys'
 import { useInbox } from '../inbox/state'
 import { t as inboxWords } from '../inbox/words'
 import CasePane from '../queue/CasePane.vue'
@@ -10,10 +14,31 @@ const { todo } = defineProps<{ todo: Todo }>()
 const emit = defineEmits<{ done: [] }>()
 const inbox = useInbox()
 
-const RedactionForm = defineAsyncComponent(() => import('../confidential/RedactionForm.vue'))
-
+/** The steps that finish each kind, the usual one first. The other kinds have their form in the case itself. */
+const STEPS: Partial<Record<TodoKind, string[]>> = {
+  question: ['answer_question', 'resume_triage'],
+  redaction: ['redact'],
+  release: ['release', 'mark_confidential'],
+  time_claim: ['rule_on_result_time'],
+}
 /** A row that leaves the list this soon after a form was sent was done here, and not by a colleague. */
 const OWN_CHANGE_MS = 10_000
+
+const pane = ref<{ view: CaseView | null }>()
+const step = ref('')
+const steps = computed(() => {
+  const view = pane.value?.view
+  return view ? (STEPS[todo.kind] ?? []).filter(each => allows(view, each)) : []
+})
+if (STEPS[todo.kind])
+  useKeys([
+    {
+      keys: ['enter'],
+      name: () => inboxWords.kinds[todo.kind].name,
+      handler: () => (step.value ||= steps.value[0] ?? ''),
+    },
+  ])
+
 let sentAt = -Infinity
 const noteSending = () => (sentAt = performance.now())
 watch(
@@ -24,10 +49,22 @@ watch(
 
 <template>
   <div class="task" @submit.capture="noteSending">
-    <CasePane :id="todo.case_id!" :without="todo.kind === 'redaction' ? ['redact'] : []" @done="noteSending">
+    <CasePane :id="todo.case_id!" ref="pane" v-model:step="step" :without="steps" @done="noteSending">
       <template #top>
         <p class="what">{{ inboxWords.kinds[todo.kind].what }}</p>
-        <RedactionForm v-if="todo.kind === 'redaction'" :id="todo.case_id!" @done="emit('done')" />
+      </template>
+      <template #actions="{ view }">
+        <button
+          v-for="(each, index) in steps"
+          :key="each"
+          type="button"
+          class="button"
+          :class="{ main: !index }"
+          @click="step = each"
+        >
+          {{ stepLabel(view, each) }}
+          <KeyCap v-if="!index" of="enter" />
+        </button>
       </template>
     </CasePane>
   </div>
