@@ -114,7 +114,7 @@ class Scene:
     """
 
     searchable: tuple[str, ...] = (REPORT, ANSWER, MERGED)
-    task = recording_sha256 = ""
+    task = recording_sha256 = application = dispute = ""
 
     def __init__(self, district: District, streams: ExitStack) -> None:
         self.district, self._streams = district, streams
@@ -188,6 +188,7 @@ class Scene:
         # That column is true or false, and needs a service to be named.
         columns = [each for each in ListColumn if each is not ListColumn.APPROVED]
         return {
+            f"{API}/search": {"q": WORDS[REPORT].name, "community": COMMUNITY},
             f"{API}/cases/search": {"q": WORDS[REPORT].name},
             f"{API}/department/orders/search": {"q": WORDS[REPORT].name},
             f"{API}/calls/search": {"q": WORDS[REPORT].name},
@@ -326,6 +327,7 @@ class Scene:
         posted(self.clerk, f"/cases/{case}/mediation/meetings", {"on": self.today, "text": said})
         posted(self.clerk, f"/cases/{case}/conclusion", {"finding": "agreed_orally", "text": AGREEMENT})
         self.ids["case_id"] += [taken["case_id"], case]
+        self.application, self.dispute = taken["case_id"], case
 
     def _plant_facts(self) -> None:
         name, _, number = WORDS[CONTACT]

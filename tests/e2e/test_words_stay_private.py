@@ -18,6 +18,7 @@ from tests.e2e.planting import (
     CONTACT,
     DIARY,
     ERRAND,
+    GRID,
     HELP,
     HELP_ADDRESS,
     HOME,
@@ -25,6 +26,7 @@ from tests.e2e.planting import (
     MERGED,
     RECORDING,
     REPORT,
+    WORDS,
     Scene,
     posted,
 )
@@ -83,6 +85,27 @@ def test_the_pages_of_public_matters_show_a_photo_only_while_it_is_released_and_
 
 def test_the_committee_finds_neither_diary_nor_errand_in_a_persons_file(scene: Scene) -> None:
     assert_finds(scene, "committee", OWN_CASE | MERGED_CASE | {MEDIATION})
+
+
+@pytest.mark.parametrize(
+    "login",
+    [
+        *(f"clerk-{COMMUNITY}", f"committee-{COMMUNITY}", f"worker-{GRID}", "officer-cgj", "officer-mzj"),
+        *("dispatcher", "inspector", "archivist", "operator", "hotline"),
+    ],
+)
+def test_no_planted_name_flat_or_number_leads_the_desks_search_to_the_dispute(
+    scene: Scene, login: str
+) -> None:
+    person = scene.district.person(login)
+    applicant = posted(scene.clerk, "/people/names", {"person_ids": [scene.id_of("applicant")]})["items"][0]
+    planted = (word for words in WORDS.values() for word in words)
+    for q in (*planted, applicant["name"], applicant["home_zh"]):
+        found = posted(person, "/search", {"q": q, "community": COMMUNITY, "limit": 50})
+        assert found["missing"] == []
+        assert not [each for each in (scene.dispute, *WORDS[MEDIATION]) if each in str(found)], q
+        if q == applicant["name"]:
+            assert (scene.application in str(found)) is login.startswith("clerk")
 
 
 def test_a_resident_finds_the_application_and_the_dispute_taken_for_her(scene: Scene) -> None:

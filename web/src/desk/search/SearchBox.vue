@@ -38,6 +38,8 @@ function onEscape(event: KeyboardEvent) {
 
 function showDialog() {
   if (!isSearchOpen.value) return dialog.value?.close()
+  // The palette covers the field from which it opens.
+  dialog.value?.style.setProperty('--left', `${dialog.value.parentElement!.getBoundingClientRect().left}px`)
   if (!dialog.value?.open) dialog.value?.showModal()
   field.value?.focus()
   field.value?.select()
@@ -131,7 +133,7 @@ dialog {
   width: min(100% - 1rem, 42rem);
   max-width: none;
   max-height: none;
-  margin: 0 auto;
+  margin: 0 auto 0 max(0.5rem, min(var(--left) - 0.5rem, 100% - 42.5rem));
   padding: 0;
   overflow: hidden;
   border: 0;

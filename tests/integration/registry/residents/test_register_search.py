@@ -1,0 +1,114 @@
+"""The register's part of a desk's search: whom each role finds, and what is logged."""
+
+from datetime import date
+from typing import Any
+
+import pytest
+from msgspec.structs import replace
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from contracts.registry.queries.search import SearchRegister
+from contracts.search import RegisterMatches
+from contracts.vocabulary import Role
+from services.registry.residents.people import reads
+from services.registry.residents.people.lookup import search_register
+from tests.integration.registry.residents.test_people import (
+    CLERK,
+    COMMITTEE,
+    DISPATCHER,
+    FOREIGNER,
+    HOME,
+    NAME,
+    NEXT_DOOR,
+    NUMBER,
+    PHONE,
+    do,
+    flower,
+    refused,
+    somebody,
+)
+from tests.unit.registry.neighbours import correcting, registering
+
+WORKER, OTHER_WORKER = (
+    replace(somebody(Role.GRID_WORKER), scope={"community": "c02", "grid": grid})
+    for grid in ("c02-g01", "c02-g02")
+)
+
+
+def search(database: Database, q: str, by: Principal = CLERK, **options: Any) -> RegisterMatches:
+    return search_register(
+        database, Context(principal=by, correlation_id="t"), SearchRegister(q=q, **options)
+    )
+
+
+def names(database: Database, q: str, by: Principal = CLERK, **options: Any) -> list[str]:
+    return [each.name for each in search(database, q, by, **options).residents]
+
+
+@pytest.mark.parametrize(
+    "q", [NAME, "阳小", "欧阳 小花", PHONE, f"+86 {PHONE[:3]}-{PHONE[3:]}", NUMBER.lower()]
+)
+def test_a_clerk_finds_a_resident_by_name_or_number(estate: Database, q: str) -> None:
+    flower(estate)
+    found = search(estate, q)
+    assert [(each.name, each.phone, each.household) for each in found.residents] == [
+        (NAME, "199****5678", HOME)
+    ]
+    assert found.is_personal
+
+
+def test_each_role_finds_residents_only_in_its_own_place(estate: Database) -> None:
+    flower(estate)
+    assert [names(estate, "阳小", by) for by in (WORKER, COMMITTEE, OTHER_WORKER)] == [[NAME], ["欧*"], []]
+    assert names(estate, NAME, COMMITTEE) == [NAME], "whoever types a whole name learns nothing from it"
+    assert names(estate, PHONE, WORKER) == []
+    for q in (NAME, PHONE):
+        assert names(estate, q, FOREIGNER, community="c02") == []
+        chosen = ("c02", "c01", "c02-g01", None)
+        assert [len(names(estate, q, DISPATCHER, community=each)) for each in chosen] == [1, 0, 0, 0]
+
+
+@pytest.mark.parametrize(
+    "role", [Role.HOTLINE, Role.DEPARTMENT, Role.ARCHIVIST, Role.OPERATOR, Role.RESIDENT]
+)
+def test_other_roles_are_refused(estate: Database, role: Role) -> None:
+    assert refused(lambda: search(estate, NAME, somebody(role), community="c02")) == "forbidden"
+
+
+def test_only_the_community_finds_somebody_who_has_died(estate: Database) -> None:
+    do(estate, correcting(flower(estate), died_on=date(2020, 1, 1)))
+    assert [each.has_died for each in search(estate, NAME).residents] == [True]
+    assert names(estate, NAME, WORKER) == []
+
+
+def test_a_whole_name_comes_first_and_an_address_tells_namesakes_apart(estate: Database) -> None:
+    do(estate, registering(HOME, name="王芳芳", birthday=date(1950, 1, 1)))
+    do(estate, registering(HOME, name="王芳"), registering(NEXT_DOOR, name="王芳"))
+    found = search(estate, "王芳", limit=2)
+    assert ([each.name for each in found.residents], found.more) == (["王芳", "王芳"], ("residents",))
+    assert [each.household for each in search(estate, "王芳 1号楼102").residents] == [NEXT_DOOR]
+
+
+def test_typing_logs_each_resident_who_is_shown_once_for_each_searcher(estate: Database) -> None:
+    person_id = flower(estate)
+
+    def count_logged() -> int:
+        with estate.reading() as connection:
+            return len(reads.list_reveals(connection, person_id, limit=10, confidential=False))
+
+    search(estate, NAME, with_residents=False)
+    assert count_logged() == 0
+    for q in ("欧阳", "欧阳小", NAME, PHONE):
+        search(estate, q)
+    assert count_logged() == 1
+    search(estate, NAME, DISPATCHER, community="c02")
+    assert count_logged() == 2
+
+
+def test_a_building_stands_for_its_doors_and_only_a_households_address_is_personal(estate: Database) -> None:
+    building, home = search(estate, "1号楼"), search(estate, "1-1-101")
+    assert ({each.tier for each in building.homes}, building.is_personal) == ({"building"}, False)
+    assert (HOME in {each.code for each in home.homes}, home.is_personal) == (True, True)
+    assert HOME not in {each.code for each in search(estate, "1-1-101", OTHER_WORKER).homes}
