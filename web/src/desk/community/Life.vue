@@ -62,7 +62,7 @@ function onSaved() {
 </script>
 
 <template>
-  <PageLayout :heading="nameOfCode(code) || t.title">
+  <PageLayout :heading="nameOfCode(code)">
     <template #meta>{{ t.how }}</template>
     <template v-if="!account?.community" #buttons>
       <select v-model="code" class="input" :aria-label="t.community">

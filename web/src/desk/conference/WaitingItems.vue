@@ -24,7 +24,7 @@ const onConvened = (receipt: unknown) => emit('convened', (receipt as MeetingRec
     <p v-if="!items.length && !problems.length" class="soft" data-empty>{{ t.none }}</p>
     <Agenda v-else :items="items" />
     <Referred v-if="problems.length" :problems="problems" />
-    <template #rail>
+    <template v-if="hasRole('dispatcher')" #rail>
       <div class="stack">
         <ActionForm
           v-if="isConvening"
@@ -33,7 +33,7 @@ const onConvened = (receipt: unknown) => emit('convened', (receipt as MeetingRec
           @done="onConvened"
           @cancel="isConvening = false"
         />
-        <template v-else-if="hasRole('dispatcher')">
+        <template v-else>
           <button type="button" class="button main" @click="isConvening = true">{{ t.convene }}</button>
           <p class="soft">{{ t.conveneHow }}</p>
         </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Plus } from '@lucide/vue'
+import { ChevronRight, Plus } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import { combinePaging, loadMoreWhile } from '../../api/paging'
 import { useListQuery, useQuery, type Query } from '../../api/query'

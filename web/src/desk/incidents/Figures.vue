@@ -53,7 +53,7 @@ div {
   align-content: space-between;
   padding: var(--gap-3) var(--gap-4);
   border-radius: var(--rounder);
-  background: var(--paper);
+  background: var(--ground);
 }
 dt {
   font-size: var(--size-s);

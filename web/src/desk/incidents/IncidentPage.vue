@@ -111,8 +111,8 @@ const rollCall = computed(() => (!rollCallQuery || rollCallQuery.error.value ? n
 </template>
 
 <style scoped>
-.top {
-  justify-content: space-between;
+.top > :first-child {
+  margin: 0 auto 0 calc(-1 * var(--gap-4));
 }
 .card {
   grid-template-columns: minmax(0, 1fr);
