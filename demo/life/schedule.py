@@ -12,6 +12,7 @@ from demo.life import (
     decisions,
     disputes,
     doors,
+    household,
     incident,
     organisation,
     proceedings,
@@ -61,6 +62,7 @@ _SCHEDULE: tuple[tuple[int, float, tuple[Part, ...]], ...] = (
             decisions.record_small_hearing,
             organisation.carry_on,
             care.help_out,
+            household.begin,
             proceedings.conclude,
         ),
     ),
@@ -79,7 +81,7 @@ _SCHEDULE: tuple[tuple[int, float, tuple[Part, ...]], ...] = (
             proceedings.answer_complaint,
         ),
     ),
-    (-1, 16.6, (care.make_round, doors.report_new, disputes.record)),
+    (-1, 16.6, (care.make_round, doors.report_new, disputes.record, household.ask_for_more)),
 )
 # These need no date in the past, so nobody waits for them. None may cause an order: the departments would
 # take it for a visitor's, and answer it.
