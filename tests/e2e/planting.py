@@ -139,6 +139,7 @@ class Scene:
         for name in ("worker", "colleague"):
             self._add_worker(name)
         self._add("committee", self.district.person(f"committee-{COMMUNITY}"))
+        self._add("clerk", self.clerk)
         self._plant_reports()
         self._plant_facts()
         self._plant_diary()
@@ -168,7 +169,7 @@ class Scene:
             "code": [COMMUNITY, self.district.code_of(CATEGORY), self._card],
             "community": [COMMUNITY],
             "grid": [GRID],
-            "place": [COMMUNITY, GRID, HOME],
+            "place": [COMMUNITY, GRID, BUILDING[0], HOME],
             "parent": [f"{GRID}-s60-d6"],
             "group": [COMMUNITY],
             "household": [HOME],

@@ -150,6 +150,15 @@ def test_a_danger_to_a_person_is_in_no_nearby_list_no_publication_and_no_inciden
     assert {route for number in search.words for route in found.get(number, ())} <= {CHANGES}
 
 
+def test_the_pages_of_a_home_list_no_private_matter_even_to_a_clerk_who_may_open_it(scene):
+    search, centre = Search(scene, Role.CLERK), scene.readers[Role.INSPECTOR].person
+    search.words = {case_id: (case_id,) for case_id in scene.ids["case_id"]}
+    pages = [each for each in reading_routes() if each.rule in {f"{API}/history", f"{API}/homes/details"}]
+    listed = [centre.get(f"/cases/{case_id}").json() for case_id in search.run(pages)]
+    assert {each["restriction"]["procedure"] for each in listed} == {Procedure.REPAIR, Procedure.APPLICATION}
+    assert not [each for each in listed if each["confidential"] or each["anonymous"] or "kept_for" in each]
+
+
 def test_open311_tells_nobody_the_place_or_the_kind_of_a_danger_to_a_person(scene):
     for case in scene.dangers:
         answer = http_client.get(f"{scene.district.base}/open311/v2/requests/{case['number']}.json")

@@ -113,6 +113,13 @@ def test_a_resident_finds_the_application_and_the_dispute_taken_for_her(scene: S
     assert Search(scene, "applicant").run(cases).keys() == {APPLICATION, MEDIATION}
 
 
+def test_the_pages_of_a_home_show_its_notes_and_public_reports_but_no_dispute(scene: Scene) -> None:
+    pages = [each for each in reading_routes() if each.rule.endswith(("/v1/history", "/homes/details"))]
+    assert Search(scene, "worker").run(pages).keys() == {DIARY, ERRAND}
+    assert Search(scene, "clerk").run(pages).keys() == {DIARY, ERRAND, REPORT}
+    assert Search(scene, "committee").run(pages) == {}
+
+
 def test_a_grid_worker_finds_an_emergency_contact_on_a_list(scene: Scene) -> None:
     lists = [each for each in reading_routes() if each.rule.endswith("/residents/list")]
     assert Search(scene, "worker").run(lists).keys() == {CONTACT}
