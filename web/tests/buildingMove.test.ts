@@ -45,7 +45,7 @@ test('an operator moves a building by choosing a community, its grid and a day',
   const page = document.body.appendChild(document.createElement('div'))
   mount(page, Buildings)
   await waitFor(() => expect(page.textContent).toContain('调整所属网格'))
-  page.querySelectorAll<HTMLButtonElement>('li button')[1]!.click()
+  page.querySelectorAll<HTMLButtonElement>('main li button')[1]!.click()
   await waitFor(() => expect(page.textContent).toContain('未结案件都随楼转入'))
   const [community, grid] = page.querySelectorAll('select')
   async function enter(field: HTMLSelectElement | HTMLInputElement, value: string) {
@@ -57,8 +57,10 @@ test('an operator moves a building by choosing a community, its grid and a day',
   expect([...grid!.options].map(({ text }) => text.trim())).toEqual(['第二网格'])
   await enter(grid!, 'g2')
   await enter(page.querySelector<HTMLInputElement>('#on')!, MOVE.on)
-  page.querySelector('li form')!.dispatchEvent(new Event('submit'))
-  await waitFor(() => expect(page.querySelector('li')!.textContent).toContain('2099年5月1日起划入西山社区 第二网格'))
+  page.querySelector('main li form')!.dispatchEvent(new Event('submit'))
+  await waitFor(() =>
+    expect(page.querySelector('main li')!.textContent).toContain('2099年5月1日起划入西山社区 第二网格'),
+  )
   expect(sent).toEqual([{ code: 'b1', parent: 'g2', on: MOVE.on }])
 })
 

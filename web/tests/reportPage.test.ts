@@ -43,5 +43,5 @@ test('nor do its rates, which come last', async () => {
 test('the changes say which days they are compared with', async () => {
   const { page, says } = await goBackAMonth('nothing')
   await says('上期是2026年1月1日')
-  expect(page.querySelector('.report > section')!.textContent).toContain('上期是2026年1月1日')
+  expect(page.querySelector('.report section')!.textContent).toContain('上期是2026年1月1日')
 })

@@ -121,8 +121,10 @@ function buildUpload(chosen = new Map<string, string>()): FormData {
   return body
 }
 
-async function onFileChange(event: Event) {
-  file.value = (event.target as HTMLInputElement).files?.[0]
+const onFileChange = (event: Event) => setFile((event.target as HTMLInputElement).files?.[0])
+
+async function setFile(chosen: File | undefined) {
+  file.value = chosen
   preview.value = undefined
   values.meridian = form.error = statusMessage.value = ''
   values.skipUnmatched = false
@@ -156,7 +158,7 @@ async function save() {
   body.append('leave_unmatched', String(values.skipUnmatched))
   body.append('allow_far', String(values.allowFar))
   const { items } = await form.post('/reference/outlines', body, { timeoutS: TIMEOUT_S })
-  clearFile()
+  void setFile(undefined)
   statusMessage.value = t.saved(items.length)
   emit('saved')
 }
@@ -165,7 +167,7 @@ async function save() {
 function clearFile(event: Event) {
   const input = event.target as HTMLInputElement
   input.value = ''
-  void onFileChange(event)
+  void setFile(undefined)
 }
 </script>
 
