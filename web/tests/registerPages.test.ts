@@ -172,5 +172,5 @@ test('buildings that were imported since the places were stored are listed under
   })
   await says('1号楼')
   expect(page.querySelector('h3')!.textContent).toBe('东风家园')
-  expect(page.querySelector('a[href="/people#b"] b')!.textContent).toBe('1号楼')
+  expect(page.querySelector('a[href="/people#b"]')!.textContent!.trim()).toBe('1号楼')
 })

@@ -23,8 +23,19 @@ const names = computed(() => props.query.data.value?.names ?? {})
   <PageSection :heading="t.open" :note="entries.length ? t.count(entries.length) : undefined">
     <template v-if="$slots.end" #end><slot name="end" /></template>
     <HistoryStatus :query="query" :is-empty="!entries.length" />
-    <ShortEntries v-if="compact" :entries="entries" :describe="entry => describeEntry(entry, names, members)" />
-    <ul v-else-if="entries.length" class="matters">
+    <ShortEntries
+      v-if="compact"
+      v-slot="{ entry }"
+      :entries="entries"
+      :describe="each => describeEntry(each, names, members)"
+    >
+      <SupplyLink :entry="entry" />
+    </ShortEntries>
+    <ul
+      v-else-if="entries.length"
+      class="matters"
+      :class="{ 'has-buttons': entries.some(each => each.missing_papers?.length) }"
+    >
       <li v-for="entry in entries" :key="keyOf(entry)">
         <ItemRow
           :icon="KIND_ICONS[entry.kind]"
@@ -47,24 +58,25 @@ const names = computed(() => props.query.data.value?.names ?? {})
   border: 1px solid var(--line);
   border-radius: var(--rounder);
 }
-li {
-  display: flex;
+.matters > li {
+  display: grid;
   align-items: center;
+  grid-template-columns: minmax(0, 1fr);
 }
-li + li {
+.matters > li + li {
   border-top: 1px solid var(--hair);
 }
-li > .item-row {
-  flex: 1;
-  min-width: 0;
+.has-buttons > li {
+  gap: var(--gap-1);
+  padding-right: var(--gap-3);
+  grid-template-columns: minmax(0, 1fr) 6.5rem;
 }
-li > .item-row:disabled {
+.matters .item-row:disabled {
   background: none;
   cursor: default;
 }
-li > .button {
-  flex: none;
-  margin-right: var(--gap-3);
+.matters .button {
+  padding: 0 var(--gap-1);
 }
 .deadline {
   flex: none;

@@ -3,11 +3,11 @@ import type { HistoryEntry } from '../../api/types'
 import MetaLine from '../../ui/MetaLine.vue'
 import { describeDue, entryLink, KIND_ICONS, stateLabel, stateTone } from './entries'
 import { keyOf } from './history'
-import SupplyLink from './SupplyLink.vue'
 import { t } from './words'
 
-/** Entries of a history in a narrow column. `describe` gives the facts below a title. */
+/** Entries of a history in a narrow column. `describe` gives the facts below a title, and the slot follows them. */
 defineProps<{ entries: readonly HistoryEntry[]; describe: (entry: HistoryEntry) => string[] }>()
+defineSlots<{ default?(props: { entry: HistoryEntry }): unknown }>()
 </script>
 
 <template>
@@ -21,9 +21,9 @@ defineProps<{ entries: readonly HistoryEntry[]; describe: (entry: HistoryEntry) 
         <p class="facts">
           <b v-if="entry.is_late" class="fault">{{ describeDue(entry) }}</b>
           <span v-else-if="stateLabel(entry)" class="state" :data-tone="stateTone(entry)">{{ stateLabel(entry) }}</span>
-          <MetaLine :parts="[...describe(entry), entry.is_open && !entry.is_late && describeDue(entry)]" />
+          <MetaLine :parts="[entry.is_open && !entry.is_late && describeDue(entry), ...describe(entry)]" />
         </p>
-        <SupplyLink :entry="entry" />
+        <slot :entry="entry" />
       </div>
     </li>
   </ul>
@@ -62,7 +62,7 @@ a.title:hover {
   color: var(--tone, var(--ink));
   font-size: var(--size-s);
 }
-.button {
+.facts + :deep(.button) {
   margin-top: var(--gap-1);
 }
 </style>

@@ -12,6 +12,7 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import PageSection from '../../ui/layout/PageSection.vue'
 import MetaLine from '../../ui/MetaLine.vue'
 import Tag from '../../ui/Tag.vue'
+import { t as round } from '../round/words'
 import { describeEntry, entryLink, KIND_ICONS, stateLabel, stateTone } from './entries'
 import { keyOf, type HistorySubject, type Members } from './history'
 import { t } from './words'
@@ -64,7 +65,12 @@ watch(chosen, kind => {
       <li v-for="entry in entries" :key="keyOf(entry)">
         <span class="mark"><component :is="KIND_ICONS[entry.kind]" /></span>
         <span class="soft kind">{{ t.kinds[entry.kind] }}</span>
-        <p class="what">
+        <details v-if="entry.confidential" class="what">
+          <summary>{{ round.confidentialEntry }}</summary>
+          <p>{{ entry.title }}</p>
+          <MetaLine :parts="describeEntry(entry, names, members)" />
+        </details>
+        <p v-else class="what">
           <component :is="entryLink(entry) ? 'a' : 'span'" :href="entryLink(entry)">
             {{ entry.title || t.kinds[entry.kind] }}
           </component>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Megaphone, Printer } from '@lucide/vue'
-import { computed, defineAsyncComponent } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import type { HistoryEntry, HomeDetails } from '../../api/types'
 import { describeEntry } from '../../care/history/entries'
 import { useHistory } from '../../care/history/history'
@@ -33,6 +33,9 @@ const PremisesList = defineAsyncComponent(() => import('./PremisesList.vue'))
 /** These kinds concern the whole building, and each has a section of its own. */
 const SHARED_KINDS = ['notice', 'decision', 'check'] as const
 const RECENT_COUNT = 3
+/** The style below hides the others, so that the printed page has them all. */
+const FIRST_MATTERS = 6
+const showsAllMatters = ref(false)
 
 const building = findPlaceAbove(props.details, 'building')!
 const name = computed(() => localized(building.name))
@@ -72,7 +75,7 @@ const announce = () => navigateWithPrefill('/desk/announcements', { places: [bui
 </script>
 
 <template>
-  <PageLayout :heading="name" :rail-label="t.aboutBuilding">
+  <PageLayout :heading="name" :rail-label="t.aboutBuilding" wide-rail>
     <template #meta><MetaLine :parts="summary" /></template>
     <template #buttons>
       <PrintButton>
@@ -98,7 +101,19 @@ const announce = () => navigateWithPrefill('/desk/announcements', { places: [bui
     <template v-if="historyQuery" #rail>
       <PageSection :heading="historyWords.open" :note="matters.length ? historyWords.count(matters.length) : undefined">
         <HistoryStatus :query="historyQuery" :is-empty="!matters.length" />
-        <ShortEntries :entries="matters" :describe="entry => [doorOf(entry)]" />
+        <ShortEntries
+          :class="{ shortened: !showsAllMatters }"
+          :entries="matters"
+          :describe="entry => [doorOf(entry)]"
+        />
+        <button
+          v-if="!showsAllMatters && matters.length > FIRST_MATTERS"
+          type="button"
+          class="button unprinted"
+          @click="showsAllMatters = true"
+        >
+          {{ t.moreMatters(matters.length - FIRST_MATTERS) }}
+        </button>
       </PageSection>
       <PageSection v-for="{ kind, entries } in sharedSections" :key="kind" :heading="historyWords.kinds[kind]">
         <ShortEntries :entries="entries" :describe="describeShared" />
@@ -106,3 +121,11 @@ const announce = () => navigateWithPrefill('/desk/announcements', { places: [bui
     </template>
   </PageLayout>
 </template>
+
+<style scoped>
+@media screen {
+  .shortened > :deep(:nth-child(n + 7)) {
+    display: none;
+  }
+}
+</style>

@@ -91,43 +91,40 @@ const estates = computed(() => {
       :heading="estate ? t.buildings : name"
       :note="t.buildingCount(buildings.length)"
     >
-      <ul class="buildings">
-        <li v-for="each in buildings" :key="each.code">
-          <a :href="buildingLink(each.code)">
-            <span class="unseen">{{ nameOf(each).replace(shortName(nameOf(each), name), '') }}</span>
-            <b>{{ shortName(nameOf(each), name) }}</b>
-            <span class="soft">{{ nameOfCode(each.parent) }}</span>
-          </a>
-        </li>
-      </ul>
+      <div v-for="grid in new Set(buildings.map(each => each.parent))" :key="grid ?? ''" class="grid-row">
+        <p class="soft">{{ nameOfCode(grid) }}</p>
+        <ul>
+          <li v-for="each in buildings.filter(({ parent }) => parent === grid)" :key="each.code">
+            <a class="button" :href="buildingLink(each.code)" :aria-label="nameOf(each)">
+              {{ shortName(nameOf(each), name) }}
+            </a>
+          </li>
+        </ul>
+      </div>
     </PageSection>
   </PageLayout>
 </template>
 
 <style scoped>
-.buildings {
+.grid-row {
   display: grid;
+  align-items: baseline;
+  gap: var(--gap-1) var(--gap-4);
+  padding-top: 0.625rem;
+  border-top: 1px solid var(--hair);
+}
+.grid-row ul {
+  display: flex;
+  flex-wrap: wrap;
   gap: var(--gap-2);
-  grid-template-columns: repeat(auto-fill, minmax(8.25rem, 1fr));
 }
-.buildings a {
-  position: relative;
-  display: block;
-  height: 100%;
-  padding: var(--gap-2) var(--gap-3);
-  border-radius: var(--round);
-  background: var(--ground);
-  color: inherit;
-  line-height: 1.45;
-  text-decoration: none;
+.grid-row .button {
+  min-width: 5rem;
+  font-weight: 400;
 }
-.buildings a:hover {
-  background: var(--river-pale);
-}
-b {
-  font-weight: 600;
-}
-.buildings .soft {
-  display: block;
+@media (min-width: 48rem) {
+  .grid-row {
+    grid-template-columns: 9rem minmax(0, 1fr);
+  }
 }
 </style>

@@ -8,7 +8,7 @@ import { localized } from '../../words/words'
 import { t } from './words'
 
 /** Who has seen personal data unmasked, when and why; the latest first. */
-const props = defineProps<{ looks: readonly RevealView[] }>()
+const props = defineProps<{ looks: readonly RevealView[]; withFields?: boolean }>()
 
 const FIRST = 3
 const showsAll = ref(false)
@@ -22,8 +22,9 @@ const shown = computed(() => (showsAll.value ? props.looks : props.looks.slice(0
     </template>
     <ol class="register-log">
       <li v-for="(each, index) in shown" :key="index">
-        <p>{{ [each.name, localized(each.stock_reason) || each.reason].filter(Boolean).join(' · ') }}</p>
-        <MetaLine :parts="[formatDateTime(each.at), ...each.fields.map(field => t.fields[field])]" />
+        <p>{{ each.name }}</p>
+        <MetaLine :parts="[formatDateTime(each.at), localized(each.stock_reason) || each.reason]" />
+        <p v-if="withFields" class="soft">{{ each.fields.map(field => t.fields[field] ?? field).join(t.comma) }}</p>
       </li>
     </ol>
   </PageSection>

@@ -142,6 +142,11 @@ async function reveal() {
 </template>
 
 <style scoped>
+dl {
+  display: grid;
+  gap: 0 var(--gap-8);
+  grid-template-columns: repeat(auto-fit, minmax(min(22rem, 100%), 1fr));
+}
 dl > div {
   display: grid;
   align-content: center;
@@ -149,10 +154,7 @@ dl > div {
   min-height: var(--touch);
   border-top: 1px solid var(--hair);
   gap: 0 var(--gap-4);
-  grid-template-columns: 7rem minmax(0, 1fr);
-}
-dl > div:last-child {
-  border-bottom: 1px solid var(--hair);
+  grid-template-columns: 6rem minmax(0, 1fr);
 }
 dd {
   display: flex;
@@ -164,6 +166,7 @@ dd {
   font-variant-numeric: tabular-nums;
 }
 .asked {
+  grid-column: 1 / -1;
   padding-top: var(--gap-2);
 }
 .plain .value {

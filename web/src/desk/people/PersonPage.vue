@@ -157,7 +157,7 @@ function onDone(message: string, isDeleted = false) {
         </dl>
       </PageSection>
       <Carers :details="details" :person-id="person.person_id" />
-      <Looks :looks="reveals.data.value?.items ?? []" />
+      <Looks :looks="reveals.data.value?.items ?? []" with-fields />
     </template>
   </PageLayout>
 </template>

@@ -365,8 +365,8 @@ async function submit() {
         </template>
       </AppForm>
       <template #rail>
-        <HouseholdCommitments v-if="isClerk" :household="home?.code ?? null" />
         <SuggestedAnswers v-if="values.text" :text="values.text" @chosen="applyAnswer" />
+        <HouseholdCommitments v-if="isClerk" :household="home?.code ?? null" />
         <div v-if="isReport" class="similar">
           <SimilarReports
             :category="values.category[0] ?? null"
