@@ -12,21 +12,28 @@ TABLE = "/cases/table"
 # The addresses of `web/src/desk/desks.ts`, by who works there. A browser finds out what each one asks for.
 DESKS = {
     "dispatcher": (
-        *("/desk", "/desk/approvals", "/desk/conference", "/desk/cases", "/desk/urging"),
+        *("/desk", "/desk#approval", "/desk/conference", "/desk/cases", "/desk/supervision"),
         *("/desk/announcements", "/desk/elections", "/desk/incidents", "/desk/automatic"),
         *("/desk/danger-rules", "/desk/duty-list", "/desk/organisation", "/desk/grids", "/people"),
         *("/cockpit", "/cockpit/review", "/cockpit/recurring", "/cockpit/wall"),
     ),
     "inspector": (
-        *("/cockpit", "/desk/visits", "/desk/conference", "/desk/urging", "/desk/community"),
+        *("/cockpit", "/desk#visit", "/desk/conference", "/desk/supervision", "/desk/community"),
         *("/desk/phones", "/desk/phones#shared", "/desk/sign-ins", "/desk/cases"),
         *(f"/desk/organisation#{tab}" for tab in ("tasks", "committees", "reorganisations", "funds")),
     ),
     "officer-cgj": ("/desk/orders", "/desk/organisation", "/desk/cases"),
-    "worker-c02-g03": ("/desk/checks", "/desk/cases"),
+    "worker-c02-g03": ("/desk#check", "/desk/cases"),
     CLERK: (
-        *("/desk/visits", "/desk/window", "/desk/applications", "/desk/orders", "/desk/hearings"),
-        *("/desk/papers", "/desk/imports", "/desk/canvasses", "/desk/updates", "/desk/cases", "/people"),
+        *("/desk#visit", "/desk/window", "/desk/applications", "/desk/orders", "/desk/hearings"),
+        *(
+            "/desk/papers",
+            "/desk/imports",
+            "/desk/canvasses",
+            "/desk#register_update",
+            "/desk/cases",
+            "/people",
+        ),
     ),
     COMMITTEE: (
         *("/desk/decisions", "/desk/courtyard", "/desk/conference", "/desk/community"),
@@ -34,7 +41,7 @@ DESKS = {
         *("/desk/community#notices", "/desk/community#report", "/desk/recurring"),
     ),
     "hotline": ("/desk/window", "/desk/tickets", "/desk/search", "/desk/questions"),
-    "archivist": ("/desk/archive",),
+    "archivist": ("/desk#archive",),
     OPERATOR: ("/accounts", "/desk/operations", "/reference", "/desk/setup", "/desk/history"),
 }
 # These only lead to another desk, or project one hearing.

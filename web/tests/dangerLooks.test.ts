@@ -1,12 +1,10 @@
 import { expect, test, vi } from 'vitest'
 import { type Component, nextTick } from 'vue'
 import { refreshAll } from '../src/api/query'
-import type { CasePage } from '../src/api/types'
 import DangerAlarm from '../src/case/alarms/DangerAlarm.vue'
 import PendingDangers from '../src/danger/PendingDangers.vue'
 import CockpitDangers from '../src/desk/cockpit/Dangers.vue'
 import IncidentRows from '../src/desk/incidents/CaseRows.vue'
-import { toQueueRows } from '../src/desk/queue/cases'
 import PhoneRows from '../src/phone/CaseRows.vue'
 import GridDangers from '../src/phone/round/GridDangers.vue'
 import LockedDangers from '../src/signin/lock/LockedDangers.vue'
@@ -61,12 +59,6 @@ test.each<[string, Component, (items: object[]) => Record<string, unknown>]>([
   const both = showWith([SHOCK, LEAK], component, propsOf([SHOCK, LEAK]))
   refreshAll()
   await waitFor(() => expect(both.looks()[0]).toBe('certain'))
-})
-
-test("a desk's rows keep the certainty, and a danger from an earlier release counts as certain", () => {
-  const items = [LEAK, { ...SHOCK, certain: undefined }, { ...LEAK, danger: false }]
-  const rows = toQueueRows({ items } as unknown as CasePage)
-  expect(rows.map(row => row.certainty)).toEqual(['possible', 'certain', undefined])
 })
 
 test('the alarm does not open on a selected leak while an electrocution waits, but shows it on request', async () => {

@@ -8,7 +8,10 @@ import { waitFor } from './waiting'
 const { frame } = vi.hoisted(() => ({
   frame: () => ({
     __esModule: true,
-    default: (_: object, { slots }: { slots: Record<string, () => unknown> }) => (slots.list ?? slots.default)?.(),
+    default: (_: object, { slots }: { slots: Record<string, () => unknown> }) => [
+      slots.tools?.(),
+      (slots.list ?? slots.default)?.(),
+    ],
   }),
 }))
 vi.mock('../src/phone/Frame.vue', frame)

@@ -39,7 +39,6 @@ const reason = computed(() => {
         [t.legalBasis, order.ending?.legal_basis],
         [t.suggested, nameOfCode(order.ending?.suggested)],
         [t.askedAt, order.asked && formatDateTime(order.asked.asked_at)],
-        [t.redirectBy, order.redirect_by && formatDateTime(order.redirect_by)],
       ]"
     />
     <Designation :order="order" />

@@ -29,7 +29,6 @@ const zh = {
   reason: '理由',
   legalBasis: '职责依据',
   suggested: '建议改派',
-  redirectBy: '改派时限',
   askedAt: '申请时间',
 }
 
@@ -59,7 +58,6 @@ const en: typeof zh = {
   reason: 'Reason',
   legalBasis: 'Legal basis',
   suggested: 'Suggested',
-  redirectBy: 'Redirect by',
   askedAt: 'Asked',
 }
 

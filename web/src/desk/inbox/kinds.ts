@@ -36,6 +36,7 @@ import type { Component } from 'vue'
 import type { Todo, TodoKind } from '../../api/types'
 import type { Page as Loader } from '../../router/router'
 import { hasRole } from '../../session/session'
+import { words } from '../../words/words'
 import type { t } from './words'
 
 export type Chip = keyof typeof t.chips
@@ -86,6 +87,7 @@ export const KINDS: Record<TodoKind, Kind> = {
     pane: () => import('../orders/OrderPane.vue'),
     bulk: () => import('../orders/SignTicked.vue'),
     canTick: todo => todo.state === 'offered',
+    facts: ({ state, address }) => [state !== 'signed' && words.orderStates[state ?? ''], address],
   },
   approval: { icon: Stamp, chip: 'approvals', page: casePage, pane: approval },
   redirect: { icon: ArrowRightLeft, chip: 'approvals', page: casePage, pane: approval },

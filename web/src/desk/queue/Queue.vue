@@ -44,10 +44,6 @@ const toggleAll = () => (checkedKeys.value = isAllChecked.value ? [] : props.row
           <b v-if="lateCount" class="late">· {{ t.lateCount(lateCount) }}</b>
         </span>
       </div>
-      <div v-if="checkedKeys.length" class="wrap picked">
-        <span>{{ t.picked(checkedKeys.length) }}</span>
-        <slot name="bulk" />
-      </div>
     </template>
     <template #list>
       <Listing :query="query" :empty="!rows.length" :empty-text="emptyText">
@@ -76,6 +72,10 @@ const toggleAll = () => (checkedKeys.value = isAllChecked.value ? [] : props.row
           </li>
         </ol>
       </Listing>
+      <div v-if="checkedKeys.length" class="wrap picked">
+        <span>{{ t.picked(checkedKeys.length) }}</span>
+        <slot name="bulk" />
+      </div>
     </template>
     <slot />
     <Toast>{{ notice }}</Toast>
@@ -84,6 +84,11 @@ const toggleAll = () => (checkedKeys.value = isAllChecked.value ? [] : props.row
 
 <style scoped>
 .picked {
+  position: sticky;
+  bottom: calc(-1 * var(--gap-3));
+  padding: var(--gap-3);
+  border-top: 1px solid var(--line);
+  background: var(--paper);
   justify-content: space-between;
 }
 li {

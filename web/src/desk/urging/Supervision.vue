@@ -19,7 +19,7 @@ import { petitionRow } from '../petitions/rows'
 import CasePane from '../queue/CasePane.vue'
 import { useQueue, type QueueRow } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
-import { earliestDuePart, dutyContact } from './overdue'
+import { dutyContact, earliestDuePart } from './contact'
 import { t } from './words'
 
 // 督办: the cases that the guidance centre keeps an eye on, whether or not they wait for it.

@@ -51,6 +51,9 @@ function recordNoAnswer() {
 const recordUnreachable = () =>
   form.submit(() => record(url('/cases/{case_id}/visits/unreachable', ids), {}, t.unreachable))
 
+/** No key works while a field has the focus, so a clicked choice gives it up. */
+const releaseFocus = (event: MouseEvent) => (event.screenX || event.screenY) && (event.target as HTMLElement).blur()
+
 async function onStepDone(name: string) {
   if (name === 'record_dissatisfied') emit('done', t.reopened)
   if (name === 'pass_check') await casePane.value?.refresh()
@@ -87,7 +90,16 @@ async function onStepDone(name: string) {
       </template>
     </template>
     <template #top>
-      <ChoiceField v-if="isVisit" v-model="values.channel" class="unprinted" :label="t.channel" :options="t.channels" />
+      <div v-if="isVisit" class="wrap unprinted">
+        <span class="soft" aria-hidden="true">{{ t.channel }}</span>
+        <ChoiceField
+          v-model="values.channel"
+          :label="t.channel"
+          :options="t.channels"
+          hide-label
+          @click="releaseFocus"
+        />
+      </div>
     </template>
   </CasePane>
 </template>

@@ -1,0 +1,91 @@
+import { expect, test, vi } from 'vitest'
+import ApprovalPane from '../src/desk/approvals/ApprovalPane.vue'
+import ArchiveButton from '../src/desk/archive/ArchiveButton.vue'
+import ArchivePane from '../src/desk/archive/ArchivePane.vue'
+import OrderPane from '../src/desk/orders/OrderPane.vue'
+import SignTicked from '../src/desk/orders/SignTicked.vue'
+import { mount } from './pages'
+import { AT, caseView, openPane, orderView, press, steps, TODO } from './panes'
+import { refusal } from './server'
+import { waitFor, waitUntil } from './waiting'
+
+const IN_PROGRESS = caseView({ state: 'in_progress', step: 3 })
+const OFFERED = orderView({ state: 'offered', case: IN_PROGRESS, actions: steps('sign', 'return') })
+
+test('S signs for an order, which stays open for E to complete it', async () => {
+  const answers = { '/department/orders/o': OFFERED }
+  const { page, button, posted, onDone } = openPane(OrderPane, 'department', answers)
+  await button('签收')
+  answers['/department/orders/o'] = orderView({ case: IN_PROGRESS, actions: steps('complete') })
+  press('s')
+  await button('办结')
+  press('e')
+  await waitUntil(() => page.querySelector('.bar-form form'))
+  expect(posted()).toEqual([['/department/orders/o/signature', {}]])
+  expect(onDone).not.toHaveBeenCalled()
+})
+
+test('S signs for the ticked orders rather than the open one, and says which were refused', async () => {
+  const onDone = vi.fn()
+  mount(document.createElement('div'), SignTicked, { todos: [{ order_id: 'a' }, { order_id: 'b' }], onDone })
+  const { button, posted } = openPane(OrderPane, 'department', {
+    '/department/orders/o': OFFERED,
+    '/department/orders/b/signature': refusal(409, 'conflict'),
+  })
+  await button('签收')
+  press('s')
+  await waitFor(() => expect(onDone).toHaveBeenCalledWith(expect.stringContaining('已签收1件 1件没有签收')))
+  expect(posted().map(([path]) => path)).toEqual(['/department/orders/a/signature', '/department/orders/b/signature'])
+})
+
+const EXTENSION = orderView({
+  asked: { kind: 'extension', days: 3, text: '等配件', asked_at: AT },
+  actions: steps('grant_extension', 'deny_extension'),
+})
+const RETURNED = orderView({ state: 'returned', ending: { at: AT, suggested: 'ZJJ' }, actions: steps('redirect') })
+
+test.each([
+  ['an extension', EXTENSION, IN_PROGRESS, ['/orders/o/extension/grant', {}]],
+  ['an extension whose case cannot be read', EXTENSION, refusal(404, 'not_found'), ['/orders/o/extension/grant', {}]],
+  ['a suggested department', RETURNED, IN_PROGRESS, ['/orders/o/redirection', { department: 'ZJJ' }]],
+])('Y agrees to %s', async (_, order, view, request) => {
+  const { page, posted, onDone } = openPane(ApprovalPane, 'dispatcher', { '/orders/o': order, '/cases/c': view })
+  await waitUntil(() => page.querySelector('.request') && page.querySelector('.action-bar .main'))
+  press('y')
+  await waitFor(() => expect(onDone).toHaveBeenCalled())
+  expect(posted()).toEqual([request])
+})
+
+test('Y does not redirect to a department that has returned the case', async () => {
+  const earlier = orderView({ order_id: 'first', department: 'ZJJ', state: 'returned', ending: { at: AT } })
+  const { page, posted } = openPane(ApprovalPane, 'dispatcher', {
+    '/orders/o': RETURNED,
+    '/cases/c': IN_PROGRESS,
+    '/cases/c/orders': { items: [RETURNED, earlier] },
+  })
+  await waitFor(() => expect(page.textContent).toContain('已退回过本案'))
+  press('y')
+  press('r')
+  await waitUntil(() => page.querySelector('.bar-form form'))
+  expect(posted()).toEqual([])
+})
+
+test('a case that is refused for archiving stays open with the reason', async () => {
+  vi.stubGlobal('confirm', () => true)
+  const { page, button, onDone } = openPane(ArchivePane, 'archivist', {
+    '/cases/c': caseView({ state: 'closed', actions: steps('archive') }),
+    '/cases/bulk': { items: [{ case_id: 'c', problem: { title: '已重新办理' } }] },
+  })
+  await button('归档')
+  press('a')
+  await waitFor(() => expect(page.textContent).toContain('1件没有归档：已重新办理'))
+  expect(onDone).not.toHaveBeenCalled()
+})
+
+test('more ticked cases than one request takes are all archived', async () => {
+  vi.stubGlobal('confirm', () => true)
+  const { posted, onDone } = openPane(ArchiveButton, 'archivist', {}, { todos: Array(101).fill(TODO) })
+  press('a')
+  await waitFor(() => expect(onDone).toHaveBeenCalledWith('已归档101件'))
+  expect(posted().map(([, body]) => (body as { items: unknown[] }).items.length)).toEqual([100, 1])
+})

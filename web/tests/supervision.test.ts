@@ -1,0 +1,35 @@
+import { expect, test, vi } from 'vitest'
+import { findNewAddress } from '../src/desk/moved'
+import Supervision from '../src/desk/urging/Supervision.vue'
+import { account } from '../src/session/session'
+import { mount } from './pages'
+import { fakeServer, json } from './server'
+import { waitFor } from './waiting'
+
+vi.mock('../src/desk/queue/CasePane.vue', () => ({ __esModule: true, default: () => null }))
+
+test('a supervised order is listed with the date of its supervision', async () => {
+  const order = {
+    order_id: 'order',
+    case_id: 'case',
+    state: 'offered',
+    excerpt: '路灯不亮',
+    parts: [{ department: 'CGJ', state: 'open', due_at: '2020-01-05T00:00:00Z' }],
+    supervision: { text: '今天办结。', due_on: '2099-01-05' },
+  }
+  account.value = { roles: ['inspector'] } as typeof account.value
+  fakeServer(({ path }) => json({ items: path.startsWith('/orders?supervised') ? [order] : [] }))
+  const page = document.createElement('div')
+  mount(page, Supervision)
+  await waitFor(() => expect(page.textContent).toContain('督办期限：剩'))
+})
+
+test.each([
+  ['clerk', '/desk/visits', '/desk#visit/id'],
+  ['dispatcher', '/desk/approvals', '/desk#approval/id'],
+  ['dispatcher', '/desk/urging', '/desk#overdue/id'],
+  ['inspector', '/desk/urging', '/desk/supervision#id'],
+])('for a %s, a row of %s leads to %s', (role, path, address) => {
+  account.value = { roles: [role] } as typeof account.value
+  expect(findNewAddress(path, 'id')).toBe(address)
+})

@@ -1,0 +1,79 @@
+import { expect, test, vi } from 'vitest'
+import CallBackPane from '../src/desk/visits/CallBackPane.vue'
+import VisitPane from '../src/desk/visits/VisitPane.vue'
+import { AT, caseView, openPane, press, steps } from './panes'
+import { waitFor, waitUntil } from './waiting'
+
+const CONTACT = { name: '王秀兰', phone: '19900000077' }
+const VISIT = caseView({ actions: steps('record_satisfied', 'record_dissatisfied', 'record_attempt') })
+
+async function ring(pane: ReturnType<typeof openPane>) {
+  await pane.button('查看电话')
+  press('t')
+  await waitFor(() => expect(pane.page.textContent).toContain(CONTACT.phone))
+  return pane
+}
+const openVisit = () => openPane(VisitPane, 'clerk', { '/cases/c': VISIT, '/cases/c/contact': CONTACT })
+
+test('a return visit takes two keys, and no score counts before the number is shown', async () => {
+  const pane = openVisit()
+  await pane.button('查看电话')
+  press('3')
+  await ring(pane)
+  press('5')
+  await waitFor(() => expect(pane.onDone).toHaveBeenCalledWith('已结案：很满意'))
+  expect(pane.posted().slice(1)).toEqual([
+    ['/cases/c/visits/satisfied', { resolved: true, score: 5, channel: 'phone' }],
+  ])
+})
+
+test('a low score that is not confirmed is not sent, and 0 notes an unanswered call', async () => {
+  vi.stubGlobal('confirm', () => false)
+  const { posted, onDone } = await ring(openVisit())
+  press('1')
+  press('0')
+  await waitFor(() => expect(onDone).toHaveBeenCalledWith('已记下第1次未接通'))
+  expect(posted().map(([path]) => path)).toEqual(['/cases/c/contact', '/cases/c/visits/attempts'])
+})
+
+test('while the form for an unsolved case is open, no key closes the case', async () => {
+  const { page, posted } = await ring(openVisit())
+  press('n')
+  await waitUntil(() => page.querySelector('.bar-form form'))
+  press('5')
+  await new Promise(resolve => setTimeout(resolve))
+  expect(posted()).toHaveLength(1)
+})
+
+test.each([
+  ['stays open for the visit', VISIT, 0],
+  ['is done if somebody else rings', caseView(), 1],
+])('a passed check %s', async (_, after, timesDone) => {
+  const answers = { '/cases/c': caseView({ state: 'answered', actions: steps('pass_check', 'fail_check') }) }
+  const { page, button, find, onDone } = openPane(VisitPane, 'clerk', answers)
+  await button('核查通过')
+  press('y')
+  const form = await waitUntil(() => page.querySelector<HTMLFormElement>('.bar-form form'))
+  answers['/cases/c'] = after
+  form.dispatchEvent(new Event('submit'))
+  await waitUntil(() => find('查看电话') || onDone.mock.calls.length)
+  expect(onDone).toHaveBeenCalledTimes(timesDone)
+})
+
+test.each([
+  ['4', { fixed: true, score: 4 }],
+  ['0', { fixed: null, score: null }],
+])('in a call-back, %s records %j, and the case has no second form', async (key, answer) => {
+  const { page, posted, onDone } = await ring(
+    openPane(CallBackPane, 'hotline', {
+      '/cases/c': caseView({ state: 'merged', master_id: 'main' }),
+      '/cases/c/outcome': { finished_at: AT, until: AT, result: '已供暖', actions: ['fixed', 'not_fixed', 'call'] },
+      '/cases/c/outcome/contact': CONTACT,
+    }),
+  )
+  await waitFor(() => expect(page.textContent).toContain('已供暖'))
+  expect(page.querySelector('[name=fixed]')).toBeNull()
+  press(key)
+  await waitFor(() => expect(onDone).toHaveBeenCalled())
+  expect(posted()[1]).toEqual(['/cases/c/outcome', { ...answer, reason: '', channel: 'phone' }])
+})
