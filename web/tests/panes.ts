@@ -40,7 +40,12 @@ export const orderView = (changes: object = {}) => ({
 export const press = (key: string) => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))
 
 /** Open a pane of 待办. `answers` has the server's answers by path, and may be changed later. */
-export function openPane(pane: Component, role: string, answers: Record<string, object>, props: object = {}) {
+export function openPane(
+  pane: Component,
+  role: string,
+  answers: Record<string, object>,
+  props: object = { todo: TODO },
+) {
   account.value = { roles: [role] } as typeof account.value
   const server = fakeServer(({ path }) => {
     const answer = answers[path] ?? { items: [], entries: [] }
@@ -49,7 +54,7 @@ export function openPane(pane: Component, role: string, answers: Record<string, 
   const page = document.body.appendChild(document.createElement('div'))
   onTestFinished(() => page.remove())
   const onDone = vi.fn()
-  mount(page, pane, { todo: TODO, onDone, ...props })
+  mount(page, pane, { onDone, ...props })
   const find = (text: string) => [...page.querySelectorAll('button')].find(each => each.textContent?.includes(text))
   return {
     page,

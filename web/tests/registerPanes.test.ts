@@ -22,7 +22,7 @@ test('N declines the update that the row names', async () => {
   })
   await button('退回')
   press('n')
-  await fillAndSend(page, '[name=reason]', '只是住院')
+  await fillAndSend(page, 'form input', '只是住院')
   await waitFor(() => expect(onDone).toHaveBeenCalled())
   expect(posted()).toContainEqual(['/register-updates/c/refusal', { reason: '只是住院' }])
 })
@@ -34,7 +34,7 @@ test('the phone numbers are done once the last is confirmed', async () => {
   })
   ;(await button('核实')).click()
   pending.items = []
-  await fillAndSend(page, '[name=phone]', '19900000077')
+  await fillAndSend(page, '[type=tel]', '19900000077')
   await waitFor(() => expect(onDone).toHaveBeenCalled())
   expect(posted()).toEqual([['/phones/confirmations', { person_id: 'p', phone: '19900000077', checked: 'at_centre' }]])
 })
