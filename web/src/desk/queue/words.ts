@@ -14,7 +14,6 @@ const zh = {
   reported: '上报',
   category: '类别',
   openCase: '打开案件',
-  now: '现在可以做',
 }
 
 const en: typeof zh = {
@@ -31,7 +30,6 @@ const en: typeof zh = {
   reported: 'Reported',
   category: 'Category',
   openCase: 'Open the case',
-  now: 'What you can do now',
 }
 
 /** The texts that the lists of all desks share. */
