@@ -22,4 +22,13 @@ onMounted(() => {
 .form-card :deep(h3) {
   font-size: var(--size-l);
 }
+@media screen and (min-width: 60rem) {
+  .form-card :deep(.form-buttons) {
+    position: sticky;
+    bottom: calc(-1 * var(--pad));
+    margin-bottom: calc(-1 * var(--gap-2));
+    padding: var(--gap-2) 0;
+    background: var(--paper);
+  }
+}
 </style>

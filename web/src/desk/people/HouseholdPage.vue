@@ -73,7 +73,7 @@ function onChanged(message = '') {
     <template #meta>
       <MetaLine :parts="[occupancy, localized(above('community')?.name), localized(above('grid')?.name)]" />
     </template>
-    <template v-if="isCarer" #buttons><WindowButton :visitor="{ household }" /></template>
+    <template v-if="isCarer && !openForm" #buttons><WindowButton :visitor="{ household }" /></template>
     <p v-if="notice" class="register-notice" role="status">{{ notice }}</p>
     <FormCard v-if="openForm" :key="openForm">
       <NewResidentForm

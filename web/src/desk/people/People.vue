@@ -34,7 +34,9 @@ const trail = computed(() => {
   if (showsEstates.value) return estate.value ? [{ name: estate.value }] : []
   if (!subject.value) return [{ name: '' }]
   const { details, person } = subject.value
-  return [...listSteps(details), ...(person ? [{ name: (member.value ?? person).name }] : [])]
+  const steps = listSteps(details)
+  // The top bar has no room for a person's estate too.
+  return person ? [...steps.slice(-2), { name: (member.value ?? person).name }] : steps
 })
 
 /** District staff have no community of their own. They pick one, or stay in that of the page they came from. */

@@ -87,7 +87,7 @@ function onDone(message: string, isDeleted = false) {
         <CareTags :needs="member?.needs" />
       </span>
     </template>
-    <template v-if="isCarer && person.household" #buttons>
+    <template v-if="isCarer && person.household && !openForm" #buttons>
       <WindowButton :visitor="{ household: person.household, person: person.person_id }" />
     </template>
     <p v-if="notice" class="register-notice" role="status">{{ notice }}</p>

@@ -2,6 +2,8 @@
 import { shallowRef, type Component } from 'vue'
 import { t as roundWords } from '../../care/round/words'
 import { t as care } from '../../care/words'
+import { usesPart } from '../../district/district'
+import { showsPart } from '../../district/openParts'
 import { canPrint } from '../../lib/capabilities'
 import PrintOut from '../../print/PrintOut.vue'
 import ActionMenu from '../../ui/ActionMenu.vue'
@@ -23,8 +25,8 @@ async function loadBlankForms() {
       <ActionMenu :label="t.fromPaper" align-start>
         <a class="button" href="/diary/new">{{ t.visit }}</a>
         <a class="button" href="/errands/new">{{ roundWords.authorisation }}</a>
-        <a class="button" href="/watches/new">{{ care.agree }}</a>
-        <a class="button" href="/volunteers">{{ care.volunteers }}</a>
+        <a v-if="usesPart('care')" class="button" href="/watches/new">{{ care.agree }}</a>
+        <a v-if="showsPart('care')" class="button" href="/volunteers">{{ care.volunteers }}</a>
       </ActionMenu>
       <a class="button plain" href="/desk/hearings">{{ t.hearings }}</a>
       <PrintOut class="plain" :label="t.printForms" :prepare="loadBlankForms"><component :is="BlankForms" /></PrintOut>

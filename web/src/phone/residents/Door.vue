@@ -3,7 +3,9 @@ import { computed, defineAsyncComponent } from 'vue'
 import { errorMessage } from '../../api/action'
 import { Problem } from '../../api/call'
 import type { GridResident } from '../../api/types'
-import { describeFacts } from '../../care/facts/facts'
+import CareTags from '../../care/facts/CareTags.vue'
+import { CARE_NEEDS, describeFacts } from '../../care/facts/facts'
+import { t as factWords } from '../../care/facts/words'
 import { joinParts, useDoor } from '../../care/updates/updates'
 import { t } from '../../care/updates/words'
 import { t as care } from '../../care/words'
@@ -28,7 +30,9 @@ const status = computed(() => {
   if (error.value instanceof Problem) return errorMessage(error.value)
   return error.value ? t.needsNetwork : words.loading
 })
-const knownFacts = ({ facts }: GridResident) => describeFacts(facts ?? {}).filter(({ value }) => value)
+const needsOf = ({ facts }: GridResident) => CARE_NEEDS.filter(need => facts?.[need])
+const knownFacts = ({ facts }: GridResident) =>
+  describeFacts(facts ?? {}).filter(({ label, value }) => value && label !== factWords.careNeeds)
 </script>
 
 <template>
@@ -48,6 +52,7 @@ const knownFacts = ({ facts }: GridResident) => describeFacts(facts ?? {}).filte
             joinParts(care.person(resident.name, resident.age), resident.relation && care.relations[resident.relation])
           }}
         </strong>
+        <CareTags :needs="needsOf(resident)" />
         <dl v-if="knownFacts(resident).length">
           <template v-for="{ label, value } in knownFacts(resident)" :key="label">
             <dt class="soft">{{ label }}</dt>
