@@ -74,4 +74,31 @@ class ListDispatchTodos(ListTodos):
     roles: ClassVar = (*_OF_CENTRE, Role.CLERK, Role.COMMITTEE, Role.DEPARTMENT, Role.OPERATOR)
 
 
-TODO_QUERIES: tuple[type[ListTodos], ...] = (ListIntakeTodos, ListDispatchTodos)
+class ListRegistryTodos(ListTodos):
+    """The matters of residents and grids that wait for the caller."""
+
+    service: ClassVar[str] = "registry"
+    roles: ClassVar = (*_OF_COMMUNITY, *_OF_CENTRE, Role.OPERATOR)
+
+
+class ListGovernanceTodos(ListTodos):
+    """The decisions and delegated tasks that wait for the caller."""
+
+    service: ClassVar[str] = "governance"
+    roles: ClassVar = (*_OF_CENTRE, Role.CLERK, Role.COMMITTEE, Role.OPERATOR)
+
+
+class ListNotifyTodos(ListTodos):
+    """The parked messages of notify."""
+
+    service: ClassVar[str] = "notify"
+    roles: ClassVar = (Role.OPERATOR,)
+
+
+TODO_QUERIES: tuple[type[ListTodos], ...] = (
+    ListIntakeTodos,
+    ListDispatchTodos,
+    ListRegistryTodos,
+    ListGovernanceTodos,
+    ListNotifyTodos,
+)

@@ -30,7 +30,7 @@ class TodoKind(StrEnum):
     QUESTION = "question"  # a question that the reporter has not answered
     APPLICATION = "application"  # 核对材料: an application whose papers wait
     CONFERENCE = "conference"  # 联席会议: a case that waits for the joint conference
-    TICKET = "ticket"  # 12345工单: a ticket whose reply the city awaits
+    TICKET = "ticket"  # 12345工单: a ticket whose reply to the city is due within a day
     ARCHIVE = "archive"  # 归档
     # The subject is an order, or a supervised case that has none.
     APPROVAL = "approval"  # 审批: a request for an extension or a suspension
@@ -52,7 +52,7 @@ class TodoKind(StrEnum):
     CANVASS = "canvass"  # 排查 that is overdue; `count` households are left
     PHONE = "phone"  # 号码核实: `count` changed numbers to verify, in one row
     # The subject is the code of a grid.
-    VACANT_GRID = "vacant_grid"  # a grid without a worker
+    VACANT_GRID = "vacant_grid"  # a grid without a worker; `count` visits are overdue, if any
     UNATTENDED_GRID = "unattended_grid"  # a grid in which `count` visits are overdue
     # The subject is a delegated task 委托事项.
     TASK = "task"
@@ -60,11 +60,12 @@ class TodoKind(StrEnum):
     # The subject is the decision of that name, and `state` is its state.
     TOPIC = "topic"
     HEARING = "hearing"
+    SMALL_HEARING = "small_hearing"
     VOTE = "vote"
     ASSEMBLY = "assembly"
     ELECTION = "election"  # `count` objections and complaints to answer
     # The operator's.
-    SETUP = "setup"  # 开通: `count` steps are unfinished, in one row
+    SETUP = "setup"  # 开通: the checklist is unfinished
     PARKED = "parked"  # the subject is a service, which has `count` parked messages
 
 
@@ -76,7 +77,7 @@ class Todo(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 
     `title` is the beginning of somebody's own words, and empty if there are none that the caller may read.
     `state` is that of the subject. `since` is when it began to wait, and `late` is true once `due_at` has
-    passed. `count` is explained with the kind; for a `visit` it is the number of attempts.
+    passed. `count` is the number of attempts at a call, or else of the things that the row stands for.
 
     `danger`, `certain`, `danger_denied` and `confidential` are as in a case. `urged` is true if an order has
     been urged. `held_by` is the name of a colleague who is working on a report now.

@@ -11,6 +11,7 @@ from chassis.data.engine import Database
 from chassis.data.sql import fetch_values, inline
 from chassis.data.tables import inbox_parked, inbox_waiting
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.features import SelectedTodos
 from chassis.principal import Principal
 from chassis.processing import settling
 from chassis.processing.commands import command
@@ -18,7 +19,9 @@ from chassis.processing.queries import answer
 from chassis.processing.replay import REPLAY_REQUESTED
 from chassis.refusal import Forbidden, IllegalTransition, NotFound
 from contracts.parked import ListParked, ParkedMessage, ParkedMessages, ReplayParked, ReplayReceipt
+from contracts.todos import TodoKind
 from contracts.vocabulary import Role
+from services.todos import select_todos
 
 _MAX_LISTED = 100
 _PARKED, _REPLAYED = "parked", "replayed"
@@ -97,6 +100,19 @@ def replay_parked(command: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
     settling.record(driver, parked, action=_REPLAYED, by=by, because=command.because)
     uow.connection.execute(_ASK, {"asked": REPLAY_REQUESTED, "by": by, "key": command.key})
     return ReplayReceipt(key=command.key)
+
+
+def declare_todos(service: str) -> SelectedTodos:
+    """Declare a service's parked messages as one to-do of the operator."""
+    query = select_todos(
+        TodoKind.PARKED,
+        key=inline(f"parked:{service}"),
+        subject_id=inline(service),
+        since=sa.func.min(_MESSAGE.parked_at),
+        count=sa.func.count(),
+    )
+    waiting = query.where(_MESSAGE.state == inline(_PARKED)).having(sa.func.count() > inline(0))
+    return SelectedTodos((TodoKind.PARKED,), (Role.OPERATOR,), lambda _principal: (waiting,))
 
 
 def _find_replay_obstacle(service: str, parked: _Row) -> str | None:

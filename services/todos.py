@@ -1,7 +1,7 @@
 """Answers a service's part of the list of to-dos 待办 from the declarations of its features."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from datetime import date, datetime, timedelta
 from functools import lru_cache
 from importlib import import_module
 from typing import Any, NamedTuple
@@ -15,7 +15,7 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.sql import Expression, Query, equals_any, fetch_values, inline
 from chassis.features import ListedTodos, SelectedTodos
-from chassis.local_time import SHANGHAI
+from chassis.local_time import SHANGHAI, get_day_start
 from chassis.principal import Principal
 from chassis.processing.queries import QueryRoute, answer
 from contracts.todo_queries import ListTodos, TodoGroup, TodoPart, TodoPosition
@@ -33,7 +33,8 @@ _COLUMNS: dict[str, sa.types.TypeEngine[Any]] = {
     "count": sa.Integer(),
 }
 _DEFAULTS: dict[str, Expression] = {"title": inline(""), **dict.fromkeys(_FLAGS, sa.false())}
-_NOW = sa.bindparam("now", type_=_TIME)
+# The cell's time, the same in every part of a query.
+NOW = sa.bindparam("now", type_=_TIME)
 _NEVER = inline("infinity")
 # One for each member of staff who is at work.
 _CACHED_CALLERS = 512
@@ -68,6 +69,11 @@ def end_of_day(day: Expression) -> Expression:
     return sa.func.timezone(inline(str(SHANGHAI)), sa.cast(day + inline(1), sa.DateTime))
 
 
+def get_day_end(day: date) -> datetime:
+    """Return `end_of_day` of a value."""
+    return get_day_start(day + timedelta(days=1))
+
+
 def build_todo(kind: TodoKind, subject_id: object, since: datetime, **fields: Any) -> Todo:
     """Return a to-do for `ListedTodos`, with the same defaults as `select_todos`."""
     key = str(fields.get("case_id") or subject_id)
@@ -88,7 +94,7 @@ def list_todos(database: Database, principal: Principal, query: ListTodos) -> To
     )
     with database.snapshot() as connection:
         now = cell_now(connection)
-        listed = (each for each in declared if isinstance(each, ListedTodos))
+        listed = [each for each in declared if isinstance(each, ListedTodos)]
         found = [todo for each in listed for todo in each.find(connection, principal, now)]
         params = {"now": now, "listed": msgspec.to_builtins(found), "with_keys": query.with_keys}
         groups = fetch_values(connection, TodoGroup, statements.groups, params)
@@ -97,7 +103,11 @@ def list_todos(database: Database, principal: Principal, query: ListTodos) -> To
             return TodoPart(groups=tuple(groups))
         params |= {"kinds": kinds, "limit": query.limit + 1, **_to_params(query.after)}
         items = _read_page(connection, statements.page, params)
-    return TodoPart(groups=tuple(groups), items=tuple(items[: query.limit]), more=len(items) > query.limit)
+    shown = items[: query.limit]
+    for each in listed:
+        if each.log_access and (ids := [todo.subject_id for todo in shown if todo.kind in each.kinds]):
+            each.log_access(database, principal, ids)
+    return TodoPart(groups=tuple(groups), items=tuple(shown), more=len(items) > query.limit)
 
 
 def list_declared(service: str) -> list[SelectedTodos | ListedTodos]:
@@ -147,7 +157,7 @@ def _get_precedence(found: sa.Subquery) -> Expression:
 
 def _select_each_once(found: sa.Subquery, *columns: Expression) -> sa.Subquery:
     """Select each matter under its first kind, with its earliest due time in that kind."""
-    key, late = found.c.key.collate("C"), (found.c.due_at < _NOW).is_(sa.true())
+    key, late = found.c.key.collate("C"), (found.c.due_at < NOW).is_(sa.true())
     query = sa.select(*columns, late.label("late")).ext(distinct_on(key))
     return query.order_by(key, _get_precedence(found), found.c.due_at, found.c.since).subquery("once")
 

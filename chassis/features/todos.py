@@ -7,6 +7,7 @@ from typing import NamedTuple
 import msgspec
 from sqlalchemy import Connection
 
+from chassis.data.engine import Database
 from chassis.data.sql import Query
 from chassis.principal import Principal
 
@@ -26,12 +27,14 @@ class SelectedTodos(NamedTuple):
 class ListedTodos(NamedTuple):
     """To-dos of which there are few, and whose rules are not in SQL.
 
-    `find` is given the cell's time, and returns values from `services.todos.build_todo`.
+    `find` is given the cell's time, and returns values from `services.todos.build_todo`. If they have
+    personal data, `log_access` is called with the subjects of those that are on the page.
     """
 
     kinds: tuple[str, ...]
     roles: tuple[str, ...]
     find: Callable[[Connection, Principal, datetime], Iterable[msgspec.Struct]]
+    log_access: Callable[[Database, Principal, list[str]], None] | None = None
 
 
 Todos = Sequence[SelectedTodos | ListedTodos]

@@ -68,7 +68,10 @@ _OWN_PLACE = query_of(ListCases, without=(*_FIXED, "community", "grid"))
 
 @routes.view("GET", "/desks", SIGNED_IN, answer=DeskCounts)
 def desks() -> Response:
-    """Return the number of waiting and overdue entries at each of your desks, and the oldest one's time."""
+    """Return the number of waiting and overdue entries at each of your desks, and the oldest one's time.
+
+    A case that waits at several desks is counted at each.
+    """
     found = [
         each for query in _COUNTS if principal().has(*query.roles) for each in _fetch_counts(query.message)
     ]

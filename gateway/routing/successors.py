@@ -6,6 +6,7 @@ from gateway.http.responses import PREFIX
 
 # The successor of each, as `METHOD path`.
 SUCCESSORS = {
+    "GET /desks": "GET /desks/todos",
     "GET /figures/overview/cases": "POST /cases/table",
     "POST /people/imports": "POST /people/import-jobs",
 }

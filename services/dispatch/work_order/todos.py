@@ -16,10 +16,9 @@ from services.dispatch.work_order import reads
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.models import work_order_part, work_order_timeline
 from services.dispatch.work_order.party import Waiting
-from services.todos import select_todos
+from services.todos import NOW, select_todos
 
 _part, _entry = work_order_part.c, work_order_timeline.c
-_NOW = sa.select(sa.func.cell_now()).scalar_subquery()
 _URGED = inline("$[*] ? (@.urged_at != null && @.department == $department)")
 
 
@@ -78,7 +77,7 @@ def _select_late(principal: Principal) -> Iterator[Query]:
     )
     unsigned = _select_orders(TodoKind.UNSIGNED, orders, due_at=sign_by.scalar_subquery())
     yield unsigned.where(orders.c.waits == inline(Waiting.SIGNATURE))
-    yield _select_parts(TodoKind.OVERDUE, orders).where(_part.runs_to < _NOW)
+    yield _select_parts(TodoKind.OVERDUE, orders).where(_part.runs_to < NOW)
 
 
 TODOS = (

@@ -1,7 +1,7 @@
 """Residents' assemblies and their representatives."""
 
 from chassis.features import Feature, kept
-from services.governance.assembly import handlers, queries, register_handlers
+from services.governance.assembly import handlers, queries, register_handlers, todos
 from services.governance.assembly.matters import MATTERS
 
 ASSEMBLIES = Feature(
@@ -16,4 +16,5 @@ ASSEMBLIES = Feature(
         ),
     ),
     matters=MATTERS,
+    todos=todos.TODOS,
 )

@@ -1,7 +1,7 @@
 """Hearings."""
 
 from chassis.features import Feature, WhenDue, kept
-from services.governance.hearing import handlers, people_handlers, queries, timers
+from services.governance.hearing import handlers, people_handlers, queries, timers, todos
 from services.governance.hearing.matters import MATTERS
 
 HEARINGS = Feature(
@@ -10,4 +10,5 @@ HEARINGS = Feature(
     timers=(WhenDue("run_hearings", timers.run_all),),
     tables=(kept("hearing", "hearing_registration", why="the speakers are named in the signed minutes"),),
     matters=MATTERS,
+    todos=todos.TODOS,
 )

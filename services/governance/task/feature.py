@@ -1,7 +1,7 @@
 """Tasks that departments give to communities."""
 
 from chassis.features import Feature, kept
-from services.governance.task import handlers, queries
+from services.governance.task import handlers, queries, todos
 from services.governance.task.matters import MATTERS
 
 TASKS = Feature(
@@ -9,4 +9,5 @@ TASKS = Feature(
     queries=queries.QUERIES,
     tables=(kept("committee_task"),),
     matters=MATTERS,
+    todos=todos.TODOS,
 )

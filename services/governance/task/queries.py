@@ -54,8 +54,9 @@ _PUBLIC = sa.select(
     *_task["proposed_at", "paused", "done_at", "disputed_at", "withdrawn_at"],
 )
 _DISPUTED_ON = sa.cast(sa.func.timezone("Asia/Shanghai", _task.disputed_at), sa.Date)
+RULE_BY = _DISPUTED_ON + _RULING_DAYS
 _DETAILED = _PUBLIC.add_columns(
-    *_task["request", "canvass_id", "disputes", "releases"], (_DISPUTED_ON + _RULING_DAYS).label("rule_by")
+    *_task["request", "canvass_id", "disputes", "releases"], RULE_BY.label("rule_by")
 ).limit(_MAX_LISTED)
 _OWN = _DETAILED.add_columns(_task.reports).order_by(
     sa.func.coalesce(_task.done_at, _task.withdrawn_at).desc().nulls_first(), _task.due_on, _task.id
@@ -66,11 +67,14 @@ _DISPUTED = (
     .where(_task.disputes != _EMPTY_LIST)
     .order_by(_task.disputed_at.nulls_last(), text_at(json_at(_task.disputes, -1), "at").desc())
 )
-_OPEN = sa.text("""
-SELECT count(*), min(proposed_at), count(*) FILTER (WHERE due_on < :today)
-FROM committee_task WHERE community = :community AND done_at IS NULL AND NOT paused
-AND disputed_at IS NULL AND withdrawn_at IS NULL
-""")
+IS_OPEN = sa.and_(
+    _task.done_at.is_(None), ~_task.paused, _task.disputed_at.is_(None), _task.withdrawn_at.is_(None)
+)
+_OPEN = sa.select(
+    sa.func.count(),
+    sa.func.min(_task.proposed_at),
+    sa.func.count().filter(_task.due_on < sa.bindparam("today")),
+).where(_task.community == sa.bindparam("community"), IS_OPEN)
 _BURDEN = sa.text("""
 SELECT department, count(*) AS tasks, count(DISTINCT community) AS communities,
     coalesce(sum(funding_fen) FILTER (WHERE withdrawn_at IS NULL), 0)::bigint AS funding_fen,

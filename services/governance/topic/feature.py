@@ -1,7 +1,7 @@
 """Topics that residents raise and support."""
 
 from chassis.features import Feature, kept
-from services.governance.topic import handlers, news, queries
+from services.governance.topic import handlers, news, queries, todos
 from services.governance.topic.matters import MATTERS
 
 TOPICS = Feature(
@@ -10,4 +10,5 @@ TOPICS = Feature(
     events=news.EVENTS,
     tables=(kept("topic", "topic_support"),),
     matters=MATTERS,
+    todos=todos.TODOS,
 )

@@ -23,7 +23,7 @@ from services.governance.vote.results import ObjectionCounts, was_roll_objection
 from services.governance.vote.vote import Vote, authorize_in_vote, build_guard_input, is_leader
 
 # The usual next step in each state. In other states, a vote waits for a time or for registry.
-_NEXT_STEP = {
+NEXT_STEP = {
     State.DRAFT: Step.BIND_RULE,
     State.STUDIED: Step.BIND_RULE,
     State.RULE_BOUND: Step.REQUEST_ROLL,
@@ -65,7 +65,7 @@ def find_next_step(vote: Vote, context: VoteContext) -> str | None:
         return Step.REQUEST_ROLL
     if vote.state is State.ROLL_FROZEN and vote.elects and not vote.candidates:
         return Step.NAME_CANDIDATES
-    return _NEXT_STEP.get(vote.state)
+    return NEXT_STEP.get(vote.state)
 
 
 def list_actions(

@@ -13,6 +13,7 @@ from services.governance.vote import (
     queries,
     result_handlers,
     timers,
+    todos,
 )
 from services.governance.vote.bundle import queries as bundle_queries
 from services.governance.vote.bundle import timers as bundle_timers
@@ -58,4 +59,5 @@ VOTES = Feature(
     ),
     matters=MATTERS,
     startup_checks=(load_signing_key,),
+    todos=todos.TODOS,
 )

@@ -44,15 +44,17 @@ _ROLL = sa.text(
 _STEPS = sa.text("SELECT at, step, state FROM vote_timeline WHERE vote_id = :vote_id ORDER BY position")
 _PARTICIPATED = sa.text("SELECT count(*) FROM participation WHERE vote_id = :vote_id")
 # The law gives the days for a ruling on the roll; the ten days for the district are this product's own.
+# How long the district has to answer a complaint about an election.
+COMPLAINT_DAYS = 10
 _OBJECTIONS = sa.text("""
 SELECT o.id AS objection_id, o.about, o.text, o.raised_at, o.raised_by, o.upheld, o.reason, o.answered_at,
        o.in_person,
        CASE WHEN o.about = 'roll' AND d.days > 0 THEN o.raised_at + d.days * interval '1 day'
-            WHEN v.election_id IS NOT NULL THEN o.raised_at + interval '10 days' END AS due_at
+            WHEN v.election_id IS NOT NULL THEN o.raised_at + :days * interval '1 day' END AS due_at
 FROM objection o JOIN vote v ON v.id = o.vote_id
 CROSS JOIN LATERAL (SELECT CAST(v.rule ->> 'ruling_days' AS integer) AS days) AS d
 WHERE o.vote_id = :vote_id ORDER BY o.raised_at, o.id
-""")
+""").bindparams(days=COMPLAINT_DAYS)
 _OBJECTED = sa.text(
     "SELECT about, count(*) FILTER (WHERE upheld IS NULL), count(*), max(answered_at) FILTER (WHERE upheld) "
     "FROM objection WHERE vote_id = :vote_id GROUP BY about"

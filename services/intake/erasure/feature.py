@@ -1,7 +1,7 @@
 """Blacking out words and removing files in cases."""
 
 from chassis.features import Feature, NoOpenMatters, impersonal, kept
-from services.intake.erasure import erasing, expiry, persons, proposals
+from services.intake.erasure import erasing, expiry, persons, proposals, todos
 from services.intake.hooks import DELETE_HASHES
 
 _CLEAR_FINGERPRINTS = """
@@ -16,4 +16,5 @@ ERASURE = Feature(
     matters=NoOpenMatters(
         "A request to black out words belongs to its case, and waits for a role, not for a person."
     ),
+    todos=todos.TODOS,
 )

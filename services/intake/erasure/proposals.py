@@ -1,6 +1,7 @@
 """涂黑: one member of staff proposes an erasure, and a second one, who works at the centre, confirms it."""
 
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
@@ -35,8 +36,8 @@ from services.intake.case.persistence import load_for_command
 from services.intake.case.validation import clean_text
 
 # No community staff may confirm; otherwise two colleagues could black out what residents say about them.
-_CONFIRM = (Role.DISPATCHER, Role.INSPECTOR)
-_PROPOSE = (*_CONFIRM, Role.CLERK, Role.COMMITTEE, Role.HOTLINE, Role.ARCHIVIST)
+CONFIRM = (Role.DISPATCHER, Role.INSPECTOR)
+_PROPOSE = (*CONFIRM, Role.CLERK, Role.COMMITTEE, Role.HOTLINE, Role.ARCHIVIST)
 _OF_CASE = "WHERE case_id = %(case_id)s AND cause <> 'file_removed' ORDER BY at, erasure_id"
 _PROPOSED = "WHERE state = 'proposed' ORDER BY at, erasure_id LIMIT 200"
 
@@ -119,11 +120,16 @@ def list_proposed_erasures(
 ) -> Erasures:
     """Return the proposals that the caller may confirm."""
     with database.reading() as connection:
-        found = ErasureStore.read(connection, _PROPOSED, {})
-        cases = reads.find_cases(connection, (each.case_id for each in found))
-    readable = (each for each in found if _can_read(principal, cases[each.case_id]))
-    views = (_build_view(each, cases[each.case_id], principal) for each in readable)
-    return Erasures(items=tuple(each for each in views if each.may_confirm))
+        found = list_to_confirm(connection, principal)
+    return Erasures(items=tuple(_build_view(erasure, case, principal) for erasure, case in found))
+
+
+def list_to_confirm(connection: Connection, principal: Principal) -> list[tuple[Erasure, Case]]:
+    """Return the proposals that the caller may confirm, each with its case."""
+    found = ErasureStore.read(connection, _PROPOSED, {})
+    cases = reads.find_cases(connection, (each.case_id for each in found))
+    readable = ((each, cases[each.case_id]) for each in found if _can_read(principal, cases[each.case_id]))
+    return [each for each in readable if _build_view(*each, principal).may_confirm]
 
 
 def _can_read(principal: Principal, case: Case) -> bool:
@@ -139,7 +145,7 @@ def _authorize(principal: Principal, case: Case) -> None:
 
 def _build_view(erasure: Erasure, case: Case, principal: Principal) -> ErasureView:
     is_own = erasure.proposed_by == principal.account
-    may_decline = erasure.state is ErasureState.PROPOSED and (is_own or principal.has(*_CONFIRM))
+    may_decline = erasure.state is ErasureState.PROPOSED and (is_own or principal.has(*CONFIRM))
     return ErasureView(
         **{name: getattr(erasure, name) for name in ErasureFacts.__struct_fields__},
         number=case.number,

@@ -11,6 +11,7 @@ from services.intake.hotline import (
     questions,
     ticket_results,
     tickets,
+    todos,
 )
 
 HOTLINE = Feature(
@@ -40,4 +41,5 @@ HOTLINE = Feature(
         DELETE_HASHES.attach("DELETE FROM ticket_danger WHERE case_id = CAST(:case_id AS uuid)"),
     ),
     matters=NoOpenMatters("An open ticket, and a danger found in one, is a report. The rest is history."),
+    todos=todos.TODOS,
 )

@@ -59,15 +59,14 @@ tickets = sa.Table(
 _OF_CASE = "WHERE case_id = %(case_id)s"
 _NUMBERED = "WHERE key = ANY(%(keys)s::text[]) ORDER BY due_at, key"
 # A merged case is open for as long as the case at the end of its chain of merges.
-_OPEN = """
-WHERE case_id IN (
-    WITH RECURSIVE unfinished AS (
-        SELECT case_id FROM cases WHERE closed_at IS NULL AND aside_at IS NULL
-        UNION SELECT merged.case_id
-        FROM cases AS merged JOIN unfinished ON merged.master_id = unfinished.case_id
-    ) SELECT case_id FROM unfinished
-) ORDER BY due_at, key LIMIT 500
+UNFINISHED = """
+WITH RECURSIVE unfinished AS (
+    SELECT case_id FROM cases WHERE closed_at IS NULL AND aside_at IS NULL
+    UNION SELECT merged.case_id
+    FROM cases AS merged JOIN unfinished ON merged.master_id = unfinished.case_id
+) SELECT case_id FROM unfinished
 """
+_OPEN = f"WHERE case_id IN ({UNFINISHED}) ORDER BY due_at, key LIMIT 500"
 
 
 class DeadlineChange(CityDeadlineChange, frozen=True, kw_only=True):

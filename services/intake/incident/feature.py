@@ -5,6 +5,7 @@ import sqlalchemy as sa
 from chassis.features import AfterChanges, Feature, NoOpenMatters, WhenDue, erased, kept
 from services.blackout import CASE_ID, TextTable
 from services.intake.hooks import CASE_TEXTS
+from services.intake.incident import todos
 from services.intake.incident.answers import handlers as answer_handlers
 from services.intake.incident.joining import handlers as joining_handlers
 from services.intake.incident.overview import handlers as overview_handlers
@@ -43,4 +44,5 @@ INCIDENTS = Feature(
         "An incident is a case of an area, and nothing waits for the reporters who joined it. Those who have "
         "died or left are taken off the list of call-backs."
     ),
+    todos=todos.TODOS,
 )

@@ -2,7 +2,7 @@
 
 from chassis.features import Every, Feature, NoOpenMatters, impersonal, kept
 from chassis.jobs.child_process import ChildProcess
-from services.intake.recurring import handlers, queries
+from services.intake.recurring import handlers, queries, todos
 from services.intake.recurring.repository import is_outdated
 
 GROUPING = ChildProcess("services.intake.recurring.grouping_program", is_outdated)
@@ -13,4 +13,5 @@ RECURRING = Feature(
     timers=(Every("group_cases", GROUPING.tick, seconds=60.0, exclusive=True),),
     tables=(kept("recurring_problem"), impersonal("recurring_grouping")),
     matters=NoOpenMatters("A recurring problem groups past cases by place, and is held by no person."),
+    todos=todos.TODOS,
 )

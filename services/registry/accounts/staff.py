@@ -207,3 +207,11 @@ def _check_appointments(appointments: Iterable[Appointment], posting_of: Posting
         check_roles_and_place(each, posting)
         if posting.department is not None and posting.department.removed:
             raise UnknownDepartment(department=each.department)
+
+
+def list_staffed_communities(accounts: Iterable[Account], today: date, *roles: Role) -> set[str | None]:
+    """Return the communities in which somebody holds one of these roles today; None is the district."""
+    terms = (term for account in accounts for term in list_appointments(account))
+    return {
+        term.community for term in terms if term.counts_on(today) and not set(roles).isdisjoint(term.roles)
+    }

@@ -16,6 +16,7 @@ from services.registry.privacy import (
     own_data,
     queries,
     repository,
+    todos,
 )
 from services.registry.privacy.matters import MATTERS
 
@@ -53,4 +54,5 @@ PRIVACY = Feature(
             "UPDATE person_to_erase SET wording = NULL WHERE wording < :oldest",
         ),
     ),
+    todos=todos.TODOS,
 )

@@ -21,6 +21,7 @@ from services.registry.updates import (
     queries,
     questions,
     repeated_deaths,
+    todos,
 )
 from services.registry.updates.matters import MATTERS
 
@@ -46,4 +47,5 @@ UPDATES = Feature(
         ENCRYPTED_TABLES.attach(EncryptedTable("register_update", "update_id", ("content",))),
         DELETE_UNREADABLE.attach("DELETE FROM register_update WHERE content < :oldest"),
     ),
+    todos=todos.TODOS,
 )

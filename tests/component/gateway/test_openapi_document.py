@@ -176,7 +176,9 @@ def test_a_deprecated_route_names_a_current_successor_and_our_clients_do_not_use
     sources = (
         each for each in files if each.suffix in {".py", ".ts", ".vue", ".json"} and ".d." not in each.name
     )
-    used = {path for each in sources for path in re.findall(r"/[\w/{}-]+", each.read_text(encoding="utf-8"))}
+    # Relative imports look like paths too.
+    texts = (re.sub(r"'\.\.?/[^']*'", "", each.read_text(encoding="utf-8")) for each in sources)
+    used = {path for each in texts for path in re.findall(r"/[\w/{}-]+", each)}
     assert deprecated
     assert "/people/import-jobs" in used
     for path, operation in deprecated.items():

@@ -1,55 +1,51 @@
 """What waits for each member of staff as a case goes round the loop, across the gateway and the services."""
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
+from uuid import uuid4
 
-from services.registry.demo import CLERK, COMMITTEE, HOME_GRID, WORKER
+from psycopg.types.json import Jsonb
+
+from bench.participants import make_photo
+from chassis.context import Context
+from chassis.principal import Principal
+from contracts.intake.commands.hotline import ImportTicket
+from demo.life.setting import get_head_id
+from services.dispatch.work_order.timer_handlers import run_all_due
+from services.intake.incident.answers.handlers import ask_all_reporters
+from services.intake.recurring.grouping_program import group_all
+from services.registry.demo import CLERK, COMMITTEE, HOME_GRID, RESIDENT, WORKER, derive_account_id
 from tests.integration.loop import test_stopped_writes
-from tests.integration.loop.test_stopped_writes import DISPATCHER, OFFICER, get_order
-
-desk = test_stopped_writes.desk
-INSPECTOR, HOTLINE, ARCHIVIST, CITY_OFFICER = "inspector", "hotline", "archivist", "officer-cgj"
-STAFF = (
-    DISPATCHER,
-    INSPECTOR,
-    HOTLINE,
+from tests.integration.loop.test_stopped_writes import API, DISPATCHER, NEXT_WEEK, OFFICER, get_order
+from tests.integration.loop.todo_lists import (
     ARCHIVIST,
-    CLERK,
-    COMMITTEE,
-    WORKER,
-    OFFICER,
     CITY_OFFICER,
-    "operator",
+    HOTLINE,
+    INSPECTOR,
+    change,
+    find,
+    later,
+    list_todos,
+    owners,
 )
 
-
-def list_todos(desk, login):
-    page = desk.get(login, "/desks/todos?limit=100")
-    assert page["missing"] == []
-    assert sum(each["waiting"] for each in page["counts"]) == len(page["items"])
-    assert sum(each["late"] for each in page["counts"]) == sum(each["late"] for each in page["items"])
-    assert desk.get(login, "/desks/todos?limit=0")["counts"] == page["counts"]
-    return page["items"]
+desk = test_stopped_writes.desk
+TEXT = "南门的路灯不亮了。"
+RETURN = {"text": "不属我局职责。", "legal_basis": "职责清单第三条"}
+SUPERVISION = {"due_on": NEXT_WEEK, "text": "请在周五前办结。"}
 
 
-def find(desk, login, path):
-    found = [each for each in list_todos(desk, login) if path.endswith(f"/{each['key']}")]
-    assert len(found) <= 1
-    return found[0] if found else None
+def now():
+    return datetime.now(UTC).isoformat()
 
 
-def owners(desk, path):
-    """Return the kind under which a matter waits, for everybody who has it."""
-    return {login: todo["kind"] for login in STAFF if (todo := find(desk, login, path))}
+def photos(desk, login):
+    return [desk._client.upload(f"{API}/media", "a.jpg", make_photo(), token=desk._token(login))["media_id"]]
 
 
-def report(desk, text="南门的路灯不亮了。", login=HOTLINE, **more):
-    body = {
-        "text": text,
-        "grid": HOME_GRID,
-        "occurred_at": datetime.now(UTC).isoformat(),
-        "channel": "hotline",
-    }
-    return f"/cases/{desk.post(login, '/cases', body | more)['case_id']}"
+def report(desk, text=TEXT, login=RESIDENT, **more):
+    channel = "hotline" if login == HOTLINE else "app"
+    body = {"text": text, "grid": HOME_GRID, "occurred_at": now(), "channel": channel, "address": uuid4().hex}
+    return f"/cases/{desk.post(login, '/cases', body | {'separate': True} | more)['case_id']}"
 
 
 def dispatch(desk, case=None):
@@ -58,22 +54,63 @@ def dispatch(desk, case=None):
     return case, f"/orders/{get_order(desk, case)['order_id']}"
 
 
-def test_a_report_waits_for_the_dispatcher_and_then_for_its_department(desk):
+def complete(desk, order):
+    desk.post(CITY_OFFICER, f"/department{order}/signature", {})
+    result = {"text": "灯泡已更换，路灯恢复照明。", "contact": {"at": now(), "channel": "phone", "note": ""}}
+    desk.post(
+        CITY_OFFICER, f"/department{order}/completion", result | {"evidence": photos(desk, CITY_OFFICER)}
+    )
+
+
+def close(desk, case):
+    desk.post(WORKER, f"{case}/checks", {"evidence": photos(desk, WORKER)})
+    desk.post(CLERK, f"{case}/visits/satisfied", {"channel": "phone", "resolved": True, "score": 5})
+
+
+def test_a_case_waits_for_one_person_at_each_step_of_the_loop(desk):
     case = report(desk)
     assert owners(desk, case) == {DISPATCHER: "triage"}
-    assert find(desk, DISPATCHER, case)["title"] == "南门的路灯不亮了。"
+    assert find(desk, DISPATCHER, case)["title"] == TEXT
     _, order = dispatch(desk, case)
     assert owners(desk, case) == {CITY_OFFICER: "order"}
     assert order.endswith(find(desk, CITY_OFFICER, case)["order_id"])
+    complete(desk, order)
+    assert owners(desk, case) == {WORKER: "check"}
+    desk.post(WORKER, f"{case}/checks", {"evidence": photos(desk, WORKER)})
+    assert owners(desk, case) == {CLERK: "visit"}
+    desk.post(CLERK, f"{case}/visits/satisfied", {"channel": "phone", "resolved": True, "score": 5})
+    assert owners(desk, case) == {ARCHIVIST: "archive"}
+    desk.post(ARCHIVIST, f"{case}/archive", {})
+    assert owners(desk, case) == {}
+
+
+def test_reports_stand_in_the_order_of_the_triage_desk(desk):
+    report(desk), report(desk, "楼道里燃气泄漏，有人晕倒了。", danger=True), report(desk)
+    triage = [each["case_id"] for each in desk.get(DISPATCHER, "/desks/triage?order=due&limit=100")["items"]]
+    assert [each["key"] for each in desk.get(DISPATCHER, "/desks/todos?kind=triage")["items"]] == triage
+
+
+def test_a_danger_stands_first_until_a_dispatcher_has_answered_it(desk):
+    case = report(desk, "楼道里燃气泄漏，有人晕倒了。", danger=True)
+    todo = find(desk, DISPATCHER, case)
+    assert "danger" in (todo["kind"], *todo.get("also", ()))
+    assert list_todos(desk, DISPATCHER)[0]["danger"]
+    desk.post(DISPATCHER, f"{case}/danger/confirmation", {})
+    todo = find(desk, DISPATCHER, case) or {"kind": None}
+    assert "danger" not in (todo["kind"], *todo.get("also", ()))
+
+
+def test_a_question_waits_until_the_reporter_answers(desk):
+    case = report(desk)
+    desk.post(DISPATCHER, f"{case}/question", {"question": "请问是哪一盏路灯？"})
+    assert owners(desk, case) == {DISPATCHER: "question"}
+    desk.post(RESIDENT, f"{case}/answer", {"text": "南门东侧那一盏。"})
+    assert owners(desk, case) == {DISPATCHER: "triage"}
 
 
 def test_a_returned_order_waits_for_the_dispatcher_with_a_time_limit(desk):
     case, order = dispatch(desk)
-    desk.post(
-        CITY_OFFICER,
-        f"/department{order}/return",
-        {"text": "不属我局职责。", "legal_basis": "职责清单第三条"},
-    )
+    desk.post(CITY_OFFICER, f"/department{order}/return", RETURN)
     assert owners(desk, case) == {DISPATCHER: "redirect"}
     todo = find(desk, DISPATCHER, case)
     assert (f"/orders/{todo['order_id']}", todo["state"], "due_at" in todo) == (order, "returned", True)
@@ -81,11 +118,150 @@ def test_a_returned_order_waits_for_the_dispatcher_with_a_time_limit(desk):
     assert owners(desk, case) == {OFFICER: "order"}
 
 
+def test_a_late_order_with_a_pending_extension_is_one_row(desk):
+    case, order = dispatch(desk)
+    desk.post(CITY_OFFICER, f"/department{order}/signature", {})
+    desk.post(CITY_OFFICER, f"/department{order}/extension", {"days": 2, "text": "配件须从外地调运。"})
+    assert owners(desk, case) == {DISPATCHER: "approval", CITY_OFFICER: "order"}
+    with later(desk, days=20):
+        todo = find(desk, DISPATCHER, case)
+        assert (todo["kind"], todo["also"], todo["late"]) == ("approval", ["overdue"], True)
+        desk.post(DISPATCHER, f"{order}/extension/denial", {"reason": "配件本市有售，请按时办理。"})
+        assert owners(desk, case) == {DISPATCHER: "overdue", INSPECTOR: "overdue", CITY_OFFICER: "order"}
+
+
+def test_a_supervised_case_waits_for_the_inspector_and_stands_once_for_the_dispatcher(desk):
+    case = report(desk)
+    desk.post(INSPECTOR, f"{case}/supervision", SUPERVISION)
+    assert owners(desk, case) == {DISPATCHER: "triage", INSPECTOR: "supervision"}
+    assert find(desk, DISPATCHER, case)["also"] == ["supervision"]
+    desk.post(INSPECTOR, f"{case}/supervision/end", {})
+    assert owners(desk, case) == {DISPATCHER: "triage"}
+
+
+def test_a_confidential_report_waits_for_its_version_and_its_department_reads_only_that(desk):
+    case, _ = dispatch(desk, report(desk, "三号楼的老张私接了路灯的电。", confidential=True))
+    assert owners(desk, case) == {DISPATCHER: "redaction", CITY_OFFICER: "order"}
+    todo = find(desk, CITY_OFFICER, case)
+    assert ("老张" in todo["title"], todo["confidential"], "address" in todo) == (False, True, False)
+    desk.post(DISPATCHER, f"{case}/redaction", {"text": "有居民反映路灯被私接，请核查。"})
+    assert owners(desk, case) == {CITY_OFFICER: "order"}
+    assert find(desk, CITY_OFFICER, case)["title"] == "有居民反映路灯被私接，请核查。"
+
+
+def test_a_complaint_against_the_dispatchers_never_waits_for_them(desk):
+    case = report(desk, "指导中心的人态度很差。", complaint=True, accused_role="dispatcher")
+    desk.post(INSPECTOR, f"{case}/supervision", SUPERVISION)
+    assert owners(desk, case).keys() == {INSPECTOR}
+
+
+def test_a_proposed_erasure_waits_for_somebody_else(desk):
+    case, _ = dispatch(desk, report(desk, "南门的路灯不亮了，老王患有抑郁症。"))
+    proposal = desk.post(CLERK, f"{case}/erasures", {"cause": "third_party", "passage": "患有抑郁症"})
+    assert owners(desk, case) == {DISPATCHER: "erasure", INSPECTOR: "erasure", CITY_OFFICER: "order"}
+    desk.post(INSPECTOR, f"/erasures/{proposal['erasure_id']}/decision", {"agreed": False})
+    assert owners(desk, case) == {CITY_OFFICER: "order"}
+
+
+def test_a_recording_and_a_claimed_time_wait_for_the_dispatcher(desk):
+    case, _ = dispatch(desk)
+    statement = "UPDATE cases SET documents = :documents, time_claim = :claim WHERE case_id = :id"
+    sound = {"media_id": str(uuid4()), "sha256": "0" * 64, "kind": "sound", "stage": "report", "cycle": 1}
+    claim = Jsonb({"done_at": now(), "received_at": now(), "accepted": None})
+    change(desk, "intake", statement, documents=Jsonb([sound]), claim=claim, id=case.removeprefix("/cases/"))
+    todo = find(desk, DISPATCHER, case)
+    assert (todo["kind"], todo["also"]) == ("unheard", ["time_claim"])
+    change(desk, "intake", statement, documents=Jsonb([]), claim=None, id=case.removeprefix("/cases/"))
+    assert owners(desk, case) == {CITY_OFFICER: "order"}
+
+
+def test_a_case_that_is_handed_over_waits_for_the_colleague_unless_they_have_work_on_it(desk):
+    case, order = dispatch(desk)
+    desk.post(CLERK, f"{case}/notes", {"text": "请您跟进一下。", "to": str(derive_account_id(DISPATCHER))})
+    assert owners(desk, case) == {DISPATCHER: "handed_over", CITY_OFFICER: "order"}
+    desk.post(CITY_OFFICER, f"/department{order}/signature", {})
+    desk.post(CITY_OFFICER, f"/department{order}/extension", {"days": 2, "text": "配件须从外地调运。"})
+    todo = find(desk, DISPATCHER, case)
+    assert (todo["kind"], todo["also"]) == ("approval", ["handed_over"])
+
+
+def test_an_application_from_home_waits_for_the_window_and_not_for_triage(desk):
+    papers = ["身份证", "户口簿", "本人银行卡或社保卡"]
+    ids = [photos(desk, RESIDENT)[0] for _ in papers]
+    applicant = desk.get(RESIDENT, "/me/home?members=true")["members"][1]["person_id"]
+    shown = [{"paper": paper, "media_id": each} for paper, each in zip(papers, ids, strict=True)]
+    form = {"item": "old-age", "applicant": applicant, "evidence": ids, "photos": shown}
+    case_id = desk.post(RESIDENT, "/applications", form)["case_id"]
+    assert owners(desk, case_id) == {CLERK: "application"}
+    desk.post(CLERK, f"/applications/{case_id}/papers", {"received": papers})
+    assert owners(desk, case_id) == {OFFICER: "order"}
+
+
+def test_the_caller_of_a_merged_report_is_called_back_once_the_main_case_is_closed(desk):
+    main, order = dispatch(desk)
+    merged = report(desk, login=HOTLINE, caller=str(get_head_id("4-302")))
+    desk.post(DISPATCHER, f"{merged}/merge", {"master": main.removeprefix("/cases/")})
+    assert owners(desk, merged) == {}
+    complete(desk, order)
+    close(desk, main)
+    ask_all_reporters(desk.cell.databases["intake"])
+    assert owners(desk, merged) == {HOTLINE: "call_back", CLERK: "call_back"}
+    desk.post(HOTLINE, f"{merged}/outcome", {"channel": "phone", "fixed": True, "score": 5})
+    assert owners(desk, merged) == {}
+
+
+def test_a_ticket_waits_for_the_hotline_from_a_day_before_the_citys_deadline(desk):
+    at = datetime.now(UTC)
+    ticket = ImportTicket(
+        command_id=uuid4(),
+        case_id=uuid4(),
+        ticket="T-1",
+        due_at=at + timedelta(days=2),
+        occurred_at=at,
+        grid=HOME_GRID,
+        text="北门的井盖松动了。",
+        address="北门",
+        caller=None,
+        confidential=False,
+    )
+    hotline = Principal(subject=str(derive_account_id(HOTLINE)), roles=frozenset({"hotline"}))
+    case = str(desk.cell.call(ticket, context=Context(principal=hotline, correlation_id="ticket")).case_id)
+    assert owners(desk, case) == {DISPATCHER: "triage"}
+    with later(desk, hours=25):
+        assert owners(desk, case) == {DISPATCHER: "triage", HOTLINE: "ticket"}
+        desk.post(DISPATCHER, f"/cases/{case}/refusal", {"channel": "court", "reason": "in_court"})
+        assert owners(desk, case) == {}
+
+
+def test_a_referred_problem_and_a_case_for_the_conference_wait_for_the_dispatcher(desk):
+    cases = [report(desk, "翠柳新城的烧烤摊油烟呛人", login=WORKER) for _ in range(3)]
+    group_all(desk.cell.databases["intake"])
+    problem = f"/recurring-problems/{desk.get(COMMITTEE, '/recurring-problems')['items'][0]['problem_id']}"
+    assert owners(desk, problem) == {}
+    desk.post(DISPATCHER, f"{problem}/decisions", {"step": "referred"})
+    assert owners(desk, problem) == {DISPATCHER: "problem"}
+    escalate = "UPDATE cases SET state = 'awaiting_conference' WHERE case_id = :id"
+    change(desk, "intake", escalate, id=cases[0].removeprefix("/cases/"))
+    assert owners(desk, cases[0]) == {DISPATCHER: "conference"}
+
+
 def test_pages_follow_each_other_in_the_order_of_the_whole_list(desk):
     for _ in range(3):
-        report(desk)
+        desk.post(INSPECTOR, f"{report(desk)}/supervision", SUPERVISION)
     whole, paged, cursor = list_todos(desk, DISPATCHER), [], ""
     while cursor is not None:
         page = desk.get(DISPATCHER, f"/desks/todos?limit=2{cursor and f'&cursor={cursor}'}")
         paged, cursor = paged + page["items"], page["next_cursor"]
     assert paged == whole
+    assert desk.get(DISPATCHER, "/desks/todos?limit=0") == page | {"items": [], "names": {}}
+
+
+def test_an_order_that_nobody_signs_for_in_time_waits_for_the_centre(desk):
+    case, order = dispatch(desk)
+    with later(desk, days=20):
+        run_all_due(desk.cell.databases["dispatch"])
+        desk.cell.deliver()
+        assert owners(desk, case) == {DISPATCHER: "unsigned", INSPECTOR: "unsigned", CITY_OFFICER: "order"}
+        assert find(desk, DISPATCHER, case)["late"]
+        desk.post(CITY_OFFICER, f"/department{order}/signature", {})
+        assert find(desk, DISPATCHER, case)["kind"] == "overdue"

@@ -24,15 +24,14 @@ from services.intake.case.states import State
 c, _ANSWER = models.cases.c, merged_answer.c
 _MAIN, _ABOVE = models.cases.alias("main"), models.cases.alias("above")
 _ABOVE_MERGED_AT = sa.select(_ABOVE.c.aside_at).where(_ABOVE.c.case_id == c.master_id).scalar_subquery()
-# The cases with an unanswered question that was asked after the parameter `since`. A question lapses when its
-# case, or the one into which that was merged, is unmerged, or when its main case is reopened.
-OPEN_QUESTIONS = (
+# The cases with an unanswered question. A question lapses when its case, or the one into which that was
+# merged, is unmerged, or when its main case is reopened.
+UNANSWERED = (
     sa.select(_ANSWER.case_id)
     .join(models.cases, c.case_id == _ANSWER.case_id)
     .join(_MAIN, _MAIN.c.case_id == _ANSWER.main_id)
     .where(
         _ANSWER.fixed.is_(None),
-        _ANSWER.asked_at > sa.bindparam("since"),
         c.state == inline(State.MERGED),
         c.aside_at <= _ANSWER.asked_at,
         sa.or_(c.master_id == _ANSWER.main_id, _ANSWER.asked_at >= _ABOVE_MERGED_AT),
@@ -42,6 +41,7 @@ OPEN_QUESTIONS = (
         ),
     )
 )
+OPEN_QUESTIONS = UNANSWERED.where(_ANSWER.asked_at > sa.bindparam("since"))
 _ASKED = OPEN_QUESTIONS.where(equals_any(_ANSWER.case_id, "ids"))
 
 

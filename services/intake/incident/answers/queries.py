@@ -33,9 +33,10 @@ from services.intake.case.views import build_excerpt
 _PAGE = 20
 _ANSWERS = {"fixed": True, "not_fixed": False, "call": None}
 c = models.cases.c
+HAS_CALLER = sa.and_(IS_RELAYED, json_at(c.absent, 0).is_(None))
 _TO_ASK = (
     OPEN_QUESTIONS.add_columns(merged_answer.c.attempts, sa.func.count().over())
-    .where(IS_RELAYED, json_at(c.absent, 0).is_(None))
+    .where(HAS_CALLER)
     .order_by(sa.func.jsonb_array_length(merged_answer.c.attempts), c.reporter_id.is_(None))
     .order_by(c.grid, text_at(c.building, "code"), c.address, c.reported_at, merged_answer.c.case_id)
     .limit(_PAGE)
@@ -93,7 +94,7 @@ def list_call_backs(database: Database, principal: Principal, query: ListCallBac
     """Return the callers who have not said whether their matter is fixed. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER, Role.HOTLINE, Role.CLERK):
         raise Forbidden
-    to_ask = _TO_ASK.where(_may_call(principal)).offset(bigint(query.offset))
+    to_ask = _TO_ASK.where(may_call(principal)).offset(bigint(query.offset))
     if query.main is not None:
         to_ask = to_ask.where(merged_answer.c.main_id == query.main)
     with database.reading() as connection:
@@ -104,7 +105,7 @@ def list_call_backs(database: Database, principal: Principal, query: ListCallBac
     return CallersToAsk(items=items, total=rows[0][-1] - len(rows) + len(items) if rows else 0)
 
 
-def _may_call(principal: Principal) -> Condition:
+def may_call(principal: Principal) -> Condition:
     """Return the condition that the caller may ring the reporter of a case."""
     visibility = get_visibility(principal)
     if visibility.confidential:

@@ -2,7 +2,7 @@
 
 from chassis.data.engine import Database
 from chassis.features import AfterChanges, Every, Feature
-from services.registry.accounts.sessions import handlers, phone_handlers, phone_queries, queries
+from services.registry.accounts.sessions import handlers, phone_handlers, phone_queries, queries, todos
 
 
 def _review_accounts(database: Database) -> None:
@@ -18,4 +18,5 @@ SESSIONS = Feature(
         AfterChanges("review_accounts", _review_accounts, seconds=1.0, eager=True),
         Every("review_absent", handlers.review_absent, seconds=3600.0, exclusive=True),
     ),
+    todos=todos.TODOS,
 )

@@ -4,7 +4,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.features import NAMES_STAFF, Feature, Matter, erased, kept
 from contracts.changes import Change
 from contracts.intake.erasure import DeletedPerson
-from services.registry.care.canvasses import following, handlers, history, queries, roll_call
+from services.registry.care.canvasses import following, handlers, history, queries, roll_call, todos
 from services.registry.care.canvasses.repository import Targets
 from services.registry.care.rounds.matters import DEPARTURES, FOLLOWED
 from services.registry.hooks import (
@@ -52,4 +52,5 @@ CANVASSES = Feature(
             "or left is marked as gone on the list. Doors and premises stay with their building.",
         ),
     ),
+    todos=todos.TODOS,
 )

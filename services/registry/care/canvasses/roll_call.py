@@ -133,9 +133,16 @@ def list_unfinished(
 ) -> UnfinishedRollCalls:
     """Return the incidents whose roll call has unvisited people in the caller's grids."""
     with database.reading() as connection:
-        grids, ids = _list_visible_grids(connection, principal), connection.scalars(_WITH_OPEN_TARGETS).all()
-        found = [each for only in ids for each in repository.list_progress(connection, grids, only=only)]
-    return UnfinishedRollCalls(incident_ids=tuple(each.canvass_id for each in found if each.remaining))
+        found = find_unfinished(connection, principal)
+    return UnfinishedRollCalls(incident_ids=tuple(each.canvass_id for each in found))
+
+
+def find_unfinished(connection: Connection, principal: Principal) -> list[repository.Progress]:
+    """Return the progress of the roll calls that have unvisited people in the caller's grids."""
+    ids = connection.scalars(_WITH_OPEN_TARGETS).all()
+    grids = _list_visible_grids(connection, principal) if ids else ()
+    found = (each for only in ids for each in repository.list_progress(connection, grids, only=only))
+    return [each for each in found if each.remaining]
 
 
 def reveal_unreached(database: Database, context: Context, query: RevealUnreached) -> UnreachedPeople:

@@ -1,7 +1,16 @@
 """Grid workers' rounds, diaries and commitments."""
 
 from chassis.features import Feature, erased, impersonal
-from services.registry.care.rounds import cards, cover, directory, following, handlers, history, queries
+from services.registry.care.rounds import (
+    cards,
+    cover,
+    directory,
+    following,
+    handlers,
+    history,
+    queries,
+    todos,
+)
 from services.registry.care.rounds.matters import MATTERS
 from services.registry.deleted_persons import NOBODY
 from services.registry.hooks import (
@@ -65,4 +74,5 @@ ROUNDS = Feature(
         ),
     ),
     matters=MATTERS,
+    todos=todos.TODOS,
 )

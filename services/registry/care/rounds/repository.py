@@ -318,6 +318,26 @@ def list_due(connection: Connection, reader: Reader, *, until: date, limit: int)
     return Commitments.fetch(connection, query.limit(limit))
 
 
+def count_overdue(
+    connection: Connection, grids: Sequence[str], *, before: date
+) -> dict[str, tuple[int, date]]:
+    """Return, by grid, how many visits and promises were due before a day, and the earliest due day.
+
+    Confidential ones are left out, since even their number is not for the service centre.
+    """
+    row = commitments.c
+    query = sa.select(row.grid, sa.func.count(), sa.func.min(row.due_on)).where(
+        row.ended_at.is_(None),
+        equals_any(row.grid, grids),
+        is_one_of(row.kind, ("visit", "promise")),
+        row.due_on < before,
+        ~row.confidential,
+        ~_IS_PAUSED,
+        ~EVERYBODY_HAS_LEFT,
+    )
+    return {grid: (count, day) for grid, count, day in connection.execute(query.group_by(row.grid))}
+
+
 def list_errands(
     connection: Connection,
     reader: Reader,

@@ -17,10 +17,14 @@ from services.registry.care.rounds.commitment import Commitment
 
 def load_workers(connection: Connection) -> dict[str, list[UUID]]:
     """Return today's grid workers and stand-ins by grid."""
-    today = to_local_day(cell_now(connection))
+    return group_present_workers(list_open_accounts(connection), to_local_day(cell_now(connection)))
+
+
+def group_present_workers(staff: Iterable[Account], today: date) -> dict[str, list[UUID]]:
+    """Return those of the `staff` who are grid workers or stand-ins today, by grid."""
     return {
         grid: [each.account_id for each in charges if (each.first_day or today) <= today]
-        for grid, charges in group_workers_by_grid(list_open_accounts(connection), today).items()
+        for grid, charges in group_workers_by_grid(staff, today).items()
     }
 
 

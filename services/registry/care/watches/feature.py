@@ -4,7 +4,7 @@ from chassis.features import Every, Feature, Matter, WhenDue
 from contracts.changes import Change
 from services.registry.care.rounds.matters import DEPARTURES, FOLLOWED
 from services.registry.care.rounds.watch_events import report_deletion
-from services.registry.care.watches import following, handlers, queries, relatives
+from services.registry.care.watches import following, handlers, queries, relatives, todos
 from services.registry.hooks import (
     APPLY_EMERGENCY_CONTACT,
     APPLY_PERSON_CHANGES,
@@ -38,4 +38,5 @@ WATCHES = Feature(
             "30 days.",
         ),
     ),
+    todos=todos.TODOS,
 )

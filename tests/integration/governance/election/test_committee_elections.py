@@ -16,12 +16,15 @@ from contracts.governance.queries import GetRepresentatives, ListObjections, Lis
 from contracts.governance.views.assemblies import AssemblyState, Seat
 from contracts.governance.views.rules import Counts, Subject
 from contracts.registry.views.people import AdultResident
+from contracts.todo_queries import ListGovernanceTodos
+from contracts.todos import TodoKind
 from contracts.vocabulary import Post
 from services.governance.assembly import queries as assembly_queries
 from services.governance.assembly.assembly import AgendaPoint, Assembly
 from services.governance.assembly.repository import Assemblies
 from services.governance.election import queries
 from services.governance.vote import queries as vote_queries
+from services.todos import list_todos
 from tests.contract.samples import committee_elections as samples
 from tests.support import committee_election as election
 from tests.support import electing
@@ -214,6 +217,11 @@ def test_representatives_elect_from_among_all_electors_and_have_no_proxies(datab
     )
 
 
+def count_complaints(database, reader):
+    query = ListGovernanceTodos(kinds=(TodoKind.ELECTION, TodoKind.VOTE), limit=10)
+    return [each.count for each in list_todos(database, reader, query).items]
+
+
 def test_only_the_district_reads_and_answers_what_is_said_against_the_election(database):
     published_tie(database)
     objection, complaint = uuid4(), uuid4()
@@ -223,6 +231,7 @@ def test_only_the_district_reads_and_answers_what_is_said_against_the_election(d
     assert read_objections(database, DISTRICT) == ["计票有误", "有人拉票"]
     assert all(each.due_at == each.raised_at + 10 * DAY for each in electing.seen(database, FIRST).objections)
     assert [each["about"] for each in events(database, "contested")] == ["result", "conduct"]
+    assert [count_complaints(database, by) for by in (DISTRICT, COMMITTEE)] == [[2], []]
 
     pass_time(database, 16 * DAY)
     for each in (objection, complaint):
@@ -232,6 +241,7 @@ def test_only_the_district_reads_and_answers_what_is_said_against_the_election(d
             lead(database, votes.AnswerObjection, by=by, **answer)["code"] for by in (CHAIR, COMMITTEE)
         ] == [FORBIDDEN] * 2
         assert lead(database, votes.AnswerObjection, by=DISTRICT, **answer)["upheld"] is False
+    assert count_complaints(database, DISTRICT) == []
     assert lead(database, votes.CertifyVote)["state"] == "certified"
 
 

@@ -130,6 +130,7 @@ export const KINDS: Record<TodoKind, Kind> = {
   task_dispute: { icon: Scale, chip: 'tasks', page: at('/desk/organisation#tasks'), pane: delegatedTask },
   topic: { icon: MessagesSquare, chip: 'decisions', page: within('/desk/decisions#topic-') },
   hearing: { icon: MessagesSquare, chip: 'decisions', page: within('/desk/decisions#hearing-') },
+  small_hearing: { icon: MessagesSquare, chip: 'decisions', page: within('/desk/decisions#small-') },
   vote: { icon: Vote, chip: 'decisions', page: within('/desk/decisions#') },
   assembly: { icon: Users, chip: 'decisions', page: within('/desk/decisions#assembly-') },
   election: {

@@ -1,0 +1,60 @@
+"""Roll calls with people who are not reached, and overdue canvasses, as to-dos."""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.sql import (
+    equals_any,
+)
+from chassis.features import ListedTodos
+from chassis.local_time import to_local_day
+from chassis.principal import Principal
+from contracts.todos import Todo, TodoKind
+from contracts.vocabulary import Role
+from services.registry.care.canvasses import repository, roll_call
+from services.registry.care.canvasses.repository import Canvasses, Progress, canvasses, parts
+from services.registry.care.rounds.queries import list_own_grids
+from services.registry.places.organisation.models import places
+from services.todos import build_todo, get_day_end
+
+_PAST_DUE = (
+    sa.select(canvasses.c.canvass_id)
+    .distinct()
+    .join(parts, parts.c.canvass_id == canvasses.c.canvass_id)
+    .join(places, places.c.code == parts.c.building)
+    .where(canvasses.c.incident_id.is_(None), canvasses.c.due_on < sa.bindparam("today"))
+    .where(parts.c.ended_at.is_(None), equals_any(places.c.parent, "grids"))
+)
+
+
+def _find_roll_calls(connection: Connection, principal: Principal, _now: datetime) -> Iterator[Todo]:
+    return _build_todos(connection, TodoKind.ROLL_CALL, roll_call.find_unfinished(connection, principal))
+
+
+def _find_overdue(connection: Connection, principal: Principal, now: datetime) -> Iterator[Todo]:
+    grids = list(list_own_grids(connection, principal))
+    ids = connection.scalars(_PAST_DUE, {"today": to_local_day(now), "grids": grids}).all()
+    found = [each for only in ids for each in repository.list_progress(connection, grids, only=only)]
+    return _build_todos(connection, TodoKind.CANVASS, found)
+
+
+def _build_todos(connection: Connection, kind: TodoKind, found: Sequence[Progress]) -> Iterator[Todo]:
+    left = {each.canvass_id: each.remaining for each in found if each.remaining and not each.is_ended}
+    for each in Canvasses.find(connection, list(left)).values() if left else ():
+        yield build_todo(
+            kind,
+            each.canvass_id,
+            each.started_at,
+            title=each.title,
+            due_at=get_day_end(each.due_on),
+            count=left[each.canvass_id],
+        )
+
+
+TODOS = (
+    ListedTodos((TodoKind.ROLL_CALL,), (Role.GRID_WORKER, Role.CLERK, Role.DISPATCHER), _find_roll_calls),
+    ListedTodos((TodoKind.CANVASS,), (Role.CLERK,), _find_overdue),
+)

@@ -1,0 +1,114 @@
+"""Errands, and the grids that nobody looks after, as to-dos."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date, datetime, timedelta
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.engine import Database
+from chassis.data.sql import (
+    equals,
+    equals_any,
+    inline,
+)
+from chassis.features import ListedTodos
+from chassis.local_time import get_day_start, to_local_day
+from chassis.principal import Principal
+from contracts.limits import EXCERPT_CHARACTERS
+from contracts.registry.events import Tier
+from contracts.todos import Todo, TodoKind
+from contracts.vocabulary import Role
+from services.registry.accounts.account import Account
+from services.registry.accounts.staff import list_staffed_communities
+from services.registry.accounts.staff_reads import list_open_accounts
+from services.registry.care.rounds import repository, residents
+from services.registry.care.rounds.queries import load_reader
+from services.registry.care.rounds.repository import Commitments, commitments
+from services.registry.care.rounds.staffing import group_present_workers
+from services.registry.places.organisation.repository import list_places_on
+from services.todos import build_todo, get_day_end
+
+# How long a grid worker has to catch up before the community is asked to step in.
+_GRACE = timedelta(days=3)
+_KEEPERS = (Role.CLERK, Role.COMMITTEE)
+
+
+def _find_errands(connection: Connection, principal: Principal, now: datetime) -> Iterator[Todo]:
+    """Yield the caller's own errands and those of their grids; for a clerk, also all that are overdue."""
+    row, reader = commitments.c, load_reader(connection, principal)
+    query = Commitments.select().where(
+        row.ended_at.is_(None),
+        row.kind == inline("errand"),
+        reader.can_read(commitments, author=row.made_by),
+        sa.or_(
+            equals(row.made_by, reader.account),
+            equals_any(row.grid, reader.worked),
+            row.due_on < to_local_day(now),
+        ),
+    )
+    found = Commitments.fetch(connection, query)
+    addresses = repository.load_addresses(connection, {each.household for each in found}) if found else {}
+    for each in found:
+        address = addresses.get(each.household)
+        yield build_todo(
+            TodoKind.ERRAND,
+            each.commitment_id,
+            each.made_at,
+            title=each.about[:EXCERPT_CHARACTERS],
+            state=each.state,
+            community=each.community,
+            grid=each.grid,
+            address=address and address.zh,
+            due_at=get_day_end(each.due_on),
+            confidential=each.confidential,
+        )
+
+
+def _log_access(database: Database, principal: Principal, ids: Sequence[str]) -> None:
+    with database.reading() as connection:
+        found = Commitments.find(connection, [UUID(each) for each in ids])
+    residents.log_note_access(database, principal, found.values())
+
+
+def _find_grids(connection: Connection, principal: Principal, now: datetime) -> Iterator[Todo]:
+    """Yield the grids without a worker, and those whose visits are long overdue."""
+    today, staff = to_local_day(now), list_open_accounts(connection)
+    grids = _list_managed_grids(connection, principal, staff, today)
+    workers = group_present_workers(staff, today)
+    overdue = repository.count_overdue(connection, list(grids), before=today)
+    for grid, community in grids.items():
+        is_vacant, place = not workers.get(grid), {"community": community, "grid": grid}
+        kind = TodoKind.VACANT_GRID if is_vacant else TodoKind.UNATTENDED_GRID
+        count, due_on = overdue.get(grid, (0, today))
+        if count and (is_vacant or due_on < today - _GRACE):
+            yield build_todo(
+                kind, grid, get_day_end(due_on), due_at=get_day_end(due_on), count=count, **place
+            )
+        elif is_vacant:
+            yield build_todo(kind, grid, get_day_start(today), **place)
+
+
+def _list_managed_grids(
+    connection: Connection, principal: Principal, staff: Sequence[Account], today: date
+) -> dict[str, str | None]:
+    """Return the grids for which the caller arranges cover, each with its community.
+
+    The operator answers for communities without staff, once the district is past its setup.
+    """
+    own = principal.scope.get("community") if principal.has(*_KEEPERS) else None
+    stands_in = principal.has(Role.OPERATOR) and bool(list_staffed_communities(staff, today, Role.DISPATCHER))
+    staffed = list_staffed_communities(staff, today, *_KEEPERS)
+    found = list_places_on(connection, today, parent=None if stands_in else own, tier=Tier.GRID, ended=False)
+    return {
+        each.code: each.parent
+        for each in found
+        if each.parent == own or (stands_in and each.parent not in staffed)
+    }
+
+
+TODOS = (
+    ListedTodos((TodoKind.ERRAND,), (Role.GRID_WORKER, Role.CLERK), _find_errands, _log_access),
+    ListedTodos((TodoKind.VACANT_GRID, TodoKind.UNATTENDED_GRID), (*_KEEPERS, Role.OPERATOR), _find_grids),
+)
