@@ -51,7 +51,7 @@ class UnreachedPerson(msgspec.Struct, frozen=True, kw_only=True):
     address: str
     phone: str | None
     result: CanvassResult | None
-    person_id: UUID | None = None
+    person_id: UUID | msgspec.UnsetType = msgspec.UNSET
 
 
 class UnreachedPeople(msgspec.Struct, frozen=True, kw_only=True):

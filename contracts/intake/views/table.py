@@ -22,8 +22,8 @@ class TableRow(CaseSummary, frozen=True, kw_only=True):
 
     order_id: UUID | None = None
     counts: bool | None = None
-    building: Building | None = None
-    household: str | None = None
+    building: Building | UnsetType | None = UNSET
+    household: str | UnsetType | None = UNSET
 
 
 class TablePage(msgspec.Struct, frozen=True, kw_only=True):

@@ -73,7 +73,7 @@ class CanvassTargetView(msgspec.Struct, frozen=True, kw_only=True):
     needs: tuple[CareNeed, ...] = ()
     has_regular_care: bool = False
     has_phone: bool = False
-    household: str | None = None
+    household: str | msgspec.UnsetType | None = msgspec.UNSET
 
 
 class CanvassCounts(msgspec.Struct, frozen=True, kw_only=True):
