@@ -3,8 +3,8 @@
 from typing import ClassVar
 
 from contracts.governance.queries import GovernanceQuery
+from contracts.governance.views.search import FoundDecisions
 from contracts.limits import PageSize, Search
-from contracts.search import FoundDecisions
 
 
 class SearchDecisions(GovernanceQuery[FoundDecisions]):

@@ -1,7 +1,7 @@
 """搜索: one search for a desk, composed of the searches that the caller's roles allow."""
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from functools import cached_property
 from typing import Any, NamedTuple, TypeVar
 from unicodedata import normalize
@@ -14,15 +14,17 @@ from chassis.rpc_client import NoAnswer, ServiceUnavailable
 from contracts.dispatch.queries import ListOrders
 from contracts.dispatch.views import OrderPage
 from contracts.governance.search_queries import SearchDecisions
-from contracts.history import HistoryEntry, HistoryRange, HistoryResident, HistorySubject
+from contracts.history import HistoryPart, HistoryRange, HistoryResident, HistorySubject
 from contracts.intake.history_queries import ListCaseHistory
 from contracts.intake.hotline_queries import FindHistory, FindProgress, FindQuestions, FindTickets
 from contracts.intake.queries import FindCalls, FindHandledCases, ListCases
 from contracts.registry.queries.announcements import ListAnnouncements
 from contracts.registry.queries.people import ListCallers
 from contracts.registry.queries.search import SearchRegister
+from contracts.registry.views.search import FoundResident, RegisterMatches
 from contracts.rpc import Query
-from contracts.search import FoundResident, SearchGroup, SearchRequest, SearchResults
+from contracts.search import SearchGroup, SearchRequest
+from contracts.search_results import SearchResults
 from contracts.vocabulary import Role
 from gateway.app_services import app_services, context, principal
 from gateway.auth.access import only
@@ -79,36 +81,45 @@ class _Search:
     def find_in_register(self) -> dict[str, Any]:
         """Find residents with their matters, and homes."""
         request = self.request
-        found = self.ask(
-            SearchRegister(
-                q=self.typed,
-                community=request.community,
-                limit=request.limit,
-                with_residents=request.group is not SearchGroup.HOMES,
-            )
+        query = SearchRegister(
+            q=self.typed,
+            community=request.community,
+            limit=request.limit,
+            with_residents=request.group is not SearchGroup.HOMES,
         )
+        found = self.ask(query)
         if found is None:
             return {"is_personal": True}
+        residents = self._prefer_open_matters(query, found)
+        history = self._read_history(
+            HistoryResident(person_id=each.person_id, household=each.household) for each in residents
+        )
         return {
-            "residents": found.residents,
-            "matters": self._list_matters(found.residents),
+            "residents": residents,
+            "matters": (*history.open, *history.items[: max(0, request.limit - len(history.open))]),
             "homes": found.homes,
             "more": found.more,
             "is_personal": found.is_personal,
         }
 
-    def _list_matters(self, residents: tuple[FoundResident, ...]) -> tuple[HistoryEntry, ...]:
-        community = self.principal.scope.get("community")
-        if not residents or community is None or not self.principal.has(Role.CLERK):
-            return ()
-        persons = (HistoryResident(person_id=each.person_id, household=each.household) for each in residents)
-        subject = HistorySubject(community=community, residents=tuple(persons))
-        found = self.ask(ListCaseHistory(subject=subject, range=HistoryRange(limit=self.request.limit)))
-        return (
-            ()
-            if found is None
-            else (*found.open, *found.items[: max(0, self.request.limit - len(found.open))])
-        )
+    def _prefer_open_matters(
+        self, query: SearchRegister, found: RegisterMatches
+    ) -> tuple[FoundResident, ...]:
+        """Return the residents to show. Of too many namesakes, those with an open matter come first."""
+        history = self._read_history(HistoryResident(person_id=each) for each in found.namesakes)
+        waiting = {each.person_id for each in history.open} | {each.submitter_id for each in history.open}
+        if waiting.isdisjoint(found.namesakes):
+            return found.residents
+        likeliest = sorted(found.namesakes, key=lambda each: each not in waiting)
+        return (self.ask(replace(query, person_ids=tuple(likeliest))) or found).residents
+
+    def _read_history(self, residents: Iterable[HistoryResident]) -> HistoryPart:
+        community, persons = self.principal.scope.get("community"), tuple(residents)
+        if not persons or community is None or not self.principal.has(Role.CLERK):
+            return HistoryPart()
+        subject = HistorySubject(community=community, residents=persons)
+        query = ListCaseHistory(subject=subject, range=HistoryRange(limit=self.request.limit))
+        return self.ask(query) or HistoryPart()
 
     def find_cases(self) -> dict[str, Any]:
         """Find cases by number or words; for a clerk, also by their caller's phone."""

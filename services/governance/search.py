@@ -10,7 +10,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.governance.search_queries import SearchDecisions
-from contracts.search import FoundDecision, FoundDecisions
+from contracts.governance.views.search import FoundDecision, FoundDecisions
 from contracts.vocabulary import Role
 from services.governance import paging
 from services.governance.topic.reads import PUBLISHED

@@ -1,17 +1,20 @@
 """The register's part of a desk's search."""
 
 from typing import ClassVar
+from uuid import UUID
 
 from contracts.limits import Code, Search
 from contracts.registry.queries.base import RegistryWritingQuery
-from contracts.search import GroupSize, RegisterMatches
+from contracts.registry.views.search import RegisterMatches
+from contracts.search import GroupSize
 
 
 class SearchRegister(RegistryWritingQuery[RegisterMatches]):
     """The residents with a name, a phone or an identity number, and the homes at an address.
 
     A community's staff search their community, a grid worker their grids, and dispatchers and inspectors
-    `community`. Each resident who is returned is logged, once a day.
+    `community`. Each resident who is returned is logged, once a day. With `person_ids`, a clerk gets these
+    of the `namesakes` of an earlier answer, without another search of the names.
     """
 
     method: ClassVar[str] = "search_register"
@@ -19,3 +22,4 @@ class SearchRegister(RegistryWritingQuery[RegisterMatches]):
     community: Code | None = None
     limit: GroupSize = 5
     with_residents: bool = True
+    person_ids: tuple[UUID, ...] = ()

@@ -8,11 +8,12 @@ from msgspec.structs import replace
 
 from chassis.rpc_client import NoAnswer
 from contracts.dispatch.views import OrderPage
+from contracts.governance.views.search import FoundDecisions
 from contracts.history import HistoryPart
 from contracts.intake.views.cases import CaseExcerpts, CasePage, HandledCases
 from contracts.intake.views.hotline import AnsweredQuestions, FoundProgress, HistoricalCases, TicketCases
 from contracts.registry.views.announcements import Announcements, AnnouncementView
-from contracts.search import FoundDecisions, RegisterMatches
+from contracts.registry.views.search import RegisterMatches
 from contracts.vocabulary import Name
 from tests.component.gateway.cell import CASE_ID, ORDER_ID, THEN, Cell, an_order
 from tests.component.gateway.test_desk_routes import WAITING
@@ -113,6 +114,15 @@ def test_a_clerk_gets_the_matters_of_the_residents_and_each_case_once(cell: Cell
     assert ([each["title"] for each in found["matters"]], found["cases"]) == ([application.title], [])
     assert found["is_personal"]
     assert search(cell, "committee", "王桂兰")["matters"] == []
+
+
+def test_of_many_namesakes_a_clerk_first_gets_the_one_with_an_open_matter(cell: Cell) -> None:
+    (applicant,), other = REGISTER.residents, replace(REGISTER.residents[0], person_id=uuid4())
+    first = replace(REGISTER, residents=(other,), namesakes=(other.person_id, applicant.person_id))
+    cell.rpc.tell("registry", "search_register", lambda ask: REGISTER if ask.query.person_ids else first)
+    cell.rpc.tell("intake", "case_history", PART)
+    assert search(cell, "clerk", "王桂兰", limit=1)["residents"][0]["person_id"] == str(applicant.person_id)
+    assert asked(cell)["search_register"]["person_ids"] == [str(applicant.person_id), str(other.person_id)]
 
 
 def test_a_service_that_does_not_answer_is_named_and_the_rest_is_found(cell: Cell) -> None:

@@ -1,17 +1,12 @@
 """One fixed instance of each message of a desk's search."""
 
 from contracts.governance.search_queries import SearchDecisions
+from contracts.governance.views.search import FoundDecision, FoundDecisionKind, FoundDecisions
 from contracts.registry.events import Tier
 from contracts.registry.queries.search import SearchRegister
 from contracts.registry.views.people import HomeView
-from contracts.search import (
-    FoundDecision,
-    FoundDecisionKind,
-    FoundDecisions,
-    FoundResident,
-    RegisterMatches,
-    SearchGroup,
-)
+from contracts.registry.views.search import FoundResident, RegisterMatches
+from contracts.search import SearchGroup
 from contracts.vocabulary import Name
 from tests.contract.samples.common import AT, an_id
 

@@ -1,7 +1,7 @@
 """The register's part of a desk's search: residents by name or number, and homes by address."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from itertools import islice
 from typing import Any, NamedTuple
@@ -22,7 +22,8 @@ from chassis.tables.values import normalise_name, normalise_phone
 from contracts.registry.events import Tier
 from contracts.registry.queries.search import SearchRegister
 from contracts.registry.views.people import HomeView
-from contracts.search import FoundResident, RegisterMatches, SearchGroup
+from contracts.registry.views.search import FoundResident, RegisterMatches
+from contracts.search import SearchGroup
 from contracts.vocabulary import Name, Role
 from services.registry import metrics
 from services.registry.places.organisation.repository import PlaceStore
@@ -34,6 +35,7 @@ from services.registry.residents.people.settings import get_person_settings
 
 REASON = "查找居民 looking up a resident"
 _MIN_NAME_LENGTH = 2
+_MAX_NAMESAKES = 200
 _NAME = re.compile(r"[^\W\d_](?:[^\W\d_]|[ ·•・‧.'-])+")
 # A phone number, or the number of an identity document.
 _NUMBER = re.compile(r"[a-zA-Z]{0,3}(?:[ ()+-]*[0-9]){7,18}[xX]?")
@@ -58,6 +60,17 @@ class _Reach(NamedTuple):
     community: str | None
     sees_names: bool
 
+    @property
+    def is_clerk(self) -> bool:
+        return self.sees_names and self.community is not None
+
+
+class _Matches(NamedTuple):
+    """The persons whom a text may mean. `others` have it only as a part of their name."""
+
+    best: Sequence[UUID] = ()
+    others: Sequence[UUID] = ()
+
 
 def search_register(database: Database, context: Context, query: SearchRegister) -> RegisterMatches:
     """Return the residents and homes that match a text, and log the residents. Raises: Forbidden."""
@@ -66,10 +79,15 @@ def search_register(database: Database, context: Context, query: SearchRegister)
         connection = uow.connection
         reach = _find_reach(connection, uow.principal, query.community)
         homes = _find_homes(connection, reach, text)
-        ids = _find_persons(connection, reach, text) if query.with_residents else ()
+        if query.person_ids and reach.is_clerk:
+            matches = _Matches(query.person_ids)
+        else:
+            matches = _find_persons(connection, reach, text) if query.with_residents else _Matches()
+        ids = (*matches.best, *matches.others)
         rows = list(islice(_load_within_reach(connection, reach, ids), limit + 1))
         residents = _build_residents(connection, reach, rows[:limit], text, today=to_local_day(uow.now))
         _log_lookup(connection, uow.principal, residents)
+    has_namesakes = reach.is_clerk and min(len(rows), len(matches.best)) > limit
     outermost = _keep_outermost(homes)
     sizes = {SearchGroup.RESIDENTS: len(rows), SearchGroup.HOMES: len(outermost)}
     return RegisterMatches(
@@ -77,6 +95,7 @@ def search_register(database: Database, context: Context, query: SearchRegister)
         homes=outermost[:limit],
         more=tuple(group for group, size in sizes.items() if size > limit),
         is_personal=bool(rows) or any(each.tier == Tier.HOUSEHOLD for each in outermost),
+        namesakes=tuple(matches.best[:_MAX_NAMESAKES]) if has_namesakes else (),
     )
 
 
@@ -110,18 +129,19 @@ def _keep_outermost(homes: dict[HomeView, str]) -> tuple[HomeView, ...]:
     return tuple(home for home, parent in homes.items() if parent not in codes)
 
 
-def _find_persons(connection: Connection, reach: _Reach, text: str) -> Iterable[UUID]:
+def _find_persons(connection: Connection, reach: _Reach, text: str) -> _Matches:
     """Return the persons whom a text may mean. Some of them may be outside the caller's reach."""
     if _NUMBER.fullmatch(text):
-        return _find_by_number(connection, text) if reach.community and reach.places else ()
+        return _Matches(_find_by_number(connection, text) if reach.community and reach.places else ())
     split = _NAME_AND_ADDRESS.fullmatch(text)
     if split and (homes := {each.code for each in _find_homes(connection, reach, split[2])}):
-        rows = (reads.find_person(connection, each) for each in _find_by_name(connection, reach, split[1]))
-        return (row["person_id"] for row in rows if row is not None and row["household"] in homes)
-    return _find_by_name(connection, reach, text) if _NAME.fullmatch(text) else ()
+        named = _find_by_name(connection, reach, split[1])
+        rows = (reads.find_person(connection, each) for each in (*named.best, *named.others))
+        return _Matches([row["person_id"] for row in rows if row is not None and row["household"] in homes])
+    return _find_by_name(connection, reach, text) if _NAME.fullmatch(text) else _Matches()
 
 
-def _find_by_number(connection: Connection, text: str) -> Iterable[UUID]:
+def _find_by_number(connection: Connection, text: str) -> Sequence[UUID]:
     vault = get_person_settings().vault
     try:
         numbers = {"phone": normalise_phone(text), "id_number": normalise_number(text)}
@@ -135,23 +155,24 @@ def _find_by_number(connection: Connection, text: str) -> Iterable[UUID]:
     return reads.find_by_number(connection, indexes)
 
 
-def _find_by_name(connection: Connection, reach: _Reach, text: str) -> list[UUID]:
+def _find_by_name(connection: Connection, reach: _Reach, text: str) -> _Matches:
     """Return the persons whose name contains a text, whole names first. There is no index of names."""
     wanted, vault = normalise_name(text).casefold(), get_person_settings().vault
     if len(wanted) < _MIN_NAME_LENGTH:
-        return []
-    is_partial: dict[UUID, bool] = {}
+        return _Matches()
+    whole: list[UUID] = []
+    partial: list[UUID] = []
     for place in reach.places:
         for person_id, sealed in reads.iter_encrypted_names(connection, place):
             name = normalise_name(decrypt_column(sealed, person_id, "name", vault)).casefold()
             if wanted in name:
-                is_partial[person_id] = name != wanted
-    return sorted(is_partial, key=is_partial.__getitem__)
+                (whole if name == wanted else partial).append(person_id)
+    return _Matches(whole, partial) if whole else _Matches(partial)
 
 
 def _load_within_reach(connection: Connection, reach: _Reach, ids: Iterable[UUID]) -> Iterator[Any]:
     """Yield the rows of those who belong to the community, or who live in a grid worker's grids now."""
-    for person_id in ids:
+    for person_id in dict.fromkeys(ids):
         row = reads.find_person(connection, person_id)
         if row is None:
             continue

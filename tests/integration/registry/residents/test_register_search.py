@@ -10,7 +10,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts.registry.queries.search import SearchRegister
-from contracts.search import RegisterMatches
+from contracts.registry.views.search import RegisterMatches
 from contracts.vocabulary import Role
 from services.registry.residents.people import reads
 from services.registry.residents.people.lookup import search_register
@@ -89,6 +89,18 @@ def test_a_whole_name_comes_first_and_an_address_tells_namesakes_apart(estate: D
     found = search(estate, "王芳", limit=2)
     assert ([each.name for each in found.residents], found.more) == (["王芳", "王芳"], ("residents",))
     assert [each.household for each in search(estate, "王芳 1号楼102").residents] == [NEXT_DOOR]
+
+
+def test_only_a_clerk_of_their_community_gets_further_namesakes_by_id(estate: Database) -> None:
+    do(estate, registering(HOME, name=NAME), registering(NEXT_DOOR, name=NAME))
+    last = search(estate, NAME, limit=1).namesakes[1:]
+    assert (
+        tuple(each.person_id for each in search(estate, NAME, limit=1, person_ids=last).residents)
+        == last
+        != ()
+    )
+    assert search(estate, NAME, COMMITTEE, limit=1).namesakes == ()
+    assert [names(estate, "无此人", by, person_ids=last) for by in (COMMITTEE, FOREIGNER)] == [[], []]
 
 
 def test_typing_logs_each_resident_who_is_shown_once_for_each_searcher(estate: Database) -> None:
