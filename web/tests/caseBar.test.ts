@@ -111,6 +111,16 @@ test.each<[string, Role, Setting, object]>([
     },
     { main: [expect.stringContaining('受理')], menu: [] },
   ],
+  [
+    'an order is signed before its procedure goes on',
+    'department',
+    {
+      view: { restriction: { procedure: 'dispute' } },
+      order: OFFERED,
+      proceeding: { procedure: 'dispute', findings: ['failed'], proceeding: {}, actions: steps('conclude') },
+    },
+    { main: ['签收S'], others: ['退回工单', '登记调解结果'] },
+  ],
   ['nothing is filled for an onlooker', 'committee', {}, { main: [], others: [], menu: [] }],
 ])('%s', async (_, role, setting, expected) => {
   const { bar } = await show(role, setting)
@@ -129,6 +139,17 @@ test("a step's key opens its form in place of the buttons", async () => {
   page.dispatchEvent(new KeyboardEvent('keydown', { key: 'e', bubbles: true }))
   await waitFor(() => expect(page.querySelector('.page-bar form .main')?.textContent).toContain('办结'))
   expect(page.querySelector<HTMLElement>('.action-bar')!.style.display).toBe('none')
+})
+
+test.each([
+  [1, true],
+  [2, false],
+])('click number %i of a series sends a form: %s', async (detail, sends) => {
+  const { page } = await show('department', { order: OFFERED, props: { step: 'sign' } })
+  await waitFor(() => expect(page.querySelector('.page-bar form .main')).not.toBeNull())
+  const click = new MouseEvent('click', { detail, bubbles: true, cancelable: true })
+  page.querySelector('.page-bar form .main')!.dispatchEvent(click)
+  expect(!click.defaultPrevented).toBe(sends)
 })
 
 test("a procedure's form opens in the bar", async () => {

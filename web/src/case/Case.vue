@@ -153,6 +153,9 @@ function onBarDone(name: string, receipt: unknown) {
 
   display: contents;
 }
+.case :deep(.propose-erasure) {
+  margin-left: calc(-1 * var(--gap-4));
+}
 .case .held {
   padding: var(--gap-1) var(--pad);
   border-radius: 0;
@@ -183,5 +186,17 @@ function onBarDone(name: string, receipt: unknown) {
   border-radius: var(--round);
   background: var(--ink);
   color: var(--paper);
+}
+@media print {
+  .case > .page-layout {
+    grid-template-columns: minmax(0, 1fr) 12rem;
+  }
+  .case :deep(.page-body),
+  .case :deep(.page-rail) {
+    padding: 0;
+  }
+  .case :deep(.page-rail) {
+    margin-left: var(--gap-4);
+  }
 }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onMounted, onUnmounted, ref, watch } from 'vue'
+import { nextTick, onMounted, onUnmounted, ref, watch } from 'vue'
 import { useBar } from './bar'
 
 // Shows a form in place of the buttons of the case's bar, or leaves it where it is on a phone.
@@ -8,7 +8,12 @@ const bar = useBar()
 const element = ref<HTMLElement>()
 if (bar) {
   onMounted(() => bar.openForms.value++)
-  onUnmounted(() => bar.openForms.value--)
+  const opener = document.activeElement as HTMLElement | null
+  onUnmounted(async () => {
+    bar.openForms.value--
+    await nextTick()
+    if (document.activeElement === document.body) opener?.focus({ preventScroll: true })
+  })
 }
 // The button that opened the form is hidden, and must not take the focus with it.
 watch(
@@ -19,11 +24,16 @@ watch(
   },
   { flush: 'post' },
 )
+
+/** The send button appears where the button that opened the form was, so a double click would send it unread. */
+function ignoreDoubleClick(event: MouseEvent) {
+  if (event.detail > 1 && (event.target as Element).closest('.form-buttons')) event.preventDefault()
+}
 </script>
 
 <template>
   <slot v-if="!bar" />
   <Teleport v-else-if="bar.formArea.value" :to="bar.formArea.value">
-    <div ref="element" class="bar-form" tabindex="-1"><slot /></div>
+    <div ref="element" class="bar-form" tabindex="-1" @click.capture="ignoreDoubleClick"><slot /></div>
   </Teleport>
 </template>

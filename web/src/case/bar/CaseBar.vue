@@ -102,7 +102,7 @@ function onDone(name: string, receipt: unknown) {
   display: none;
 }
 .form-area {
-  max-height: 60vh;
+  max-height: calc(100vh - 10.5rem);
   overflow: auto;
   padding: var(--gap-4) var(--pad) 0;
   border-top: 1px solid var(--line);
@@ -121,10 +121,14 @@ function onDone(name: string, receipt: unknown) {
   outline: 0;
   grid-template-columns: minmax(0, 1fr);
 }
+.form-area :deep(.form) {
+  gap: var(--gap-3);
+}
 .form-area :deep(.form-buttons) {
   position: sticky;
   bottom: 0;
   padding: var(--gap-3) 0;
+  border-top: 1px solid var(--hair);
   background: var(--paper);
 }
 </style>

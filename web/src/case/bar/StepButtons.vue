@@ -7,7 +7,9 @@ import type { Offer } from './offers'
 const props = defineProps<{ buttons: Offer[]; primary: Offer | undefined }>()
 const emit = defineEmits<{ open: [step: string] }>()
 
-const isMain = useIsMain(() => (props.primary ? RANK.step : RANK.none))
+const isMain = useIsMain(() =>
+  !props.primary ? RANK.none : props.primary.step === 'sign' ? RANK.signature : RANK.step,
+)
 </script>
 
 <template>

@@ -58,13 +58,6 @@ const category = computed(() => {
   <div class="part unprinted">
     <OrderParts v-if="activeOrder" :order="activeOrder" :names="names" />
     <CallReporter v-if="order && mayRing(view)" :order="order" :anonymous="!!view?.anonymous" />
-    <SupervisorActions
-      v-if="canSupervise && view"
-      :view="view"
-      :order="supervisedOrder"
-      :names="names"
-      @done="onStepDone"
-    />
     <details
       v-if="view?.state === 'answered' && view.waits_for === 'grid_worker' && hasRole('dispatcher')"
       class="fold"
@@ -74,6 +67,13 @@ const category = computed(() => {
       <div class="stack"><LocalOffices :place="view.grid" /></div>
     </details>
   </div>
+  <SupervisorActions
+    v-if="canSupervise && view"
+    :view="view"
+    :order="supervisedOrder"
+    :names="names"
+    @done="onStepDone"
+  />
   <slot />
   <AssignmentAndNotes v-if="isSettled && order" :order="order" />
   <EarlierCases v-if="isSettled && isCaseStaff" :case-id="caseId" />

@@ -104,7 +104,7 @@ const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
         </div>
       </template>
     </div>
-    <p class="unprinted">
+    <p class="propose-erasure unprinted">
       <button type="button" class="button plain" :aria-expanded="isOpen" @click="isOpen = !isOpen">
         {{ t.propose }}
       </button>
