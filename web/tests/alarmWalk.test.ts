@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import type { PlaceView } from '../src/api/types'
 import WatchCard from '../src/care/WatchCard.vue'
 import { entries } from '../src/outbox/outbox'

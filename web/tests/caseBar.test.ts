@@ -3,6 +3,7 @@ import { h } from 'vue'
 import type { Role } from '../src/api/types'
 import { formatTimeLeft } from '../src/case/queue/due'
 import CasePane from '../src/desk/queue/CasePane.vue'
+import { buildingLink } from '../src/district/links'
 import { account } from '../src/session/session'
 import { HOUR_MS, MINUTE_MS } from '../src/time/clock'
 import { mount } from './pages'
@@ -180,6 +181,12 @@ test.each<[Role, string, boolean]>([
   const { page } = await show(role, { view: { community, address: '11号楼401', household: 'h1' } })
   expect(page.querySelector('.page-rail dd')!.textContent).toContain('11号楼401')
   expect(!!page.querySelector('.page-rail dd a')).toBe(isLinked)
+})
+
+test('a place without a household links to its building', async () => {
+  const building = { code: 'b11', name: { zh: '11号楼', en: 'Building 11' } }
+  const { page } = await show('dispatcher', { view: { address: '11号楼', building } })
+  expect(page.querySelector('.page-rail dd a')!.getAttribute('href')).toBe(buildingLink('b11'))
 })
 
 test('earlier cases and notes are asked for after the timeline, the orders and the pictures', async () => {

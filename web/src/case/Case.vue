@@ -85,9 +85,11 @@ const otherOrders = computed(() =>
 
 const awaitsUser = computed(
   () =>
-    [props.view, activeOrder.value].some(
+    props.view?.state !== 'awaiting_reporter' &&
+    ([props.view, activeOrder.value].some(
       subject => subject && ![undefined, 'answer_question'].includes(primaryStep(subject)),
-    ) || [...claims].some(rank => rank() > RANK.fallback),
+    ) ||
+      [...claims].some(rank => rank() > RANK.fallback)),
 )
 
 function onBarDone(name: string, receipt: unknown) {

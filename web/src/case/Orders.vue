@@ -13,7 +13,7 @@ import { t } from './words'
 /** Lists a case's work orders with their deadlines and actions. */
 const props = defineProps<{
   orders: OrderView[]
-  /** The order whose parts and actions are already shown in the sidebar. */
+  /** The order whose parts and actions are already shown elsewhere on the page. */
   activeOrder: OrderView | undefined
   /** For each order id, the number of the redirect that created the order. */
   redirects: Map<string, number>
@@ -51,7 +51,7 @@ const isOwnOrder = (order: OrderView): boolean =>
         </span>
       </header>
       <OrderParts v-if="order !== activeOrder" :order="order" :names="names" />
-      <CallReporter :order="order" :anonymous="anonymous" />
+      <CallReporter v-if="order !== activeOrder" :order="order" :anonymous="anonymous" />
       <table v-if="deadlinesByOrder.get(order.order_id)?.length">
         <caption class="unseen">{{ t.deadlines }}</caption>
         <tbody>

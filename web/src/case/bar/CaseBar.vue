@@ -62,7 +62,7 @@ function onDone(name: string, receipt: unknown) {
 </script>
 
 <template>
-  <div ref="formArea" class="form-area" />
+  <div :ref="element => (formArea = element as HTMLElement)" class="form-area" />
   <BarForm v-if="openOffer" :key="step">
     <p v-if="step === 'classify' && lacksRedaction" class="fault" role="status">
       {{ confidentialWords.noRedaction }}
@@ -74,7 +74,7 @@ function onDone(name: string, receipt: unknown) {
     <slot>
       <StepButtons ref="stepButtons" v-bind="chosen" @open="step = $event" />
     </slot>
-    <div ref="buttonArea" class="button-area" />
+    <div :ref="element => (buttonArea = element as HTMLElement)" class="button-area" />
     <p v-if="idleMessage" class="soft idle">{{ idleMessage }}</p>
     <template v-if="menuOffers.length || $slots.menu" #end>
       <BarMenu>

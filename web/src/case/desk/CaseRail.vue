@@ -28,7 +28,7 @@ const placeLink = computed(() => {
   const { household, building, community } = view.value ?? {}
   const ownCommunity = account.value?.community
   if (!mayOpenHomes() || (ownCommunity && ownCommunity !== community)) return undefined
-  return household ? householdLink(household) : building ? buildingLink(building) : undefined
+  return household ? householdLink(household) : building ? buildingLink(building.code) : undefined
 })
 /** The category as it is defined today, unless its code has got another meaning. */
 const category = computed(() => {
@@ -57,7 +57,7 @@ const category = computed(() => {
   />
   <div class="part unprinted">
     <OrderParts v-if="activeOrder" :order="activeOrder" :names="names" />
-    <CallReporter v-if="order && mayRing(view)" :order="order" :anonymous="!!view?.anonymous" />
+    <CallReporter v-if="activeOrder && mayRing(view)" :order="activeOrder" :anonymous="!!view?.anonymous" />
     <details
       v-if="view?.state === 'answered' && view.waits_for === 'grid_worker' && hasRole('dispatcher')"
       class="fold"

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { CaseView, TimelineEntry } from '../../api/types'
 import { stepWordsOf } from '../../district/procedures/steps/words'
 import { stateName } from '../../district/procedures/words'
-import { formatDate, formatDateTime } from '../../time/format'
+import { formatAs, formatDateTime } from '../../time/format'
 import { words } from '../../words/words'
 import { stageEntries, awaitsDangerDecision } from '../course'
 import { t } from '../words'
@@ -18,6 +18,9 @@ const props = defineProps<{
   awaitsUser: boolean
   actorName: (entry: TimelineEntry) => string
 }>()
+
+/** A stage has no room for the year, which the timeline gives. */
+const DAY = { month: 'short', day: 'numeric' } as const
 
 const own = computed(() => stepWordsOf(props.view))
 /** The index of the stage in which a procedure's result is handed over or followed up. */
@@ -41,6 +44,8 @@ const latestEvent = computed(() => {
 const awaited = computed(() => {
   const { step, state } = props.view
   if (awaitsHandingOver.value) return HANDING_OVER
+  // A procedure's third stage is the work itself, and the next begins with its result.
+  if (own.value && step === HANDING_OVER) return step - 1
   return step && !['merged', 'refused', 'cancelled'].includes(state) ? step : -1
 })
 function toneOf(index: number) {
@@ -60,7 +65,7 @@ function toneOf(index: number) {
     >
       <strong>{{ (own?.stages ?? words.steps)[index] }}</strong>
       <template v-if="entry">
-        <time :datetime="entry.at" :title="formatDateTime(entry.at)">{{ formatDate(entry.at) }}</time>
+        <time :datetime="entry.at" :title="formatDateTime(entry.at)">{{ formatAs(entry.at, DAY) }}</time>
         <span>{{ actorName(entry) }}</span>
         <span v-if="latestEvent && index + 1 === view.step" class="latest">
           {{ own?.deeds[latestEvent.step] ?? t.deeds[latestEvent.step] }}

@@ -66,7 +66,7 @@ const hasChangedHands = computed(
   <PlanNotice v-if="subject.state === 'suspended'" :orders="orders" />
   <Proceeding
     v-if="view && hasProceeding"
-    :key="view.restriction!.procedure"
+    :key="view.restriction?.procedure ?? ''"
     :case-view="view"
     :order="order"
     @wording="ownWording = $event"
