@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { EndedWatch } from '../api/types'
+import { usesPart } from '../district/district'
 import { formatDateTime } from '../time/format'
 import { localized } from '../words/words'
 import { t } from './words'
@@ -18,7 +19,11 @@ defineProps<{ agreement: EndedWatch }>()
       <p>{{ agreement.ending ? t.endings[agreement.ending] : t.toResume }}</p>
       <p v-if="agreement.reason" class="soft">{{ agreement.reason }}</p>
     </div>
-    <a v-if="agreement.ending === 'withdrawn' || agreement.ending === 'by_staff'" class="button" href="/watches/new">
+    <a
+      v-if="usesPart('care') && (agreement.ending === 'withdrawn' || agreement.ending === 'by_staff')"
+      class="button"
+      href="/watches/new"
+    >
       {{ t.agreeAgain }}
     </a>
   </li>

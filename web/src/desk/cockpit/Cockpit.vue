@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { usesPart } from '../../district/district'
 import { Monitor } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import { readNames } from '../../district/names'
@@ -74,7 +75,7 @@ const busiest = computed(() => busiestCodes(overview.value?.communities ?? [], M
                 <template v-if="isFictional">· {{ t.invented }}</template>
               </p>
             </section>
-            <RankingTable :overview="overview" groups="communities" class="card half" />
+            <RankingTable v-if="usesPart('ranking')" :overview="overview" groups="communities" class="card half" />
             <RankingTable :overview="overview" groups="departments" class="card half" />
             <p class="soft whole">
               {{ t.ratesHow(formatShortDate(overview.since), formatShortDate(addDays(overview.until, -1))) }}

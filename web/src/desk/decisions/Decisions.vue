@@ -25,6 +25,7 @@ import Rows from '../Rows.vue'
 import '../../decisions/decisions.css'
 import type { Procedure } from './start/matter'
 import { voteKindLabel, voteStateLabel, t } from '../../decisions/words'
+import { usesPart } from '../../district/district'
 
 const Assembly = defineAsyncComponent(() => import('./assembly/Assembly.vue'))
 const Representatives = defineAsyncComponent(() => import('./assembly/Representatives.vue'))
@@ -217,7 +218,9 @@ async function openNewMatter(procedure: Procedure, id: string) {
           <button type="button" class="button" @click="choose(REPRESENTATIVES_KEY)">
             {{ assemblyWords.register }}
           </button>
-          <button type="button" class="button" @click="choose(NEW_ELECTION_KEY)">{{ t.electCommittee }}</button>
+          <button v-if="usesPart('votes')" type="button" class="button" @click="choose(NEW_ELECTION_KEY)">
+            {{ t.electCommittee }}
+          </button>
         </ActionMenu>
       </div>
       <WaitingHandover v-if="hasRole('committee')" />

@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent, type Component } from 'vue'
 import { refreshAll, useQuery } from '../../api/query'
 import { readNames } from '../../district/names'
+import { showsPart } from '../../district/openParts'
 import { useChoice } from '../../router/choice'
 import { hasRole } from '../../session/session'
 import PageLayout from '../../ui/layout/PageLayout.vue'
@@ -23,20 +24,22 @@ import { t } from './words'
 const Tasks = defineAsyncComponent(() => import('../tasks/Tasks.vue'))
 const Committees = defineAsyncComponent(() => import('./Committees.vue'))
 const PLANNERS = ['dispatcher', 'inspector', 'clerk', 'committee']
-const PARTS: Record<string, { component: Component; roles: string[] }> = {
+const PARTS: Record<string, { component: Component; roles: string[]; isShown?: () => boolean }> = {
   tasks: { component: Tasks, roles: [...PLANNERS, 'department'] },
   chart: { component: Chart, roles: [...PLANNERS, 'department'] },
   committees: { component: Committees, roles: PLANNERS },
   reorganisations: { component: Reorganisations, roles: PLANNERS },
-  funds: { component: Funds, roles: PLANNERS },
-  agreements: { component: Agreements, roles: ['clerk', 'committee'] },
-  party: { component: Party, roles: ['clerk', 'committee', 'department'] },
+  funds: { component: Funds, roles: PLANNERS, isShown: () => showsPart('funds') },
+  agreements: { component: Agreements, roles: ['clerk', 'committee'], isShown: () => showsPart('partners') },
+  party: {
+    component: Party,
+    roles: ['clerk', 'committee', 'department'],
+    isShown: () => !!standing?.value?.is_secretary && showsPart('partners'),
+  },
 }
 const standing = PARTS.party!.roles.some(hasRole) ? useQuery(() => '/party/standing').data : null
 const allowedParts = computed(() =>
-  Object.keys(PARTS).filter(
-    name => PARTS[name]!.roles.some(hasRole) && (name !== 'party' || standing?.value?.is_secretary),
-  ),
+  Object.keys(PARTS).filter(name => PARTS[name]!.roles.some(hasRole) && PARTS[name]!.isShown?.() !== false),
 )
 const rows = computed(() => allowedParts.value.map(key => ({ key, name: t.parts[key]!, hint: '' })))
 const defaultPart = hasRole('department') || hasRole('committee') ? 'tasks' : 'chart'

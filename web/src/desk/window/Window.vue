@@ -73,7 +73,9 @@ const channelOptions = computed(() =>
   ['counter', 'phone'].map(value => ({ value, label: valueWords.values.channel![value]! })),
 )
 const kindOptions = computed(() =>
-  toOptionList(t.kinds).filter(({ value }) => isClerk || !HOUSEHOLD_KINDS.includes(String(value))),
+  toOptionList(t.kinds)
+    .filter(({ value }) => isClerk || !HOUSEHOLD_KINDS.includes(String(value)))
+    .filter(({ value }) => value !== 'help' || usesPart('care')),
 )
 const isCase = computed(() => createsCase(values))
 const isReport = computed(() => isCase.value && values.kind === 'report')

@@ -4,6 +4,7 @@ import { RaiseTopicLimits } from '../../../api/lengths'
 import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { TopicView, VoteReceipt } from '../../../api/types'
+import { usesPart } from '../../../district/district'
 import AppForm from '../../../forms/AppForm.vue'
 import { useForm, FieldErrors } from '../../../forms/form'
 import FormField from '../../../forms/FormField.vue'
@@ -65,8 +66,11 @@ const circumstances = computed(() => {
   )
 })
 const suggestedProcedure = computed(() => circumstances.value && suggestProcedure(circumstances.value))
+const isOffered = (each: Procedure): boolean =>
+  (!props.topic || !['topic', 'hearing', 'election'].includes(each)) &&
+  (usesPart('votes') || !['vote', 'election'].includes(each))
 const procedureOptions = computed(() =>
-  PROCEDURES.filter(each => !props.topic || !['topic', 'hearing', 'election'].includes(each)).map(value => {
+  PROCEDURES.filter(isOffered).map(value => {
     const reason = circumstances.value && findObstacle(value, circumstances.value)
     return { value, isDisabled: !!reason, hint: reason ? t.obstacles[reason] : t.reasons[value] }
   }),
@@ -130,7 +134,7 @@ async function submit() {
         <TextField v-model="values.text" name="text" :label="t.text" v-bind="RaiseTopicLimits.text" rows="3" />
         <SelectField v-model="values.subject" name="subject" :label="t.subject" required>
           <option value="">{{ t.choose }}</option>
-          <option :value="ELECTION">{{ t.election }}</option>
+          <option v-if="usesPart('votes')" :value="ELECTION">{{ t.election }}</option>
           <option v-for="each in subjects?.items" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </SelectField>
         <SubjectWarning
