@@ -6,10 +6,12 @@ from contextlib import contextmanager
 
 from ops.cell import Cell
 from ops.errors import OperatorError
+from ops.program import run_module
 from ops.runtime.display import Display
-from ops.runtime.processes import STOP_STAGES
+from ops.runtime.processes import STOP_STAGES, build_environment
 from ops.runtime.startup import Startup
 from ops.runtime.supervision import Supervisor
+from ops.servers.servers import Servers
 
 
 @contextmanager
@@ -22,3 +24,10 @@ def run_cell(cell: Cell, display: Display) -> Iterator[None]:
         sys.exit(str(error))
     finally:
         Supervisor(cell).shut_down(STOP_STAGES)
+
+
+def add_residents(cell: Cell, display: Display, *, persons: int, in_community: int) -> None:
+    """Add invented residents to a running cell that has none of them yet. Raises: OperatorError."""
+    with display.stage(f"{persons:,} residents are written"):
+        settings = build_environment(cell, Servers(cell), "registry", mode=cell.mode)
+        run_module(("bench.register.seed", str(persons), str(in_community)), settings)

@@ -20,6 +20,7 @@ import sqlalchemy as sa
 from bench.generated.messages import build_agenda_item, iter_messages
 from bench.generated.orders import OrderRecords, build_order_records
 from bench.generated.reports import Reports
+from bench.generated.residents import Residents
 from bench.generated.timelines import CaseRecords, build_case_records
 from bench.lists.desks import DESKS, TABLE, FirstOpening, ListRequest, list_requests
 from bench.lists.search import Latency, summarise_latency
@@ -117,15 +118,19 @@ def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
     )
 
 
-def fill(url_of: Callable[[str], str], number: int, *, until: datetime) -> int:
+def fill(
+    url_of: Callable[[str], str], number: int, *, until: datetime, residents: Residents | None = None
+) -> int:
     """Write a district's cases up to a time, in batches; return how many of them have a work order.
 
-    `url_of` returns the URL of a service's database.
+    `url_of` returns the URL of a service's database. With `residents`, the cases name them and their homes.
     """
     data, random, orders = reference_data.read(), Random(number), 0
     limits = {each.code: str(each.limit) for each in data.categories}
     calendar = Calendar.of(data.years)
     reports = iter(Reports(number, data, until=until))
+    if residents is not None:
+        reports = (residents.name_in(case, random) for case in reports)
     with (
         _open_empty_database(url_of("intake"), "intake", _INTAKE) as intake,
         _open_empty_database(url_of("dispatch"), "dispatch", _DISPATCH) as dispatch,

@@ -4,53 +4,43 @@ import time
 from collections.abc import Iterator
 from itertools import cycle, islice
 
-from playwright.sync_api import Browser, Page, Request, ViewportSize
+from playwright.sync_api import Browser, Page, Request
 
 from bench.browser.chromium import open_window
-from bench.lists.desks import FirstOpening, ListRequest
+from bench.browser.drawing import WINDOW, time_openings
+from bench.lists.desks import TODO_ROWS, FirstOpening, ListRequest
 from bench.lists.search import Latency, summarise_latency
 from ops.errors import OperatorError
 
 ROUNDS = 50
-# The desks whose lists grow with the cases, by who works there.
+# The pages whose lists grow with the cases, by who works there, each with the selector of its rows.
 SCREENS = {
-    "dispatcher": ("triage", "approvals", "conference", "report", "cases"),
-    "officer-cgj": ("orders",),
-    "clerk-c01": ("visits",),
-    "archivist": ("archive",),
+    "dispatcher": {
+        "/desk#triage": TODO_ROWS,
+        "/desk#approvals": TODO_ROWS,
+        "/desk/conference": "main .list li",
+        "/cockpit/review": "main table td",
+        "/desk/cases": "main .results td",
+    },
+    "officer-cgj": {"/desk": TODO_ROWS, "/desk/orders": "main .queue li"},
+    "clerk-c01": {"/desk": TODO_ROWS},
+    "archivist": {"/desk": TODO_ROWS},
 }
-SEARCHES = {"dispatcher": "cases", "officer-cgj": "orders"}
+SEARCHERS = ("dispatcher", "officer-cgj")
 # The first cases that are found for one are never those of the other.
 WORDS = ("路灯", "垃圾")
 # Each letter brings other rows while the next one is typed.
 NUMBER, PAUSE_MS = "20260101" * 6, 150
-_WINDOW = ViewportSize(width=1440, height=900)
 # A desk has loaded once it has had no request under way for this long.
 _QUIET_S, _MAX_WAIT_S = 1.0, 120.0
 # The worker stores the phone's pages in the background. If it were blocked, the page would fetch them itself.
 _WITHOUT_WORKER = "navigator.serviceWorker.register = () => new Promise(() => {})"
 _LOADED = "performance.getEntriesByType('resource').map(each => each.toJSON())"
-_FIELD = "main input[type=search]"
-# Each of these waits for the frame in which other rows have been drawn.
-_OPEN = """address => new Promise(done => {
-  const rows = 'main :is(.queue li, .results td, .list li, .report td, p.aside)'
-  const before = document.querySelector('main')
-  const link = Object.assign(document.createElement('a'), { href: address })
-  document.body.append(link)
-  const began = performance.now()
-  link.click()
-  link.remove()
-  const look = () => {
-    const page = document.querySelector('main')
-    const isDrawn = page !== before && (address === '/me' ? page : document.querySelector(rows))
-    requestAnimationFrame(isDrawn ? () => done(performance.now() - began) : look)
-  }
-  look()
-})"""
-_SEARCH = """word => new Promise(done => {
-  const first = () => document.querySelector('main :is(.queue li, .results tbody tr)')?.textContent
+_FIELD = "[role=search] input"
+# Waits for the frame in which other results have been drawn.
+_SEARCH = """(field, word) => new Promise(done => {
+  const first = () => document.querySelector('[role=search] [role=option]')?.textContent
   const before = first()
-  const field = document.querySelector('main input[type=search]')
   const began = performance.now()
   field.value = word
   field.dispatchEvent(new Event('input'))
@@ -70,7 +60,7 @@ _WATCH_LETTERS = """field => {
 
 def open_first(browser: Browser, base: str, address: str, *, login: str) -> FirstOpening:
     """Open a desk with an empty cache, and return what it loads. Raises: OperatorError."""
-    with open_window(browser, base, login, viewport=_WINDOW) as page:
+    with open_window(browser, base, login, viewport=WINDOW) as page:
         page.add_init_script(_WITHOUT_WORKER)
         sent = _load_until_quiet(page, address)
         loaded = page.evaluate(_LOADED)
@@ -119,36 +109,24 @@ def _load_until_quiet(page: Page, address: str) -> list[Request]:
 
 
 def measure_rendering(browser: Browser, base: str) -> Iterator[Latency]:
-    """Open and search the busiest desks of a running cell repeatedly, and yield the latencies."""
-    for login in SCREENS:
-        with open_window(browser, base, login, viewport=_WINDOW) as page:
-            page.goto("/desk/cases")
-            page.locator("main").wait_for()
-            yield from (summarise_latency(kind, spent) for kind, spent in _measure_desks_of_user(page, login))
+    """Open the busiest pages of a running cell and search, repeatedly, and yield the latencies."""
+    for login, screens in SCREENS.items():
+        for address, rows in screens.items():
+            with open_window(browser, base, login, viewport=WINDOW) as page:
+                spent = time_openings(page, [address] * ROUNDS, rows)
+            yield summarise_latency(f"{login} opens {address}", spent)
+    for login in SEARCHERS:
+        with open_window(browser, base, login, viewport=WINDOW) as page:
+            yield from _measure_search(page, login)
 
 
-def _measure_desks_of_user(page: Page, login: str) -> Iterator[tuple[str, list[float]]]:
-    for screen in SCREENS[login]:
-        yield f"{login} opens {screen}", [_time_opening(page, screen) for _ in range(ROUNDS)]
-    if searched := SEARCHES.get(login):
-        _time_opening(page, searched)
-        words = islice(cycle(WORDS), ROUNDS)
-        yield f"{login} searches in {searched}", [_time_script(page, _SEARCH, word) for word in words]
-        yield f"{login} types a letter in {searched}", _time_keystrokes(page)
-
-
-def _time_opening(page: Page, screen: str) -> float:
-    _time_script(page, _OPEN, "/me")
-    return _time_script(page, _OPEN, f"/desk/{screen}")
-
-
-def _time_keystrokes(page: Page) -> list[float]:
+def _measure_search(page: Page, login: str) -> Iterator[Latency]:
+    page.goto("/desk")
+    page.locator(TODO_ROWS).first.wait_for()
+    page.keyboard.press("/")
     field = page.locator(_FIELD)
+    spent_ms = [field.evaluate(_SEARCH, word) for word in islice(cycle(WORDS), ROUNDS)]
+    yield summarise_latency(f"{login} searches", [ms / 1000 for ms in spent_ms])
     field.evaluate(_WATCH_LETTERS)
     field.press_sequentially(NUMBER, delay=PAUSE_MS)
-    return [ms / 1000 for ms in page.evaluate("letters")]
-
-
-def _time_script(page: Page, script: str, about: str) -> float:
-    """Run a script in the page, and return how many seconds it waited."""
-    return float(page.evaluate(script, about)) / 1000
+    yield summarise_latency(f"{login} types a letter", [ms / 1000 for ms in page.evaluate("letters")])

@@ -9,57 +9,55 @@ import msgspec
 from services.registry.demo import CLERK, COMMITTEE, OPERATOR
 
 TABLE = "/cases/table"
+TODO_ROWS = "main [data-todo]"
 # The addresses of `web/src/desk/desks.ts`, by who works there. A browser finds out what each one asks for.
 DESKS = {
     "dispatcher": (
-        *("/desk", "/desk#approval", "/desk/conference", "/desk/cases", "/desk/supervision"),
-        *("/desk/announcements", "/desk/elections", "/desk/incidents", "/desk/automatic"),
-        *("/desk/danger-rules", "/desk/duty-list", "/desk/organisation", "/desk/grids", "/people"),
-        *("/cockpit", "/cockpit/review", "/cockpit/recurring", "/cockpit/wall"),
+        *("/desk", "/desk#triage", "/desk#approvals", "/desk#urging", "/desk/conference", "/desk/cases"),
+        *("/desk/supervision", "/desk/announcements", "/desk/elections", "/desk/incidents"),
+        *("/desk/automatic", "/desk/danger-rules", "/desk/duty-list", "/desk/organisation", "/desk/grids"),
+        *("/people", "/cockpit", "/cockpit/review", "/cockpit/recurring", "/cockpit/wall"),
     ),
     "inspector": (
-        *("/cockpit", "/desk#visit", "/desk/conference", "/desk/supervision", "/desk/community"),
+        *("/cockpit", "/desk", "/desk/conference", "/desk/supervision", "/desk/community"),
         *("/desk/phones", "/desk/phones#shared", "/desk/sign-ins", "/desk/cases"),
         *(f"/desk/organisation#{tab}" for tab in ("tasks", "committees", "reorganisations", "funds")),
     ),
-    "officer-cgj": ("/desk/orders", "/desk/organisation", "/desk/cases"),
-    "worker-c02-g03": ("/desk#check", "/desk/cases"),
+    "officer-cgj": ("/desk", "/desk/orders", "/desk/organisation", "/desk/cases"),
+    "worker-c02-g03": ("/desk", "/desk/cases"),
     CLERK: (
-        *("/desk#visit", "/desk/window", "/desk/applications", "/desk/orders", "/desk/hearings"),
-        *(
-            "/desk/papers",
-            "/desk/imports",
-            "/desk/canvasses",
-            "/desk#register_update",
-            "/desk/cases",
-            "/people",
-        ),
+        *("/desk", "/desk/window", "/desk/applications", "/desk/orders", "/desk/hearings", "/desk/papers"),
+        *("/desk/imports", "/desk/canvasses", "/desk/cases", "/people", "/people#lists"),
     ),
     COMMITTEE: (
-        *("/desk/decisions", "/desk/courtyard", "/desk/conference", "/desk/community"),
+        *("/desk", "/desk/decisions", "/desk/courtyard", "/desk/conference", "/desk/community"),
         *("/desk/organisation", "/desk/organisation#agreements", "/desk/organisation#party"),
-        *("/desk/community#notices", "/desk/community#report", "/desk/recurring"),
+        *("/desk/public-reports", "/cockpit/recurring"),
     ),
-    "hotline": ("/desk/window", "/desk/tickets", "/desk/search", "/desk/questions"),
-    "archivist": ("/desk#archive",),
-    OPERATOR: ("/accounts", "/desk/operations", "/reference", "/desk/setup", "/desk/history"),
+    "hotline": ("/desk", "/desk/window", "/desk/tickets"),
+    "archivist": ("/desk",),
+    OPERATOR: (
+        *("/desk", "/accounts", "/desk/operations", "/reference", "/desk/buildings", "/desk/setup"),
+        "/desk/history",
+    ),
 }
-# These only lead to another desk, or project one hearing.
-WITHOUT_LIST = ("/desk/report", "/desk/calls", "/desk/handed", "/desk/floor")
+# A form of the phone, and the projection of one hearing.
+WITHOUT_LIST = ("/report", "/desk/floor")
 # What people ask for after a desk has opened.
 _LATER = {
-    "dispatcher": ("/desks/triage", "/desks/triage?order=due&limit=100", "/cases"),
+    "dispatcher": ("/desks/todos?limit=100", "/desks/triage?order=due&limit=100", "/cases"),
     "officer-cgj": ("/department/orders?state=offered", "/department/orders?order=due"),
     "worker-c02-g03": ("/messages",),
 }
-_SEARCHES = ("路灯", "乱停车", "工地噪音", "桥头街的井盖坏了")
-# Views of the table of cases; words are searched in the browser too.
+SEARCHED_WORDS = ("路灯", "乱停车", "工地噪音", "桥头街的井盖坏了")
+_SEARCHERS = ("dispatcher", "officer-cgj", "hotline")
+# Views of the table of cases.
 _VIEWS: dict[str, tuple[dict[str, Any], ...]] = {
     "dispatcher": (
         *({"sort": column} for column in ("due", "department", "place", "category", "step")),
         {"due": "late", "sort": "due"},
         {"community": "c01", "sort": "category"},
-        *({"q": words, "related": True} for words in _SEARCHES),
+        *({"q": words, "related": True} for words in SEARCHED_WORDS),
         {"offset": 5_000},
     ),
     "officer-cgj": ({"q": "路灯不亮", "related": True},),
@@ -95,4 +93,11 @@ def list_requests(openings: Iterable[FirstOpening]) -> list[ListRequest]:
         for login, of_user in _VIEWS.items()
         for view in of_user
     ]
-    return sorted({*first, *later, *views}, key=lambda each: (each.login, each.path, each.body or ""))
+    searches = [
+        ListRequest(login=login, path="/search", body=json.dumps({"q": words}, ensure_ascii=False))
+        for login in _SEARCHERS
+        for words in SEARCHED_WORDS
+    ]
+    return sorted(
+        {*first, *later, *views, *searches}, key=lambda each: (each.login, each.path, each.body or "")
+    )

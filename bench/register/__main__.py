@@ -11,17 +11,14 @@ import openpyxl
 from playwright.sync_api import sync_playwright
 
 from bench.browser.chromium import find_chromium
-from bench.cells import run_cell
+from bench.cells import add_residents, run_cell
+from bench.generated.residents import COMMUNITY, IN_COMMUNITY, PERSONS
 from bench.lists.search import Latency, summarise_latency
-from bench.register.seed import COMMUNITY
 from demo.http_client import Client
 from ops.cell import REPOSITORY, Cell
 from ops.ports import LOOPBACK
-from ops.program import run_module
 from ops.runtime.display import Display
-from ops.runtime.processes import build_environment
 from ops.runtime.startup import delete_data
-from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
 
 FOLDER = REPOSITORY / "var" / "bench-register"
@@ -38,8 +35,10 @@ _FILTERS: dict[str, dict[str, Any]] = {
 
 
 @click.command()
-@click.option("--persons", default=200_000, show_default=True, help="In the district.")
-@click.option("--in-community", default=10_000, show_default=True, help="In the community that is measured.")
+@click.option("--persons", default=PERSONS, show_default=True, help="In the district.")
+@click.option(
+    "--in-community", default=IN_COMMUNITY, show_default=True, help="In the community that is measured."
+)
 @click.option("--rounds", default=60, show_default=True, help="Requests for each filter.")
 def main(persons: int, in_community: int, rounds: int) -> None:
     """Exit with 1 unless every filter answers within 300 ms at p95 and the export takes at most 10 s."""
@@ -48,9 +47,7 @@ def main(persons: int, in_community: int, rounds: int) -> None:
     cell = Cell(FOLDER)
     try:
         with run_cell(cell, display):
-            with display.stage(f"Adding {persons:,} residents"):
-                settings = build_environment(cell, Servers(cell), "registry", mode=cell.mode)
-                run_module(("bench.register.seed", str(persons), str(in_community)), settings)
+            add_residents(cell, display, persons=persons, in_community=in_community)
             with display.stage("Filtering"), closing(Client(LOOPBACK, cell.ports["gateway"])) as client:
                 client.token = client.post("/api/v1/sessions", _CLERK)["token"]
                 filters = [_time_filter(client, name, rounds) for name in _FILTERS]
@@ -79,7 +76,7 @@ def _time_export(chromium: str, base: str) -> tuple[int, float]:
     with sync_playwright() as playwright, playwright.chromium.launch(executable_path=chromium) as browser:
         page = browser.new_page(locale="zh-CN", base_url=base, service_workers="block")
         page.request.post("/api/v1/sessions", data=_CLERK)
-        page.goto("/people")
+        page.goto("/people#lists")
         page.get_by_role("button", name="选择列或粘贴表头").click()
         page.get_by_label("粘贴部门表格的表头").fill(_HEADINGS)
         page.get_by_role("button", name="完成").click()

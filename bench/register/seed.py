@@ -1,70 +1,57 @@
 """Copies invented residents straight into registry's tables; it runs with registry's environment."""
 
 import sys
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from datetime import date, timedelta
 from itertools import chain
 from random import Random
 from typing import Any
-from uuid import UUID, uuid4
 
 import psycopg
 from psycopg import sql
 
+from bench.generated.residents import Home, Residents, derive_person_id, make_name, make_phone
 from chassis.config import Settings
 from contracts.registry.views.facts import Hukou, PersonFacts, Sex
+from services.registry.places import reference_data
 from services.registry.residents.people.id_number import compute_check_digit
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.sealed import encrypt_person
 from services.registry.residents.people.settings import get_person_settings
 
-# The demo has no residents there.
-COMMUNITY = "c01"
-_IN_A_BUILDING, _IN_A_DOORWAY, _IN_A_FLAT = 100, 20, 2
-_SINCE, _FIRST_BIRTHDAY, _DAYS = date(2024, 1, 1), date(1935, 1, 1), 32_003
-_GRIDS = "SELECT code FROM place WHERE tier = 'grid' AND (parent = %s) = %s ORDER BY code"
+_SINCE, _FIRST_BIRTHDAY, _DAYS = date(2018, 1, 1), date(1935, 1, 1), 32_003
+_TIERS = ("building", "doorway", "household")
 
 Row = dict[str, Any]
 
 
 def seed(connection: psycopg.Connection, *, persons: int, in_community: int) -> None:
     """Add residents, two in each flat: some in the measured community, the rest in all others."""
-    own, others = (
-        [row[0] for row in connection.execute(_GRIDS, (COMMUNITY, each))] for each in (True, False)
-    )
-    places: dict[str, Row] = {}
-    homes = [_add_home(number, own if number < in_community else others, places) for number in range(persons)]
+    homes = Residents(reference_data.read(), persons=persons, in_community=in_community).homes
     # Scatters the community's rows over the tables, as years of changes would.
-    Random(0).shuffle(homes)
-    ids = [uuid4() for _ in homes]
+    numbers = Random(0).sample(range(persons), persons)
+    places = {row["code"]: row for home in dict.fromkeys(homes) for row in _iter_place_rows(home)}
     _copy(connection, "place", iter(places.values()))
-    _copy(connection, "person", _iter_person_rows(ids))
+    _copy(connection, "person", _iter_person_rows(numbers))
+    usual = {"relation": "other", "valid_from": _SINCE}
     residences = (
-        {"person_id": person_id, "household": home, "relation": "other", "valid_from": _SINCE}
-        for person_id, home in zip(ids, homes, strict=True)
+        {"person_id": derive_person_id(each), "household": homes[each].household.code, **usual}
+        for each in numbers
     )
     _copy(connection, "residence", residences)
 
 
-def _add_home(number: int, grids: Sequence[str], places: dict[str, Row]) -> str:
-    building, in_building = divmod(number, _IN_A_BUILDING)
-    doorway, in_doorway = divmod(in_building, _IN_A_DOORWAY)
-    door = f"{in_doorway // _IN_A_FLAT + 1}01"
-    code, name = grids[building % len(grids)], "示例花园"
-    for tier, suffix, words in (
-        ("building", f"b{building}", f"{building + 1}号楼"),
-        ("doorway", f"d{doorway + 1}", f"{doorway + 1}单元"),
-        ("household", f"h{door}", door),
-    ):
-        parent, code, name = code, f"{code}-{suffix}", name + words
+def _iter_place_rows(home: Home) -> Iterator[Row]:
+    parent = home.grid
+    for tier, (code, name) in zip(_TIERS, (home.building, home.doorway, home.household), strict=True):
         named = {"code": code, "tier": tier, "parent": parent, "name_zh": name, "name_en": name}
-        places[code] = {**named, "fictional": True, "valid_from": _SINCE, "emitted": int(tier == "building")}
-    return code
+        yield {**named, "fictional": True, "valid_from": _SINCE, "emitted": int(tier == "building")}
+        parent = code
 
 
-def _iter_person_rows(ids: Iterable[UUID]) -> Iterator[Row]:
+def _iter_person_rows(numbers: Iterable[int]) -> Iterator[Row]:
     vault = get_person_settings().vault
-    for number, person_id in enumerate(ids):
+    for number in numbers:
         born = _FIRST_BIRTHDAY + timedelta(days=number * 101 % _DAYS)
         digits = f"999700{born:%Y%m%d}{number // _DAYS:03d}"
         facts = PersonFacts(
@@ -74,11 +61,11 @@ def _iter_person_rows(ids: Iterable[UUID]) -> Iterator[Row]:
             has_disability=number % 43 == 0,
         )
         person = Person(
-            person_id=person_id,
-            name=f"王{chr(0x4E00 + number % 5_000)}{chr(0x4E00 + number % 4_999)}",
+            person_id=derive_person_id(number),
+            name=make_name(number),
             birthday=born,
             id_number=digits + compute_check_digit(digits),
-            phone=f"1209{number:07d}",
+            phone=make_phone(number),
             address=f"示例路{number}号",
             facts=facts,
         )
