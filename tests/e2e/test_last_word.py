@@ -38,7 +38,7 @@ def test_a_resident_and_a_caller_say_whether_it_is_fixed(district, browser, sit_
 
     with handset(browser, district.base) as phone:
         page = phone.sign_in(RESIDENT, f"/cases/{hers}")
-        card = page.get_by_role("region", name="处理结果")
+        card = page.get_by_role("region", name="处置结果")
         expect(card).to_contain_text(RESULT)
         card.locator("label:has([value=not_fixed])").click()
         card.get_by_label("现在是什么情况").fill(STILL)

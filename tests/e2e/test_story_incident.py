@@ -124,7 +124,7 @@ def test_150_reports_become_one_order_and_three_cold_homes_get_their_own(
 
     made(night.company, f"/department/orders/{order_id}/completion", trail.result(COMPANY))
     centre.press("结束事件")
-    centre.fill("处理结果", RESULT)
+    centre.fill("处置结果", RESULT)
     centre.submit("结束并逐户询问")
     assert centre.actions <= MOST_ACTIONS
 

@@ -224,7 +224,7 @@ const zh = {
   objectHow: '您写的话，核查的人会看到。',
   checkHow: '请到现场拍一张照片。',
   openMap: '在地图中打开',
-  completeAsk: '处理结果',
+  completeAsk: '处置结果',
   completeHow: '做了什么，结果怎样。',
   contacted: '与上报人的联系（没有电话的，选“消息”）',
   needsWords: '请写几个字。',

@@ -3,12 +3,12 @@ import { bilingual } from '../../words/words'
 const zh = {
   update: '发布进展',
   end: '结束事件',
-  correct: '更正处理结果',
+  correct: '更正处置结果',
   text: '告诉居民的话',
   textHint: '所有人都能看到，请不要写个人信息。时间请填在下一栏。',
   estimate: '预计恢复时间',
   estimateHint: '还不确定可以不填。时间有变会通知居民；工单的办理时限不变。',
-  result: '处理结果',
+  result: '处置结果',
   resultHint: '所有人都能看到。结束后会逐户询问是否恢复，没恢复的单独派单。',
   textStays: (text: string) => `只改时间的，沿用上一条：“${text}”`,
   rollCallLeft: (unreached: number, inNeed: number) =>
@@ -16,7 +16,7 @@ const zh = {
   noRollCall: '还没有发起重点人员排查。',
   rollCallUnknown: '暂时读不到重点人员排查情况。',
   stillCutOff:
-    '还有楼栋没恢复？请在处理结果里写明，结束后由调度员点“登记事件或计划检修”，为这些楼栋另行登记。结束的事件不能重开。',
+    '还有楼栋没恢复？请在处置结果里写明，结束后由调度员点“登记事件或计划检修”，为这些楼栋另行登记。结束的事件不能重开。',
   post: '发布',
   endAndAsk: '结束并逐户询问',
   completed: '工单已办结。请结束事件，逐户确认是否恢复。',

@@ -1,7 +1,7 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
-  title: '处理结果',
+  title: '处置结果',
   doneBy: (department: string, category: string, at: string): string => `“${category}”已由${department}处理（${at}）。`,
   done: (at: string): string => `这件事已处理（${at}）。`,
   ask: '您那里解决了吗？',

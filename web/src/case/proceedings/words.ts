@@ -34,7 +34,7 @@ const zh = {
   needsPapers: '待补材料',
   approved: '已批准',
   mediatedAgain: '协议未履行，再次调解',
-  awaitsFollowUp: (finding: string): string => `${finding}，等待回访`,
+  awaitsFollowUp: (finding: string): string => `${finding}，待回访`,
   retry: '重试',
   withoutAgreement: { holds: '已告知其他解决途径', fails: '需要再调解' },
   findings: {

@@ -119,7 +119,7 @@ const zh = {
   answers: { adopted: '采纳', partly: '部分采纳', no: '不采纳' },
   unanswered: '还没有答复',
   report: '听证报告',
-  outcome: '处理结果',
+  outcome: '办理结果',
 }
 
 const en: typeof zh = {

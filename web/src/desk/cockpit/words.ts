@@ -91,7 +91,8 @@ const en: typeof zh = {
   steps: 'The six steps now',
   step: n => ['Report', 'Classify', 'Handle', 'Answer', 'Close', 'Archive'][n - 1] ?? '',
   stepIs: n =>
-    ['to sort or clarify', 'to be signed', 'being handled', 'to be checked', 'to be archived', 'archived'][n - 1] ?? '',
+    ['to classify or clarify', 'to be signed', 'in progress', 'to be checked', 'to be archived', 'archived'][n - 1] ??
+    '',
   dot: n => (n === 1 ? 'One dot is one case; red is overdue' : `One dot is ${n} cases; red is overdue`),
   reached: n => `${n} in all`,
   late: 'Overdue',

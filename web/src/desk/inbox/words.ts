@@ -74,7 +74,7 @@ const zh = {
     operations: '运行',
   },
   kinds: {
-    triage: { name: '分类', what: '新的上报等待分类。', action: '打开案件' },
+    triage: { name: '分类', what: '新的上报，还没有分类。', action: '打开案件' },
     danger: { name: '险情', what: '请确认是否有人有生命危险。', action: '打开案件' },
     unheard: { name: '语音待听', what: '请听录音，写下要点。', action: '打开案件' },
     question: { name: '待补充', what: '已请上报人补充，还没有收到。', action: '打开案件' },

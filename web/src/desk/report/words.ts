@@ -79,7 +79,7 @@ const zh = {
   longestOf: (shown: number, all: string): string => `显示${shown}件，共${all}件`,
   nothingLate: '没有超期的工单。',
   longestHow: '只计超过办结期限的工单。调度员看到的超期数还包括超期未签收的。',
-  lateElsewhere: (n: number): string => `另有${n}件超期案件不在部门手中，正等待分类、核查等环节。`,
+  lateElsewhere: (n: number): string => `另有${n}件超期案件不在部门手中，还在分类、核查等环节。`,
   exportInBrowser: '要导出或打印，请在浏览器中打开本页。',
   export: '导出 Excel',
   district: '全区',

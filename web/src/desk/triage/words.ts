@@ -19,7 +19,7 @@ const zh = {
   ask: '请上报人补充',
   refuse: '不予受理',
   split: '拆为两件',
-  isSplit: '已拆为两件，第二件在列表中等待分类',
+  isSplit: '已拆为两件，第二件在列表中，待分类',
 
   // Cases that may be the same
   similar: '可能是同一件事',

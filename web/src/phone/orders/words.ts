@@ -2,7 +2,7 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   arrived: '办理结果已送达',
-  check: '等待核查',
+  check: '待核查',
   lead: '接下来由主办部门办结',
 }
 
