@@ -154,7 +154,6 @@ const zh = {
     door_number: '确认后改用新门牌号，其他登记不变。',
   },
   due: (time: string): string => `服务中心应在${time}前处理`,
-  waiting: (count: number): string => `${count}条待确认`,
 }
 
 const en: typeof zh = {
@@ -313,7 +312,6 @@ const en: typeof zh = {
     door_number: 'The door gets its right number. Everything else stays.',
   },
   due: time => `The service centre decides by ${time}`,
-  waiting: count => `${count} waiting`,
 }
 
 export const t = bilingual(zh, en)

@@ -8,7 +8,7 @@ import type { OrderView } from '../../api/types'
 import BarForm from '../../case/bar/BarForm.vue'
 import { nameOfCode } from '../../district/names'
 import { ActionForm } from '../../steps/lazyForm'
-import { stepLabel } from '../../steps/offered'
+import { t as stepWords } from '../../steps/words'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
@@ -117,7 +117,7 @@ useKeys([
       <KeyCap of="r" />
     </button>
     <button v-else-if="may('recall')" type="button" class="button" @click="redirect">
-      {{ stepLabel(order, 'recall') }}
+      {{ stepWords.steps.recall }}
       <KeyCap of="r" />
     </button>
     <ErrorMessage :error="sending.error" />

@@ -6,7 +6,7 @@ import type { DepartmentOrder, OrderReceipt, Todo } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import { printPage } from '../../print/print'
 import PrintButton from '../../print/PrintButton.vue'
-import { stepLabel } from '../../steps/offered'
+import { t as stepWords } from '../../steps/words'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import CasePane from '../queue/CasePane.vue'
@@ -37,7 +37,7 @@ useKeys([{ keys: ['p'], name: () => t.print, handler: printPage }])
       <template v-if="allows(order!, 'sign')">
         <SignButton :ids="[order!.order_id]" @signed="refreshAll" />
         <button v-if="allows(order!, 'return')" type="button" class="button" @click="step = 'return'">
-          {{ stepLabel(order!, 'return') }}
+          {{ stepWords.steps.return }}
         </button>
       </template>
     </template>
