@@ -10,10 +10,7 @@ const zh = {
   next: '下一件',
   previous: '上一件',
   pickIt: '选择或取消选择',
-  place: '地点',
-  reported: '上报',
   category: '类别',
-  openCase: '打开案件',
 }
 
 const en: typeof zh = {
@@ -26,10 +23,7 @@ const en: typeof zh = {
   next: 'Next',
   previous: 'Previous',
   pickIt: 'Select or unselect',
-  place: 'Place',
-  reported: 'Reported',
   category: 'Category',
-  openCase: 'Open the case',
 }
 
 /** The texts that the lists of all desks share. */
