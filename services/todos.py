@@ -1,6 +1,5 @@
 """Answers a service's part of the list of to-dos 待办 from the declarations of its features."""
 
-from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from functools import lru_cache
 from importlib import import_module
@@ -8,12 +7,11 @@ from typing import Any, NamedTuple
 
 import msgspec
 import sqlalchemy as sa
-from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TIMESTAMP, distinct_on
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.data.sql import Expression, Query, equals_any, fetch_values, inline
+from chassis.data.sql import Expression, Query, equals_any, inline
 from chassis.features import ListedTodos, SelectedTodos
 from chassis.local_time import SHANGHAI, get_day_start
 from chassis.principal import Principal
@@ -41,9 +39,9 @@ _CACHED_CALLERS = 512
 
 
 class _Statements(NamedTuple):
-    """The queries for one caller's counts and pages."""
+    """One caller's queries. Each returns the groups and the rows as JSON; `counts` has no rows."""
 
-    groups: Query
+    counts: Query
     page: Query
 
 
@@ -92,22 +90,19 @@ def list_todos(database: Database, principal: Principal, query: ListTodos) -> To
     statements = _build_statements(
         query.service, principal.subject, principal.roles, tuple(principal.scope.items())
     )
-    with database.snapshot() as connection:
+    listed = [each for each in declared if isinstance(each, ListedTodos)]
+    with database.reading() as connection:
         now = cell_now(connection)
-        listed = [each for each in declared if isinstance(each, ListedTodos)]
         found = [todo for each in listed for todo in each.find(connection, principal, now)]
-        params = {"now": now, "listed": msgspec.to_builtins(found), "with_keys": query.with_keys}
-        groups = fetch_values(connection, TodoGroup, statements.groups, params)
-        kinds = [each.kind for each in groups if not query.kinds or each.kind in query.kinds]
-        if not (kinds and query.limit):
-            return TodoPart(groups=tuple(groups))
-        params |= {"kinds": kinds, "limit": query.limit + 1, **_to_params(query.after)}
-        items = _read_page(connection, statements.page, params)
+        params = {"now": now, "listed": msgspec.to_builtins(found), **_to_params(query)}
+        groups, rows = connection.execute(statements.page if query.limit else statements.counts, params).one()
+    items = [_drop_own_kind(each) for each in msgspec.convert(rows or (), list[Todo])]
     shown = items[: query.limit]
     for each in listed:
         if each.log_access and (ids := [todo.subject_id for todo in shown if todo.kind in each.kinds]):
             each.log_access(database, principal, ids)
-    return TodoPart(groups=tuple(groups), items=tuple(shown), more=len(items) > query.limit)
+    counted = msgspec.convert(groups or (), tuple[TodoGroup, ...])
+    return TodoPart(groups=counted, items=tuple(shown), more=len(items) > query.limit)
 
 
 def list_declared(service: str) -> list[SelectedTodos | ListedTodos]:
@@ -116,18 +111,19 @@ def list_declared(service: str) -> list[SelectedTodos | ListedTodos]:
     return [each for feature in features for each in feature.todos]
 
 
-def _read_page(connection: Connection, page: Query, params: dict[str, Any]) -> list[Todo]:
-    found = fetch_values(connection, Todo, page, params)
-    return [msgspec.structs.replace(each, also=_list_others(each.also, each.kind)) for each in found]
+def _drop_own_kind(todo: Todo) -> Todo:
+    others = (each for each in dict.fromkeys(todo.also) if each is not todo.kind)
+    return msgspec.structs.replace(todo, also=tuple(others))
 
 
-def _list_others(kinds: Sequence[TodoKind], own: TodoKind) -> tuple[TodoKind, ...]:
-    return tuple(each for each in dict.fromkeys(kinds) if each is not own)
-
-
-def _to_params(after: TodoPosition | None) -> dict[str, Any]:
-    position = dict.fromkeys(TodoPosition._fields) if after is None else after._asdict()
-    return {f"after_{name}": value for name, value in position.items()}
+def _to_params(query: ListTodos) -> dict[str, Any]:
+    after = dict.fromkeys(TodoPosition._fields) if query.after is None else query.after._asdict()
+    return {
+        "with_keys": query.with_keys,
+        "kinds": list(query.kinds or TodoKind),
+        "limit": query.limit + 1,
+        **{f"after_{name}": value for name, value in after.items()},
+    }
 
 
 @lru_cache(_CACHED_CALLERS)
@@ -139,7 +135,17 @@ def _build_statements(
     selected = (each for each in list_declared(service) if isinstance(each, SelectedTodos))
     queries = [query for each in selected if principal.has(*each.roles) for query in each.select(principal)]
     found = sa.union_all(_select_listed(), *queries).subquery("found")
-    return _Statements(_select_groups(found), _select_page(found))
+    also = sa.func.array_agg(found.c.kind).over(
+        partition_by=found.c.key.collate("C"), order_by=_get_precedence(found), rows=(None, None)
+    )
+    keys, whole = (
+        _select_each_once(found, found.c.key, found.c.kind),
+        _select_each_once(found, *found.c, also.label("also")),
+    )
+    return _Statements(
+        counts=sa.select(_select_groups(keys), sa.null()),
+        page=sa.select(_select_groups(whole), _select_page(whole)),
+    )
 
 
 def _select_listed() -> Query:
@@ -155,31 +161,23 @@ def _get_precedence(found: sa.Subquery) -> Expression:
     return sa.func.array_position(kinds, found.c.kind)
 
 
-def _select_each_once(found: sa.Subquery, *columns: Expression) -> sa.Subquery:
+def _select_each_once(found: sa.Subquery, *columns: Expression) -> sa.CTE:
     """Select each matter under its first kind, with its earliest due time in that kind."""
     key, late = found.c.key.collate("C"), (found.c.due_at < NOW).is_(sa.true())
     query = sa.select(*columns, late.label("late")).ext(distinct_on(key))
-    return query.order_by(key, _get_precedence(found), found.c.due_at, found.c.since).subquery("once")
+    return query.order_by(key, _get_precedence(found), found.c.due_at, found.c.since).cte("once")
 
 
-def _select_groups(found: sa.Subquery) -> Query:
-    once = _select_each_once(found, found.c.key, found.c.kind).c
-    keys = sa.func.array_agg(once.key).filter(sa.bindparam("with_keys", type_=sa.Boolean))
-    return sa.select(
-        once.kind,
-        once.late,
-        sa.func.count().label("size"),
-        sa.func.coalesce(keys, inline("{}")).label("keys"),
-    ).group_by(once.kind, once.late)
-
-
-def _select_page(found: sa.Subquery) -> Query:
-    also = sa.func.array_agg(found.c.kind).over(
-        partition_by=found.c.key.collate("C"), order_by=_get_precedence(found), rows=(None, None)
+def _select_groups(once: sa.CTE) -> Expression:
+    keys = sa.func.array_agg(once.c.key).filter(sa.bindparam("with_keys", type_=sa.Boolean))
+    columns = (sa.func.count().label("size"), sa.func.coalesce(keys, inline("{}")).label("keys"))
+    groups = (
+        sa.select(once.c.kind, once.c.late, *columns).group_by(once.c.kind, once.c.late).subquery("counted")
     )
-    once = _select_each_once(found, *found.c, also.label("also"))
-    rank = build_rank(danger=once.c.danger, possible=~once.c.certain, denied=once.c.danger_denied)
-    order = (rank, sa.func.coalesce(once.c.due_at, _NEVER), once.c.since, once.c.key.collate("C"))
+    return sa.select(sa.func.json_agg(groups.table_valued())).scalar_subquery()
+
+
+def _select_page(once: sa.CTE) -> Expression:
     after_key = sa.bindparam("after_key", type_=sa.Text)
     after = sa.tuple_(
         sa.bindparam("after_rank", type_=sa.Integer),
@@ -187,10 +185,20 @@ def _select_page(found: sa.Subquery) -> Query:
         sa.bindparam("after_since", type_=_TIME),
         after_key,
     )
-    return (
+    page = (
         sa.select(once)
         .where(equals_any(once.c.kind, "kinds"))
-        .where(sa.or_(sa.cast(after_key, sa.Text).is_(None), sa.tuple_(*order) > after))
-        .order_by(*order)
+        .where(sa.or_(sa.cast(after_key, sa.Text).is_(None), sa.tuple_(*_list_sort_keys(once)) > after))
+        .order_by(*_list_sort_keys(once))
         .limit(sa.bindparam("limit", type_=sa.Integer))
+        .subquery("page")
     )
+    return sa.select(
+        sa.func.json_agg(page.table_valued()).aggregate_order_by(*_list_sort_keys(page))
+    ).scalar_subquery()
+
+
+def _list_sort_keys(todos: sa.FromClause) -> tuple[Expression, ...]:
+    """Return the columns of `TodoPosition`."""
+    rank = build_rank(danger=todos.c.danger, possible=~todos.c.certain, denied=todos.c.danger_denied)
+    return rank, sa.func.coalesce(todos.c.due_at, _NEVER), todos.c.since, todos.c.key.collate("C")

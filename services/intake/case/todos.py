@@ -31,6 +31,13 @@ from services.todos import select_todos
 c = cases.c
 # A danger that has been dealt with is no more urgent than other work.
 _IS_DANGER = sa.and_(c.danger, is_one_of(c.state, UNRESOLVED))
+_KIND_OF_STATE = {
+    State.REPORTED: TodoKind.TRIAGE,
+    State.AWAITING_REPORTER: TodoKind.QUESTION,
+    # While its order is returned or recalled. Intake keeps the time limit, and the gateway adds the order.
+    State.CLASSIFIED: TodoKind.REDIRECT,
+    State.AWAITING_CONFERENCE: TodoKind.CONFERENCE,
+}
 _FOLLOW_UP = sa.case((c.state == inline(State.CHECKED), inline(TodoKind.VISIT)), else_=inline(TodoKind.CHECK))
 _REDACTION = sa.case((IS_CONFIDENTIAL, inline(TodoKind.REDACTION)), else_=inline(TodoKind.RELEASE))
 
@@ -59,17 +66,19 @@ def _select_for_dispatcher(principal: Principal) -> Iterator[Query]:
     def select(kind: TodoKind | Expression, filters: Filters, **columns: Expression) -> Query:
         return select_cases(kind, build_listing(get_visibility(principal), filters), **columns)
 
-    desks = list_desks(principal)
-    yield select_cases(TodoKind.TRIAGE, desks[Desk.TRIAGE], since=c.reported_at)
-    yield select_cases(TodoKind.CONFERENCE, desks[Desk.CONFERENCE])
+    # One scan of the open cases finds all that wait in one of these states.
+    kind = sa.case(*((c.state == inline(state), inline(each)) for state, each in _KIND_OF_STATE.items()))
+    since = sa.case(
+        (c.state == inline(State.REPORTED), c.reported_at),
+        else_=sa.func.coalesce(waits.c.since, c.state_since),
+    )
+    yield select(kind, Filters(unfinished=True, at_window=False), since=since).where(
+        is_one_of(c.state, _KIND_OF_STATE), sa.or_(c.state != inline(State.CLASSIFIED), c.returned)
+    )
     yield select(TodoKind.DANGER, Filters(), due_at=c.danger_due_at).where(IS_UNANSWERED_DANGER)
     yield select(TodoKind.UNHEARD, Filters(unheard=True), due_at=sa.func.coalesce(c.listen_by, NEXT_DUE_AT))
     yield select(_REDACTION, Filters(to_redact=True))
     yield select(TodoKind.TIME_CLAIM, Filters(time_claimed=True), due_at=sa.null())
-    yield select(TodoKind.QUESTION, Filters(state=State.AWAITING_REPORTER))
-    # Intake keeps the dispatcher's time limit for a redirect. The gateway adds the order.
-    returned_at = sa.func.coalesce(waits.c.since, c.state_since)
-    yield select(TodoKind.REDIRECT, Filters(state=State.CLASSIFIED), since=returned_at).where(c.returned)
 
 
 def _select_follow_ups(principal: Principal) -> Iterator[Query]:
