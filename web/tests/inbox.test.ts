@@ -61,7 +61,7 @@ test('related kinds share a chip, which narrows the rows, and the sidebar has th
   expect(list.texts('output')).toEqual(['3'])
   list.click('议事')
   await list.opens('b')
-  expect([list.rows(), location.hash]).toEqual([['b', 'c'], '#decisions/b'])
+  expect([list.rows(), location.hash]).toEqual([['b', 'c'], '#vote/b'])
 })
 
 test('a long list counts the rows that are not loaded, and loads them on demand', async () => {

@@ -16,11 +16,3 @@ export function withInitialValues(view: CaseView, step: string): StepSubject {
     ? { ...view, given: { text: redaction.text, with_place: !!redaction.place, with_files: !!redaction.files?.length } }
     : view
 }
-
-const PRIVACY_STEPS = ['release', 'mark_confidential', 'redact']
-
-/** Return a case with only those of its actions that decide who reads it. */
-export const withOnlyPrivacySteps = (view: CaseView): CaseView => ({
-  ...view,
-  actions: (view.actions ?? []).filter(({ step }) => PRIVACY_STEPS.includes(step)),
-})

@@ -3,7 +3,8 @@ import { defineAsyncComponent, ref } from 'vue'
 import { account, hasRole } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
 import DutyPhone from './DutyPhone.vue'
-import { ownDepartment, dutyUnitCode } from './marks'
+import { dutyUnitCode } from './dutyUnit'
+import { ownDepartment } from './marks'
 import { t } from './words'
 
 // The toolbar of a department's order list: map, figures and duty phone.

@@ -21,7 +21,8 @@ import BarButtons from '../bar/BarButtons.vue'
 import BarForm from '../bar/BarForm.vue'
 import type { Names } from '../names'
 import DutyPhone from './DutyPhone.vue'
-import { isOpen, dutyUnitCode } from './marks'
+import { dutyUnitCode } from './dutyUnit'
+import { isOpen } from './marks'
 import { t } from './words'
 
 /** Lets a dispatcher or inspector call, urge or supervise the departments working on a case. */

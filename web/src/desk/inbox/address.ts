@@ -20,14 +20,15 @@ interface Remembered {
 export function readPlace(): Place {
   const [name = '', id = ''] = location.hash.slice(1).split('/')
   const kind = ALL_KINDS.find(each => each === name) ?? kindsOf(name as Chip)[0]
-  return { chip: kind ? KINDS[kind].chip : 'all', kind, id: id.replace(/%3A/gi, ':') }
+  return { chip: kind ? KINDS[kind].chip : 'all', kind, id }
 }
 
 /** Return how many rows were loaded when the list wrote the current address, if it did. */
 export const rememberedLimit = (): number | undefined => (history.state as Remembered | null)?.todoLimit
 
-export function writePlace({ chip, id }: Place, todoLimit: number, how: 'pushState' | 'replaceState'): void {
-  const hash = id ? `#${chip}/${id}` : chip === 'all' ? '' : `#${chip}`
+export function writePlace({ chip, kind, id }: Place, todoLimit: number, how: 'pushState' | 'replaceState'): void {
+  const name = chip === 'all' ? chip : (kind ?? chip)
+  const hash = id ? `#${name}/${id}` : name === 'all' ? '' : `#${name}`
   history[how]({ ...(history.state as object | null), todoLimit }, '', location.pathname + hash)
 }
 

@@ -1,5 +1,5 @@
 import type { Todo, TodoPage } from '../../api/types'
-import { dutyUnitCode } from '../../case/steering/marks'
+import { dutyUnitCode } from '../../case/steering/dutyUnit'
 import { caseTitle } from '../../district/caseTitle'
 import { inOneLanguage } from '../../district/title'
 import { daysBetween } from '../../time/calendar'

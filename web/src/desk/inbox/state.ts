@@ -54,7 +54,7 @@ function createState(source?: RowSource) {
 
   function remember(how: 'pushState' | 'replaceState' = 'replaceState'): void {
     if (location.pathname !== ownPath) return
-    writePlace({ chip: chip.value, id: current.value?.key ?? '' }, limit.value, how)
+    writePlace({ chip: chip.value, kind: current.value?.kind, id: current.value?.key ?? '' }, limit.value, how)
     shownHash = location.hash
   }
 

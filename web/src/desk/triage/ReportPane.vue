@@ -1,10 +1,10 @@
 <script lang="ts">
-import { computed, defineAsyncComponent, provide, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, provide, ref, shallowRef, watch } from 'vue'
 import { errorMessage } from '../../api/action'
 import { refreshAll } from '../../api/query'
 import { allows } from '../../api/steps'
 import type { TriageItem } from '../../api/types'
-import Case from '../../case/Case.vue'
+import type CaseComponent from '../../case/Case.vue'
 import { refusals } from '../../case/centre/triageDecisions'
 import { t as confidentialWords } from '../../case/confidential/words'
 import CaseHold from '../../case/queue/CaseHold.vue'
@@ -26,6 +26,12 @@ import { t } from './words'
 
 // Preloaded with the page, because a dispatcher types on as soon as a key opens a dialog.
 const DecisionDialogs = preloadComponent(() => import('./DecisionDialogs.vue'))
+// The first report can be read and decided before the case's view has loaded.
+const Case = shallowRef<typeof CaseComponent>()
+import('../../case/Case.vue').then(
+  loaded => (Case.value = loaded.default),
+  () => {},
+)
 </script>
 
 <script setup lang="ts">
@@ -82,7 +88,7 @@ const choices = useChoices(() => view.value, classify)
       </p>
       <ConfidentialityPanel :id="report.case_id" ref="confidentiality" :key="report.case_id" :view="view" />
     </div>
-    <Case v-if="view" :key="report.case_id" :view="view" :without="OWN_STEPS">
+    <Case v-if="Case && view" :key="report.case_id" :view="view" :without="OWN_STEPS">
       <template #top>
         <CaseHold v-if="!queue.isCurrentGone" :id="report.case_id" />
         <PlaceSuggestions v-if="allows(view, 'correct_place')" :view="view" :text="view.text" @done="refreshAll()" />

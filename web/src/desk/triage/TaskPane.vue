@@ -8,6 +8,7 @@ import { useKeys } from '../../ui/keys'
 import { useInbox } from '../inbox/state'
 import { t as inboxWords } from '../inbox/words'
 import CasePane from '../queue/CasePane.vue'
+import { t } from './words'
 
 /** A case that waits for something other than its category, such as a recording or an open question. */
 const { todo } = defineProps<{ todo: Todo }>()
@@ -50,8 +51,12 @@ watch(
 <template>
   <div class="task" @submit.capture="noteSending">
     <CasePane :id="todo.case_id!" ref="pane" v-model:step="step" :without="steps" @done="noteSending">
-      <template #top>
-        <p class="what">{{ inboxWords.kinds[todo.kind].what }}</p>
+      <template #top="{ view }">
+        <p v-if="todo.kind === 'question'" class="question">
+          <strong>{{ t.question }}</strong>
+          {{ view.question }}
+        </p>
+        <p v-else class="what">{{ inboxWords.kinds[todo.kind].what }}</p>
       </template>
       <template #actions="{ view }">
         <button
@@ -73,6 +78,9 @@ watch(
 <style scoped>
 .task {
   height: 100%;
+}
+.question {
+  white-space: pre-wrap;
 }
 .what {
   padding: var(--gap-2) var(--gap-3);

@@ -1,18 +1,20 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, provide, ref, watchEffect } from 'vue'
-import DangerAlarm from '../../case/alarms/DangerAlarm.vue'
 import { HAS_PAGE_ALARM } from '../../case/alarms/pageAlarm'
 import { refusals } from '../../case/centre/triageDecisions'
+import { lazyPage } from '../../router/router'
 import Tag from '../../ui/Tag.vue'
 import TodoPage from '../inbox/TodoPage.vue'
 import DecisionToast from './DecisionToast.vue'
-import ReportFilters from './ReportFilters.vue'
 import ReportPane from './ReportPane.vue'
 import { provideTriage } from './state'
 import { t } from './words'
 
 // The dispatcher's 待办, which adds the alarm, and one key for each report.
 
+// Unlike the hints, an alarm that fails to load says so.
+const DangerAlarm = lazyPage(() => import('../../case/alarms/DangerAlarm.vue'))
+const ReportFilters = defineAsyncComponent(() => import('./ReportFilters.vue'))
 const AutomaticStatus = defineAsyncComponent(() => import('../automatic/AutomaticStatus.vue'))
 const IncidentsLink = defineAsyncComponent(() => import('../incidents/IncidentsLink.vue'))
 const NoAlerts = defineAsyncComponent(() => import('./NoAlerts.vue'))

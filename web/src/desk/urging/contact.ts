@@ -1,5 +1,5 @@
 import type { OrderPage, OrderView } from '../../api/types'
-import { dutyUnitCode } from '../../case/steering/marks'
+import { dutyUnitCode } from '../../case/steering/dutyUnit'
 import { named } from '../../words/words'
 
 /** One department's share of an order. */
