@@ -185,3 +185,13 @@ if (update.state === 'waiting')
     </template>
   </PageLayout>
 </template>
+
+<style scoped>
+/* A correction's form is longer than the window. */
+.card :deep(.form-buttons) {
+  position: sticky;
+  bottom: calc(-1 * var(--pad));
+  padding: var(--gap-3) 0;
+  background: var(--paper);
+}
+</style>
