@@ -5,7 +5,7 @@ import { isLocked } from '../../api/call'
 import { ListCasesQueryLimits } from '../../api/lengths'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
-import { describeReach, t } from './boxWords'
+import { describeReach, t } from './box/words'
 import { isSearchOpen, RESULTS_ID, searchText } from './opening'
 
 // The search in the top bar. The dialog and its field load with the page, so no key is lost while the results' code loads.

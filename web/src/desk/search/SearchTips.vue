@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { hasRole } from '../../session/session'
-import { maySearchPeople } from './boxWords'
+import { maySearchPeople } from './box/words'
 import { t } from './words'
 
 // What this user can type, shown while the field is empty.

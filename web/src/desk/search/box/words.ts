@@ -1,5 +1,5 @@
-import { hasRole } from '../../session/session'
-import { bilingual } from '../../words/words'
+import { hasRole } from '../../../session/session'
+import { bilingual } from '../../../words/words'
 
 const zh = {
   search: '搜索',
