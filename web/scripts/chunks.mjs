@@ -86,7 +86,6 @@ const GROUPS = {
   caseParts: ['case/incident/state.ts', 'case/names.ts', 'case/pictures.ts', 'case/words.ts'],
   desks: ['desk/Frame.vue', 'desk/Panes.vue', 'desk/Rows.vue', 'desk/cases/address.ts'],
   queues: ['desk/queue/Queue.vue', 'desk/queue/queue.ts'],
-  caseSearch: ['desk/cases/CaseSearch.vue', 'desk/cases/StatusLabel.vue'],
 }
 
 /** Return the bundler's id of a module. That of a public file is its URL. */
