@@ -7,11 +7,11 @@ from itertools import cycle, islice
 from pathlib import Path
 from uuid import uuid4
 
-from playwright.sync_api import Page
+from playwright.sync_api import Locator, Page
 
 from demo.plans import matters
 from tests.e2e.conftest import District
-from tests.e2e.district import PASSWORD, a_report
+from tests.e2e.district import PASSWORD, a_report, eventually
 
 GRIDS = ("c05-g01", "c05-g02", "c06-g01", "c06-g02")
 
@@ -44,9 +44,31 @@ def left(district: District) -> list[str]:
     return [str(each["case_id"]) for each in page["items"]]
 
 
+def refuse_all(district: District) -> None:
+    """Refuse what other tests have left in the shared cell: some of it takes more than a key to classify."""
+
+    def refuse_some() -> list[str]:
+        waiting = left(district)
+        items = [{"case_id": each, "reason": "not_public", "channel": "hotline_12345"} for each in waiting]
+        assert (
+            not items
+            or district.person("dispatcher").post("/cases/bulk", {"step": "refuse", "items": items}).ok
+        )
+        return waiting
+
+    eventually(refuse_some, lambda waiting: not waiting)
+
+
 def open_case(page: Page) -> str:
-    """Return the id of the case that is open."""
-    return str(page.locator("article[data-case]").get_attribute("data-case"))
+    """Return the id of the report that is open."""
+    return str(page.locator(".report-pane").get_attribute("data-case"))
+
+
+def open_report(page: Page, case_id: str = "") -> Locator:
+    """Return the open report once its case has loaded; with an id, only that one."""
+    return page.locator(f".report-pane[data-case='{case_id}']" if case_id else ".report-pane").locator(
+        "article.case"
+    )
 
 
 def a_colleague(district: District, role: str, **place: str) -> str:
@@ -61,16 +83,16 @@ def a_colleague(district: District, role: str, **place: str) -> str:
 
 
 def choose(page: Page, case_id: str) -> None:
-    """Open a case of the list; the keyboard's focus stays where it is."""
+    """Open a report of the list."""
     page.locator(f"[data-waiting='{case_id}'] button").dispatch_event("click")
-    page.locator(f"article[data-case='{case_id}'] .channel").wait_for()
+    open_report(page, case_id).wait_for()
 
 
 def go_to(page: Page, case_id: str) -> None:
-    """Go through the list to a case by keyboard."""
-    page.locator("article .channel").wait_for()
+    """Go through the list to a report by keyboard."""
+    open_report(page).wait_for()
     page.locator(f"[data-waiting='{case_id}']").wait_for(state="attached")
-    position = "row => [...row.closest('ol').children].indexOf(row.closest('li'))"
+    position = "row => [...document.querySelectorAll('[data-todo]')].indexOf(row.closest('li'))"
     wanted, current = page.locator(f"[data-waiting='{case_id}']"), page.locator(".queue [aria-current=true]")
     while distance := wanted.evaluate(position) - current.evaluate(position):
         page.keyboard.press("j" if distance > 0 else "k")

@@ -36,7 +36,8 @@ def browser(playwright: "Playwright") -> Iterator["Browser"]:
 def find_action(within: "Page | Locator", name: str) -> "Locator":
     """Return the button of an action, after opening the menu of rare actions if it is in there."""
     button = within.get_by_role("button", name=name, exact=True)
-    closed_menu = within.locator(f'.action-menu:not([open]):has(button:text-is("{name}")) > summary')
+    menu = ":is(.action-menu, .bar-menu):not([open])"
+    closed_menu = within.locator(f'{menu}:has(button:text-is("{name}")) > summary')
     button.or_(closed_menu).first.wait_for()
     if not button.count():
         closed_menu.click()
