@@ -75,8 +75,8 @@ def get_day_end(day: date) -> datetime:
 def build_todo(kind: TodoKind, subject_id: object, since: datetime, **fields: Any) -> Todo:
     """Return a to-do for `ListedTodos`, with the same defaults as `select_todos`."""
     key = str(fields.get("case_id") or subject_id)
-    defaults = {"key": key, "title": "", "late": False, "danger": False, "confidential": False}
-    return Todo(kind=kind, subject_id=str(subject_id), since=since, **defaults | fields)
+    usual: dict[str, Any] = {"key": key, "title": "", "late": False, "danger": False, "confidential": False}
+    return Todo(kind=kind, subject_id=str(subject_id), since=since, **usual | fields)
 
 
 def answer_todos(message: type[ListTodos]) -> QueryRoute:
