@@ -71,7 +71,6 @@ class HistoryEntry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True
     detail: str | None = None
     missing_papers: tuple[str, ...] = ()
     finding: Finding | None = None
-    score: int | None = None
     done: int | None = None
     total: int | None = None
     path: str | None = None

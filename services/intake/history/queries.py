@@ -97,7 +97,6 @@ def _build_entry(
         department=case.lead,
         missing_papers=application.missing if application and case.state in UNRESOLVED else (),
         finding=decision.finding if decision else None,
-        score=case.score,
     )
 
 
@@ -111,7 +110,6 @@ def _limit_to_progress(entry: HistoryEntry, case: Case) -> HistoryEntry:
         is_late=False,
         submitter_id=None,
         missing_papers=(),
-        score=None,
     )
 
 
