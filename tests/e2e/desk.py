@@ -55,6 +55,12 @@ def open_tab(page: Page, section: str, tab: str = "") -> None:
         page.get_by_role("navigation", name="本栏目的页面").get_by_role("link", name=tab, exact=True).click()
 
 
+def search(page: Page, text: str) -> None:
+    """Open the desk's search, and type into it."""
+    page.get_by_role("search").get_by_role("button").click()
+    page.get_by_role("combobox", name="搜索", exact=True).fill(text)
+
+
 def check(page: Page) -> None:
     """Check that a screen has no barriers and is not wider than the window."""
     assert not page.evaluate("() => document.documentElement.scrollWidth > innerWidth")
