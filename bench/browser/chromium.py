@@ -8,6 +8,7 @@ from typing import Any
 from playwright.sync_api import Browser, Page, sync_playwright
 
 from ops.errors import OperatorError
+from ops.servers.debian import CHROMIUM, HEADLESS_SHELL
 from services.registry.demo import PASSWORD
 
 # A benchmark's cell is a demo, whose pages would load the role switch and the tour. A district's do not.
@@ -19,7 +20,7 @@ _WITHOUT_DEMO = """new MutationObserver((_, observer) => {
 
 def find_chromium() -> str:
     """Return the path of the browser. Raises: OperatorError."""
-    if found := shutil.which("chromium"):
+    if found := shutil.which(CHROMIUM) or shutil.which(HEADLESS_SHELL):
         return found
     raise OperatorError("This benchmark needs Chromium. On Debian: apt-get install chromium")
 
