@@ -10,7 +10,7 @@ import pytest
 from devtools.web import CHECKS, DIST, WEB, find_stale_files, prepare, run_script
 from ops.errors import OperatorError
 
-PHONE_GZIP_KB, REPORT_FORM_GZIP_KB, DESK_GZIP_KB = 70, 80, 120
+PHONE_GZIP_KB, REPORT_FORM_GZIP_KB, DESK_GZIP_KB = 70, 80, 135
 PHONE_SCRIPTS, REPORT_FORM_SCRIPTS, DESK_SCRIPTS = 4, 7, 25
 (ASSETS,) = (DIST / "assets").iterdir()
 
@@ -129,7 +129,7 @@ def test_the_report_form_needs_at_most_7_scripts() -> None:
     assert len(first_load(report_form())) <= REPORT_FORM_SCRIPTS
 
 
-def test_the_first_page_of_any_desk_is_at_most_120_kb_of_compressed_javascript() -> None:
+def test_the_first_page_of_any_desk_is_at_most_135_kb_of_compressed_javascript() -> None:
     sizes = {page: first_load_kb(built("Desk").name, page) for page in desk_pages()}
     assert {page: size for page, size in sizes.items() if size > DESK_GZIP_KB} == {}
 

@@ -68,6 +68,7 @@ const GROUPS = {
   ],
   layout: [
     'desk/inbox/Toast.vue',
+    'district/RegisterLink.vue',
     'ui/Chips.vue',
     'ui/ItemRow.vue',
     'ui/KindIcon.vue',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { useListQuery } from '../api/query'
 import { url } from '../api/routes'
 import { listSections } from '../desk/desks'
@@ -7,15 +7,22 @@ import { t as deskWords } from '../desk/frame/words'
 import ChoiceField from '../forms/ChoiceField.vue'
 import CaseRows from '../phone/CaseRows.vue'
 import Frame from '../phone/Frame.vue'
+import { t as orderWords } from '../phone/orders/words'
 import { hasRole } from '../session/session'
 import Listing from '../ui/Listing.vue'
 import SearchField from '../ui/SearchField.vue'
 import { words } from '../words/words'
+import { t } from './words'
 
 // The staff's list of cases on a phone, with a search and a filter by stage.
 
 const WaitingHandover = defineAsyncComponent(() => import('../elections/office/WaitingHandover.vue'))
 
+const STATES = ['reported', 'in_progress', 'answered', 'closed']
+const stages = computed(() => [
+  { value: '', label: t.allStates },
+  ...STATES.map(value => ({ value, label: words.states[value]! })),
+])
 const stage = ref('')
 const search = ref('')
 const casesQuery = useListQuery(() => url('/cases', { state: stage.value || null, q: search.value || null }))
@@ -29,9 +36,9 @@ const sections = listSections()
       <a v-for="each in sections" :key="each.to" class="button" :href="each.to">{{ deskWords.sections[each.name] }}</a>
     </section>
     <h1>{{ words.cases }}</h1>
-    <SearchField v-model="search" :label="words.casesFind" />
-    <ChoiceField v-model="stage" class="stages" :label="words.cases" hide-label :options="words.stages" />
-    <Listing :query="casesQuery" :empty="!casesQuery.data.value?.items.length" :empty-text="words.noCases">
+    <SearchField v-model="search" :label="orderWords.find" />
+    <ChoiceField v-model="stage" class="stages" :label="words.cases" hide-label :options="stages" />
+    <Listing :query="casesQuery" :empty="!casesQuery.data.value?.items.length" :empty-text="t.noCases">
       <CaseRows :page="casesQuery.data.value" grids />
     </Listing>
   </Frame>

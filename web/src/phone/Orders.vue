@@ -100,7 +100,7 @@ const formatState = (order: Order) =>
     <h1>{{ words.orders }}</h1>
     <OutboxEntries :entries="entries.filter(({ state }) => state !== 'arrived')" />
     <LastCompletion v-if="!search" :orders="orders" />
-    <SearchField v-model="search" :label="words.casesFind" />
+    <SearchField v-model="search" :label="t.find" />
     <MissingTexts v-if="orders.some(order => order.excerpt === null)" :orders="orders" :refresh="refresh" />
     <Listing
       :query="offeredOrSearchQuery"

@@ -43,15 +43,6 @@ export const en: typeof zh = {
   },
 
   cases: 'Cases',
-  casesFind: 'Number, words or address',
-  noCases: 'No case here.',
-  stages: {
-    '': 'All',
-    reported: 'To be classified',
-    in_progress: 'In progress',
-    answered: 'Awaiting the check',
-    closed: 'Closed',
-  },
 
   confidential: 'Keep it confidential',
   secrecyPhrases: [

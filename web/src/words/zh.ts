@@ -44,12 +44,6 @@ export const zh = {
 
   // Every case, for the staff
   cases: '案件',
-  casesFind: '编号、内容或地址',
-  noCases: '这里没有事件。',
-  stages: { '': '全部', reported: '待分类', in_progress: '处置中', answered: '待核查', closed: '已结案' } as Record<
-    string,
-    string
-  >,
 
   home: '我的社区',
 

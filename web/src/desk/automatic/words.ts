@@ -26,7 +26,6 @@ const zh = {
   recategorised: '类别已更正',
   correct: '更正类别或部门',
   reason: '自动派单有误，现予以更正。',
-  openCase: '打开案件',
   next: '下一件',
   previous: '上一件',
 }
@@ -59,7 +58,6 @@ const en: typeof zh = {
   recategorised: 'Category corrected',
   correct: 'Correct the category or department',
   reason: 'The automatic dispatch was wrong.',
-  openCase: 'Open the case',
   next: 'Next case',
   previous: 'Previous case',
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, shallowReactive, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, shallowReactive, shallowRef, watch } from 'vue'
 import { api } from '../../api/client'
 import type { Body } from '../../api/routes'
 import type { TableRow } from '../../api/types'
@@ -11,9 +11,7 @@ import { useKeys } from '../../ui/keys'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
-import HistoricalResults from '../tickets/HistoricalResults.vue'
 import BulkActions from './BulkActions.vue'
-import DecidedWork from './DecidedWork.vue'
 import Export from './Export.vue'
 import FilterChips from './FilterChips.vue'
 import Filters from './Filters.vue'
@@ -24,6 +22,9 @@ import { useSelection } from './selection'
 import { t } from './words'
 
 // 案件: one table of every case that somebody may see.
+
+const HistoricalResults = defineAsyncComponent(() => import('../tickets/HistoricalResults.vue'))
+const DecidedWork = defineAsyncComponent(() => import('./DecidedWork.vue'))
 
 const PAGE_SIZE = 50
 void readNames()

@@ -2,7 +2,6 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   title: '驾驶舱',
-  views: { now: '现状', review: '周报和月报', recurring: '反复问题' },
   dangers: (n: number): string => `险情${n}件`,
   possibleDanger: '待核实',
   noRescuer: '还没有派出救援',
@@ -75,7 +74,6 @@ const zh = {
 
 const en: typeof zh = {
   title: 'Cockpit',
-  views: { now: 'Now', review: 'Weeks and months', recurring: 'Recurring' },
   dangers: n => `Dangers to life: ${n}`,
   possibleDanger: 'Possible',
   noRescuer: 'no rescuer yet',

@@ -16,11 +16,12 @@ import { named, words } from '../../words/words'
 import { useQueue, type QueueRow } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
 import Filters from './Filters.vue'
-import OrderPane from './OrderPane.vue'
 import SignButton from './SignButton.vue'
 import { t } from './words'
 
 // 工单: all orders of a department, including its colleagues' and the finished ones.
+
+const OrderPane = defineAsyncComponent(() => import('./OrderPane.vue'))
 
 const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, string>> = {
   open: { order: 'due' },

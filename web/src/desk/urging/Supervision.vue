@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { useQuery, useListQuery } from '../../api/query'
 import { url } from '../../api/routes'
@@ -16,13 +16,14 @@ import { toOptions } from '../../ui/options'
 import { words } from '../../words/words'
 import { caseTableUrl } from '../cases/address'
 import { petitionRow } from '../petitions/rows'
-import CasePane from '../queue/CasePane.vue'
 import { useQueue, type QueueRow } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
 import { dutyContact, earliestDuePart } from './contact'
 import { t } from './words'
 
 // 督办: the cases that the guidance centre keeps an eye on, whether or not they wait for it.
+
+const CasePane = defineAsyncComponent(() => import('../queue/CasePane.vue'))
 
 const view = ref<keyof typeof t.views>('supervised')
 const ordersQuery = useListQuery(

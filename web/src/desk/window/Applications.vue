@@ -6,7 +6,6 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { emptyPerson, resolvePerson } from '../../care/casePerson'
 import CasePersonField from '../../care/CasePersonField.vue'
-import HouseholdMatters from '../../care/history/HouseholdMatters.vue'
 import { useHouseholdMembers } from '../../care/residents'
 import ApplicationCards from '../../case/application/ApplicationCards.vue'
 import PaperFields from '../../case/application/PaperFields.vue'
@@ -29,6 +28,8 @@ import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 
 // Takes an application (一口受理). The open ones stand beside the form, for people who come back with a paper.
+
+const HouseholdMatters = defineAsyncComponent(() => import('../../care/history/HouseholdMatters.vue'))
 
 const EarlierDecisions = defineAsyncComponent(() => import('../../case/application/EarlierDecisions.vue'))
 
