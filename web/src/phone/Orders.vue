@@ -16,6 +16,7 @@ import Listing from '../ui/Listing.vue'
 import ListRow from '../ui/ListRow.vue'
 import SearchField from '../ui/SearchField.vue'
 import { named, words } from '../words/words'
+import { t as orderWords } from './orders/words'
 import Frame from './Frame.vue'
 import LastCompletion from './orders/LastCompletion.vue'
 import OutboxEntries from './OutboxEntries.vue'
@@ -100,7 +101,7 @@ const formatState = (order: Order) =>
     <h1>{{ words.orders }}</h1>
     <OutboxEntries :entries="entries.filter(({ state }) => state !== 'arrived')" />
     <LastCompletion v-if="!search" :orders="orders" />
-    <SearchField v-model="search" :label="t.find" />
+    <SearchField v-model="search" :label="orderWords.find" />
     <MissingTexts v-if="orders.some(order => order.excerpt === null)" :orders="orders" :refresh="refresh" />
     <Listing
       :query="offeredOrSearchQuery"

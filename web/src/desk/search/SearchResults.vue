@@ -73,7 +73,7 @@ const sections = computed(() => {
     return { key: name, name: t.groups[name], count, rows: canExpand ? [...rows, more] : rows }
   })
   const all: Section[] = [
-    { key: 'latest', name: t.latestCalls, rows: calls?.items.map(each => caseRow(each, calls.names)) ?? [] },
+    { key: 'latest', name: t.latestCalls, rows: calls?.items.map(each => caseRow(each, calls.names ?? {})) ?? [] },
     ...found,
     { key: 'further', rows: listFurtherRows() },
   ]
