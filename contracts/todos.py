@@ -64,6 +64,8 @@ class TodoKind(StrEnum):
     VOTE = "vote"
     ASSEMBLY = "assembly"
     ELECTION = "election"  # `count` objections and complaints to answer
+    # The subject is an election.
+    COMMITTEE_HANDOVER = "committee_handover"  # 工作移交: the new committee has yet to receive `count` items
     # The operator's.
     SETUP = "setup"  # 开通: the checklist is unfinished
     PARKED = "parked"  # the subject is a service, which has `count` parked messages

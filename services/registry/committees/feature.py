@@ -5,6 +5,7 @@ from functools import partial
 from chassis.features import Every, Feature, kept
 from services.registry.committees import departures, handover, queries, succession, supervisors
 from services.registry.committees.matters import MATTERS
+from services.registry.committees.todos import TODOS
 from services.registry.deleted_persons import NOBODY
 from services.registry.hooks import APPLY_PERSON_CHANGES, END_ROLES, TRANSFER_BUILDINGS
 
@@ -15,6 +16,7 @@ COMMITTEES = Feature(
     timers=(Every("remind_committees", handover.remind, seconds=60.0),),
     tables=(kept("committee", "handover_entry"),),
     matters=MATTERS,
+    todos=TODOS,
     hooks=(
         END_ROLES.attach(partial(succession.remove_person, name=NOBODY)),
         APPLY_PERSON_CHANGES.attach(departures.apply_person_changes),

@@ -16,7 +16,7 @@ from tests.e2e.desk import DESK, check, open_desk
 from tests.e2e.district import eventually
 from tests.e2e.neighbourhood import COMMITTEE, Neighbourhood, made
 from tests.e2e.neighbours import signed_in
-from tests.e2e.phone import handset, has_no_barriers
+from tests.e2e.phone import WAIT_MS, handset, has_no_barriers
 from tests.e2e.planting import new_phone
 from tests.support.cells import own_cell, start
 from tests.support.patience import patient_database
@@ -124,7 +124,9 @@ def collect_account(page):
 
 
 def record_handover(page):
-    page.get_by_role("link", name="工作移交还有6项未接收").click()
+    expect(page.get_by_role("button", name="工作移交")).to_contain_text("6项未接收", timeout=WAIT_MS)
+    page.get_by_role("button", name="工作移交").click()
+    page.get_by_role("link", name="登记移交").click()
     page.get_by_role("button", name="登记 印章").click()
     page.get_by_label("说明").fill("公章、财务章各一枚")
     page.get_by_role("button", name="保存").click()

@@ -20,6 +20,8 @@ from contracts.registry.queries.accounts import AcceptInvitation
 from contracts.registry.queries.organisation import GetChart, GetReorganised
 from contracts.registry.views.committees import ChoosingAssembly, HandoverSubject
 from contracts.registry.views.electors import PublishedPerson
+from contracts.todo_queries import ListRegistryTodos
+from contracts.todos import TodoKind
 from contracts.vocabulary import Post, Role
 from services.registry.accounts import invitations, repository
 from services.registry.accounts.sign_in import verify_password
@@ -30,6 +32,7 @@ from services.registry.reorganisation.chart import get_chart
 from services.registry.reorganisation.queries import get_reorganised
 from services.registry.residents.changes.handlers import apply_person_changes
 from services.registry.service import EVENTS
+from services.todos import list_todos
 from tests.integration.registry.residents.test_people import (
     CLERK,
     COMMITTEE,
@@ -333,6 +336,20 @@ def test_the_new_members_record_the_handover_and_corrections_stay_visible(c02):
         ("李红梅", ""),
         ("李红梅", "还缺财务章"),
     ]
+
+
+def test_a_handover_is_a_todo_of_the_new_members_until_everything_is_received(c02):
+    def left(principal):
+        asked = ListRegistryTodos(kinds=(TodoKind.COMMITTEE_HANDOVER,), limit=9)
+        return [each.count for each in list_todos(c02.database, principal, asked).items]
+
+    c02.elect(director=[0])
+    director = c02.accept(c02.invite(0))
+    assert left(COMMITTEE) == []
+    for received, subject in enumerate(HandoverSubject):
+        assert left(director) == [len(HandoverSubject) - received]
+        c02.record(director, subject)
+    assert left(director) == []
 
 
 def test_a_handover_is_called_due_and_overdue_once_each(c02):

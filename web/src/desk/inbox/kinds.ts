@@ -138,6 +138,7 @@ export const KINDS: Record<TodoKind, Kind> = {
     chip: 'decisions',
     page: id => (hasRole('dispatcher') ? '/desk/elections' : `/elections/${id}`),
   },
+  committee_handover: { icon: Stamp, chip: 'decisions', page: within('/office/') },
   setup: { icon: ListChecks, chip: 'setup', page: at('/desk/setup') },
   parked: { icon: MailX, chip: 'operations', page: at('/desk/operations') },
 }
