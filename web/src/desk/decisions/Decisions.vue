@@ -214,7 +214,7 @@ async function openNewMatter(procedure: Procedure, id: string) {
           <Plus />
           {{ t.start }}
         </button>
-        <ActionMenu>
+        <ActionMenu :label="t.otherLists">
           <button type="button" class="button" @click="choose(REPRESENTATIVES_KEY)">
             {{ assemblyWords.register }}
           </button>
