@@ -49,7 +49,7 @@ def correct_title(page: Page, title: str) -> None:
     others = page.locator("details[open]")
     others.get_by_label("标题", exact=True).fill(title)
     others.get_by_role("button", name="更正标题").click()
-    expect(page.locator("article header h2")).to_have_text(title)
+    expect(page.locator(".detail header h2")).to_have_text(title)
     fold.click()
 
 
@@ -83,7 +83,7 @@ def _announce(page: Page, folder: Path) -> str:
     page.get_by_role("button", name="更正地点").click()
     page.get_by_label("地点", exact=True).fill("社区活动室")
     page.get_by_label("地点", exact=True).press("Enter")
-    expect(page.locator("article header")).to_contain_text("社区活动室")
+    expect(page.locator(".detail")).to_contain_text("社区活动室")
     assert "地点：社区活动室" in printed(page, "打印公告", folder / "hearing-notice.pdf")
     return "/hearings/" + page.url.partition("#hearing-")[2]
 

@@ -1,9 +1,13 @@
 """A newcomer without a camera or a position takes the demo's tour, with a few detours."""
 
+import re
+from urllib.parse import urlsplit
+
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
+from tests.e2e.desk import sidebar
 from tests.e2e.district import a_word, eventually
 from tests.e2e.phone import SIZE, handset, has_no_barriers, resize
 
@@ -97,6 +101,29 @@ def test_the_tour_takes_a_report_through_all_six_steps(district: District, brows
         has_no_barriers(page)
         case = district.person("resident").get(page.evaluate("() => location.pathname")).json()
         assert (case["state"], case["mine"]) == ("archived", True)
+
+
+@pytest.mark.parametrize(
+    ("duty", "home"),
+    [
+        ("接待、回访", "/desk"),
+        ("组织听证和表决", "/desk"),
+        ("分类、派遣", "/desk"),
+        ("签收、办结工单", "/desk"),
+        ("查看、归档", "/desk"),
+        ("接听来电", "/desk/window"),
+        ("看全区、抓督办", "/cockpit"),
+        ("管理人员和系统", "/desk(/setup)?"),
+    ],
+)
+def test_a_role_on_the_first_page_leads_to_its_home(
+    district: District, browser: Browser, duty: str, home: str
+) -> None:
+    with handset(browser, district.base, script=AS_DEMO, viewport=LAPTOP, service_workers="block") as window:
+        page = window.open()
+        page.locator(".demo").get_by_role("button", name=duty).click()
+        sidebar(page).wait_for()
+        assert re.fullmatch(home, urlsplit(page.url).path)
 
 
 def test_without_the_tour_a_role_is_the_one_that_has_the_visitors_report(

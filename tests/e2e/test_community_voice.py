@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from tests.e2e.committee import printed
 from tests.e2e.conftest import District, SitDown
+from tests.e2e.desk import open_tab
 from tests.e2e.district import a_word
 from tests.e2e.phone import WAIT_MS, has_no_barriers
 
@@ -16,8 +17,7 @@ pytestmark = pytest.mark.extended
 def test_a_clerk_announces_and_drafts_the_report_that_the_committee_posts(
     sit_down: SitDown, tmp_path: Path
 ) -> None:
-    clerk, text = sit_down("clerk-c02", "/desk/community"), f"清洗了各楼水箱 {a_word()}"
-    clerk.get_by_role("button", name="给居民发通知").click()
+    clerk, text = sit_down("clerk-c02", "/desk/announcements"), f"清洗了各楼水箱 {a_word()}"
     clerk.locator("#places").click()
     clerk.get_by_role("option").first.click()
     clerk.keyboard.press("Escape")
@@ -29,7 +29,7 @@ def test_a_clerk_announces_and_drafts_the_report_that_the_committee_posts(
     card.get_by_role("button", name="通知结束").click()
     card.get_by_text("已结束").wait_for()
 
-    clerk.get_by_role("button", name="居务公开报告").click()
+    open_tab(clerk, "议事", "居务公开")
     clerk.get_by_label("总体情况").fill(text)
     clerk.get_by_role("button", name="保存草稿").click()
     clerk.get_by_text("已保存").wait_for()

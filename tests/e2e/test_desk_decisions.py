@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import a_report, eventually
-from tests.e2e.sorting import GRIDS, choose, report
+from tests.e2e.sorting import GRIDS, choose, open_report, report
 
 pytestmark = pytest.mark.extended
 
@@ -52,13 +52,13 @@ def test_the_dispatcher_enters_an_answer_given_by_phone_and_reads_it_beside_the_
     triage = sit_down("dispatcher", "/desk/triage")
     triage.get_by_role("button", name=mark).click()
     pane = triage.locator(".task")
-    expect(pane.get_by_text("是哪一盏？")).to_be_visible()
+    expect(pane.get_by_text("是哪一盏？").first).to_be_visible()
     check(triage)
     pane.get_by_role("button", name="代录答复").click()
     pane.locator("textarea").fill("东门第二盏")
     pane.locator("form button.main").click()
     choose(triage, case_id)
-    expect(triage.locator("article[data-case]").get_by_text("东门第二盏")).to_be_visible()
+    expect(open_report(triage, case_id).get_by_text("东门第二盏")).to_be_visible()
     assert dispatcher.post(f"/cases/{case_id}/classification", {"category": "0202"}).ok
 
 

@@ -15,7 +15,7 @@ TITLE, DETAILS = "是否修订居民公约", "现行公约已经用了十年。"
 
 
 def test_the_details_of_a_matter_follow_its_question(sit_down: SitDown) -> None:
-    page = sit_down(COMMITTEE, "/desk")
+    page = sit_down(COMMITTEE, "/desk/decisions")
     page.get_by_role("button", name="发起议事").click()
     page.get_by_label("具体情况").fill(DETAILS)
     begin(page, TITLE, "pact", by="投票表决")

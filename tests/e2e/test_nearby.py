@@ -97,7 +97,7 @@ def test_a_passer_by_joins_a_matter_without_a_phone_number(district, running_cel
 
 def test_an_operator_makes_a_category_public_and_is_not_offered_private_ones(district, sit_down):
     desk = sit_down("operator", "/reference")
-    desk.get_by_text("其他操作").click()
+    desk.get_by_role("button", name="其他", exact=True).click()
     desk.get_by_role("button", name="公开类别").click()
     for is_public in (True, False):
         desk.get_by_label("停车堵路").set_checked(is_public)

@@ -53,7 +53,7 @@ def test_a_joint_conference_is_held_to_its_end_with_a_committee(
 
     chair.reload()
     expect(chair.get_by_text("楼前的路坏了半年。")).to_be_visible()
-    chair.locator("article").get_by_role("button", name="登记到会").click()
+    chair.locator(".detail").get_by_role("button", name="登记到会").click()
     submit(chair, 应到人数="15", 实到人数="12")
     chair.get_by_role("button", name="登记其他决议").click()
     pick(chair, "网格", GRID_NAME)

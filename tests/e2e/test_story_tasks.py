@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 from demo.life.organisation import assign_chores
 from demo.life.setting import Days
-from tests.e2e.desk import check, exported_rows
+from tests.e2e.desk import check, exported_rows, open_tab
 from tests.e2e.district import a_photo
 from tests.e2e.planting import posted
 
@@ -28,8 +28,23 @@ def submit(page: Page, **fields: str) -> None:
     expect(dialog).to_have_count(0)
 
 
+def open_todo(page: Page, task: str) -> None:
+    page.get_by_role("region", name="待办").get_by_role("button", name=task).click()
+
+
+def decide(page: Page, reason: str) -> None:
+    """Send the form that is open beside the to-dos."""
+    page.get_by_label("理由").fill(reason)
+    check(page)
+    page.locator("main form button:not([type=button])").click()
+    page.get_by_text("已记下").wait_for()
+
+
 def answer_as_clerk(clerk: Page) -> None:
-    clerk.get_by_role("link", name="部门委托的排查或名单").click()
+    for task in ("门前三包", "大件垃圾"):
+        open_todo(clerk, task)
+    open_tab(clerk, "设置")
+    clerk.get_by_role("button", name="委托").click()
     press(clerk, "门前三包", "发起排查")
     submit(clerk)
     clerk.get_by_role("link", name="查看排查进度").wait_for()
@@ -50,23 +65,27 @@ def test_a_chore_is_withdrawn_and_a_check_and_a_list_are_answered(district, sit_
     assign_chores(
         SimpleNamespace(post=lambda login, *request: posted(district.person(login), *request)), days
     )
-    committee = sit_down("committee-c02", "/desk/decisions")
-    committee.get_by_role("link", name="部门委托的事项").click()
-    press(committee, "城管通", "提出异议")
-    expect(committee.get_by_role("dialog")).to_contain_text("部门填报的准入清单事项")
-    submit(committee, 理由="推广应用不是环境卫生工作")
+    committee = sit_down("committee-c02", "/desk")
+    open_todo(committee, "城管通")
+    committee.get_by_role("button", name="提出异议").click()
+    expect(committee.get_by_role("main")).to_contain_text("部门填报的准入清单事项")
+    decide(committee, "推广应用不是环境卫生工作")
+    open_tab(committee, "设置")
     expect(committee.locator("li", has_text="城管通")).to_contain_text("已停止计时")
 
-    centre = sit_down("dispatcher", "/desk/approvals")
-    centre.get_by_role("link", name="待裁定").click()
-    press(centre, "城管通", "裁定")
-    submit(centre, 理由="异议成立")
+    centre = sit_down("dispatcher", "/desk#task_dispute")
+    open_todo(centre, "城管通")
+    centre.get_by_role("button", name="裁定", exact=True).click()
+    decide(centre, "异议成立")
+    open_tab(centre, "设置")
+    centre.get_by_role("button", name="委托").click()
     expect(centre.locator("li", has_text="城管通")).to_contain_text("已撤销")
     cockpit = sit_down("inspector", "/cockpit")
     expect(cockpit.get_by_role("region", name="部门交给社区的事")).to_contain_text("城")
-    cockpit.get_by_role("link", name="待裁定").wait_for()
+    open_tab(cockpit, "待办")
+    cockpit.get_by_role("region", name="待办").get_by_role("button", name="委托争议").first.wait_for()
 
-    clerk = sit_down("clerk-c02", "/desk/visits")
+    clerk = sit_down("clerk-c02", "/desk")
     answer_as_clerk(clerk)
     officer = sit_down("officer-cgj", "/desk/organisation")
     with officer.expect_download() as names:

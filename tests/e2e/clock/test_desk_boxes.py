@@ -51,7 +51,7 @@ def test_a_question_is_counted_by_boxes_without_envelopes(
     assert "弃权" in printed(
         clerk, "打印计票单", tmp_path / "question-tally.pdf", within=box_of(clerk, LOBBY)
     )
-    assert "信封" not in clerk.locator("article").inner_text()
+    assert "信封" not in clerk.locator(".detail").inner_text()
     for box in people.committee.get(f"{vote}/boxes").json()["items"]:
         papers = box["listed"]
         sheet = Sheet(issued=papers, returned=papers, invalid=1, votes=(papers - 6, 3, 2))

@@ -35,10 +35,9 @@ def test_nothing_about_a_late_result_is_taken_on_trust(
     trail.by_hand(order_id, "signed command complete completed", "completion", result)
     trail.case_when(case_id, "answered")
 
-    page = sit_down(DISPATCHER, "/desk/triage")
-    page.locator(".queue li", has_text="办结时间待认定").get_by_role("button", name=text).click()
-    page.get_by_role("link", name="到案件页办理").click()
-    page.get_by_role("button", name="认定办结时间").click()
+    page = sit_down(DISPATCHER, "/desk")
+    page.locator("[data-kind=time_claim]").get_by_role("button", name=text).click()
+    page.get_by_role("button", name="认定办结时间", exact=True).click()
     page.get_by_text("是", exact=True).click()
     page.get_by_role("textbox", name="原因").fill("网格员证实当天已修好")
     page.get_by_role("button", name=re.compile("^认定办结时间")).click()

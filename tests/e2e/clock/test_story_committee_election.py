@@ -33,7 +33,7 @@ from tests.e2e.ballot_boxes import (
 )
 from tests.e2e.committee import assert_plain, printed
 from tests.e2e.conftest import District
-from tests.e2e.desk import DESK, check, open_desk, reload_with_draft
+from tests.e2e.desk import DESK, check, open_desk, reload_with_draft, sidebar
 from tests.e2e.district import eventually
 from tests.e2e.neighbourhood import CLERK, COMMITTEE, DISPATCHER, Neighbourhood, made, state_when
 from tests.e2e.neighbours import sign_in_by_code, signed_in
@@ -420,7 +420,7 @@ def sign_in_as_director(story: Story) -> None:
     page.get_by_role("button", name="领取我的工作账号").click()
     page.locator("input[type=password]").fill("桥头的路灯今晚都亮了2027")
     page.locator("button.main").click()
-    expect(page.locator(".bar")).to_contain_text("议事")
+    expect(sidebar(page)).to_contain_text("议事")
     page.goto(f"{story.district.base}{story.path}")
     expect(page.locator("main")).to_contain_text("工作移交")
     story.look(page, "new-director")

@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from datetime import datetime
 from pathlib import Path
 from typing import Any
-from urllib.parse import urljoin
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -13,7 +12,7 @@ from playwright.sync_api import Page, expect
 from chassis.local_time import to_local_day
 from tests.e2e.committee import FOR_PROGRAMS, assert_plain, begin, printed
 from tests.e2e.conftest import SitDown
-from tests.e2e.desk import check
+from tests.e2e.desk import check, search
 from tests.e2e.district import eventually
 from tests.e2e.hearings import REPORT, SPECIALIST, correct_title, hear
 from tests.e2e.neighbourhood import CLERK, COMMITTEE, GRID, Neighbourhood
@@ -70,10 +69,13 @@ def follow_the_links(page: Page) -> None:
     expect(course).to_contain_text(f"{RESOLUTION} 由区教育局负责")
     course.get_by_role("link", name="听证会").click()
     page.get_by_role("region", name="下一步").get_by_role("heading", name="归档").wait_for()
-    page.get_by_label("查找标题").fill("鼋")
-    page.get_by_text("没有这样的标题。").wait_for()
-    page.goto(urljoin(page.url, "/desk/cases"))
-    page.get_by_role("searchbox").first.fill("锅炉房 教育局")
+    search(page, "鼋鼍")
+    page.get_by_text("没有找到“鼋鼍”").wait_for()
+    field = page.get_by_role("combobox", name="搜索", exact=True)
+    field.fill("锅炉房")
+    page.get_by_role("group", name="议事").get_by_role("option", name="兴办幼儿园").first.wait_for()
+    field.fill("锅炉房 教育局")
+    page.get_by_role("option", name="在案件表里查看").click()
     page.get_by_role("region", name="议事交办的事项").get_by_role("link", name=RESOLUTION).first.wait_for()
 
 
@@ -179,7 +181,7 @@ def test_the_kindergarten_is_heard_and_decided_on_screen_and_reaches_the_bureau(
     assert_dated_as_held(minutes, people.committee.get(assembly).json())
     assert f"未签到1人：{names[5]}" in minutes
     # The list beside the assembly has the titles that other tests have typed.
-    assert FOR_PROGRAMS.findall(page.get_by_role("article").inner_text()) == []
+    assert FOR_PROGRAMS.findall(page.locator(".detail").inner_text()) == []
     press(page, "闭会并公示结果")
     page.get_by_text("此后可以确认结果").wait_for()
 

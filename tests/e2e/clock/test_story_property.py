@@ -34,7 +34,7 @@ def test_a_lamp_passes_from_a_late_company_to_the_bureau(
     district: District, sit_down: SitDown, phone
 ) -> None:
     page = sit_down("operator", "/reference")
-    page.get_by_text("其他操作").click()
+    page.get_by_role("button", name="责任部门", exact=True).click()
     page.get_by_role("button", name="部门管理").click()
     page.get_by_role("button", name="负责区域 四矿物业").click()
     pick(page, "places", "桥头三区2号楼")
