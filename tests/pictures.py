@@ -18,7 +18,7 @@ from tests.e2e.phone import handset, launch
 
 DOCS = Path(__file__).parents[1] / "docs"
 FOLDER = DOCS / "user" / "images"
-PHONE, DESK = {"width": 390, "height": 780}, {"width": 1280, "height": 780}
+PHONE, DESK = {"width": 390, "height": 780}, {"width": 1366, "height": 780}
 SUFFIXES = {"zh-CN": ".zh-CN.webp", "en": ".webp"}
 QUIET_MS, LONGEST_MS = 300, 30_000
 session_of = cache(new_session)
@@ -43,15 +43,13 @@ PICTURES = {
         "hotline", "/desk/window", DESK, writing("四矿小区3号楼门口的下水道堵了，污水流到路上。")
     ),
     "decisions": Picture("committee-c02", "/desk/decisions", DESK),
-    "triage": Picture(
-        "dispatcher", "/desk/triage", DESK, lambda page: page.locator("[data-waiting] button").nth(1).click()
-    ),
+    "triage": Picture("dispatcher", "/desk#triage", DESK, lambda page: page.keyboard.press("j")),
     "announcements": Picture(
         "dispatcher", "/desk/announcements", DESK, writing("明天9点至12点停水，请提前储水。")
     ),
     "chart": Picture("dispatcher", "/desk/organisation#chart", DESK),
     "cases": Picture("dispatcher", "/desk/cases", DESK),
-    "orders": Picture("officer-cgj", "/desk/orders", DESK),
+    "orders": Picture("officer-cgj", "/desk", DESK),
     "cockpit": Picture("inspector", "/cockpit", DESK),
     "review": Picture("inspector", "/cockpit/review", DESK),
     "setup": Picture("operator", "/desk/setup", DESK),
@@ -89,7 +87,7 @@ def take(browser: Browser, base: str, picture: Picture, language: str) -> Image.
             "**/assets/*/mount-*.js", lambda route: route.fulfill(content_type="text/javascript")
         )
         page = window.open(picture.path)
-        page.locator("a.manual").wait_for()
+        page.locator("main").wait_for()
         if picture.action:
             requests.wait()
             picture.action(page)
