@@ -28,8 +28,6 @@ class SearchRequest(msgspec.Struct, frozen=True, kw_only=True):
     """What to search for."""
 
     q: Search
-    community: (
-        Annotated[Code, described("Where dispatchers and inspectors look for residents and homes.")] | None
-    ) = None
+    community: Annotated[Code, described("Where dispatchers and inspectors look for homes.")] | None = None
     group: Annotated[SearchGroup, described("Search only this group.")] | None = None
     limit: GroupSize = 5

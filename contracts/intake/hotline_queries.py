@@ -26,6 +26,7 @@ class FindQuestions(IntakeQuery[AnsweredQuestions]):
     method: ClassVar[str] = "find_questions"
     q: Search | None = None
     callers: tuple[UUID, ...] = ()
+    without_private: WithoutPrivate = False
 
 
 class ListOwnQuestions(IntakeQuery[AnsweredQuestions]):

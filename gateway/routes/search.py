@@ -29,6 +29,7 @@ from contracts.vocabulary import Role
 from gateway.app_services import app_services, context, principal
 from gateway.auth.access import only
 from gateway.http.responses import answer
+from gateway.personal_names import may_contain_name
 from gateway.routes import decided, lists
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
@@ -154,7 +155,7 @@ class _Search:
 
     def find_questions(self) -> dict[str, Any]:
         """Find the questions that the caller's desk has answered."""
-        found = self.ask(FindQuestions(q=self.text, callers=self.callers))
+        found = self.ask(FindQuestions(q=self.text, callers=self.callers, without_private=True))
         return {"questions": found.items} if found else {}
 
     def find_historical(self) -> dict[str, Any]:
@@ -196,10 +197,11 @@ class _Part(NamedTuple):
 def search(body: dict[str, Any]) -> Response:
     """搜索: find what you may read by a name, a phone, an address, a case's number or words.
 
-    Residents and homes are searched within one community, or a grid worker's grids. Each resident who is
-    returned is logged, once a day. A department finds its orders, and the hotline its calls, also by a city
-    ticket's number. Confidential reports, complaints, petitions and disputes are found by their number only,
-    since their text may contain the name that was typed.
+    Residents and homes are searched within one community, or a grid worker's grids. Dispatchers and
+    inspectors find homes, but no residents. Each resident who is returned is logged, once a day. A department
+    finds its orders, and the hotline its calls, also by a city ticket's number. Confidential reports,
+    complaints, petitions and disputes are found by their number only, since their text may contain the name
+    that was typed.
     """
     current = _Search(SearchRequest(**body))
     wanted = current.request.group
@@ -208,7 +210,7 @@ def search(body: dict[str, Any]) -> Response:
     for groups in app_services().thread_pool.map(lambda part: part.find(), parts):
         found |= groups
     results = _cut_groups(SearchResults(**found), current.request.limit)
-    is_personal = results.is_personal or current.may_be_phone
+    is_personal = results.is_personal or current.may_be_phone or may_contain_name(current.typed)
     return answer(_enrich(replace(results, missing=tuple(sorted(current.missing)), is_personal=is_personal)))
 
 

@@ -182,14 +182,14 @@ test('the table takes a name as a removable chip, without private matters and ne
   await waitFor(() => expect(Object.keys(sent('/cases/table')[1]!)).toEqual(['offset', 'limit', 'related']))
 })
 
-test('the district’s staff choose the community in which residents are searched', async () => {
+test('the district’s staff choose the community in which addresses are searched', async () => {
   const { page, type, says, sent } = await openSearch('dispatcher')
-  type('王桂兰')
+  type('11号楼')
   await says('请先在右上角选择社区')
   await says('段南沟')
   page.querySelector('select')!.value = 'c02'
   page.querySelector('select')!.dispatchEvent(new Event('change'))
-  await waitFor(() => expect(sent()[1]).toEqual({ q: '王桂兰', community: 'c02' }))
+  await waitFor(() => expect(sent()[1]).toEqual({ q: '11号楼', community: 'c02' }))
 })
 
 test('the hotline sees its latest calls, and gets a service centre’s phone for a caller without a number', async () => {

@@ -12,9 +12,9 @@ from contracts.search import GroupSize
 class SearchRegister(RegistryWritingQuery[RegisterMatches]):
     """The residents with a name, a phone or an identity number, and the homes at an address.
 
-    A community's staff search their community, a grid worker their grids, and dispatchers and inspectors
-    `community`. Each resident who is returned is logged, once a day. With `person_ids`, a clerk gets these
-    of the `namesakes` of an earlier answer, without another search of the names.
+    A community's staff search their community, and a grid worker their grids. Dispatchers and inspectors
+    find only the homes of `community`. Each resident who is returned is logged, once a day. With
+    `person_ids`, a clerk gets these of the `namesakes` of an earlier answer, without another search of names.
     """
 
     method: ClassVar[str] = "search_register"

@@ -15,6 +15,7 @@ from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound
 from chassis.yielding import iter_yielding
+from contracts.categories import Purpose
 from contracts.intake.commands.hotline import AddHistory, RemoveHistory
 from contracts.intake.hotline_queries import FindHistory, ListHistoryImports
 from contracts.intake.views.hotline import (
@@ -29,6 +30,7 @@ from contracts.procedures import PROCEDURES, Procedure
 from contracts.vocabulary import Role
 from services.intake.case.authority import get_location_visibility, get_visibility, keep_reading_roles
 from services.intake.case.search.terms import list_index_keys, normalise, parse_search
+from services.intake.hotline.private_subjects import PRIVATE_SUBJECT
 from services.intake.reference.meanings import FIRST_MEANING, index_meanings
 from services.intake.reference.repository import CategoryStore
 
@@ -72,6 +74,7 @@ _IMPORTS = sa.text("SELECT import_id, at, cases, removed_at FROM history_import 
 _PRIVATE_PROCEDURES = [
     str(name) for name, rules in PROCEDURES.items() if not rules.public and name is not Procedure.APPLICATION
 ]
+_PRIVATE_PURPOSES = [str(each) for each in (Purpose.VIOLENCE, Purpose.RESCUE, Purpose.WATCH_ALARM)]
 _FOUND = sa.text("""
 SELECT number, text, CASE WHEN :exactly THEN address ELSE '' END AS address, community, category, department,
     result, reported_on, closed_on, confidential, category_code, lead
@@ -79,8 +82,9 @@ FROM historical_case
 WHERE keys @> CAST(:keys AS text[])
 AND words || CASE WHEN :exactly THEN ' ' || address_words ELSE '' END LIKE ALL(CAST(:patterns AS text[]))
 AND (:district OR community = ANY(CAST(:communities AS text[]))) AND (:confidential OR NOT confidential)
-AND (NOT :without_private OR key = :number OR NOT confidential AND NOT EXISTS (
-    SELECT FROM categories WHERE code = category_code AND stated_traits ->> 'procedure' = ANY(:private)
+AND (NOT :without_private OR key = :number OR NOT confidential AND category !~ :subject AND NOT EXISTS (
+    SELECT FROM categories WHERE code = category_code
+    AND (stated_traits ->> 'procedure' = ANY(:private) OR stated_traits -> 'purposes' ?| :purposes)
 ))
 ORDER BY reported_on DESC NULLS LAST, key DESC LIMIT :limit
 """)
@@ -153,6 +157,8 @@ def search_history(database: Database, principal: Principal, query: FindHistory)
         "without_private": query.without_private,
         "number": normalise_ticket_number(query.q),
         "private": _PRIVATE_PROCEDURES,
+        "purposes": _PRIVATE_PURPOSES,
+        "subject": PRIVATE_SUBJECT,
         "limit": MAX_RESULTS,
     }
     with database.reading() as connection:

@@ -8,9 +8,11 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import TIMESTAMP
 
+from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import to_local_day
 from chassis.principal import Principal, require_account_id
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
@@ -35,7 +37,9 @@ from services.intake.case.authority import COMMUNITY
 from services.intake.case.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.search.terms import list_pairs, normalise, parse_search
 from services.intake.case.validation import clean_text
-from services.intake.danger.repository import get_recogniser
+from services.intake.danger.recogniser import Recogniser
+from services.intake.danger.repository import get_recogniser, load_recogniser
+from services.intake.hotline.private_subjects import has_private_subject
 from services.intake.reference.repository import list_grids
 from services.intake.reply.repository import load_replies
 
@@ -185,7 +189,19 @@ def find_questions(database: Database, principal: Principal, query: FindQuestion
         "limit": MAX_QUESTIONS,
     }
     with database.reading() as connection:
-        return _build_views(Questions.read(connection, _FOUND, params))
+        found = Questions.read(connection, _FOUND, params)
+        if found and query.without_private:
+            recogniser = load_recogniser(connection, to_local_day(cell_now(connection)))
+            found = [each for each in found if not _may_be_private(each, recogniser)]
+    return _build_views(found)
+
+
+def _may_be_private(question: Question, recogniser: Recogniser) -> bool:
+    """Return whether a question that is not shared asks for secrecy, or tells of a quarrel or a danger."""
+    text = question.text
+    return not question.shared and bool(
+        asks_for_secrecy(text) or has_private_subject(text) or recogniser.recognise(text)
+    )
 
 
 def list_own_questions(

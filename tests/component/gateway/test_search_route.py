@@ -83,8 +83,16 @@ def test_only_the_searches_that_fit_the_role_and_the_text_are_sent(
 ) -> None:
     search(cell, role, q)
     assert asked(cell).keys() == set(methods.split())
-    for method in asked(cell).keys() & {"list_cases", "find_calls", "find_history", "handled_cases"}:
+    of_texts = {"list_cases", "find_calls", "find_history", "find_questions", "handled_cases"}
+    for method in asked(cell).keys() & of_texts:
         assert asked(cell)[method]["without_private"]
+
+
+@pytest.mark.parametrize("role", ["dispatcher", "clerk"])
+def test_a_name_that_the_register_has_not_confirmed_is_personal_too(cell: Cell, role: str) -> None:
+    names = ("王桂兰", "王芳", "欧阳小花", "老王", "王大爷", "噪声 李明", "11号楼张伟")
+    subjects = ("噪声", "路灯", "高空抛物", "网格员", "物业 收费", "0007")
+    assert [q for q in (*names, *subjects) if search(cell, role, q)["is_personal"]] == list(names)
 
 
 def test_a_resident_has_no_search(cell: Cell) -> None:

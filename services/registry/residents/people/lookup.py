@@ -59,6 +59,7 @@ class _Reach(NamedTuple):
     places: tuple[str, ...]
     community: str | None
     sees_names: bool
+    finds_residents: bool = True
 
     @property
     def is_clerk(self) -> bool:
@@ -81,8 +82,10 @@ def search_register(database: Database, context: Context, query: SearchRegister)
         homes = _find_homes(connection, reach, text)
         if query.person_ids and reach.is_clerk:
             matches = _Matches(query.person_ids)
+        elif query.with_residents and reach.finds_residents:
+            matches = _find_persons(connection, reach, text)
         else:
-            matches = _find_persons(connection, reach, text) if query.with_residents else _Matches()
+            matches = _Matches()
         ids = (*matches.best, *matches.others)
         rows = list(islice(_load_within_reach(connection, reach, ids), limit + 1))
         residents = _build_residents(connection, reach, rows[:limit], text, today=to_local_day(uow.now))
@@ -106,7 +109,10 @@ def _find_reach(connection: Connection, principal: Principal, chosen: str | None
         return _Reach((own,), own, sees_names=principal.has(Role.CLERK))
     if principal.has(Role.DISPATCHER, Role.INSPECTOR):
         is_community = chosen is not None and reads.find_place_community(connection, chosen) == chosen
-        return _Reach((chosen,) if chosen and is_community else (), chosen, sees_names=False)
+        places = (chosen,) if chosen and is_community else ()
+        # Community by community, they could locate anybody. And the log, which the community reads, would
+        # show it whom the centre has looked up after a complaint.
+        return _Reach(places, chosen, sees_names=False, finds_residents=False)
     if principal.has(Role.GRID_WORKER):
         return _Reach(principal.grids, None, sees_names=True)
     raise Forbidden
@@ -132,7 +138,7 @@ def _keep_outermost(homes: dict[HomeView, str]) -> tuple[HomeView, ...]:
 def _find_persons(connection: Connection, reach: _Reach, text: str) -> _Matches:
     """Return the persons whom a text may mean. Some of them may be outside the caller's reach."""
     if _NUMBER.fullmatch(text):
-        return _Matches(_find_by_number(connection, text) if reach.community and reach.places else ())
+        return _Matches(_find_by_number(connection, text) if reach.community else ())
     split = _NAME_AND_ADDRESS.fullmatch(text)
     if split and (homes := {each.code for each in _find_homes(connection, reach, split[2])}):
         named = _find_by_name(connection, reach, split[1])

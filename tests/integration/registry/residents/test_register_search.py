@@ -17,7 +17,6 @@ from services.registry.residents.people.lookup import search_register
 from tests.integration.registry.residents.test_people import (
     CLERK,
     COMMITTEE,
-    DISPATCHER,
     FOREIGNER,
     HOME,
     NAME,
@@ -66,8 +65,20 @@ def test_each_role_finds_residents_only_in_its_own_place(estate: Database) -> No
     assert names(estate, PHONE, WORKER) == []
     for q in (NAME, PHONE):
         assert names(estate, q, FOREIGNER, community="c02") == []
-        chosen = ("c02", "c01", "c02-g01", None)
-        assert [len(names(estate, q, DISPATCHER, community=each)) for each in chosen] == [1, 0, 0, 0]
+
+
+@pytest.mark.parametrize("role", [Role.DISPATCHER, Role.INSPECTOR])
+def test_the_district_finds_homes_but_no_resident_and_leaves_no_trace_of_an_informer(
+    estate: Database, role: Role
+) -> None:
+    person_id, by = flower(estate), somebody(role)
+    for q in (NAME, PHONE, NUMBER, f"{NAME} 1号楼"):
+        assert search(estate, q, by, community="c02") == RegisterMatches()
+    chosen = ("c02", "c01", "c02-g01", None)
+    homes = [{each.code for each in search(estate, "1-1-101", by, community=each).homes} for each in chosen]
+    assert [HOME in each for each in homes] == [True, False, False, False]
+    with estate.reading() as connection:
+        assert reads.list_reveals(connection, person_id, limit=10, confidential=False) == ()
 
 
 @pytest.mark.parametrize(
@@ -115,7 +126,7 @@ def test_typing_logs_each_resident_who_is_shown_once_for_each_searcher(estate: D
     for q in ("欧阳", "欧阳小", NAME, PHONE):
         search(estate, q)
     assert count_logged() == 1
-    search(estate, NAME, DISPATCHER, community="c02")
+    search(estate, NAME, COMMITTEE)
     assert count_logged() == 2
 
 

@@ -5,7 +5,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { communities, readNames } from '../../district/names'
 import { navigate } from '../../router/router'
-import { account, hasRole, isOffered } from '../../session/session'
+import { hasRole, isOffered } from '../../session/session'
 import ItemRow from '../../ui/ItemRow.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import Tag from '../../ui/Tag.vue'
@@ -13,7 +13,7 @@ import { nameOf } from '../../words/words'
 import { showCasesWith } from '../cases/filterState'
 import Highlighted from '../cases/Highlighted.vue'
 import { listTabs } from '../desks'
-import { maySearchPeople } from './box/words'
+import { maySearchPeople, mustChooseCommunity } from './box/words'
 import { isSearchOpen, RESULTS_ID, searchCommunity, searchText } from './opening'
 import { useResults } from './results'
 import { caseRow, listGroups, type Detail, type Row } from './rows'
@@ -40,7 +40,7 @@ const ResultDetail = defineAsyncComponent(() => import('./ResultDetail.vue'))
 const LATEST_COUNT = 20
 const { text, answer, isCurrent, search, flush, expand } = useResults()
 const results = computed(() => answer.value?.results)
-const choosesCommunity = maySearchPeople() && !account.value?.community
+const choosesCommunity = mustChooseCommunity()
 if (choosesCommunity) void readNames()
 const latestCalls = hasRole('hotline')
   ? useQuery(() => url('/cases', { limit: LATEST_COUNT }), { isPrivate: true }).data

@@ -1,14 +1,15 @@
 <script setup lang="ts">
 import { hasRole } from '../../session/session'
-import { maySearchPeople } from './box/words'
+import { maySearchPeople, mustChooseCommunity } from './box/words'
 import { t } from './words'
 
 // What this user can type, shown while the field is empty.
 
 function listTips(): (keyof typeof t.tips)[] {
   if (hasRole('hotline')) return ['caller', 'wholeNumber', 'ticket', 'words']
+  if (mustChooseCommunity()) return ['address', 'number', 'words']
   if (!maySearchPeople()) return ['number', 'words']
-  const findsPhones = ['clerk', 'committee', 'dispatcher', 'inspector'].some(hasRole)
+  const findsPhones = ['clerk', 'committee'].some(hasRole)
   return ['name', ...(findsPhones ? (['phone'] as const) : []), 'address', 'number', 'words']
 }
 </script>

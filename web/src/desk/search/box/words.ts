@@ -18,8 +18,9 @@ const en: typeof zh = {
 /** The texts of the search field, which every desk page loads. */
 export const t = bilingual(zh, en)
 
-export const maySearchPeople = (): boolean =>
-  ['clerk', 'committee', 'grid_worker', 'dispatcher', 'inspector'].some(hasRole)
+export const maySearchPeople = (): boolean => ['clerk', 'committee', 'grid_worker'].some(hasRole)
+/** The district's staff find no residents, and homes only in a community that they choose. */
+export const mustChooseCommunity = (): boolean => !maySearchPeople() && ['dispatcher', 'inspector'].some(hasRole)
 
 /** Return what this user can search for, as a placeholder. */
 export const describeReach = (): string =>
