@@ -26,7 +26,7 @@ class ListTerms(RegistryQuery[CommitteeTerms]):
 class GetOwnOffices(RegistryQuery[OwnOffices]):
     """Your pending tasks as an election's winner or as a member of an election committee.
 
-    The answer also lists the communities that you supervise.
+    The answer also lists the communities that you supervise, and says whether you are a Party secretary.
     """
 
     method: ClassVar[str] = "own_offices"

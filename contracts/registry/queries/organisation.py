@@ -8,7 +8,7 @@ from contracts.limits import Code, described
 from contracts.registry.queries.base import RegistryQuery
 from contracts.registry.views import organisation as views
 from contracts.registry.views.agreements import Agreements
-from contracts.registry.views.party import Offers, PartyStanding, PartyWork
+from contracts.registry.views.party import Offers, PartyWork
 
 
 class ListReorganisations(RegistryQuery[views.Reorganisations]):
@@ -87,12 +87,6 @@ class ListOwnOffers(RegistryQuery[Offers]):
     """Your offers as a Party member."""
 
     method: ClassVar[str] = "own_offers"
-
-
-class GetPartyStanding(RegistryQuery[PartyStanding]):
-    """Whether the caller is a Party secretary, and so may read the Party work."""
-
-    method: ClassVar[str] = "party_standing"
 
 
 class GetPartyWork(RegistryQuery[PartyWork]):

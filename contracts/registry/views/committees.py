@@ -138,11 +138,13 @@ class CommitteeTerms(msgspec.Struct, frozen=True, kw_only=True):
 class OwnOffices(msgspec.Struct, frozen=True, kw_only=True):
     """The terms of office in which you have an invitation to collect or to print.
 
-    `supervised` lists the communities that you supervise.
+    `supervised` lists the communities that you supervise. `is_secretary` is set for the Party secretary of a
+    community or a department, who may read its Party work.
     """
 
     terms: tuple[TermView, ...]
     supervised: tuple[str, ...]
+    is_secretary: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class OfficeInvitation(msgspec.Struct, frozen=True, kw_only=True):

@@ -60,12 +60,6 @@ class Offers(msgspec.Struct, frozen=True, kw_only=True):
     items: tuple[OfferView, ...]
 
 
-class PartyStanding(msgspec.Struct, frozen=True, kw_only=True):
-    """Whether the caller is the Party secretary of their community or department."""
-
-    is_secretary: bool
-
-
 class PartyWork(msgspec.Struct, frozen=True, kw_only=True):
     """The secretary's view of `organisation`; `used` counts the offers that have led to a service."""
 

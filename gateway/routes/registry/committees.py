@@ -14,7 +14,7 @@ from contracts.registry.queries.electors import DescribeElectors
 from contracts.registry.views.committees import ChoosingAssembly, OfficeInvitation
 from contracts.vocabulary import Role
 from gateway.app_services import PASSWORD_TIMEOUT_S, app_services, principal, public_url, send_query
-from gateway.auth.access import COMMITTEE, DISPATCHER, RESIDENT, only
+from gateway.auth.access import COMMITTEE, DISPATCHER, only
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
 from gateway.routing.routes import Routes
@@ -51,7 +51,11 @@ def _fetch_registered_committee() -> tuple[UUID, ...]:
 
 
 routes.query("/committee-terms", queries.ListTerms, only(*_STAFF))
-routes.query("/me/offices", queries.GetOwnOffices, RESIDENT)
+routes.query(
+    "/me/offices",
+    queries.GetOwnOffices,
+    only(Role.RESIDENT, Role.CLERK, Role.COMMITTEE, Role.GRID_WORKER, Role.DEPARTMENT),
+)
 routes.query(_TERM, queries.GetTerm, only(*_STAFF, Role.RESIDENT), problems=("not_found",))
 
 

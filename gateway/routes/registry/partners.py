@@ -2,7 +2,6 @@
 
 from contracts.registry.commands import agreements, party
 from contracts.registry.queries.organisation import (
-    GetPartyStanding,
     GetPartyWork,
     ListAgreements,
     ListOwnAgreements,
@@ -54,7 +53,6 @@ routes.command(
 )
 
 routes.query("/party", GetPartyWork, only(*_OF_COMMUNITY, Role.DEPARTMENT))
-routes.query("/party/standing", GetPartyStanding, only(*_OF_COMMUNITY, Role.DEPARTMENT))
 routes.query("/party/offers", ListOwnOffers, RESIDENT, problems=("proof_needed",))
 routes.command(
     "/party/secretaries",

@@ -21,6 +21,7 @@ from contracts.registry.views.committees import (
 from services.registry.accounts import invitation_repository
 from services.registry.accounts.invitations import replace_invitation, revoke_access
 from services.registry.accounts.passwords import get_password_hasher
+from services.registry.care.party.authority import find_secretary_scope
 from services.registry.committees import repository
 from services.registry.committees.authority import is_staff_of, may_see
 from services.registry.committees.committee import IssuedInvitation
@@ -58,9 +59,14 @@ def list_terms(database: Database, principal: Principal, _query: ListTerms) -> C
 
 
 def list_own_offices(database: Database, principal: Principal, _query: GetOwnOffices) -> OwnOffices:
-    """Return what the caller can do as an election winner, election committee member or supervisor."""
+    """Return what the caller can do as an election winner, election committee member or supervisor.
+
+    Staff learn only whether they are a Party secretary.
+    """
     person_id = require_account_id(principal)
     with database.snapshot() as connection:
+        if any(find_secretary_scope(connection, principal)):
+            return OwnOffices(terms=(), supervised=(), is_secretary=True)
         found = repository.find_committees_naming(connection, person_id)
         if not found:
             return OwnOffices(terms=(), supervised=())

@@ -123,7 +123,6 @@ QUERIES = (
         each()
         for each in (
             asked.ListOwnOffers,
-            asked.GetPartyStanding,
             asked.GetPartyWork,
             money.ListBalances,
             dispatch.CountOpenOrders,
@@ -233,7 +232,6 @@ REGISTRY_ANSWERS = (
     ),
     party.PartyReceipt(day=DAY),
     party.Offers(homes=("SFJ",), items=(_OFFER_VIEW,)),
-    party.PartyStanding(is_secretary=True),
     party.PartyWork(
         organisation="c01", is_community=True, branches=(_BRANCH,), groups=(), used=1, offers=(_OFFER_VIEW,)
     ),

@@ -12,9 +12,9 @@ from chassis.refusal import Refusal
 from contracts.registry.commands import agreements, party
 from contracts.registry.commands.people import CorrectPerson
 from contracts.registry.commands.rounds import EndCommitment
+from contracts.registry.queries.committees import GetOwnOffices
 from contracts.registry.queries.organisation import (
     GetChart,
-    GetPartyStanding,
     GetPartyWork,
     ListAgreements,
     ListOwnAgreements,
@@ -110,7 +110,7 @@ def led(town):
 
 def test_staff_learn_whether_they_are_secretary_without_being_refused(led):
     logins = (SECRETARY, "officer-sfj", "clerk-east")
-    assert [led.ask(GetPartyStanding(), by).is_secretary for by in logins] == [True, True, False]
+    assert [led.ask(GetOwnOffices(), by).is_secretary is True for by in logins] == [True, True, False]
 
 
 def offers_of(town, by):

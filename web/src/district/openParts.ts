@@ -23,7 +23,7 @@ const OPEN_MATTERS: Partial<Record<OptionalPart, () => Promise<boolean>>> = {
   funds: async () => (await api.get('/funds')).items.some(({ balance_fen }) => balance_fen),
   care: async () => (await api.get('/volunteers')).tasks.some(({ state }) => !ENDED_TASKS.includes(state)),
   async partners() {
-    const isSecretary = (await api.get('/party/standing')).is_secretary
+    const isSecretary = (await api.get('/me/offices')).is_secretary
     if (isSecretary && (await api.get('/party')).offers.some(({ state }) => state !== 'ended')) return true
     if (!hasRole('clerk') && !hasRole('committee')) return false
     return (await api.get('/agreements')).items.some(({ state }) => state === 'draft' || state === 'running')

@@ -10,8 +10,8 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
 from contracts.registry.events import Tier
-from contracts.registry.queries.organisation import GetPartyStanding, GetPartyWork, ListOwnOffers
-from contracts.registry.views.party import Offers, OfferView, PartyStanding, PartyWork
+from contracts.registry.queries.organisation import GetPartyWork, ListOwnOffers
+from contracts.registry.views.party import Offers, OfferView, PartyWork
 from services.registry.care.party import repository
 from services.registry.care.party.authority import find_secretary_scope, require_member
 from services.registry.care.party.repository import Offer
@@ -28,12 +28,6 @@ def list_own_offers(database: Database, principal: Principal, _query: ListOwnOff
             homes=tuple(each.code for each in list_all_departments(connection) if each.code in named),
             items=build_offer_views(connection, repository.list_member_offers(connection, person_id)),
         )
-
-
-def get_party_standing(database: Database, principal: Principal, _query: GetPartyStanding) -> PartyStanding:
-    """Return whether the caller is a Party secretary."""
-    with database.reading() as connection:
-        return PartyStanding(is_secretary=any(find_secretary_scope(connection, principal)))
 
 
 def get_party_work(database: Database, principal: Principal, _query: GetPartyWork) -> PartyWork:
@@ -72,8 +66,4 @@ def build_offer_views(connection: Connection, offers: Sequence[Offer]) -> tuple[
     )
 
 
-QUERIES = (
-    answer(ListOwnOffers, list_own_offers),
-    answer(GetPartyStanding, get_party_standing),
-    answer(GetPartyWork, get_party_work),
-)
+QUERIES = (answer(ListOwnOffers, list_own_offers), answer(GetPartyWork, get_party_work))

@@ -34,10 +34,10 @@ const PARTS: Record<string, { component: Component; roles: string[]; isShown?: (
   party: {
     component: Party,
     roles: ['clerk', 'committee', 'department'],
-    isShown: () => !!standing?.value?.is_secretary && showsPart('partners'),
+    isShown: () => !!offices?.value?.is_secretary && showsPart('partners'),
   },
 }
-const standing = PARTS.party!.roles.some(hasRole) ? useQuery(() => '/party/standing').data : null
+const offices = PARTS.party!.roles.some(hasRole) ? useQuery(() => '/me/offices').data : null
 const allowedParts = computed(() =>
   Object.keys(PARTS).filter(name => PARTS[name]!.roles.some(hasRole) && PARTS[name]!.isShown?.() !== false),
 )
