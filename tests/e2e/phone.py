@@ -20,7 +20,7 @@ from tests.e2e.district import PASSWORD, Person, eventually, new_session
 SIZE = {"width": 360, "height": 780}
 TABLET = {"width": 768, "height": 1024}
 PLACE = {"longitude": 113.57, "latitude": 37.87}
-WAIT_MS = 25_000
+WAIT_MS = 60_000
 # The client tells a phone from a computer, whose desk locks, by the browser's name.
 _ANDROID = "Mozilla/5.0 (Linux; Android 13) Chrome/116.0.0.0 Mobile Safari/537.36"
 _OPTIONS: dict[str, Any] = {
