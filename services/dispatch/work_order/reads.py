@@ -8,6 +8,7 @@ from uuid import UUID
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import array
 
 from chassis.data.sql import Condition, Expression, Query, equals_any, fetch_values, inline, text_at
 from chassis.principal import Principal
@@ -243,8 +244,9 @@ def list_page(connection: Connection, filters: OrderFilters) -> list[OrderDetail
 
 def select_visible(reader: Principal, department: str | None = None, *, drills: bool = False) -> sa.Subquery:
     """Select the orders that are not hidden from a reader who lists those of a department, or all."""
-    query = sa.select(_order).outerjoin(_case, _case.c.case_id == _order.c.case_id)
-    query = query.where(_is_visible_to(reader, department))
+    # Written with `=`, the join for a few hundred open orders is planned as a scan of every case there is.
+    is_own_case = _case.c.case_id == sa.any_(array([_order.c.case_id]))
+    query = sa.select(_order).outerjoin(_case, is_own_case).where(_is_visible_to(reader, department))
     return (query if drills else query.where(~_order.c.sandbox)).subquery()
 
 
