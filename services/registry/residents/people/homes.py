@@ -24,21 +24,25 @@ _BUILDING = "(号楼|栋|幢|座)"
 _IS_BUILDING = re.compile(_BUILDING)
 # `101室`: what people add to the number of a flat.
 _AFTER_A_NUMBER = frozenset({"室", "户", "号"})
-_HOMES = sa.text("""
+_MATCHES = """
+p.tier IN ('building', 'doorway', 'household') AND (p.name_zh ~* :like OR p.name_en ~* :like)
+AND (p.valid_to IS NULL OR ((SELECT cell_now()) AT TIME ZONE 'Asia/Shanghai')::date < p.valid_to)
+"""
+# Most places are households, and nothing lies below those.
+_HOMES = sa.text(f"""
 WITH RECURSIVE below AS (
-    SELECT code FROM place WHERE code = :place
-    UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
+    SELECT code, tier, name_zh, name_en, {_MATCHES} AS matches FROM place p WHERE code = :place
+    UNION ALL SELECT p.code, p.tier, p.name_zh, p.name_en, {_MATCHES}
+    FROM place p JOIN below ON p.parent = below.code
+    WHERE below.tier <> 'household' AND NOT (below.matches AND :outermost)
 )
-SELECT p.code, p.tier, p.name_zh, p.name_en, p.parent,
-       CASE WHEN p.tier = 'household' THEN
-           (SELECT count(*) FROM residence r WHERE r.household = p.code AND r.valid_to IS NULL)
+SELECT code, tier, name_zh, name_en,
+       CASE WHEN tier = 'household' THEN
+           (SELECT count(*) FROM residence r WHERE r.household = below.code AND r.valid_to IS NULL)
        END AS residents
-FROM place p JOIN below USING (code)
-WHERE p.tier IN ('building', 'doorway', 'household')
-  AND (p.valid_to IS NULL OR (cell_now() AT TIME ZONE 'Asia/Shanghai')::date < p.valid_to)
-  AND (p.name_zh ~* :like OR p.name_en ~* :like)
-ORDER BY array_position(ARRAY['building', 'doorway', 'household'], p.tier), p.code LIMIT :limit
-""")
+FROM below WHERE matches
+ORDER BY array_position(ARRAY['building', 'doorway', 'household'], tier), code LIMIT :limit
+""")  # noqa: S608 - made of constants
 # Lodgers and others who only share the flat have the relation `other`. They are nobody's family.
 _HOUSEMATES = sa.text("""
 SELECT person_id, name, household FROM residence JOIN person USING (person_id)
@@ -100,16 +104,19 @@ def _list_housemates(connection: sa.Connection, principal: Principal) -> tuple[H
 
 def find_households(database: Database, community: str, address: str) -> set[str]:
     """Return the codes of all homes of a community that match an address. Raises: Invalid."""
-    params = {"place": community, "like": build_address_pattern(address), "limit": None}
     with database.reading() as connection:
-        return set(connection.scalars(_HOMES, params))
+        return {each.code for each in list_matching_homes(connection, community, address)}
 
 
-def list_matching_homes(connection: sa.Connection, place: str, address: str) -> list[tuple[HomeView, str]]:
-    """Return all homes within a place that match an address, each with its parent. Raises: Invalid."""
-    params = {"place": place, "like": build_address_pattern(address), "limit": None}
-    rows = connection.execute(_HOMES, params).mappings()
-    return [(msgspec.convert(row, HomeView), row["parent"]) for row in rows]
+def list_matching_homes(
+    connection: sa.Connection, place: str, address: str, *, outermost: bool = False
+) -> list[HomeView]:
+    """Return all homes within a place that match an address. Raises: Invalid.
+
+    `outermost` leaves out the doorways and households of a building that matches as a whole.
+    """
+    params = {"place": place, "like": build_address_pattern(address), "limit": None, "outermost": outermost}
+    return msgspec.convert(connection.execute(_HOMES, params).mappings().all(), list[HomeView])
 
 
 def build_address_pattern(address: str) -> str:
@@ -133,7 +140,7 @@ def _build_part_pattern(part: str) -> str:
 
 
 def _load_homes(database: Database, place: str, like: str, *, limit: int) -> Homes:
-    params = {"place": place, "like": like, "limit": limit + 1}
+    params = {"place": place, "like": like, "limit": limit + 1, "outermost": False}
     with database.reading() as connection:
         rows = connection.execute(_HOMES, params).mappings().all()
     return Homes(items=msgspec.convert(rows[:limit], tuple[HomeView, ...]), more=len(rows) > limit)

@@ -79,7 +79,7 @@ def search_register(database: Database, context: Context, query: SearchRegister)
     with database.writing(context) as uow:
         connection = uow.connection
         reach = _find_reach(connection, uow.principal, query.community)
-        homes = _find_homes(connection, reach, text)
+        homes = _find_homes(connection, reach, text, outermost=True)
         if query.person_ids and reach.is_clerk:
             matches = _Matches(query.person_ids)
         elif query.with_residents and reach.finds_residents:
@@ -91,13 +91,12 @@ def search_register(database: Database, context: Context, query: SearchRegister)
         residents = _build_residents(connection, reach, rows[:limit], text, today=to_local_day(uow.now))
         _log_lookup(connection, uow.principal, residents)
     has_namesakes = reach.is_clerk and min(len(rows), len(matches.best)) > limit
-    outermost = _keep_outermost(homes)
-    sizes = {SearchGroup.RESIDENTS: len(rows), SearchGroup.HOMES: len(outermost)}
+    sizes = {SearchGroup.RESIDENTS: len(rows), SearchGroup.HOMES: len(homes)}
     return RegisterMatches(
         residents=residents,
-        homes=outermost[:limit],
+        homes=tuple(homes[:limit]),
         more=tuple(group for group, size in sizes.items() if size > limit),
-        is_personal=bool(rows) or any(each.tier == Tier.HOUSEHOLD for each in outermost),
+        is_personal=bool(rows) or any(each.tier == Tier.HOUSEHOLD for each in homes),
         namesakes=tuple(matches.best[:_MAX_NAMESAKES]) if has_namesakes else (),
     )
 
@@ -118,21 +117,15 @@ def _find_reach(connection: Connection, principal: Principal, chosen: str | None
     raise Forbidden
 
 
-def _find_homes(connection: Connection, reach: _Reach, address: str) -> dict[HomeView, str]:
-    """Return the homes at an address, each with the code of the place above it."""
+def _find_homes(connection: Connection, reach: _Reach, address: str, *, outermost: bool) -> list[HomeView]:
+    """Return the homes at an address, as `list_matching_homes` does."""
     if _LONG_NUMBER.search(address) or not _ADDRESS_PART.search(address):
-        return {}
-    return {
-        home: parent
+        return []
+    return [
+        home
         for place in reach.places
-        for home, parent in list_matching_homes(connection, place, address)
-    }
-
-
-def _keep_outermost(homes: dict[HomeView, str]) -> tuple[HomeView, ...]:
-    """Leave out the doorways and households of a building that matches as a whole."""
-    codes = {each.code for each in homes}
-    return tuple(home for home, parent in homes.items() if parent not in codes)
+        for home in list_matching_homes(connection, place, address, outermost=outermost)
+    ]
 
 
 def _find_persons(connection: Connection, reach: _Reach, text: str) -> _Matches:
@@ -140,7 +133,7 @@ def _find_persons(connection: Connection, reach: _Reach, text: str) -> _Matches:
     if _NUMBER.fullmatch(text):
         return _Matches(_find_by_number(connection, text) if reach.community else ())
     split = _NAME_AND_ADDRESS.fullmatch(text)
-    if split and (homes := {each.code for each in _find_homes(connection, reach, split[2])}):
+    if split and (homes := {each.code for each in _find_homes(connection, reach, split[2], outermost=False)}):
         named = _find_by_name(connection, reach, split[1])
         rows = (reads.find_person(connection, each) for each in (*named.best, *named.others))
         return _Matches([row["person_id"] for row in rows if row is not None and row["household"] in homes])
