@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
+import { useAction } from '../../api/action'
+import { api } from '../../api/client'
 import { refreshAll } from '../../api/query'
 import type { HomeDetails, UpdateDetails } from '../../api/types'
 import { t as facts } from '../../care/facts/words'
@@ -9,6 +11,7 @@ import Timeline from '../../care/history/Timeline.vue'
 import { t as updates } from '../../care/updates/words'
 import RegisterLink from '../../district/RegisterLink.vue'
 import { formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import PageSection from '../../ui/layout/PageSection.vue'
 import MetaLine from '../../ui/MetaLine.vue'
@@ -66,6 +69,16 @@ function onChanged(message = '') {
   refreshAll()
   emit('changed')
 }
+
+const marking = useAction()
+function toggleVacancy() {
+  const isVacant = !door.value?.is_vacant
+  if (isVacant && members.value.length) return open('vacancy')
+  void marking.run(async () => {
+    await api.post('/homes/vacancy', { household, is_vacant: isVacant })
+    onChanged()
+  })
+}
 </script>
 
 <template>
@@ -85,7 +98,6 @@ function onChanged(message = '') {
       <VacancyForm
         v-else-if="openForm === 'vacancy'"
         :household="household"
-        :is-vacant="!!door?.is_vacant"
         :residents="members.length"
         @changed="onChanged()"
         @cancel="open(undefined)"
@@ -115,10 +127,11 @@ function onChanged(message = '') {
           <button v-for="kind in changeKinds" :key="kind" type="button" class="button" @click="open(kind)">
             {{ updates.kinds[kind] }}
           </button>
-          <button v-if="isCarer" type="button" class="button" @click="open('vacancy')">
+          <button v-if="isCarer" type="button" class="button" :disabled="marking.busy" @click="toggleVacancy">
             {{ door?.is_vacant ? t.unmarkVacant : t.markVacant }}
           </button>
         </div>
+        <ErrorMessage :error="marking.error" />
         <p v-if="members.length" class="soft">{{ t.changesHow }}</p>
       </PageSection>
       <PageSection :heading="t.home">
