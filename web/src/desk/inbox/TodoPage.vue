@@ -9,7 +9,7 @@ import Frame from '../Frame.vue'
 import { KINDS, pageOf } from './kinds'
 import LinkPane from './LinkPane.vue'
 import { componentOf } from './panes'
-import { useInbox } from './state'
+import { useInbox, type Notice } from './state'
 import Toast from './Toast.vue'
 import TodoList from './TodoList.vue'
 import { t } from './words'
@@ -43,6 +43,8 @@ function openRow(key: string) {
 }
 
 useKeys([{ keys: ['o'], name: () => t.openPage, handler: () => inbox.current && navigate(pageOf(inbox.current)) }])
+
+const onDone = (message?: string, link?: Notice['link']) => inbox.finish(message, undefined, link)
 </script>
 
 <template>
@@ -62,7 +64,7 @@ useKeys([{ keys: ['o'], name: () => t.openPage, handler: () => inbox.current && 
           <p v-if="inbox.isCurrentGone" class="gone unprinted" role="status">{{ t.gone }}</p>
           <div class="pane">
             <slot name="pane">
-              <component :is="pane" :key="inbox.current.key" :todo="inbox.current" @done="inbox.finish($event)" />
+              <component :is="pane" :key="inbox.current.key" :todo="inbox.current" @done="onDone" />
             </slot>
           </div>
         </template>
@@ -85,7 +87,12 @@ useKeys([{ keys: ['o'], name: () => t.openPage, handler: () => inbox.current && 
       </div>
     </div>
     <slot name="notice">
-      <Toast>{{ inbox.notice?.text }}</Toast>
+      <Toast>
+        <template v-if="inbox.notice">
+          {{ inbox.notice.text }}
+          <a v-if="inbox.notice.link" :href="inbox.notice.link.to">{{ inbox.notice.link.name }}</a>
+        </template>
+      </Toast>
     </slot>
   </Frame>
 </template>

@@ -47,7 +47,7 @@ export interface Kind {
   chip: Chip
   /** The matter's own page, by the id of its case or else of its subject. */
   page: (id: string) => string
-  /** Opens beside the list, with the prop `todo` and the event `done(message?)`. Without it, a button leads to `page`. */
+  /** Opens beside the list, with the prop `todo` and the event `done(message?, link?)`. Or a button leads to `page`. */
   pane?: Loader
   /** Stands above the list while the kind's chip is chosen, with the prop `todos`: the chip's rows. */
   tools?: Loader

@@ -83,10 +83,10 @@ function createState(source?: RowSource) {
   }
 
   /** Note that rows are done, the open one by default, and open the next. */
-  function finish(message?: string, keys = current.value ? [current.value.key] : []): void {
+  function finish(message?: string, keys = current.value ? [current.value.key] : [], link?: Notice['link']): void {
     keys.forEach(key => finishedKeys.add(key))
     keys.forEach(key => ticks.keys.delete(key))
-    if (message) notice.value = { text: message }
+    if (message) notice.value = { text: message, link }
     const candidates = [...list.rows.slice(position), ...list.rows.slice(0, position).reverse()]
     if (current.value && keys.includes(current.value.key))
       open(wideScreen.matches ? candidates.find(row => !finishedKeys.has(row.key))?.key : undefined)
