@@ -60,9 +60,9 @@ def test_a_worker_hands_in_a_sale_with_the_familys_move_and_the_clerk_confirms_a
         check(page)
         press(page, "交给服务中心确认")
         page.get_by_text("房屋出售 · 待确认").wait_for()
-    with open_desk(browser, district.base, "clerk-c02", "/desk/updates") as desk:
+    with open_desk(browser, district.base, "clerk-c02", "/desk#register_update") as desk:
         desk.get_by_role("button", name="房屋出售").first.click()
-        desk.get_by_text(buyer).wait_for()
+        desk.get_by_text(buyer).first.wait_for()
         desk.keyboard.press("e")
         desk.get_by_label("建筑面积").fill("68.25")
         desk.get_by_label("原因").fill("按产权证补上面积")

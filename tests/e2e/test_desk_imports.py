@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk, open_tab
+from tests.e2e.desk import check, open_desk, open_tab, search
 from tests.e2e.phone import show_as
 from tests.support.ledger import HEADINGS, untidy_ledger
 
@@ -47,7 +47,7 @@ def in_both_languages(desk: Page) -> None:
     for language in ("en", "zh-CN"):
         show_as(desk, language, elder=False)
         desk.reload()
-        desk.locator(f"html[lang={language}] .page .flow").wait_for()
+        desk.locator(f"html[lang={language}] main .flow").wait_for()
         check(desk)
 
 
@@ -80,11 +80,10 @@ def test_whoever_leaves_finds_the_file_again(desk: Page) -> None:
     check_file(desk, [*ROWS[:2], *ROWS[3:] * LONG])
     desk.get_by_role("progressbar").wait_for()
     check(desk)
-    open_tab(desk, "居民")
-    desk.get_by_role("searchbox").fill(RIGHT)
-    desk.get_by_role("button", name="查找", exact=True).click()
+    search(desk, RIGHT)
+    desk.get_by_role("option", name=RIGHT).first.click()
     desk.get_by_role("heading", name="登记内容").wait_for()
-    open_tab(desk, "导入")
+    open_tab(desk, "设置", "导入")
     desk.get_by_role("heading", name=f"已检查，{LONG}行有错误").wait_for()
     check(desk)
 

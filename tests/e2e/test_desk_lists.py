@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check, exported_rows
+from tests.e2e.desk import check, exported_rows, sidebar
 
 pytestmark = pytest.mark.extended
 
@@ -16,9 +16,10 @@ HEADINGS = ["序号", "老人姓名", "身份证号码", "银行卡号", "家住
 def test_elders_who_live_alone_become_a_file_and_a_bureaus_form(
     district: District, sit_down: SitDown
 ) -> None:
-    desk = sit_down("clerk-c02", "/desk/visits")
+    desk = sit_down("clerk-c02", "/desk")
     clicks = [
-        desk.get_by_role("link", name=re.compile(r"^居民")),
+        sidebar(desk).get_by_role("link", name="居民"),
+        desk.get_by_role("link", name="人数和名单"),
         desk.get_by_role("button", name=re.compile(r"80岁及以上$")),
         desk.get_by_role("group", name="关怀需求").get_by_text("独居"),
         desk.get_by_text("填报部门表格"),
@@ -33,7 +34,7 @@ def test_elders_who_live_alone_become_a_file_and_a_bureaus_form(
     assert len(elders) == counts["total"]["from_80_alone"] > 0
     assert all(each["年龄"] >= 80 for each in elders)
     assert re.fullmatch(r"120\d{8}", elders[0]["电话"])
-    assert desk.url.endswith("/people")
+    assert desk.url.endswith("/people#lists")
     check(desk)
 
     desk.get_by_role("button", name="选择列或粘贴表头").click()
@@ -45,7 +46,7 @@ def test_elders_who_live_alone_become_a_file_and_a_bureaus_form(
     desk.get_by_role("button", name="保存", exact=True).click()
     desk.get_by_role("button", name="民政高龄表", exact=True).wait_for()
 
-    desk = sit_down("clerk-c02", "/people")
+    desk = sit_down("clerk-c02", "/people#lists")
     desk.get_by_role("region", name="居民人数").wait_for()
     desk.get_by_role("button", name="民政高龄表", exact=True).click()
     desk.get_by_text("核对登记信息").click()
@@ -58,17 +59,18 @@ def test_elders_who_live_alone_become_a_file_and_a_bureaus_form(
     assert list(first) == HEADINGS
     assert re.fullmatch(r"\d{17}[\dX]", first.pop("身份证号码"))
     assert list(first.values()) == [1, elders[0]["姓名"], None, elders[0]["住址"], "是"]
-    table.get_by_role("button").first.click()
+    table.get_by_role("link").first.click()
     expect(desk.get_by_text("名单：核对登记信息")).to_have_count(1)
     desk.go_back()
     table.wait_for()
-    desk.get_by_role("button", name="四矿小区1号楼").first.click()
-    expect(desk.locator(".floor").first).to_contain_text(re.compile(r"5层\s*501"))
+    sidebar(desk).get_by_role("link", name="居民").click()
+    desk.get_by_role("link", name="四矿小区1号楼").click()
+    expect(desk.get_by_role("row").first).to_contain_text(re.compile(r"5层\s*1单元\s*501"))
 
 
 def test_a_worker_lists_her_grid_on_a_phone(district: District, sit_down: SitDown) -> None:
     counts = district.person("clerk-c02").post("/residents/counts", {"filter": {}}).json()
-    phone = sit_down("worker-c02-g02", "/desk/checks")
+    phone = sit_down("worker-c02-g02", "/desk")
     phone.set_viewport_size({"width": 360, "height": 740})
     phone.goto(f"{district.base}/today")
     phone.get_by_role("link", name="人数和名单").click()
@@ -84,7 +86,7 @@ def test_a_worker_lists_her_grid_on_a_phone(district: District, sit_down: SitDow
 
 
 def test_the_district_sees_only_numbers(sit_down: SitDown) -> None:
-    centre = sit_down("dispatcher", "/people")
+    centre = sit_down("dispatcher", "/people#lists")
     centre.get_by_role("combobox", name="社区").select_option("c02")
     centre.get_by_role("cell", name="段南沟第一网格").wait_for()
     centre.get_by_role("button", name="全区各社区").click()

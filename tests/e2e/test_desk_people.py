@@ -1,6 +1,5 @@
 """A clerk works with the register of residents: homes, who lives and owns there, corrections and moves."""
 
-import re
 from collections.abc import Iterator
 from datetime import date
 from itertools import product
@@ -8,10 +7,10 @@ from typing import Any
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import DESK, LARGE, check, open_desk
+from tests.e2e.desk import DESK, LARGE, check, open_desk, search
 from tests.e2e.district import eventually
 from tests.e2e.phone import TABLET, resize, restyle, show_as
 
@@ -31,8 +30,13 @@ def desk(district: District, browser: Browser) -> Iterator[Page]:
 
 
 def find(desk: Page, text: str) -> None:
-    desk.get_by_role("searchbox").fill(text)
+    search(desk, text)
     desk.keyboard.press("Enter")
+    desk.get_by_role("heading", name=text).wait_for()
+
+
+def find_section(desk: Page, heading: str) -> Locator:
+    return desk.locator("section", has=desk.get_by_role("heading", name=heading, exact=True))
 
 
 def a_child(district: District) -> tuple[str, str]:
@@ -51,27 +55,31 @@ def reveals(district: District, person_id: str) -> list[tuple[list[str], Any]]:
 def test_a_family_is_found_by_its_address_and_one_phone_is_shown_by_keyboard_alone(
     district: District, desk: Page
 ) -> None:
-    desk.keyboard.press("f")
+    desk.keyboard.press("/")
     desk.keyboard.type("四矿1栋1单元101室")
     desk.keyboard.press("Enter")
     desk.get_by_role("heading", name=FAMILY).wait_for()
-    family = desk.locator(".detail section", has_text="户主")
-    expect(family.get_by_role("listitem")).to_have_count(4)
+    family = find_section(desk, "家庭成员").get_by_role("rowheader")
+    expect(family).to_have_count(4)
     check(desk)
 
-    family.get_by_role("button").nth(1).focus()
+    family.get_by_role("link").first.focus()
     desk.keyboard.press("Enter")
     desk.get_by_role("heading", name="登记内容").wait_for()
     person_id = desk.evaluate("() => location.hash.slice(1)")
     before = reveals(district, person_id)
     desk.get_by_role("button", name="查看电话").focus()
     desk.keyboard.press("Enter")
-    desk.keyboard.type("电话回访漏水情况")
+    desk.get_by_role("link", name="12000000000").wait_for()
+    desk.get_by_role("button", name="查看出生日期").focus()
+    desk.keyboard.press("Enter")
+    desk.keyboard.type("核对高龄津贴的年龄")
     check(desk)
     desk.keyboard.press("Enter")
-    desk.get_by_text("12000000000", exact=True).wait_for()
-    assert reveals(district, person_id) == [(["phone"], "电话回访漏水情况"), *before]
-    seen = desk.locator("section", has=desk.get_by_role("heading", name="谁看过原文"))
+    seen = find_section(desk, "谁看过")
+    expect(seen.get_by_role("listitem").first).to_contain_text("核对高龄津贴的年龄")
+    birthday, phone, *earlier = reveals(district, person_id)
+    assert (birthday, phone[0], earlier) == ((["birthday"], "核对高龄津贴的年龄"), ["phone"], before)
     expect(seen.get_by_role("listitem").first).to_contain_text("段南沟社区服务中心")
     check(desk)
 
@@ -81,22 +89,22 @@ def test_the_guidance_centre_sees_every_community_behind_masks_and_changes_nothi
 ) -> None:
     desk = sit_down("dispatcher", "/people")
     desk.get_by_role("combobox", name="社区").select_option("c02")
-    desk.get_by_role("button", name="四矿小区1号楼").first.click()
-    desk.get_by_role("button", name="101").first.click()
+    desk.get_by_role("link", name="四矿小区1号楼").first.click()
+    desk.get_by_role("link", name="101").first.click()
     desk.get_by_role("heading", name=FAMILY).wait_for()
     check(desk)
-    desk.locator(".detail").get_by_role("button", name="户主").click()
+    desk.get_by_role("row", name="户主").get_by_role("link").click()
     desk.get_by_role("heading", name="登记内容").wait_for()
     check(desk)
-    expect(desk.get_by_role("searchbox")).to_have_count(0)
-    expect(desk.locator(".detail").get_by_role("button")).to_have_count(2)
+    expect(desk.get_by_role("heading", level=2)).to_contain_text("*")
+    expect(desk.get_by_role("main").get_by_role("button").filter(has_not_text="全部")).to_have_count(0)
 
 
 @pytest.mark.parametrize(
     ("language", "styles", "headings"),
     [
-        ("en", [{"dark": True}], ("On record", "Residents", "doorway 1")),
-        ("zh-CN", [{"elder": True}, {}], ("登记内容", "居民", "1单元")),
+        ("en", [{"dark": True}], ("On record", "Members", "Households")),
+        ("zh-CN", [{"elder": True}, {}], ("登记内容", "家庭成员", "住户")),
     ],
     ids=["english at night", "elder and usual"],
 )
@@ -108,7 +116,7 @@ def test_a_person_a_household_and_a_building_have_no_barriers(
     for what, heading in zip((person["person_id"], person["household"], BUILDING), headings, strict=True):
         desk.goto(f"{district.base}/people#{what}")
         desk.reload()
-        desk.locator(".detail").get_by_role("heading", name=heading, exact=True).wait_for()
+        desk.get_by_role("main").get_by_role("heading", name=heading, exact=True).wait_for()
         for size, style in product((TABLET, LARGE), styles):
             resize(desk, size)
             restyle(desk, **style)
@@ -116,13 +124,15 @@ def test_a_person_a_household_and_a_building_have_no_barriers(
     desk.set_viewport_size(DESK)
 
 
-def test_a_search_closes_the_last_person_before_its_answer_arrives(district: District, desk: Page) -> None:
+def test_the_last_person_is_closed_before_the_next_has_loaded(district: District, desk: Page) -> None:
     find(desk, a_child(district)[1])
     desk.get_by_role("button", name="登记迁居").wait_for()
     held = []
-    desk.route("**/people/search", lambda route: held.append(route), times=1)  # noqa: PLW0108
-    with desk.expect_request("**/people/search"):
-        find(desk, a_child(district)[1])
+    person_id, name = a_child(district)
+    desk.route(f"**/people/{person_id}", lambda route: held.append(route), times=1)  # noqa: PLW0108
+    with desk.expect_request(f"**/people/{person_id}"):
+        search(desk, name)
+        desk.keyboard.press("Enter")
     expect(desk.get_by_role("button", name="登记迁居")).to_have_count(0)
     eventually(lambda: desk.title() and held, bool)[0].continue_()
     desk.get_by_role("button", name="登记迁居").wait_for()
@@ -132,7 +142,7 @@ def test_a_misspelt_name_and_a_passed_on_phone_are_put_right(district: District,
     person_id, name = a_child(district)
     find(desk, name)
     desk.get_by_role("heading", name="登记内容").wait_for()
-    assert name not in desk.locator(".detail").inner_text()
+    assert CHILD["phone"] not in desk.get_by_role("main").inner_text()
     desk.get_by_role("button", name="更正", exact=True).click()
     desk.get_by_label("姓名", exact=True).fill("司马小禾")
     desk.get_by_label("出生日期", exact=True).fill("2016-04-03")
@@ -153,17 +163,15 @@ def test_a_misspelt_name_and_a_passed_on_phone_are_put_right(district: District,
 def test_a_newcomer_is_registered_at_home_and_moves_away(district: District, desk: Page) -> None:
     name = f"端木{uuid4().hex[:6]}"
     find(desk, ADDRESS)
-    desk.get_by_role("heading", name=ADDRESS).wait_for()
     desk.get_by_role("button", name="登记居民").click()
     desk.get_by_label("姓名", exact=True).fill(name)
     desk.get_by_label("出生日期", exact=True).fill("2017-05-06")
     desk.get_by_label("入住日期", exact=True).fill("2020-09-01")
     desk.get_by_label("电话（可不填）").fill("12087650003")
     check(desk)
-    desk.get_by_role("button", name="登记居民").click()
-    desk.locator(".detail li", has_text="2020年9月1日").first.wait_for()
-
-    find(desk, name)
+    desk.locator("form").get_by_role("button", name="登记居民").click()
+    desk.get_by_role("link", name=name).click()
+    find_section(desk, "登记内容").get_by_text("2020年9月1日").wait_for()
     desk.get_by_role("button", name="登记迁居").click()
     desk.get_by_label("迁出本区").check()
     desk.get_by_label("从哪天起").fill("2024-09-01")
@@ -179,7 +187,6 @@ def test_a_clerk_and_the_committee_delete_somebody_who_asks_for_it_at_the_window
 ) -> None:
     person_id, name = a_child(district)
     find(desk, name)
-    desk.get_by_text("其他操作").click()
     desk.get_by_role("button", name="登记本人的申请").click()
     desk.get_by_label("本人的说明").fill("已迁往外地")
     check(desk)
@@ -193,7 +200,7 @@ def test_a_clerk_and_the_committee_delete_somebody_who_asks_for_it_at_the_window
     expect(desk.get_by_role("button", name="确认删除")).to_have_count(0)
 
     committee = sit_down("committee-c02", "/people")
-    committee.get_by_role("button", name="申请删除个人信息").filter(has_text="司*").click()
+    committee.get_by_role("link", name="申请删除个人信息").filter(has_text="司*").click()
     committee.get_by_text("已迁往外地").wait_for()
     check(committee)
     committee.get_by_role("button", name="确认删除").click()
@@ -204,9 +211,8 @@ def test_a_clerk_and_the_committee_delete_somebody_who_asks_for_it_at_the_window
 
 def test_buildings_with_households_are_listed_first(sit_down: SitDown) -> None:
     page = sit_down("clerk-c02", "/people")
-    expect(page.locator("main")).to_contain_text(
-        re.compile(r"本社区的楼栋[\s\d]*四矿小区1号楼"), timeout=30_000
-    )
+    first = page.get_by_role("main").locator("section", has_text="号楼").first
+    expect(first.get_by_role("link").first).to_have_accessible_name("四矿小区1号楼")
 
 
 def test_a_clerk_notes_care_needs_on_record(district: District, sit_down: SitDown) -> None:
@@ -221,7 +227,7 @@ def test_a_clerk_notes_care_needs_on_record(district: District, sit_down: SitDow
     desk.get_by_role("button", name="保存", exact=True).click()
     desk.get_by_text("修改了基本情况和关怀需求").wait_for()
     check(desk)
-    assert [fields for fields, _ in reveals(district, person_id)] == [["facts"]]
+    assert [fields for fields, _ in reveals(district, person_id)] == [["facts"], ["name", "facts"]]
     facts = district.person("clerk-c02").post(f"/people/{person_id}/facts/reveal", {}).json()
     assert (facts["tenure"], facts["limited_mobility"], facts["lives_alone"]) == ("tenant", True, None)
 
@@ -231,8 +237,8 @@ def test_a_clerk_marks_an_empty_flat_and_lists_a_shop(sit_down: SitDown) -> None
     desk.get_by_role("button", name="标为空置").click()
     desk.get_by_role("button", name="不再空置").wait_for()
     check(desk)
-    desk.locator(".detail .above").click()
-    expect(desk.locator(".building").get_by_role("button", name="空置")).to_have_count(1)
+    desk.get_by_role("list", name="当前位置").get_by_role("link", name="21号楼").click()
+    expect(find_section(desk, "住户").get_by_role("link", name="空置")).to_have_count(1)
     desk.get_by_role("button", name="添加场所").click()
     desk.get_by_label("场所名称").fill("示例理发店")
     desk.get_by_role("button", name="保存", exact=True).click()

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk
+from tests.e2e.desk import check, open_desk, open_tab
 from tests.e2e.district import eventually
 from tests.e2e.test_reference_changes import today
 from tests.support.outlines import box, layer, projected, zipped
@@ -30,6 +30,10 @@ def desk(district: District, browser: Browser) -> Iterator[Page]:
 def category(district: District, code: str) -> dict[str, object]:
     items = district.person("operator").get("/reference/categories").json()["items"]
     return next((each for each in items if each["code"] == code), {})
+
+
+def choose_kind(desk: Page, name: str) -> None:
+    desk.get_by_role("group", name="种类").get_by_role("button", name=name).click()
 
 
 def add_category(desk: Page, name: str) -> None:
@@ -105,7 +109,7 @@ def test_outlines_are_seen_on_a_map_before_they_are_saved(district: District, de
         "mimeType": "application/zip",
         "buffer": zipped(layer("网格", features, epsg=None)),
     }
-    desk.get_by_text("其他操作").click()
+    choose_kind(desk, "其他")
     desk.get_by_role("button", name="导入边界").click()
     desk.get_by_label("边界文件").set_input_files([file])
     expect(desk.get_by_role("group", name="边界预览").get_by_text(grid)).to_be_visible(timeout=60_000)
@@ -128,6 +132,7 @@ def test_a_community_comes_from_a_list_by_name_and_is_renamed_and_removed(
     district: District, desk: Page
 ) -> None:
     name = f"东凤{uuid4().hex[:4]}社区"
+    choose_kind(desk, "社区和网格")
     desk.get_by_role("button", name="导入文件").click()
     for rows, says in (
         (",,1", "第2行：没有填写社区"),
@@ -149,7 +154,6 @@ def test_a_community_comes_from_a_list_by_name_and_is_renamed_and_removed(
     for path in ("/cases", "/orders"):
         assert district.person("dispatcher").get(f"{path}?street=城关街道").json()["items"] == []
 
-    desk.get_by_label("种类").select_option("place")
     desk.get_by_role("searchbox").fill(name[2:])
     listed = desk.locator(".list li button")
     expect(listed).to_have_count(3)
@@ -168,9 +172,8 @@ def test_a_building_is_renamed_and_only_an_empty_one_is_removed(district: Distri
     name = f"锦秀{uuid4().hex[:4]}号楼"
     new = {"code": f"c02-g02-b{uuid4().hex[:4]}", "tier": "building", "parent": "c02-g02", "name_zh": name}
     assert district.person("operator").post("/reference/places", new | {"on": str(today(district))}).ok
-    desk.get_by_text("其他操作").click()
-    desk.get_by_role("button", name="楼栋", exact=True).click()
-    page = desk.locator("article")
+    open_tab(desk, "设置", "楼栋")
+    page = desk.get_by_role("main")
     lived_in = district.person("resident").get("/me/home").json()["items"][0]["name_zh"]
     page.get_by_role("searchbox").fill(lived_in)
     page.get_by_role("button", name=lived_in, exact=True).click()
@@ -188,11 +191,11 @@ def test_a_building_is_renamed_and_only_an_empty_one_is_removed(district: Distri
     page.get_by_text("已删除").wait_for()
     page.get_by_role("searchbox").fill(name[2:])
     expect(page.get_by_role("listitem")).to_have_count(0)
-    desk.get_by_role("button", name="导入文件").click()
 
 
 def test_a_grid_names_its_workers_and_its_open_cases(desk: Page) -> None:
-    desk.get_by_label("种类").select_option("place")
+    open_tab(desk, "设置", "基础数据")
+    choose_kind(desk, "社区和网格")
     desk.get_by_role("searchbox").fill("c01-g01")
     desk.locator(".list li button").first.click()
     desk.get_by_role("heading", name="涉及").wait_for()
@@ -207,7 +210,7 @@ def test_a_grid_names_its_workers_and_its_open_cases(desk: Page) -> None:
 def test_a_year_is_read_from_a_pasted_notice_and_published(district: District, desk: Page) -> None:
     year = today(district).year + LAST_YEAR_SHOWN
     day = next(each for each in (date(year, 3, n) for n in range(1, 8)) if each.weekday() == 0)
-    desk.get_by_label("种类").select_option("time")
+    choose_kind(desk, "工作时间和工作日")
     desk.get_by_role("searchbox").fill("")
     desk.get_by_role("button", name=f"{year}年工作日").click()
     desk.get_by_role("textbox", name="放假通知").fill(

@@ -34,6 +34,13 @@ LOGINS = {
     "report": DISPATCHER,
     "calls": "hotline",
 }
+PATHS = {
+    "checks": "/desk#check",
+    "visits": "/desk#visit",
+    "archive": "/desk#archive",
+    "conference": "/desk/conference",
+    "calls": "/desk/window",
+}
 HARDEST_LOOK = {"language": "en", "theme": "dark", "elder": "1"}
 SATISFIED = {"resolved": True, "score": 5, "channel": "phone"}
 STILL_WRONG = {"reason": "补过的地方下了一场雨又塌了，骑车还是会摔。", "channel": "phone"}
@@ -99,8 +106,9 @@ def neighbourhood(district: District) -> None:
 def show(desk: Page, screen: str) -> None:
     """Do what people do first at a desk."""
     if screen == "visits":
+        desk.locator(".page-bar .main").wait_for()
         desk.keyboard.press("t")
-        desk.locator("a[href^=tel]").wait_for()
+        desk.locator(".page-bar a[href^=tel]").wait_for()
     if screen == "conference":
         desk.locator(".list li button").first.click()
         desk.get_by_role("button", name="查看案件").first.click()
@@ -110,7 +118,7 @@ def show(desk: Page, screen: str) -> None:
         desk.get_by_label("反映什么问题").fill("路口的雨水井盖不见了，行人和车辆都很危险。")
         desk.get_by_text("登记的居民：").wait_for()
         desk.locator("#place").click()
-        desk.get_by_role("combobox").fill(GRID)
+        desk.get_by_role("dialog").get_by_role("combobox").fill(GRID)
         desk.keyboard.press("Enter")
         desk.get_by_role("heading", name="附近已经有人上报").wait_for()
 
@@ -126,14 +134,14 @@ def check_in_both_sizes(desk: Page) -> None:
     desk.evaluate("hash => (location.hash = hash)", opened)
     resize(desk, LARGE)
     if opened:
-        desk.locator("article h2").first.wait_for()
+        desk.locator("main :is(.page-head, .report) h2").first.wait_for()
     check(desk)
 
 
 @pytest.mark.usefixtures("neighbourhood")
 @pytest.mark.parametrize("screen", list(LOGINS))
 def test_every_desk_has_no_barriers(district: District, sit_down: SitDown, screen: str) -> None:
-    path = weekly_report_of(Trail(district).day(0)) if screen == "report" else f"/desk/{screen}"
+    path = weekly_report_of(Trail(district).day(0)) if screen == "report" else PATHS[screen]
     desk = sit_down(LOGINS[screen], path)
     check_in_both_sizes(desk)
     show(desk, screen)

@@ -74,7 +74,7 @@ def test_a_department_added_in_the_browser_works_without_a_queue(
         page.emulate_media(media="print")
         slip = page.locator(".invitation-slips section").filter(has_text=LOGIN)
         expect(slip.locator("img")).to_be_visible()
-        expect(page.locator(".bar")).to_be_hidden()
+        expect(page.locator("nav.side")).to_be_hidden()
         [token] = re.findall(r"invitation#(\S+)", slip.inner_text())
         page.emulate_media(media="screen")
         accepting = {"token": token, "password": PASSWORD}

@@ -1,5 +1,7 @@
 """A grid worker finds a resident and hands in updates, partly offline; her clerk decides."""
 
+from urllib.parse import urljoin
+
 import pytest
 from playwright.sync_api import Page, expect
 
@@ -56,7 +58,7 @@ def test_updates_go_from_the_door_to_the_register(district, browser):
             lambda: clerk.get("/messages?everything=true").text, lambda text: "update.submitted" in text
         )
 
-        with open_desk(browser, district.base, "clerk-c02", "/people") as desk:
+        with open_desk(browser, district.base, "clerk-c02", "/desk") as desk:
             decide(desk, elder, tenant)
         page = phone.open("/messages")
         page.get_by_text("居民变动被退回").first.click()
@@ -65,8 +67,9 @@ def test_updates_go_from_the_door_to_the_register(district, browser):
 
 
 def decide(desk: Page, elder: str, tenant: str) -> None:
-    desk.get_by_role("link", name="条待确认").click()
+    desk.get_by_role("group").get_by_role("button", name="居民变动").click()
     desk.get_by_role("button", name=tenant).click()
+    desk.get_by_role("heading", name=tenant).wait_for()
     desk.keyboard.press("e")
     desk.get_by_label("出生日期").fill("1998-05-12")
     desk.get_by_label("原因").fill("电话问到了生日")
@@ -74,15 +77,17 @@ def decide(desk: Page, elder: str, tenant: str) -> None:
     desk.keyboard.press("Enter")
     desk.get_by_role("heading", name=elder).wait_for()
     check(desk)
-    desk.locator("article .button.main:enabled").wait_for()
+    desk.locator(".page-bar .button.main:enabled").wait_for()
     desk.keyboard.press("y")
+    home = desk.get_by_role("status").get_by_role("link", name="查看这一户").get_attribute("href")
     desk.get_by_role("heading", name="房屋空置").wait_for()
     desk.keyboard.press("n")
     desk.get_by_label("原因").fill("还有人住")
     desk.keyboard.press("Enter")
     desk.get_by_text("已退回 · 房屋空置").wait_for()
-    desk.get_by_role("button", name=elder).click()
-    desk.get_by_role("button", name="撤销", exact=True).click()
+    desk.goto(urljoin(desk.url, home))
+    death = desk.get_by_role("listitem").filter(has_text=f"去世 · {elder}")
+    death.get_by_role("button", name="撤销", exact=True).click()
     desk.get_by_label("原因").fill("确认错了人")
     desk.keyboard.press("Enter")
-    desk.get_by_text(f"已撤销 · 去世 · {elder}").wait_for()
+    death.get_by_text("已撤销").wait_for()

@@ -66,7 +66,6 @@ def test_a_clerk_signs_somebody_out_and_their_unsent_report_waits_for_them(
     leave_unsent(page, district)
 
     desk = sit_down("clerk-c02", f"/people#{registered.json()['person_id']}")
-    desk.get_by_text("其他操作").click()
     desk.get_by_role("button", name="退出所有设备").click()
     check(desk)
     desk.get_by_role("button", name="确认退出").click()

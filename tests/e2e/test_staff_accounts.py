@@ -45,7 +45,7 @@ def invite(desk: Page, login: str) -> str:
 
 def list_those(desk: Page, which: str, login: str) -> Locator:
     """Search a login among some of the staff, such as those who have not signed in yet."""
-    desk.get_by_label("显示", exact=True).select_option(which)
+    desk.get_by_role("group", name="显示").get_by_role("button", name=which).click()
     desk.get_by_role("searchbox").fill(login)
     return desk.locator(".list")
 
@@ -59,7 +59,7 @@ def choose(desk: Page, login: str) -> None:
 def test_somebody_joins_by_a_printed_link_and_leaves(district: District, desk: Page, phone: Handset) -> None:
     login = f"zhang.{uuid4().hex[:8]}"
     link = invite(desk, login)
-    list_those(desk, "notSignedIn", login).locator("li").get_by_text("待设置密码").wait_for()
+    list_those(desk, "尚未登录", login).locator("li").get_by_text("待设置密码").wait_for()
     check(desk)
     page = phone.open(link.removeprefix(district.base))
     page.get_by_text(f"这是张秀英的账号，登录名 {login}").wait_for()
@@ -69,8 +69,8 @@ def test_somebody_joins_by_a_printed_link_and_leaves(district: District, desk: P
     page.get_by_role("navigation").wait_for()
 
     desk.reload()
-    list_those(desk, "notSignedIn", login).get_by_text("没有找到符合条件的人员").wait_for()
-    list_those(desk, "noSecondFactor", login)
+    list_those(desk, "尚未登录", login).get_by_text("没有找到符合条件的人员").wait_for()
+    list_those(desk, "没有动态验证码", login)
     choose(desk, login)
     check(desk)
     desk.get_by_role("button", name="停用账号").click()

@@ -165,37 +165,37 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     return links
 
 
-def join(new: NewDistrict, link: str, desk: str) -> Page:
+def join(new: NewDistrict, link: str, path: str = "/desk") -> Page:
     """Choose a password by the link on a slip, and go to a desk."""
     page = new.open(link)
     page.get_by_label("新密码").fill(PASSWORD)
     press(page, "设置并登录")
     page.get_by_role("navigation").first.wait_for()
-    page.goto(f"{new.base}/desk/{desk}")
+    page.goto(f"{new.base}{path}")
     return page
 
 
 def take_up(page: Page) -> None:
     """Open the only case of a desk's list."""
     page.locator(".queue li", has_text=LAMP[:8]).get_by_role("button").click()
-    page.locator("article h2", has_text=LAMP[:8]).wait_for()
+    page.locator("article").get_by_text(LAMP[:8]).first.wait_for()
 
 
 def go_round(new: NewDistrict, links: dict[str, str]) -> str:
     """Take a call, and have everybody do their step; return the case's number."""
     photo = new.file("lamp.jpg", a_photo("yellow"))
-    clerk = join(new, links["feng"], "calls")
+    clerk = join(new, links["feng"], "/desk/window")
     clerk.get_by_label("对方的电话").fill("14409990000")
     clerk.get_by_label("怎么称呼").fill("王女士")
     clerk.get_by_label("反映什么问题").fill(LAMP)
     for field, typed in (("#place", "示例花园1期1号楼"), ("#category", "路灯")):
         clerk.locator(field).click()
-        clerk.get_by_role("combobox").fill(typed)
+        clerk.get_by_role("dialog").get_by_role("combobox").fill(typed)
         clerk.get_by_role("option", name=typed).first.click()
     press(clerk, "登记并上报")
     number = re.search(r"\d{6}-[\d-]+", clerk.get_by_text("已上报，编号").inner_text()).group()
 
-    officer = join(new, links["chu"], "orders")
+    officer = join(new, links["chu"])
     take_up(officer)
     officer.locator("article").get_by_role("button", name="签收").click()
     officer.locator("article").get_by_role("button", name="办结").click()
@@ -204,21 +204,21 @@ def go_round(new: NewDistrict, links: dict[str, str]) -> str:
     officer.get_by_text("电话", exact=True).click()
     officer.locator("form button.main").click()
 
-    worker = join(new, links["zheng"], "checks")
+    worker = join(new, links["zheng"])
     take_up(worker)
     worker.keyboard.press("y")
     worker.locator("form input[type=file]").set_input_files(photo)
     worker.get_by_label("位置对不上的原因").fill("昨晚路过时看到路灯已经亮了。")
     worker.locator("form button.main").click()
 
-    clerk.goto(f"{new.base}/desk/visits")
+    clerk.goto(f"{new.base}/desk")
     take_up(clerk)
     clerk.keyboard.press("t")
     clerk.get_by_role("link", name="14409990000").wait_for()
     clerk.keyboard.press("5")
     clerk.get_by_text("已结案").first.wait_for()
 
-    archivist = join(new, links["wu.shili"], "archive")
+    archivist = join(new, links["wu.shili"])
     archivist.locator(".queue li").get_by_role("checkbox").check()
     archivist.once("dialog", lambda question: question.accept())
     archivist.keyboard.press("a")
@@ -269,7 +269,7 @@ def test_a_district_goes_live_and_archives_its_first_case(new: NewDistrict) -> N
     administrator.reload()
     administrator.get_by_role("heading", name="已经开通").wait_for()
 
-    dispatcher = join(new, links["zhou"], "search")
+    dispatcher = join(new, links["zhou"], "/desk/cases")
     dispatcher.get_by_role("link", name=LAMP[:8]).click()
     expect(dispatcher.locator("article").first).to_contain_text("已归档")
     head = eventually(lambda: requests.get(f"{new.base}/api/v1/archive/log", timeout=60), lambda it: it.ok)

@@ -28,7 +28,7 @@ def test_a_dispatcher_learns_that_it_stopped_switches_it_on_and_corrects_by_one_
         page = context.new_page()
         for path, answer in API.items():
             page.route(f"**/api/v1/{path}", lambda route, _, answer=answer: route.fulfill(json=answer))
-        page.goto(f"{client}/desk/triage")
+        page.goto(f"{client}/desk")
         page.get_by_role("link", name="查看并处理").click()
         expect(page.get_by_text("最多约25%")).to_be_visible()
         expect(page.get_by_text("退回或改派1件")).to_be_visible()

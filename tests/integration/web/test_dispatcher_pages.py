@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from tests.e2e.desk import sidebar
 from tests.e2e.phone import SIZE
 from tests.integration.web.test_without_typing import CASE, open_case
 from tests.support.browsers import find_action
@@ -15,6 +16,7 @@ from tests.support.tampering import AN_ID
 pytestmark = pytest.mark.extended
 ACCOUNT = {"account_id": AN_ID, "display_name": "李明", "roles": ["dispatcher"]}
 GOLDEN = Path(__file__).parents[2] / "contract/golden/intake.open_dangers.json"
+NO_TODOS = {"items": [], "counts": [], "missing": [], "next_cursor": None, "names": {}}
 DANGER = json.loads(GOLDEN.read_text(encoding="utf-8"))["items"][0] | {"case_id": CASE["case_id"]}
 
 
@@ -24,6 +26,7 @@ def page(browser: Browser, client: str) -> Iterator[Page]:
         page = context.new_page()
         page.route("**/api/v1/me", lambda route: route.fulfill(json={"account": ACCOUNT}))
         page.route("**/api/v1/reference/**", lambda route: route.fulfill(json={"items": []}))
+        page.route("**/api/v1/desks/todos?*", lambda route: route.fulfill(json=NO_TODOS))
         yield page
 
 
@@ -47,7 +50,7 @@ def test_a_dismissal_on_a_phone_is_asked_about_and_its_undoing_outlasts_a_lost_n
     page.route("**/danger/dismissal", lambda route: route.fulfill(json={}))
     page.route("**/danger/confirmation", lambda route: route.abort())
     page.set_viewport_size(SIZE)
-    page.goto("/desk/triage")
+    page.goto("/desk#triage")
     page.get_by_role("button", name="不是危险").click()
     page.get_by_role("button", name="是，排除这一件").click()
     undo = page.get_by_role("button", name="按错了，改为确认危险")
@@ -77,7 +80,7 @@ def test_a_dispatcher_reads_the_next_danger_before_answering_the_first(page: Pag
         "words": "困在电梯",
     }
     page.route("**/api/v1/desks/dangers", lambda route: route.fulfill(json={"items": [DANGER, second]}))
-    page.goto("/desk/triage")
+    page.goto("/desk#triage")
     page.get_by_role("button", name="先看下一件").click()
     expect(page.locator("[data-danger]")).to_contain_text("有人困在电梯里")
     with page.expect_request(f"**/cases/{second['case_id']}/danger/confirmation"):
@@ -85,7 +88,7 @@ def test_a_dispatcher_reads_the_next_danger_before_answering_the_first(page: Pag
 
 
 def test_a_search_for_one_character_says_that_it_filters_nothing(page: Page) -> None:
-    page.goto("/desk/triage")
+    page.goto("/desk#triage")
     page.get_by_role("searchbox").fill("水")
     expect(page.get_by_text("至少两个字")).to_be_visible()
     page.get_by_role("searchbox").fill("喷水")
@@ -97,7 +100,7 @@ def test_dangers_that_were_answered_together_keep_the_names_of_their_places(page
     answer = {"items": [DANGER, second], "names": {DANGER["grid"]: {"zh": "河边网格", "en": "Riverside"}}}
     page.route("**/api/v1/desks/dangers", lambda route: route.fulfill(json=answer))
     page.route("**/danger/dismissal", lambda route: route.fulfill(json={}))
-    page.goto("/desk/triage")
+    page.goto("/desk#triage")
     page.get_by_role("button", name="一并答复同类的2件").click()
     group = page.get_by_role("dialog")
     expect(group.get_by_role("checkbox")).to_have_count(2)
@@ -118,7 +121,7 @@ def test_the_next_danger_on_a_phone_comes_into_sight_and_a_double_tap_does_not_a
     page.route("**/api/v1/desks/triage?*", lambda route: route.fulfill(json={"items": waiting}))
     page.route("**/danger/confirmation", lambda route: route.fulfill(json={}))
     page.set_viewport_size({"width": 360, "height": 640})
-    page.goto("/desk/triage")
+    page.goto("/desk#triage")
     expect(page.locator("[data-waiting]")).to_have_count(2)
     expect(page.get_by_role("button", name="查看上报人电话")).to_be_visible()
     expect(page.locator("[data-danger] .main")).to_be_enabled()
@@ -139,20 +142,21 @@ def test_the_next_danger_on_a_phone_comes_into_sight_and_a_double_tap_does_not_a
     assert not could_answer_at_once
 
 
-def test_the_tab_and_the_list_count_the_same_reports(page: Page) -> None:
+def test_the_sidebar_and_the_list_count_the_same_reports(page: Page) -> None:
     suggestions = [{"category": "0101", "share": 0.9}]
     first = {"items": [CASE | {"excerpt": "路灯不亮", "suggestions": suggestions}], "next_cursor": "more"}
-    counts = {"items": [{"desk": "triage", "waiting": 130, "oldest": None, "late": 0}]}
-    page.route("**/api/v1/desks", lambda route: route.fulfill(json=counts))
+    todos = NO_TODOS | {"counts": [{"kind": "triage", "waiting": 130, "late": 0}]}
+    page.route("**/api/v1/desks/todos?*", lambda route: route.fulfill(json=todos))
     page.route("**/api/v1/desks/triage?*", lambda route: route.fulfill(json=first))
     page.route("**/api/v1/desks/triage/search", lambda route: route.fulfill(json={"items": []}))
     page.route("**/classification", lambda route: route.abort())
-    page.goto("/desk/triage")
-    heading, tab = page.locator(".list h2"), page.locator("nav [aria-current] .count")
-    expect(heading).to_have_text("130件待分类")
+    page.goto("/desk#triage")
+    chip = page.get_by_role("region", name="待办").get_by_role("button", pressed=True)
+    expect(chip).to_have_text("分类 130")
+    page.locator(".report-pane").wait_for()
     page.keyboard.press("1")
-    expect(heading).to_have_text("129件待分类")
-    expect(tab).to_have_text("129")
+    expect(chip).to_have_text("分类 129")
+    expect(sidebar(page).get_by_role("link", name="待办")).to_have_text("待办129")
     page.get_by_role("searchbox").fill("喷水")
     page.keyboard.press("Enter")
-    expect(heading).to_have_text("筛选出0件")
+    expect(page.get_by_text("筛选出0件")).to_be_visible()

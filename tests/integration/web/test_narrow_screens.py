@@ -5,6 +5,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from tests.e2e.desk import sidebar
 from tests.e2e.phone import SIZE
 from tests.support.tampering import AN_ID
 
@@ -34,8 +35,8 @@ def test_announcements_do_not_push_the_report_button_off_the_screen(page: Page, 
 
 def test_a_long_name_leaves_room_for_the_tabs_of_a_desk(page: Page, client: str) -> None:
     sign_in(page, "clerk")
-    page.goto(f"{client}/desk/visits")
-    expect(page.locator(".bar nav a").nth(1)).to_be_in_viewport(ratio=0.9)
+    page.goto(f"{client}/desk")
+    expect(sidebar(page).get_by_role("link", name="受理")).to_be_in_viewport(ratio=0.9)
 
 
 @pytest.mark.parametrize(("role", "desk"), [("inspector", "/cockpit"), ("committee", "/desk/decisions")])

@@ -48,7 +48,7 @@ def downloaded(page: Page, button: str) -> Path:
 
 def test_a_leader_finds_a_case_without_an_order_and_changes_the_instruction(page: Page, client: str) -> None:
     serve(page, "inspector", {})
-    page.goto(f"{client}/desk/urging")
+    page.goto(f"{client}/desk/supervision")
     page.get_by_text("待中心派遣").click()
     page.get_by_role("button", name="修改督办要求").click()
     page.get_by_label("督办期限", exact=True).fill("2099-01-05")
@@ -59,10 +59,12 @@ def test_a_leader_finds_a_case_without_an_order_and_changes_the_instruction(page
     assert sent.value.post_data_json == {"text": "今天派遣。", "due_on": "2099-01-05"}
 
 
-def test_a_dispatcher_answers_a_supervision_from_the_top_of_the_day(page: Page, client: str) -> None:
-    serve(page, "dispatcher", {})
-    page.goto(f"{client}/desk/triage")
-    page.get_by_role("button", name="今天派遣").click()
+def test_a_dispatcher_answers_a_supervision_among_the_to_dos(page: Page, client: str) -> None:
+    todo = {"key": str(CASE), "kind": "supervision", "subject_id": str(CASE), "case_id": str(CASE)}
+    todo |= {"title": "路灯不亮", "since": "2026-03-05T09:00:00Z"}
+    serve(page, "dispatcher", {"desks/todos?*": {"items": [todo], "counts": [], "missing": [], "names": {}}})
+    page.goto(f"{client}/desk")
+    expect(page.get_by_text("今天派遣")).to_be_visible()
     page.get_by_label("进展和预计完成时间").fill("正在核实")
     with page.expect_request("**/supervision/progress") as sent:
         page.get_by_role("button", name="反馈进展").click()
@@ -102,7 +104,7 @@ def test_the_supervised_cases_are_exported_with_their_instructions(page: Page, c
     order = golden("dispatch.order_view") | {"case_id": str(uuid4()), "supervision": supervision}
     rows = {"items": [{"case_id": order["case_id"], "text": "房东是熟人", "confidential": True}]}
     serve(page, "inspector", {"orders?*": {"items": [order], "next_cursor": None}, "cases/table/rows": rows})
-    page.goto(f"{client}/desk/urging")
+    page.goto(f"{client}/desk/supervision")
     sheet = openpyxl.load_workbook(io.BytesIO(downloaded(page, "导出 Excel").read_bytes())).worksheets[0]
     assert [each.value for each in sheet["E"]] == ["督办要求", "今天派遣。", "=今天办结"]
     assert sheet["B3"].value == "（保密件，内容不导出）"
