@@ -36,7 +36,8 @@ from services.registry.residents.people.settings import get_person_settings
 REASON = "查找居民 looking up a resident"
 _MIN_NAME_LENGTH = 2
 _MAX_NAMESAKES = 200
-_NAME = re.compile(r"[^\W\d_](?:[^\W\d_]|[ ·•・‧.'-])+")
+# Rosters tell namesakes apart by a number after the name.
+_NAME = re.compile(r"[^\W\d_](?:[^\W\d_]|[ ·•・‧.'-])+(?:[0-9][0-9a-zA-Z]*)?")
 # A phone number, or the number of an identity document.
 _NUMBER = re.compile(r"[a-zA-Z]{0,3}(?:[ ()+-]*[0-9]){7,18}[xX]?")
 _LONG_NUMBER = re.compile("[0-9]{7}")

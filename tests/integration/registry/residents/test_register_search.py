@@ -94,6 +94,11 @@ def test_only_the_community_finds_somebody_who_has_died(estate: Database) -> Non
     assert names(estate, NAME, WORKER) == []
 
 
+def test_a_name_that_ends_in_a_number_is_found(estate: Database) -> None:
+    do(estate, registering(HOME, name="王芳2"), registering(NEXT_DOOR, name="王芳"))
+    assert names(estate, "王芳2") == ["王芳2"]
+
+
 def test_a_whole_name_comes_first_and_an_address_tells_namesakes_apart(estate: Database) -> None:
     do(estate, registering(HOME, name="王芳芳", birthday=date(1950, 1, 1)))
     do(estate, registering(HOME, name="王芳"), registering(NEXT_DOOR, name="王芳"))
