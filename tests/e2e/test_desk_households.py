@@ -60,8 +60,11 @@ def test_a_worker_hands_in_a_sale_with_the_familys_move_and_the_clerk_confirms_a
         check(page)
         press(page, "交给服务中心确认")
         page.get_by_text("房屋出售 · 待确认").wait_for()
+    (sale,) = (
+        district.person("clerk-c02").get("/register-updates", household=f"{DOORWAY}-h101").json()["items"]
+    )
     with open_desk(browser, district.base, "clerk-c02", "/desk#register_update") as desk:
-        desk.get_by_role("button", name="房屋出售").first.click()
+        desk.locator(f"[data-todo='{sale['update_id']}']").get_by_role("button").click()
         desk.get_by_text(buyer).first.wait_for()
         desk.keyboard.press("e")
         desk.get_by_label("建筑面积").fill("68.25")

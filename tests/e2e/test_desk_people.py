@@ -227,7 +227,10 @@ def test_a_clerk_notes_care_needs_on_record(district: District, sit_down: SitDow
     desk.get_by_role("button", name="保存", exact=True).click()
     desk.get_by_text("修改了基本情况和关怀需求").wait_for()
     check(desk)
-    assert [fields for fields, _ in reveals(district, person_id)] == [["facts"], ["name", "facts"]]
+    assert [fields for fields, _ in reveals(district, person_id)] == [
+        ["facts"],
+        ["name", "facts", "home_notes"],
+    ]
     facts = district.person("clerk-c02").post(f"/people/{person_id}/facts/reveal", {}).json()
     assert (facts["tenure"], facts["limited_mobility"], facts["lives_alone"]) == ("tenant", True, None)
 

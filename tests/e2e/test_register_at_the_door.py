@@ -58,7 +58,11 @@ def test_updates_go_from_the_door_to_the_register(district, browser):
             lambda: clerk.get("/messages?everything=true").text, lambda text: "update.submitted" in text
         )
 
+        updates = clerk.get("/register-updates", household=HOME).json()["items"]
+        (arrival,) = (each["update_id"] for each in updates if each["details"].get("name") == tenant)
         with open_desk(browser, district.base, "clerk-c02", "/desk") as desk:
+            desk.get_by_role("group").get_by_role("button", name="居民变动").click()
+            desk.locator(f"[data-todo='{arrival}']").get_by_role("button").click()
             decide(desk, elder, tenant)
         page = phone.open("/messages")
         page.get_by_text("居民变动被退回").first.click()
@@ -67,8 +71,6 @@ def test_updates_go_from_the_door_to_the_register(district, browser):
 
 
 def decide(desk: Page, elder: str, tenant: str) -> None:
-    desk.get_by_role("group").get_by_role("button", name="居民变动").click()
-    desk.get_by_role("button", name=tenant).click()
     desk.get_by_role("heading", name=tenant).wait_for()
     desk.keyboard.press("e")
     desk.get_by_label("出生日期").fill("1998-05-12")
