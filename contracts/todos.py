@@ -20,11 +20,11 @@ class TodoKind(StrEnum):
     TRIAGE = "triage"  # 分类: a report to classify
     DANGER = "danger"  # 险情: a dispatched danger to confirm or dismiss
     UNHEARD = "unheard"  # a recording to write down
-    REDACTION = "redaction"  # 转办稿: a confidential report that departments need a version of
     RELEASE = "release"  # words that wait for a decision on who reads them
     ERASURE = "erasure"  # a proposal to black something out
     CHECK = "check"  # 核查
     VISIT = "visit"  # 回访
+    REDACTION = "redaction"  # 转办稿: a confidential report that departments need a version of
     CALL_BACK = "call_back"  # a caller to ask whether their merged report is fixed
     TIME_CLAIM = "time_claim"  # a claimed time of completion to rule on
     QUESTION = "question"  # a question that the reporter has not answered
