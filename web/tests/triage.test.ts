@@ -75,11 +75,12 @@ test('one key decides the ticked reports, and no row of another kind', async () 
   expect([decided(), list.rows()]).toEqual([['a1', 'a1'], ['other']])
 })
 
-test('a report with a recording opens first, and is listed once', async () => {
+test('a report with a recording opens first, is listed once, and says so', async () => {
   const todos = [todo('spoken', 'triage', { also: ['unheard'] })]
   const list = showTodos(Triage, { todos, reports: [report('typed', 1), report('spoken', 2)] })
   await list.opens('spoken')
   expect(list.rows()).toEqual(['typed', 'spoken'])
+  expect(list.texts('[data-todo=spoken]')[0]).toContain('语音待听')
 })
 
 test('the next report is not a possible danger while a certain one waits above it', async () => {

@@ -55,6 +55,7 @@ export function factsOf(todo: Todo, names: Names): string[] {
   const title = titleOf(todo, names)
   return [
     t.kinds[todo.kind].name,
+    todo.also?.includes('unheard') && t.kinds.unheard.name,
     todo.held_by && t.heldBy(todo.held_by),
     todo.confidential && t.confidential,
     todo.urged && t.urged,
