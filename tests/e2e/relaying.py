@@ -179,8 +179,10 @@ class Relay:
         page = self._open(move.reader)
         if move.reveal:
             page.get_by_role("button", name=move.reveal).click()
-        lines = page.locator(".story li").filter(has=page.locator("strong", has_text=move.line))
-        place = lines.last if move.line else page.locator("main")
+        lines = page.locator(".story li").filter(has=page.locator(".deed", has_text=move.line))
+        # A desk lists the newest line first.
+        newest = lines.first if page.viewport_size == DESK else lines.last
+        place = newest if move.line else page.locator("main")
         for name, text in shown.items():
             expect(place, f"{move.reader} needs {move.operation}.{name}").to_contain_text(
                 text, timeout=WAIT_MS

@@ -134,7 +134,7 @@ RELAYS: dict[str, tuple[Step, ...]] = {
              {"caller": value(PHONE, PHONE, "#phone"), "text": word("#text"),
               "grid": pick("桥头第一网格", "#place"), "category": pick("路灯故障", "#category"),
               "channel": implied("热线")},
-             LEAD, page=on("/desk/window"), form=".page > form", then=until("signed"),
+             LEAD, page=on("/desk/window"), form="#matter", then=until("signed"),
              reveal="查看上报人电话"),
     ),
     "a small matter": (

@@ -69,7 +69,7 @@ def test_a_dispatcher_classifies_a_case_on_its_page_by_keyboard_alone(
     check(page)
     page.get_by_role("button", name="分类派遣").press("Enter")
     page.get_by_text("城市管理局").first.wait_for()
-    page.get_by_text("待签收").wait_for()
+    page.locator("article header").get_by_text("待签收").wait_for()
     check(page)
 
 

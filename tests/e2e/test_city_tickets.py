@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from bench.generated.tickets import make_history, make_tickets, make_workbook
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk
+from tests.e2e.desk import check, open_desk, search
 from tests.e2e.district import CLERK, a_word
 from tests.e2e.walking import PHONE, Trail
 
@@ -109,8 +109,8 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         desk.get_by_text(f"{prefix}0001 · ").wait_for()
 
         at_window = trail.case(trail.report(CLERK, **trail.caller(CLERK), category=None))
-        desk.goto(f"{district.base}/desk/search")
-        desk.get_by_role("searchbox").fill(at_window["number"])
+        search(desk, at_window["number"])
+        desk.keyboard.press("Enter")
         desk.get_by_text("这里只显示进展").wait_for()
     assert [(row[1], row[8]) for row in back] == [(row[1], made[row[1]]["number"]) for row in rows[1:]]
     assert (back[0][9], back[0][11], back[1][9]) == (
@@ -201,9 +201,11 @@ def test_the_window_shows_an_earlier_question_and_leads_to_the_hotline_and_the_d
         expect(desk.get_by_text("没有查到案件")).to_have_count(0)
         desk.get_by_role("link", name="打印服务卡").click()
         desk.locator('a[href^="/card/"]').first.wait_for()
-        desk.get_by_role("link", name="返回").click()
-        desk.get_by_role("link", name="查找答复过的咨询").click()
-        desk.get_by_role("searchbox").fill("开门")
+        word = a_word()
+        answered = {"text": f"{word}几点开门", "answer": "八点"}
+        assert district.person("clerk-c02").post("/questions", answered).ok
+        search(desk, word)
+        desk.get_by_role("group", name="答复过的咨询").get_by_role("option").click()
         desk.get_by_text("答复：八点").wait_for()
 
 
@@ -231,9 +233,10 @@ def test_the_hotline_rings_back_about_a_wrong_answer(district: District, browser
     }
     contact = f"/questions/{hotline.post('/questions', asked).json()['question_id']}/contact"
     assert hotline.post(contact).json()["code"] == "phone_withheld"
-    with open_desk(browser, district.base, "hotline", "/desk/search") as desk:
+    with open_desk(browser, district.base, "hotline", "/desk/window") as desk:
         desk.on("dialog", lambda dialog: dialog.accept())
-        desk.get_by_role("searchbox").fill(word)
+        search(desk, word)
+        desk.get_by_role("group", name="答复过的咨询").get_by_role("option").click()
         desk.get_by_role("button", name="标为有误").click()
         desk.get_by_role("button", name="查看电话，回电更正").click()
         desk.locator(f'a[href="tel:{PHONE}"]').wait_for()
@@ -250,9 +253,11 @@ def test_an_operator_imports_history_which_the_hotline_finds(district: District,
         desk.get_by_role("button", name="导入450行").click()
         desk.get_by_text("共450行：已导入450行。").wait_for(timeout=60_000)
         check(desk)
-        with open_desk(browser, district.base, "hotline", "/desk/search") as hotline:
-            hotline.get_by_role("searchbox").fill(word)
-            expect(hotline.locator(".historical")).to_contain_text(f"{word}巷的路灯不亮，电话****")
+        with open_desk(browser, district.base, "hotline", "/desk/window") as hotline:
+            search(hotline, word)
+            expect(hotline.get_by_role("group", name="历史案件")).to_contain_text(
+                f"{word}巷的路灯不亮，电话****"
+            )
         desk.on("dialog", lambda dialog: dialog.accept())
         desk.get_by_role("button", name="撤销这次导入").click()
         desk.get_by_text("已撤销").wait_for()

@@ -10,6 +10,7 @@ from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.phone import Handset, has_no_barriers, write
 from tests.e2e.sorting import choose
 from tests.e2e.walking import Trail
+from tests.support.browsers import find_action
 
 pytestmark = pytest.mark.slow
 
@@ -54,7 +55,7 @@ def test_an_anonymous_report_reaches_its_department_in_the_dispatchers_words(
     assert officer.get(f"{path}/media/{photo['media_id']}").status_code == 404
 
     desk.goto(f"{district.base}/cases/{case_id}")
-    desk.get_by_role("button", name="写转办稿").click()
+    find_action(desk, "写转办稿").click()
     expect(desk.get_by_label("转办稿", exact=True)).to_have_value(VERSION)
     check(desk)
 
@@ -70,11 +71,13 @@ def test_a_report_that_is_marked_later_comes_back_to_the_dispatcher_for_its_vers
     page.get_by_role("button", name="取消保密").wait_for()
     assert NAME not in district.person(WORKER).get(f"/cases/{case_id}").text
 
-    desk = sit_down("dispatcher", "/desk/triage")
-    waiting = desk.locator(".queue li", has_text="等转办稿").get_by_role("button").filter(has_text=text)
-    waiting.wait_for()
+    desk = sit_down("dispatcher", "/desk#redaction")
+    waiting = desk.locator(".queue li", has_text="写转办稿").get_by_role("button").filter(has_text=text)
     waiting.click()
-    write_version(desk)
+    desk.get_by_role("group", name="现在可以做").get_by_role("button", name="写转办稿").click()
+    desk.get_by_label("转办稿", exact=True).fill(VERSION)
+    check(desk)
+    desk.locator("form.asked button.main").click()
     expect(waiting).to_have_count(0)
 
 
@@ -87,11 +90,11 @@ def test_the_dispatcher_and_not_the_clerk_calls_whoever_made_a_confidential_repo
     Trail(district).checked(case_id)
     assert reporter.post(f"/cases/{case_id}/confidentiality", {}).ok
     assert district.person("clerk-c02").post(f"/cases/{case_id}/contact").status_code == 403
-    desk = sit_down("dispatcher", "/desk/triage")
-    desk.get_by_role("button").filter(has_text=text).filter(has_text="等您回访").click()
-    desk.locator(".task button.main").click()
+    desk = sit_down("dispatcher", "/desk#visit")
+    desk.get_by_role("button").filter(has_text=text).filter(has_text="回访").click()
+    desk.get_by_role("button", name="查看电话").click()
     desk.get_by_role("link", name=number).wait_for()
-    desk.locator(".heard button").first.click()
+    desk.get_by_role("button", name="很满意").click()
     reporter.case_when(case_id, "closed")
 
 

@@ -4,10 +4,11 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, reload_with_draft
+from tests.e2e.desk import check, open_tab, reload_with_draft
 from tests.e2e.district import a_report, eventually
 from tests.e2e.phone import WAIT_MS, Handset, found, write
 from tests.e2e.sorting import choose
+from tests.support.browsers import find_action
 
 CALM = "花坛边上的长椅有一条木板松了，坐着会晃。"
 TEXT = "井口没有盖板，边上围了很多人，请快点派人过来。"
@@ -130,7 +131,7 @@ def test_a_dismissal_meant_for_another_report_does_not_hit_a_danger(district: Di
     assert dispatcher.get(f"/cases/{dangers[0]}").json()["danger"]
     banner.get_by_role("button", name="是，排除这一件").click()
     triage.get_by_role("link", name=f"“{GAS}”").click()
-    triage.get_by_role("button", name="确认危险").click()
+    find_action(triage, "确认危险").click()
     triage.locator("form.asked button.main").click()
     eventually(lambda: dispatcher.get(f"/cases/{dangers[0]}").json()["danger"], bool)
     expect(triage.get_by_text("请立即处置")).to_be_visible(timeout=WAIT_MS)
@@ -138,7 +139,7 @@ def test_a_dismissal_meant_for_another_report_does_not_hit_a_danger(district: Di
 
 @pytest.mark.extended
 def test_a_rule_is_changed_tried_and_saved_at_the_desk(district: District, triage: Page) -> None:
-    triage.get_by_role("link", name="危险识别规则").click()
+    open_tab(triage, "设置", "险情规则")
     triage.get_by_role("button", name="新增规则").click()
     triage.fill("#lines", "风门*敞开 +")
     triage.fill("#sentence", "主巷的风门一直敞开")

@@ -36,9 +36,8 @@ def test_two_people_black_out_a_passage_in_a_report_and_in_its_result(district, 
         page.get_by_text(said).wait_for()
         check(page)
 
-    page = sit_down("dispatcher", "/desk/triage")
-    page.get_by_role("button", name=order["number"]).click()
-    page.get_by_role("link", name="到案件页办理").click()
+    page = sit_down("dispatcher", "/desk#erasure")
+    page.locator("[data-kind=erasure]").get_by_role("button", name=word).click()
     page.get_by_role("button", name="确认涂黑").click()
     page.get_by_text("已涂黑", exact=True).wait_for()
     expect(page.locator("article.case")).not_to_contain_text(word)

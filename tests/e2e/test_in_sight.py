@@ -111,7 +111,7 @@ def test_an_answer_becomes_the_place_of_the_case(trail: Trail, triage: Page) -> 
     expect(triage.get_by_role("button", name="用作地点")).to_have_count(0, timeout=WAIT_MS)
     assert trail.case(case_id)["address"] == "5号楼 2单元门口"
     trail.take(RESIDENT, case_id, "additions", {"text": "东侧"})
-    triage.locator("article[data-case] header a").click()
+    triage.locator("article.case header a").click()
     triage.locator(".added").get_by_role("button", name="用作地点").click()
     triage.get_by_role("dialog").locator("button.main").click()
     eventually(lambda: trail.case(case_id)["address"], lambda address: address == "5号楼 2单元门口 东侧")
@@ -253,7 +253,7 @@ def test_an_objection_reaches_the_checker_and_the_rework_reaches_the_crew(
     form.get_by_text("处理好了", exact=True).click()
     expect(form.get_by_role("alert")).to_contain_text("请先核实")
     at_desk = sit_down(WORKER, f"/desk/checks#{case_id}")
-    expect(at_desk.get_by_label("现在可以做")).to_contain_text("又说：修错了", timeout=WAIT_MS)
+    expect(at_desk.get_by_text("又说：修错了")).to_be_in_viewport(timeout=WAIT_MS)
     at_desk.get_by_role("button", name="核查通过").click()
     at_desk.locator("form.asked button.main").click()
     expect(at_desk.locator("[data-field=reason] .faulty")).to_contain_text("通过的理由")

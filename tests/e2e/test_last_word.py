@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from tests.e2e.district import eventually
 from tests.e2e.phone import handset, has_no_barriers
-from tests.e2e.walking import DISPATCHER, RESIDENT, Trail
+from tests.e2e.walking import DISPATCHER, PHONE, RESIDENT, Trail
 
 pytestmark = pytest.mark.extended
 
@@ -52,13 +52,12 @@ def test_a_resident_and_a_caller_say_whether_it_is_fixed(district, browser, sit_
     again = trail.case(hers)
     assert (again["state"], again["additions"][-1]["text"]) == ("classified", STILL)
 
-    hotline = sit_down("hotline", "/desk/window")
-    hotline.get_by_text("位来电人待回访").click()
+    hotline = sit_down("hotline", "/desk#call_back")
     hotline.get_by_role("button", name="后巷一片漆黑").click()
-    sheet = hotline.get_by_role("dialog")
-    sheet.get_by_role("button", name="查看电话").click()
-    expect(sheet.locator("a[href^='tel:']")).to_be_visible()
-    sheet.locator("label:has([value=fixed])").click()
-    sheet.locator("button.main").click()
+    pane = hotline.locator("article.case", has_text="后巷一片漆黑")
+    expect(pane).to_contain_text(RESULT)
+    pane.get_by_role("button", name="查看电话").click()
+    expect(pane.get_by_role("link", name=PHONE)).to_have_attribute("href", f"tel:{PHONE}")
+    pane.get_by_role("button", name="很满意").click()
     expect(hotline.get_by_role("button", name="后巷一片漆黑")).to_be_hidden()
     trail.heard(call, "confirm_outcome")

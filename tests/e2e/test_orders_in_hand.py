@@ -126,7 +126,7 @@ def test_a_clerk_finds_signs_and_completes_the_communitys_order(
     case_id = trail.report(CLERK, category=PLUMBING, text=f"{word} 厨房下水堵了", **trail.caller(CLERK))
     trail.heard(case_id, "work_order.offered")
     desk = sit_down(CLERK, "/desk")
-    open_tab(desk, "工单")
+    open_tab(desk, "案件", "工单")
     desk.get_by_role("searchbox").fill(word)
     desk.locator("main li", has_text=word).get_by_role("button").click()
     desk.locator("article", has_text=word).get_by_role("button", name="签收").click()

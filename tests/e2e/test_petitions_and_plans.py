@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from tests.e2e.desk import check
 from tests.e2e.district import a_report, a_word, eventually
 from tests.e2e.phone import has_no_barriers
+from tests.support.browsers import find_action
 
 pytestmark = pytest.mark.extended
 
@@ -38,8 +39,8 @@ def test_a_backlog_petition_is_accepted_extended_answered_and_reviewed(district,
     signed(district, "officer-zjj", category="0606", text=f"补偿面积有争议 {quarrel}")
     case, order = signed(district, "officer-xfj", category="0704", text=f"回迁房少了六平方米 {word}")
 
-    centre = sit_down("dispatcher", "/desk/urging")
-    centre.get_by_role("combobox", name="催办督办").select_option("petitions")
+    centre = sit_down("dispatcher", "/desk/supervision")
+    press(centre, "信访")
     centre.get_by_role("button", name=word).click()
     press(centre, "登记由哪件纠纷而来")
     centre.get_by_label("查找纠纷").fill(quarrel)
@@ -81,7 +82,7 @@ def test_the_resident_reads_the_day_and_the_reason_of_a_plan(district, sit_down,
     word = a_word()
     case, order = signed(district, "officer-cgj", text=f"路灯不亮 {word}")
     lead = sit_down("officer-cgj", order)
-    press(lead, "申请挂起")
+    find_action(lead, "申请挂起").click()
     lead.get_by_label("复查日期").fill(f"{datetime.now(UTC) + timedelta(days=100):%Y-%m-%d}")
     lead.get_by_text("季节", exact=True).click()
     lead.locator("form").get_by_text("是", exact=True).click()

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.e2e import http_client
-from tests.e2e.desk import check
+from tests.e2e.desk import check, open_tab
 from tests.e2e.district import Person, a_report, a_word, eventually
 from tests.e2e.neighbours import signed_in
 from tests.e2e.phone import has_no_barriers, report
@@ -129,17 +129,15 @@ def test_an_inspector_finds_a_changed_number_and_confirms_it(district, sit_down)
     desk = sit_down("inspector", "/desk/phones#shared")
     link = desk.locator(f'a[href$="{person_id}"]')
     expect(link).to_be_visible()
-    desk.screenshot(path="/tmp/id_a.png")
-    desk.get_by_role("button", name="待核实").click()
+    open_tab(desk, "待办")
+    desk.locator("[data-kind=phone]").get_by_role("button").click()
     expect(link).to_be_visible()
     check(desk)
-    desk.screenshot(path="/tmp/id_b.png")
-    link.click()
+    desk.get_by_role("listitem").filter(has=link).get_by_role("button", name="核实").click()
     desk.get_by_label("本人报出的手机号").fill(new_phone())
     desk.keyboard.press("Enter")
     expect(desk.get_by_role("alert")).to_contain_text("与登记的号码不一致")
     check(desk)
-    desk.screenshot(path="/tmp/id_c.png")
     desk.get_by_label("本人报出的手机号").fill(number)
     desk.keyboard.press("Enter")
     expect(desk.get_by_text("已核实")).to_be_visible()

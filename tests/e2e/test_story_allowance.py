@@ -12,7 +12,7 @@ from demo.auto_replies import DELAY_S, AutoReplies
 from demo.life import service
 from demo.life.setting import Days, get_head_id, get_home_code
 from tests.e2e.committee import printed
-from tests.e2e.desk import check
+from tests.e2e.desk import check, open_tab
 from tests.e2e.district import a_photo, eventually, new_session
 from tests.e2e.planting import posted
 
@@ -26,7 +26,7 @@ def press(page: Page, name: str) -> None:
 
 
 def fill_in(desk: Page, item: str, *papers: str) -> None:
-    desk.locator(".bar a[href='/desk/window']").click()
+    open_tab(desk, "受理")
     desk.get_by_role("button", name="办事申请").click()
     applicant = desk.get_by_role("group", name="申请人")
     applicant.get_by_role("button").first.click()
@@ -39,15 +39,15 @@ def fill_in(desk: Page, item: str, *papers: str) -> None:
 
 
 def ask_for_more(bureau: Page, desk: Page, folder: Path) -> None:
-    press(bureau, "签收")
-    bureau.locator("aside form .main").click()
+    bureau.get_by_role("button", name="签收").click()
+    bureau.locator("form.asked .main").click()
     press(bureau, "要求补充材料")
     bureau.get_by_label("还需要哪些材料").fill("户口簿本人页的照片")
     press(bureau, "告知申请人")
     assert "本人页" in printed(desk, "打印补充材料通知", folder / "request.pdf")
     press(desk, "登记补充的材料")
-    desk.locator(".proceeding textarea").fill("已核对本人页")
-    desk.locator(".proceeding form .main").click()
+    desk.locator(".bar-form textarea").fill("已核对本人页")
+    desk.locator(".bar-form .main").click()
     desk.get_by_role("button", name="打印受理回执").wait_for()
     bureau.reload()
     bureau.get_by_text("已核对本人页").first.wait_for()

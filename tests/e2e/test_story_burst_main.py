@@ -12,6 +12,7 @@ from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check, exported_rows
 from tests.e2e.district import eventually
 from tests.e2e.phone import WAIT_MS, Handset
+from tests.e2e.sorting import open_report
 from tests.e2e.walking import DISPATCHER, Trail
 
 pytestmark = pytest.mark.extended
@@ -87,7 +88,7 @@ def merge_and_classify(keys: Keyboard, road: str) -> str:
     main = str(preview.get_attribute("data-main"))
     check(desk)
     keys.press("Enter")
-    expect(desk.locator(f"article[data-case='{main}']")).to_be_visible()
+    expect(open_report(desk, main)).to_be_visible()
     keys.press("1")
     return main
 

@@ -10,7 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 from chassis.local_time import SHANGHAI
 from tests.e2e.cold_night import COMPANY, DANGERS, REPORTS, ColdNight, made
 from tests.e2e.conftest import District
-from tests.e2e.desk import check
+from tests.e2e.desk import check, open_tab
 from tests.e2e.district import eventually
 from tests.e2e.phone import WAIT_MS, handset
 from tests.e2e.walking import DISPATCHER, Trail
@@ -75,7 +75,7 @@ def own_case(district, browser):
         yield open_case
 
 
-def say_still_cold(form: Page | Locator) -> None:
+def say_still_cold(form: Page) -> None:
     form.get_by_text("没有解决", exact=True).click()
     form.get_by_label("现在是什么情况").fill("暖气还是凉的")
     form.get_by_role("button", name="发送", exact=True).click()
@@ -157,7 +157,7 @@ def confirm_proposal(centre: Hands) -> str:
 
 def add_the_rest(centre: Hands, waiting) -> None:
     """Add the reports that have not joined by themselves; the page leaves the dangers out."""
-    nearby = centre.page.locator("section.card", has_text="附近还没并入的上报")
+    nearby = centre.page.locator("section", has_text="附近还没并入的上报")
     eventually(nearby.get_by_role("checkbox").count, lambda listed: listed == waiting())
     centre.press("全选")
     centre.press("并入此事件")
@@ -174,10 +174,12 @@ def postpone(company: Hands) -> None:
 def ring_a_cold_caller(hotline: Page, night: ColdNight) -> str:
     """Ring the first caller of the list; return the id of her case."""
     eventually(lambda: night.hotline.get("/call-backs").json()["total"], bool)
-    hotline.reload()
-    hotline.get_by_text("位来电人待回访").click()
-    hotline.locator(".call-backs li button").first.click()
-    dialog = hotline.get_by_role("dialog")
-    case_id = str(dialog.locator("a[href^='/cases/']").get_attribute("href")).removeprefix("/cases/")
-    say_still_cold(dialog)
+    open_tab(hotline, "待办")
+    first = hotline.locator("[data-kind=call_back]").first
+    case_id = str(first.get_attribute("data-todo"))
+    first.get_by_role("button").click()
+    hotline.get_by_role("button", name="没有解决").click()
+    hotline.get_by_label("现在是什么情况").fill("暖气还是凉的")
+    hotline.get_by_role("button", name="没有解决", exact=True).click()
+    expect(hotline.locator(f"[data-todo='{case_id}']")).to_have_count(0, timeout=WAIT_MS)
     return case_id

@@ -1,13 +1,11 @@
 """An order that nobody has signed is urged; its department answers, and looks at its map and figures."""
 
-import re
-
 import pytest
 from playwright.sync_api import expect
 
 from tests.e2e import steering
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check
+from tests.e2e.desk import check, open_tab
 from tests.e2e.district import a_word
 from tests.e2e.phone import WAIT_MS
 from tests.e2e.walking import DISPATCHER, Trail
@@ -32,16 +30,19 @@ def test_an_order_is_found_on_top_urged_and_answered(district: District, sit_dow
     order_id = trail.offered(case_id, "case.classified")
     assert district.person(OFFICER).post("/duty-phones", {"unit": "CGJ", "phone": "0353-2296000"}).ok
 
-    centre = sit_down(DISPATCHER, "/desk/approvals")
+    centre = sit_down(DISPATCHER, "/desk/cases")
     # The order stands for one that was not signed in time, since the cell's clock is everybody's.
-    # Overdue dangers that other tests have left would come before it.
-    unsigned = district.person(DISPATCHER).get("/orders", case_id=case_id).json()
-    centre.route(
-        re.compile(r"/orders\?(waiting=signature|overdue=true)"), lambda route: route.fulfill(json=unsigned)
-    )
-    centre.get_by_role("link", name="分类").click()
-    on_top = centre.locator(".queue li", has_text="工单超期").get_by_role("button", name=word)
-    expect(on_top).to_contain_text("0353-2296000", timeout=WAIT_MS)
+    todos = district.person(OFFICER).get("/desks/todos", kind="order", limit=100).json()
+    (todo,) = (each for each in todos["items"] if each["order_id"] == order_id)
+    unsigned = todos | {
+        "items": [todo | {"kind": "unsigned", "late": True}],
+        "counts": [{"kind": "unsigned", "waiting": 1, "late": 1}],
+        "next_cursor": None,
+    }
+    centre.route("**/desks/todos*", lambda route: route.fulfill(json=unsigned))
+    open_tab(centre, "待办")
+    on_top = centre.locator("[data-group=late] li", has_text="未签收").get_by_role("button", name=word)
+    expect(on_top).to_contain_text("城市管理局", timeout=WAIT_MS)
     on_top.click()
     expect(centre.get_by_role("link", name="0353-2296000", exact=True)).to_be_visible(timeout=WAIT_MS)
     steering.urge(centre)
