@@ -68,6 +68,7 @@ class TodoKind(StrEnum):
     COMMITTEE_HANDOVER = "committee_handover"  # 工作移交: the new committee has yet to receive `count` items
     # The operator's.
     SETUP = "setup"  # 开通: the checklist is unfinished
+    VACANT_CENTRE = "vacant_centre"  # the subject is a community that has other staff, but no clerk
     PARKED = "parked"  # the subject is a service, which has `count` parked messages
 
 

@@ -1,4 +1,4 @@
-"""An unfinished checklist, as the operator's to-do."""
+"""An unfinished checklist, and service centres without a clerk, as the operator's to-dos."""
 
 from collections.abc import Iterator
 from datetime import date, datetime
@@ -12,6 +12,7 @@ from contracts.registry.events import Tier
 from contracts.registry.views.setup import SetupStep
 from contracts.todos import Todo, TodoKind
 from contracts.vocabulary import DeliveryChannel, Role
+from services.registry.accounts.staff import list_staffed_communities
 from services.registry.accounts.staff_reads import list_open_accounts
 from services.registry.messaging.delivery.settings import is_configured
 from services.registry.places.organisation.repository import list_places_on
@@ -46,4 +47,17 @@ def _is_finished(connection: Connection, today: date) -> bool:
     )
 
 
-TODOS = (ListedTodos((TodoKind.SETUP,), (Role.OPERATOR,), _find),)
+def _find_vacant_centres(connection: Connection, _principal: Principal, now: datetime) -> Iterator[Todo]:
+    """Yield the communities at work in which nobody can take applications, visits or changes of residents."""
+    today, staff = to_local_day(now), list_open_accounts(connection)
+    at_work = list_staffed_communities(staff, today, Role.COMMITTEE, Role.GRID_WORKER)
+    vacant = at_work - list_staffed_communities(staff, today, Role.CLERK)
+    for each in list_places_on(connection, today, parent=None, tier=Tier.COMMUNITY, ended=False):
+        if each.code in vacant:
+            yield build_todo(TodoKind.VACANT_CENTRE, each.code, get_day_start(today), community=each.code)
+
+
+TODOS = (
+    ListedTodos((TodoKind.SETUP,), (Role.OPERATOR,), _find),
+    ListedTodos((TodoKind.VACANT_CENTRE,), (Role.OPERATOR,), _find_vacant_centres),
+)

@@ -90,6 +90,17 @@ def test_a_grid_without_a_worker_waits_for_its_community_or_else_for_the_operato
     assert owners(desk, "c03-g01") == {OPERATOR: "vacant_grid"}
 
 
+def test_a_service_centre_without_a_clerk_waits_for_the_operator(desk):
+    close = "UPDATE account SET closed_at = CASE WHEN :closed THEN now() END WHERE account_id = ANY(:ids)"
+    clerks = [derive_account_id(f"{each}-c01") for each in ("clerk", "clerk2", "clerk3")]
+    assert owners(desk, "c01") == {}
+    change(desk, "registry", close, closed=True, ids=clerks)
+    todo = find(desk, OPERATOR, "c01")
+    change(desk, "registry", close, closed=False, ids=clerks)
+    assert (todo["kind"], todo["community"]) == ("vacant_centre", "c01")
+    assert owners(desk, "c01") == {}
+
+
 def test_a_missed_sign_of_life_waits_for_the_worker_and_the_clerk(desk):
     neighbours = [str(get_head_id(each)) for each in ("4-402", "2-102")]
     terms = {"about": "窗帘拉开了", "hour": 9, "weekdays": [1, 2, 3, 4, 5, 6, 7], "signed": True}
@@ -150,9 +161,13 @@ def test_a_roll_call_waits_until_everybody_is_reached(desk):
     terms = {"category": "0303", "lead": "GRS", "places": [HOME_GRID], "title": "供热管网故障"}
     key = desk.post(DISPATCHER, "/incidents", {"terms": terms, "text": "正在抢修。"})["incident_id"]
     desk.post(DISPATCHER, f"/incidents/{key}/roll-call", {})
-    assert owners(desk, key) == dict.fromkeys((DISPATCHER, CLERK, WORKER), "roll_call")
+    # An incident has the id of its main case, which may be a to-do of its own.
+    note = {"text": "请您跟进一下。", "to": str(derive_account_id(DISPATCHER))}
+    desk.post(INSPECTOR, f"/cases/{key}/notes", note)
+    assert owners(desk, key) == {DISPATCHER: "handed_over"}
+    assert owners(desk, f"roll_call:{key}") == dict.fromkeys((DISPATCHER, CLERK, WORKER), "roll_call")
     change(desk, "registry", "UPDATE canvass_target SET is_done = true WHERE canvass_id = :id", id=key)
-    assert owners(desk, key) == {}
+    assert owners(desk, f"roll_call:{key}") == {}
 
 
 def test_a_task_waits_for_its_community_and_a_dispute_for_the_district(desk):

@@ -48,6 +48,8 @@ def _build_todos(connection: Connection, kind: TodoKind, found: Sequence[Progres
             kind,
             each.canvass_id,
             each.started_at,
+            # A roll call has the id of its incident's main case, which may be a to-do of its own.
+            key=f"{kind}:{each.canvass_id}" if each.incident_id else str(each.canvass_id),
             title=each.title,
             due_at=get_day_end(each.due_on),
             count=left[each.canvass_id],

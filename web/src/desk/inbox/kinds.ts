@@ -140,6 +140,7 @@ export const KINDS: Record<TodoKind, Kind> = {
   },
   committee_handover: { icon: Stamp, chip: 'decisions', page: within('/office/') },
   setup: { icon: ListChecks, chip: 'setup', page: at('/desk/setup') },
+  vacant_centre: { icon: Users, chip: 'setup', page: at('/accounts') },
   parked: { icon: MailX, chip: 'operations', page: at('/desk/operations') },
 }
 

@@ -118,6 +118,7 @@ const zh = {
     election: { name: '换届选举', what: '选举有异议或申诉等您答复。', action: '去答复' },
     committee_handover: { name: '工作移交', what: '请逐项登记上一届居委会移交的工作。', action: '登记移交' },
     setup: { name: '开通', what: '开通还有步骤没有完成。', action: '继续开通' },
+    vacant_centre: { name: '服务中心空缺', what: '这个社区的服务中心没有人，申请和回访无人办理。', action: '安排人员' },
     parked: { name: '搁置的消息', what: '有系统消息处理失败，请查看原因后重试。', action: '查看消息' },
   },
 }
@@ -295,6 +296,11 @@ const en: typeof zh = {
       action: 'Record the handover',
     },
     setup: { name: 'Going live', what: 'Some steps of going live are unfinished.', action: 'Continue' },
+    vacant_centre: {
+      name: 'Vacant service centre',
+      what: 'This community has no clerk, so nobody takes its applications and return visits.',
+      action: 'Appoint a clerk',
+    },
     parked: {
       name: 'Parked messages',
       what: 'Some messages failed. Look at the cause, then retry them.',
