@@ -29,7 +29,15 @@ VALUES = st.recursive(LEAVES, lambda inner: st.lists(inner) | st.dictionaries(KE
 PLACES = st.integers(0, 30)
 SAID = st.text() | st.sampled_from(["true", "oldest", "1", "2026-03-02", "2026-03-02T19:30:00+08:00"])
 LET_THROUGH = {"unavailable"}
-REFUSED = {"invalid", "unknown_media", "foreign_grid", "not_found", "key_reused", "too_many_requests"}
+REFUSED = {
+    "invalid",
+    "malformed_cursor",
+    "unknown_media",
+    "foreign_grid",
+    "not_found",
+    "key_reused",
+    "too_many_requests",
+}
 
 
 def described() -> Iterator[tuple[str, str, dict[str, Any]]]:

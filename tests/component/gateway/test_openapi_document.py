@@ -103,6 +103,7 @@ def test_whatever_changes_something_names_its_key(document: dict[str, Any]) -> N
         ("POST", "/api/v1/elections/{election_id}/committee/{person_id}/invitations"),
         ("POST", "/api/v1/watches/{commitment_id}/contacts"),
         ("POST", "/api/v1/reference/places/search"),
+        ("POST", "/api/v1/search"),
         ("POST", "/api/v1/cases/search"),
         ("POST", "/api/v1/department/orders/search"),
         ("POST", "/api/v1/me/deletion"),

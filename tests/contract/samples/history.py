@@ -45,8 +45,8 @@ _DOOR = Door(
     visits=RegularVisits(commitment_id=an_id(2), every_days=7, due_on=date(2026, 3, 2)),
 )
 QUERIES = (
-    GetHomeDetails(place=_HOME),
-    ListHomeHistory(person_id=an_id(1), range=_RANGE),
+    GetHomeDetails(place=_HOME, person_id=an_id(1)),
+    ListHomeHistory(place=_HOME, person_id=an_id(1), range=_RANGE),
     ListCaseHistory(subject=_SUBJECT, range=_RANGE),
     ListDecisionHistory(community="c02", places=("c02", _BUILDING), range=_RANGE),
 )

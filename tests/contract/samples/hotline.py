@@ -52,7 +52,7 @@ COMMANDS = (
     commands.RemoveHistory(command_id=COMMAND, import_id=MASTER),
 )
 QUERIES = (
-    queries.FindQuestions(q="津贴", callers=(WORKER,)),
+    queries.FindQuestions(q="津贴", callers=(WORKER,), without_private=True),
     queries.ListOwnQuestions(),
     queries.GetAsker(question_id=WORKER),
     queries.GetTicketCaller(case_id=WORKER),
@@ -64,7 +64,7 @@ QUERIES = (
     queries.RecogniseDangers(texts=("电表箱着火了",)),
     queries.FindRaisedDangers(digests=(_DIGEST,)),
     queries.GetColumns(kind=views.SheetKind.HISTORY),
-    queries.FindHistory(q="路灯"),
+    queries.FindHistory(q="路灯", without_private=True),
     queries.ListHistoryImports(),
 )
 ANSWERS = (

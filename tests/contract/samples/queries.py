@@ -79,6 +79,7 @@ _PAGE = {"cursor": "WzFd", "limit": 50}
 _OF_COMMUNITY = {"community": "c01", **_PAGE}
 _PERIOD = {"since": DAY, "until": DAY}
 _VIEW = {
+    "without_private": True,
     "q": "路灯",
     "state": "in_progress",
     "step": 3,
@@ -105,8 +106,9 @@ _VIEW = {
 
 QUERIES = (
     intake.GetCase(case_id=CASE, min_version=7),
-    intake.FindCalls(q="路灯", callers=(WORKER,), related=True),
+    intake.FindCalls(q="路灯", callers=(WORKER,), related=True, without_private=True),
     intake.ListCases(
+        without_private=True,
         related=True,
         ever_in="o01",
         street="城关街道",
@@ -163,7 +165,7 @@ QUERIES = (
     intake.ListReplies(),
     intake.ListEarlierCases(case_id=CASE),
     intake.GetCaseForDepartment(case_id=CASE),
-    intake.FindHandledCases(q="路灯", unfinished=True),
+    intake.FindHandledCases(q="路灯", unfinished=True, without_private=True),
     intake.GetEvidence(case_id=CASE, media_id=PHOTO),
     intake.ListEvidence(case_id=CASE),
     intake.GetExport(export_id=EXPORT),

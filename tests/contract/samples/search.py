@@ -12,7 +12,10 @@ from tests.contract.samples.common import AT, an_id
 
 _HOME, _NAME = "c02-g01-s01-d1-h101", Name(zh="1号楼1单元101", en="Building 1, doorway 1, flat 101")
 
-QUERIES = (SearchRegister(q="王桂兰", community="c02"), SearchDecisions(q="大门"))
+QUERIES = (
+    SearchRegister(q="王桂兰", community="c02", limit=3, with_residents=False, person_ids=(an_id(1),)),
+    SearchDecisions(q="大门", limit=3),
+)
 REGISTER = RegisterMatches(
     residents=(
         FoundResident(

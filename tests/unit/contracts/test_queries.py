@@ -11,6 +11,7 @@ from chassis.processing.queries import QueryProcessor
 from contracts.parked import ListParked
 from contracts.receipts import FindReceipt
 from contracts.rpc import Query
+from contracts.todo_queries import TODO_QUERIES
 from contracts.traces import ListReceived, ListSent
 from tests.contract import goldens
 
@@ -27,7 +28,7 @@ def declared(service: str) -> set[type[Query[Any]]]:
         each
         for each in found
         if isinstance(each, type) and issubclass(each, Query) and "method" in vars(each)
-    }
+    } | {each for each in TODO_QUERIES if each.service == service}
 
 
 @pytest.mark.parametrize("service", SERVICES)
