@@ -211,7 +211,7 @@ defineExpose({ move, back })
       </div>
     </div>
   </div>
-  <footer class="soft">
+  <div class="foot soft">
     <span class="keys">
       <KeyCap of="arrowup+arrowdown" />
       <span>{{ t.choose }}</span>
@@ -224,12 +224,12 @@ defineExpose({ move, back })
       <ShieldCheck />
       {{ t.isLogged }}
     </span>
-  </footer>
+  </div>
 </template>
 
 <style scoped>
 .scope,
-footer,
+.foot,
 .keys,
 .logged {
   display: flex;
@@ -277,7 +277,7 @@ select {
   padding-top: var(--gap-2);
   border-top: 1px solid var(--hair);
 }
-footer {
+.foot {
   min-height: 2.75rem;
   padding: 0 1.25rem;
   border-top: 1px solid var(--line);
@@ -287,7 +287,7 @@ footer {
 .keys span {
   margin-right: 0.625rem;
 }
-footer button {
+.foot button {
   min-height: var(--touch);
   padding: 0;
   border: 0;

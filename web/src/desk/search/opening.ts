@@ -10,7 +10,8 @@ export const searchCommunity = ref('')
 
 export const RESULTS_ID = 'search-results'
 
-watch([() => account.value?.account_id, isLocked], () => {
+// A shallow ref as a source would also clear the search whenever the same account is read again.
+watch([() => account.value?.account_id, () => isLocked.value], () => {
   searchText.value = searchCommunity.value = ''
   isSearchOpen.value = false
 })
