@@ -26,7 +26,9 @@ const OrderPane = defineAsyncComponent(() => import('./OrderPane.vue'))
 const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, string>> = {
   open: { order: 'due' },
   mine: { mine: 'true', order: 'due' },
+  late: { overdue: 'true', order: 'due' },
   offered: { state: 'offered', order: 'due' },
+  signed: { state: 'signed', order: 'due' },
   suspended: { state: 'suspended', order: 'due' },
   completed: { state: 'completed' },
   returned: { state: 'returned' },

@@ -7,7 +7,9 @@ const zh = {
   views: {
     open: '在办，先到期的在前',
     mine: '我的工单',
+    late: '已超期',
     offered: '待签收',
+    signed: '处置中',
     suspended: '已挂起',
     completed: '已办结',
     returned: '已退回',
@@ -66,7 +68,9 @@ const en: typeof zh = {
   views: {
     open: 'Open, due first',
     mine: 'My orders',
+    late: 'Overdue',
     offered: 'To sign',
+    signed: 'In progress',
     suspended: 'Suspended',
     completed: 'Completed',
     returned: 'Returned',
