@@ -99,7 +99,7 @@ const facts = computed(() => {
     <p v-if="isWorkOpen && view?.point && !wideScreen.matches">
       <a :href="mapLink(view.point)" target="_blank" rel="noreferrer">{{ t.openMap }}</a>
     </p>
-    <OnMap v-if="view && hasPlace" :point="view.point" :grid="view.grid">
+    <OnMap v-if="view && hasPlace" :point="view.point" :grid="view.grid" :stays-open="isInRail">
       <p v-if="!view.point" class="soft">{{ t.gridOnly }}</p>
     </OnMap>
   </section>

@@ -1,19 +1,36 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { onScopeDispose, ref } from 'vue'
 import type { Point } from '../api/types'
 import { words } from '../words/words'
 import { PlaceMap } from './placeMap'
 
 /** A collapsed map of a point or a grid, loaded when it is opened. */
-defineProps<{ point?: Point | null; grid?: string | null }>()
-const isOpen = ref(false)
+const { staysOpen } = defineProps<{
+  point?: Point | null
+  grid?: string | null
+  /** Once opened, it is open for the next case too, until the user closes it. */
+  staysOpen?: boolean
+}>()
+
+/** Whoever skims through a list has moved on by then, and no map is built in vain. */
+const SKIMMING_MS = 400
+const startsOpen = staysOpen && !!localStorage.isMapOpen
+const isOpen = ref(startsOpen)
+const isSkimming = ref(startsOpen)
+const timer = setTimeout(() => (isSkimming.value = false), SKIMMING_MS)
+onScopeDispose(() => clearTimeout(timer))
+
+function onToggle(event: Event) {
+  isOpen.value = (event.target as HTMLDetailsElement).open
+  if (staysOpen) localStorage.isMapOpen = isOpen.value ? '1' : ''
+}
 </script>
 
 <template>
-  <details @toggle="isOpen = ($event.target as HTMLDetailsElement).open">
+  <details :open="isOpen" @toggle="onToggle">
     <summary>{{ words.onMap }}</summary>
     <slot />
-    <PlaceMap v-if="isOpen" :point="point" :grid="grid" />
+    <PlaceMap v-if="isOpen && !isSkimming" :point="point" :grid="grid" />
   </details>
 </template>
 
