@@ -10,6 +10,8 @@ export interface Place {
   chip: ChosenChip
   kind?: TodoKind | undefined
   id: string
+  /** A bookmark may have filters such as `grid=…` in place of an id. */
+  filters?: string
 }
 
 /** What the list keeps in its own entries of the browser's history. A link from elsewhere has none. */
@@ -20,7 +22,8 @@ interface Remembered {
 export function readPlace(): Place {
   const [name = '', id = ''] = location.hash.slice(1).split('/')
   const kind = ALL_KINDS.find(each => each === name) ?? kindsOf(name as Chip)[0]
-  return { chip: kind ? KINDS[kind].chip : 'all', kind, id }
+  const chip = kind ? KINDS[kind].chip : 'all'
+  return id.includes('=') ? { chip, kind, id: '', filters: id } : { chip, kind, id }
 }
 
 /** Return how many rows were loaded when the list wrote the current address, if it did. */

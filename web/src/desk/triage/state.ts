@@ -1,5 +1,5 @@
 import { inject, provide, shallowRef, watch, type InjectionKey } from 'vue'
-import type { TableFilters } from '../cases/address'
+import { parseFilters, type TableFilters } from '../cases/address'
 import { readPlace } from '../inbox/address'
 import { provideInbox } from '../inbox/state'
 import { useDecisions } from './decisions'
@@ -8,8 +8,11 @@ import { useQueue } from './queue'
 import { asRowSource, useReports } from './reports'
 
 /** The filters belong to the chip 分类, and are kept in the history's entry, which Back and a reload restore. */
-const rememberedFilters = (): TableFilters =>
-  (readPlace().chip === 'triage' && (history.state as { filters?: TableFilters } | null)?.filters) || {}
+function rememberedFilters(): TableFilters {
+  const { chip, filters = '' } = readPlace()
+  if (chip !== 'triage') return {}
+  return (history.state as { filters?: TableFilters } | null)?.filters ?? parseFilters(filters)
+}
 
 function createState() {
   const filters = shallowRef(rememberedFilters())
@@ -19,7 +22,9 @@ function createState() {
     () => inbox.chip,
     () => (filters.value = rememberedFilters()),
   )
-  watch(filters, () => history.replaceState({ ...(history.state as object | null), filters: filters.value }, ''))
+  watch(filters, () => history.replaceState({ ...(history.state as object | null), filters: filters.value }, ''), {
+    immediate: !!readPlace().filters,
+  })
   const queue = useQueue(inbox, reports)
   const decisions = useDecisions(inbox, queue)
   return { inbox, filters, queue, decisions, merge: useMerge(queue, decisions) }
