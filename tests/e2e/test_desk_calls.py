@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.e2e import sorting
 from tests.e2e.committee import printed
 from tests.e2e.conftest import District
-from tests.e2e.desk import DESK, check, open_desk
+from tests.e2e.desk import DESK, check, open_desk, open_tab
 from tests.e2e.district import CLERK, a_word
 from tests.e2e.phone import SIZE, resize, show_as
 from tests.e2e.walking import Trail
@@ -87,25 +87,28 @@ def test_a_caller_who_rings_again_is_told_what_became_of_the_report(desk: Page) 
     desk.locator("#place").click()
     desk.get_by_role("combobox").fill("桥头一区二栋")
     desk.get_by_role("option", name="桥头一区2号楼").click()
-    desk.get_by_role("link", name="查找", exact=True).click()
-    desk.get_by_role("heading", name="查找来电").last.wait_for()
-    desk.get_by_role("link", name="一口受理").click()
+    open_tab(desk, "待办")
+    desk.get_by_role("region", name="待办").wait_for()
+    open_tab(desk, "受理")
     expect(desk.get_by_label("反映什么问题")).to_have_value(f"{word}楼门口的台阶裂了。")
     expect(desk.get_by_label("对方的电话")).to_have_value(phone)
     case_id = report(desk)
 
-    desk.get_by_role("link", name="查找", exact=True).click()
+    desk.keyboard.press("Control+k")
+    search = desk.get_by_role("dialog", name="搜索")
+    found = search.get_by_role("group", name="案件").get_by_role("option")
     for typed in (word, phone):
         with desk.expect_response(lambda answer, typed=typed: typed in str(answer.request.post_data_json)):
-            desk.get_by_role("searchbox").fill(typed)
-        expect(desk.get_by_role("main").get_by_role("listitem")).to_contain_text(["桥头一区2号楼"])
-        expect(desk.get_by_role("main").get_by_role("listitem")).to_have_count(1)
+            search.get_by_role("combobox").fill(typed)
+        expect(search.get_by_role("listbox")).to_have_attribute("aria-busy", "false")
+        expect(found).to_contain_text(["桥头一区2号楼"])
+        expect(found).to_have_count(1)
     check(desk)
-    desk.locator(f'a[href="/cases/{case_id}"]').click()
-    desk.get_by_role("searchbox").wait_for(state="detached")
-    desk.get_by_text(f"{word}楼门口的台阶裂了。").first.wait_for()
+    found.click()
+    desk.wait_for_url(f"**/cases/{case_id}")
+    desk.locator("article h2", has_text=f"{word}楼门口的台阶裂了。").wait_for()
     assert [each for each in addresses if phone in each] == []
-    desk.get_by_role("link", name="一口受理").click()
+    open_tab(desk, "受理")
 
 
 def test_a_question_is_answered_on_the_spot_and_its_answer_serves_the_next_caller(desk: Page) -> None:

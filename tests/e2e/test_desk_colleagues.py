@@ -9,7 +9,7 @@ from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import CLERK
 from tests.e2e.sorting import a_colleague
-from tests.e2e.walking import Trail
+from tests.e2e.walking import PHONE, Trail
 
 pytestmark = pytest.mark.extended
 
@@ -46,7 +46,7 @@ def test_two_clerks_call_a_reporter_once(trail: Trail, sit_down: SitDown) -> Non
     open_both(*desks, text)
     for desk in desks:
         desk.keyboard.press("t")
-        desk.locator("a[href^=tel]").wait_for()
+        desk.get_by_role("link", name=PHONE).wait_for()
     first, second = desks
     first.keyboard.press("5")
     first.get_by_text("已结案：很满意").wait_for()

@@ -10,7 +10,7 @@ from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import CLERK, eventually
 from tests.e2e.phone import WAIT_MS, Handset
-from tests.e2e.sorting import choose
+from tests.e2e.sorting import choose, open_report
 from tests.e2e.walking import DISPATCHER, PHONE, RESIDENT, Trail
 from tests.support.browsers import find_action
 
@@ -36,7 +36,7 @@ def test_a_crowd_is_merged_twice_and_taken_out_again(trail: Trail, sit_down: Sit
     desk.keyboard.press("m")
     desk.get_by_role("button", name="是同一件事，并案").click()
     expect(desk.get_by_text(f"2件已并入{trail.case(middle)['number']}")).to_be_visible()
-    expect(desk.locator(f"article[data-case='{middle}']")).to_be_visible()
+    expect(open_report(desk, middle)).to_be_visible()
     desk.get_by_role("link", name="打开主案").click()
     eventually(lambda: trail.case(middle)["merged_count"], lambda count: count == 2)
     find_action(desk, "并案").click()
@@ -70,8 +70,7 @@ def test_a_merge_into_a_case_found_by_search_says_which_dangers_it_leaves_out(
     for case_id in (plain, danger):
         choose(desk, case_id)
         desk.keyboard.press("x")
-    desk.locator("footer").get_by_text("其他操作").click()
-    desk.get_by_role("button", name="查找主案").click()
+    find_action(desk, "查找主案").click()
     dialog = desk.get_by_role("dialog")
     dialog.get_by_role("searchbox").fill(mark)
     dialog.get_by_role("radio", name="主管爆裂").check()

@@ -1,4 +1,4 @@
-"""Staff at a wide screen work at a desk with a tab for each thing that they do."""
+"""Staff at a wide screen work at a desk with one sidebar."""
 
 import re
 
@@ -6,19 +6,19 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import DESK, check, open_tab, sign_in_again
+from tests.e2e.desk import DESK, check, open_tab, sidebar, sign_in_again
 from tests.e2e.district import a_report, eventually
 from tests.e2e.phone import SIZE, Handset
 
 pytestmark = pytest.mark.extended
 
-# The first desk of each role, in the order of the tabs.
+# Where each role begins.
 FIRST = {
-    "clerk-c02": "/desk/visits",
+    "clerk-c02": "/desk",
     "hotline": "/desk/window",
-    "officer-cgj": "/desk/orders",
+    "officer-cgj": "/desk",
     "inspector": "/cockpit",
-    "operator": "/accounts",
+    "operator": "/desk",
 }
 
 
@@ -27,17 +27,15 @@ def test_staff_who_sign_in_on_a_wide_screen_come_to_their_first_desk(phone: Hand
     page = phone.open()
     page.set_viewport_size(DESK)
     sign_in_again(page, login)
-    page.locator(".bar [aria-current=page]").wait_for()
+    sidebar(page).locator("[aria-current=page]").wait_for()
     assert page.evaluate("() => location.pathname") == FIRST[login]
-    assert page.locator(".bar nav").get_by_role("link").count() <= 6
     check(page)
-    with page.expect_popup() as manual:
-        page.get_by_role("link", name="使用手册").click()
-    manual.value.locator("html[lang=zh-CN] h2:target").wait_for()
-    manual.value.close()
     page.keyboard.press("?")
     page.get_by_role("dialog", name="快捷键").wait_for()
     check(page)
+    with page.expect_popup() as manual:
+        page.get_by_role("link", name="使用说明").click()
+    manual.value.locator("html[lang=zh-CN] h2:target").wait_for()
 
 
 @pytest.mark.parametrize(
@@ -51,17 +49,15 @@ def test_a_phone_and_a_grid_worker_keep_their_pages(phone: Handset, login: str, 
     assert page.evaluate("() => location.pathname") == "/"
 
 
-def test_a_seventh_desk_stands_under_more(sit_down: SitDown) -> None:
+def test_every_section_is_in_sight_and_has_its_pages_as_tabs(sit_down: SitDown) -> None:
     page = sit_down("dispatcher", "/cockpit")
-    tabs, more = page.locator(".bar nav").get_by_role("link"), page.locator(".bar summary")
-    expect(tabs).to_have_count(6)
-    more.click()
-    check(page)
-    page.keyboard.press("Escape")
-    expect(tabs).to_have_count(6)
-    open_tab(page, "网格")
+    entries = sidebar(page).locator("a.entry")
+    expect(entries).to_contain_text(["待办", "案件", "居民", "议事", "数据", "设置", "消息"])
+    expect(entries).to_have_count(7)
+    open_tab(page, "设置", "网格")
     page.wait_for_url("**/desk/grids")
-    expect(more).to_contain_text("网格")
+    expect(page.get_by_role("navigation").locator("[aria-current=page]")).to_have_text(["设置", "网格"])
+    check(page)
 
 
 def test_the_bell_counts_unread_messages_until_all_are_marked(district: District, sit_down: SitDown) -> None:

@@ -5,7 +5,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import District
-from tests.e2e.desk import DESK, check, open_tab, sign_in_again
+from tests.e2e.desk import DESK, check, open_tab, sidebar, sign_in_again
 from tests.e2e.district import PASSWORD, a_report
 from tests.e2e.phone import Handset, handset
 
@@ -57,7 +57,7 @@ def test_a_locked_desk_keeps_its_draft_its_alarm_and_its_wall(district: District
     page.keyboard.press("Enter")
     page.locator("#text").wait_for()
     expect(page.locator("#text")).to_have_value(DRAFT)
-    other.locator(".bar").wait_for()
+    sidebar(other).wait_for()
     assert district.person("dispatcher").post(f"/cases/{danger['case_id']}/danger/dismissal", {}).ok
 
 
@@ -66,7 +66,7 @@ def test_an_operator_finds_a_failed_sign_in_with_its_address(district: District,
     assert district.person("resident").post("/sessions", wrong).status_code == 401
     page = computer.open("/accounts")
     sign_in_again(page, "operator")
-    open_tab(page, "登录记录")
+    open_tab(page, "设置", "登录记录")
     page.get_by_role("cell", name="成功").first.wait_for()
     check(page)
     page.get_by_label("只看失败的").check()

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.extended
 
 GRID = "c04-g01"
 REPORTS = 14
-SCREENS = {"triage": "/desk/triage", "cases": "/desk/cases"}
+SCREENS = {"todo": "/desk", "cases": "/desk/cases"}
 # The styles of each language: by day, by night and in 长辈模式.
 STYLES = {"zh-CN": ({"dark": True}, {"elder": True}, {}), "en": ({},)}
 
@@ -35,7 +35,7 @@ def desk(district: District, browser: Browser) -> Iterator[Page]:
         made = a_report(grid=GRID, category=None, text=text, address=f"{at}号楼东侧", evidence=[photo])
         answer = worker.post("/cases", made)
         assert answer.status_code == 201, answer.text
-    with open_desk(browser, district.base, "dispatcher", "/desk/triage") as page:
+    with open_desk(browser, district.base, "dispatcher", "/desk") as page:
         yield page
 
 
@@ -44,7 +44,7 @@ def desk(district: District, browser: Browser) -> Iterator[Page]:
 def test_a_desk_has_no_barriers(district: District, desk: Page, screen: str, language: str) -> None:
     show_as(desk, language, elder=False)
     desk.goto(f"{district.base}{SCREENS[screen]}")
-    desk.locator("article .channel, .results td").first.wait_for()
+    desk.locator("article.case, .results td").first.wait_for()
     desk.wait_for_load_state("networkidle")
 
     for size in (TABLET, LARGE):

@@ -3,7 +3,7 @@
 from random import randrange
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import sign_in_again
@@ -28,10 +28,10 @@ def a_lamp() -> str:
     return f"{randrange(10_000, 100_000)}号灯杆的灯不亮，夜里看不清路。"
 
 
-def lose_the_session(desk: Page, login: str) -> None:
+def lose_the_session(desk: Page, send: Locator, login: str) -> None:
     """Send the form without a session, and sign in again where the page says so."""
     desk.context.clear_cookies()
-    desk.locator("main form:not(.own form) button:is(.main, :not([type]))").last.click()
+    send.click()
     desk.get_by_role("button", name="登录").click()
     sign_in_again(desk, login)
 
@@ -48,7 +48,7 @@ def test_an_officer_completes_an_order_after_the_session_and_the_page_have_ended
     desk.locator("form input[type=file]").set_input_files(str(district.photo))
     desk.get_by_label("处置结果").fill(DONE)
     desk.get_by_text("电话", exact=True).click()
-    lose_the_session(desk, "officer-cgj")
+    lose_the_session(desk, desk.locator("form button.main"), "officer-cgj")
     desk.reload()
     desk.locator("article h2", has_text=text).wait_for()
     desk.keyboard.press("e")
@@ -65,7 +65,7 @@ def test_what_a_reporter_said_on_the_phone_is_kept(trail: Trail, sit_down: SitDo
     desk = sit_down(CLERK, f"/desk/visits#{case_id}")
     desk.get_by_role("button", name="没有解决").click()
     desk.get_by_label("还有什么没解决").fill(STILL)
-    lose_the_session(desk, CLERK)
+    lose_the_session(desk, desk.locator("form button.main"), CLERK)
     expect(desk.get_by_label("还有什么没解决")).to_have_value(STILL)
     desk.reload()
     desk.get_by_role("button", name="没有解决").click()
@@ -77,9 +77,11 @@ def test_what_a_reporter_said_on_the_phone_is_kept(trail: Trail, sit_down: SitDo
 def test_a_note_on_the_page_of_a_case_is_kept(trail: Trail, sit_down: SitDown) -> None:
     case_id = trail.report()
     desk = sit_down(CLERK, f"/cases/{case_id}")
+    desk.get_by_role("button", name="写内部备注").click()
     desk.get_by_label("新备注").fill(NOTE)
-    lose_the_session(desk, CLERK)
+    lose_the_session(desk, desk.get_by_role("button", name="添加备注"), CLERK)
     desk.reload()
+    desk.get_by_role("button", name="写内部备注").click()
     expect(desk.get_by_label("新备注")).to_have_value(NOTE)
     desk.get_by_role("button", name="添加备注").click()
     desk.get_by_text(NOTE, exact=True).wait_for()
@@ -92,7 +94,7 @@ def test_what_a_caller_says_is_kept_while_the_page_is_open(trail: Trail, sit_dow
     desk.locator("#place").click()
     desk.get_by_role("combobox").fill("c01-g01")
     desk.keyboard.press("Enter")
-    lose_the_session(desk, "hotline")
+    lose_the_session(desk, desk.get_by_role("button", name="登记并上报"), "hotline")
     expect(desk.get_by_label("反映什么问题")).to_have_value(CALL)
     with desk.expect_response(lambda response: response.url.endswith("/api/v1/cases")) as answer:
         desk.get_by_role("button", name="登记并上报").click()

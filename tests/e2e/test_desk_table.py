@@ -6,9 +6,10 @@ from uuid import uuid4
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check, exported_rows, pick
+from tests.e2e.desk import check, exported_rows, open_tab, pick
 from tests.e2e.district import WORKER, a_report, a_word
 from tests.e2e.phone import WAIT_MS
+from tests.e2e.sorting import open_report
 from tests.e2e.walking import Trail
 
 
@@ -21,11 +22,9 @@ def test_a_case_is_found_by_its_words_from_any_desk_by_keyboard(
     case_id = made.json()["case_id"]
     page = sit_down("dispatcher", "/desk/triage")
     page.keyboard.press("/")
-    page.get_by_role("searchbox").wait_for()
     page.keyboard.type(word)
-    page.get_by_text(f"{word}号楼的路灯").wait_for()
+    page.get_by_role("option", name=f"{word}").filter(has_text="号楼的路灯").wait_for()
     check(page)
-    page.keyboard.press("ArrowDown")
     page.keyboard.press("Enter")
     page.wait_for_url(f"**/cases/{case_id}")
 
@@ -33,19 +32,24 @@ def test_a_case_is_found_by_its_words_from_any_desk_by_keyboard(
 def test_conditions_are_saved_under_a_name_without_the_words(district: District, sit_down: SitDown) -> None:
     name = f"路灯 {uuid4().hex[:6]}"
     page = sit_down("dispatcher", "/desk/search")
+    page.get_by_role("combobox", name="搜索").fill("张秀英")
+    page.get_by_role("option", name="张秀英").last.click()
     page.wait_for_url("**/desk/cases")
-    page.get_by_role("searchbox").fill("张秀英")
+    words = page.get_by_role("button", name="含“张秀英”")
     pick(page.get_by_label("类别"), "0202")
     page.get_by_text("管理视图").click()
     page.get_by_role("button", name="保存视图").click()
     page.get_by_label("名称").fill(name)
     page.get_by_role("dialog").get_by_role("button", name="保存视图").click()
     page.get_by_role("dialog").wait_for(state="hidden")
-    page.reload()
-    expect(page.get_by_role("searchbox")).to_have_value("张秀英")
-    page.locator(".bar a[href='/desk/cases']").click()
+    expect(page).to_have_url(f"{district.base}/desk/cases#category=0202")
+    open_tab(page, "数据")
+    page.wait_for_url("**/cockpit")
+    page.go_back()
+    expect(words).to_be_visible()
+    open_tab(page, "案件")
     expect(page.get_by_label("类别")).to_have_value("全部")
-    expect(page.get_by_role("searchbox")).to_have_value("")
+    expect(words).to_have_count(0)
     page.get_by_role("button", name=name, exact=False).first.click()
     expect(page.get_by_label("类别")).to_have_value("路灯故障")
     check(page)
@@ -110,7 +114,7 @@ def test_triage_sends_a_case_to_the_lead_department_that_was_chosen(
     first, second = (trail.report(category=None, text=f"{word} 路灯不亮") for _ in range(2))
     page = sit_down("dispatcher", f"/desk/triage#q={word}")
     for case_id, lead in ((first, "ZJJ"), (second, None)):
-        page.locator(f"article[data-case='{case_id}']").wait_for()
+        open_report(page, case_id).wait_for()
         for key, typed in (("l", lead), ("c", "0202")):
             if typed:
                 page.keyboard.press(key)

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check
+from tests.e2e.desk import check, open_tab, sidebar
 from tests.e2e.district import WORKER, a_report, a_word, eventually
 
 pytestmark = pytest.mark.extended
@@ -16,14 +16,15 @@ def test_a_grid_worker_at_a_wide_screen_checks_at_the_desk_and_returns_to_report
     sit_down: SitDown,
 ) -> None:
     page = sit_down(WORKER, "/desk/checks")
-    tabs = page.get_by_role("navigation", name="工作台")
-    expect(tabs.get_by_role("link")).to_contain_text(["核查", "上报", "案件"])
-    tabs.get_by_role("link", name="上报").click()
+    expect(sidebar(page).get_by_role("link")).to_contain_text(["待办", "受理", "案件"])
+    open_tab(page, "受理")
+    page.locator("#text").wait_for()
     page.get_by_role("navigation", name="桥头").get_by_role("link", name="今天").click()
     page.get_by_role("heading").get_by_role("link", name="核查").press("Enter")
     # The desk opens the first check, if an earlier test has left one.
-    expect(page).to_have_url(re.compile("/desk/checks(#|$)"))
-    expect(tabs.locator("[aria-current=page]")).to_contain_text("核查")
+    expect(page).to_have_url(re.compile("/desk#check(s/|$)"))
+    expect(sidebar(page).locator("[aria-current=page]")).to_contain_text("待办")
+    expect(page.get_by_role("button", name="核查", pressed=True)).to_be_visible()
     check(page)
 
 
@@ -33,17 +34,21 @@ def test_an_officer_finds_an_order_by_the_words_of_its_case(district: District, 
     assert district.person("resident").post("/cases", report).status_code == 201
     officer = district.person("officer-cgj")
     eventually(lambda: officer.get("/department/orders", q=word).json()["items"], bool)
-    page = sit_down("officer-cgj", "/desk/orders")
-    page.get_by_role("link", name="案件", exact=True).click()
-    page.get_by_role("searchbox").fill(word)
+    page = sit_down("officer-cgj", "/desk")
+    page.keyboard.press("/")
+    page.keyboard.type(word)
+    expect(page.get_by_role("option", name=word).first).to_contain_text("号楼的路灯")
+    page.get_by_role("option", name=word).last.click()
     page.get_by_role("link", name=word).wait_for()
     page.get_by_label("进展").select_option("in_progress")
     page.get_by_text("没有符合条件的结果").wait_for()
     page.get_by_label("进展").select_option("classified")
     page.get_by_role("link", name=word).wait_for()
     check(page)
-    page.get_by_role("searchbox").focus()
+    page.get_by_label("进展").blur()
     page.keyboard.press("ArrowDown")
     page.keyboard.press("Enter")
-    page.get_by_role("heading", name=word).wait_for()
-    assert page.evaluate("() => location.pathname") == "/desk/orders"
+    page.locator("article h2", has_text=word).wait_for()
+    expect(page).to_have_url(re.compile("/orders/"))
+    expect(sidebar(page)).to_be_visible()
+    expect(page.get_by_role("button", name="签收")).to_be_in_viewport()

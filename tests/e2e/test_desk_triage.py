@@ -11,7 +11,7 @@ from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check, reload_with_draft, sign_in_again
 from tests.e2e.district import eventually
 from tests.e2e.phone import WAIT_MS
-from tests.e2e.sorting import a_colleague, choose, go_to, left, open_case, report
+from tests.e2e.sorting import a_colleague, choose, go_to, left, open_case, open_report, refuse_all, report
 
 pytestmark = pytest.mark.extended
 
@@ -24,36 +24,25 @@ MOST_INCOMPLETE = 0.1
 READING_S = 0.3
 # Until then a decision can be undone.
 UNDO_MS = 6000
-OPEN_CASE = "() => document.querySelector('article[data-case]')?.dataset.case"
+OPEN_CASE = "() => document.querySelector('.report-pane')?.dataset.case"
 HAS_MOVED_ON = """before => {
-  const next = document.querySelector('article[data-case], .done')
+  const next = document.querySelector('.report-pane, .detail > .empty')
   return next && next.dataset.case !== before
 }"""
 # Notes for each case whether all that is known of it was there when it appeared.
 WATCH = """() => {
   window.complete = new Map()
   new MutationObserver(() => {
-    const open = document.querySelector('article[data-case]')
+    const open = document.querySelector('.report-pane')
     if (open && !complete.has(open.dataset.case))
-      complete.set(open.dataset.case, !!open.querySelector('.channel'))
+      complete.set(open.dataset.case, !!open.querySelector('article.case'))
   }).observe(document.body, { subtree: true, childList: true, attributeFilter: ['data-case'] })
 }"""
 
 
 @pytest.fixture(scope="module", autouse=True)
 def empty_queue(district: District) -> None:
-    """Refuse what other files have left in the shared cell: some of it takes more than a key to classify."""
-
-    def refuse_some() -> list[str]:
-        waiting = left(district)
-        items = [{"case_id": each, "reason": "not_public", "channel": "hotline_12345"} for each in waiting]
-        assert (
-            not items
-            or district.person("dispatcher").post("/cases/bulk", {"step": "refuse", "items": items}).ok
-        )
-        return waiting
-
-    eventually(refuse_some, lambda waiting: not waiting)
+    refuse_all(district)
 
 
 def cpu_s(devtools: CDPSession) -> float:
@@ -67,7 +56,7 @@ def test_more_than_a_hundred_reports_are_sorted_by_keyboard_alone_without_waitin
 ) -> None:
     ids = report(district, REPORTS)
     triage = sit_down("dispatcher", "/desk/triage")
-    triage.locator("article .channel").wait_for()
+    open_report(triage).wait_for()
     triage.evaluate(WATCH)
     devtools = triage.context.new_cdp_session(triage)
     devtools.send("Performance.enable")
@@ -99,13 +88,13 @@ def test_more_than_a_hundred_reports_are_sorted_by_keyboard_alone_without_waitin
 def test_a_category_is_found_by_everyday_words_or_initials(district: District, sit_down: SitDown) -> None:
     (case_id,) = report(district, 1)
     triage = sit_down("dispatcher", "/desk/triage")
-    triage.locator("article .channel").wait_for()
+    open_report(triage).wait_for()
     check(triage)
     go_to(triage, case_id)
     triage.keyboard.press("Enter")
-    triage.get_by_role("combobox").fill("灯不亮")
+    triage.get_by_role("dialog").get_by_role("combobox").fill("灯不亮")
     expect(triage.get_by_role("dialog").get_by_role("option").first).to_contain_text("路灯故障")
-    triage.get_by_role("combobox").fill("ldgz")
+    triage.get_by_role("dialog").get_by_role("combobox").fill("ldgz")
     check(triage)
     triage.keyboard.press("Enter")
     triage.get_by_text("已分类：路灯故障").wait_for()
@@ -135,7 +124,7 @@ def test_what_was_decided_before_the_page_was_closed_is_carried_out(
     triage = sit_down("dispatcher", "/desk/triage")
     choose(triage, case_id)
     triage.keyboard.press("Enter")
-    triage.get_by_role("combobox").fill("0101")
+    triage.get_by_role("dialog").get_by_role("combobox").fill("0101")
     triage.context.set_offline(offline=True)
     triage.keyboard.press("Enter")
     triage.get_by_text("已分类").wait_for()
@@ -164,12 +153,12 @@ def test_two_people_never_take_the_same_case_unawares(district: District, sit_do
 
     # Somebody is about to choose a category when the case is taken: the choice meets no other one.
     triage.keyboard.press("Enter")
-    triage.get_by_role("combobox").fill("0101")
+    triage.get_by_role("dialog").get_by_role("combobox").fill("0101")
     colleague.keyboard.press("Enter")
-    colleague.get_by_role("combobox").fill("0202")
+    colleague.get_by_role("dialog").get_by_role("combobox").fill("0202")
     colleague.keyboard.press("Enter")
     district.person("dispatcher").case_when(case_id, "classified")
-    triage.get_by_text("已不在待分类之列").wait_for(state="attached")
+    triage.get_by_text("已不在待办里").wait_for(state="attached")
     waiting = left(district)
     triage.keyboard.press("Enter")
     triage.get_by_role("dialog").wait_for(state="hidden")
@@ -218,11 +207,14 @@ def test_a_dispatcher_whom_no_alert_reaches_is_told_whom_to_ask(sit_down: SitDow
     check(desk)
 
 
-def test_a_report_opens_with_its_map_and_the_history_of_its_place(
+def test_a_report_opens_with_the_history_of_its_place_and_the_map_stays_open(
     district: District, sit_down: SitDown
 ) -> None:
     (earlier_id,), (case_id,) = report(district, 1), report(district, 1)
     triage = sit_down("dispatcher", "/desk/triage")
+    choose(triage, earlier_id)
+    triage.get_by_text("在地图上看").click()
+    triage.locator(".detail .leaflet-container").wait_for()
     choose(triage, case_id)
     triage.locator(".detail .leaflet-container").wait_for()
     triage.locator(f".earlier a[href='/cases/{earlier_id}']").first.wait_for()

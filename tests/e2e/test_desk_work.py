@@ -15,6 +15,7 @@ from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check, pick
 from tests.e2e.district import CLERK, WORKER, a_word
 from tests.e2e.walking import DISPATCHER, PHONE, REASON, RESIDENT, Trail
+from tests.support.browsers import find_action
 
 pytestmark = pytest.mark.extended
 
@@ -91,7 +92,7 @@ def test_an_officer_signs_ten_orders_at_once_and_completes_one_after_the_other(
             assert sheets(desk) == 1
         desk.locator("form button.main").click()
         desk.locator("form.asked").wait_for(state="detached")
-    desk.get_by_text("上一件的办理结果已送达").wait_for()
+    desk.get_by_text("上一件已办结").wait_for()
     for number, case_id in enumerate(cases):
         trail.case_when(case_id, "answered" if number < COMPLETED else "in_progress")
 
@@ -157,18 +158,18 @@ def test_a_grid_worker_checks_at_the_desk(district: District, trail: Trail, sit_
     expect(line(desk, word)).to_have_count(0)
 
 
-def test_an_officer_begins_with_the_open_orders_and_keys_lead_through_them_and_into_their_search(
+def test_an_officer_begins_with_the_open_orders_and_keys_lead_through_them_and_into_the_search(
     trail: Trail, sit_down: SitDown
 ) -> None:
     for _ in range(2):
         trail.signed(trail.report())
-    desk = sit_down("officer-cgj", "/desk/orders")
+    desk = sit_down("officer-cgj", "/")
     lines = desk.locator(".queue li button")
     lines.nth(1).wait_for()
     desk.keyboard.press("ArrowDown")
     expect(lines.nth(1)).to_have_attribute("aria-current", "true")
     desk.keyboard.press("/")
-    expect(desk.get_by_role("searchbox", name="编号、内容或地址")).to_be_focused()
+    expect(desk.get_by_role("combobox", name="搜索")).to_be_focused()
 
 
 def test_a_search_leaves_no_buttons_of_an_order_that_it_has_not_found(
@@ -181,11 +182,11 @@ def test_a_search_leaves_no_buttons_of_an_order_that_it_has_not_found(
     search = desk.get_by_role("searchbox")
     search.fill(first)
     desk.locator("article h2", has_text=first).wait_for()
-    desk.get_by_role("button", name="申请挂起").click()
+    find_action(desk, "申请挂起").click()
     desk.locator("article form.asked").wait_for()
     search.fill(second)
     desk.locator("article h2", has_text=second).wait_for()
-    desk.get_by_role("button", name="申请挂起").wait_for()
+    desk.get_by_role("button", name="办结").wait_for()
     expect(desk.locator("article form.asked")).to_have_count(0)
     search.fill(a_word())
     desk.get_by_text("没有找到").wait_for()
@@ -221,6 +222,10 @@ def test_the_archivist_archives_many_at_once(trail: Trail, sit_down: SitDown) ->
         body = {"resolved": True, "score": 5, "channel": "phone"}
         trail.take(CLERK, case_id, "visits/satisfied", body)
     desk = sit_down("archivist", "/desk/archive")
+    desk.locator(".queue li").first.wait_for()
+    # Other tests may have left more than a page of older cases.
+    if (more := desk.get_by_role("button", name="显示更多")).is_visible():
+        more.click()
     expect(line(desk, word)).to_have_count(len(cases))
     check(desk)
     for each in line(desk, word).all():
@@ -253,7 +258,7 @@ def test_the_dispatcher_decides_by_one_key(trail: Trail, sit_down: SitDown) -> N
 
     def decide(what: str, key: str) -> None:
         line(desk, f"{word}号路口{what}").get_by_role("button").click()
-        desk.locator("article h3", has_text=what).wait_for()
+        desk.locator("article h2", has_text=what).wait_for()
         check(desk)
         desk.keyboard.press(key)
 
@@ -275,8 +280,9 @@ def test_the_dispatcher_decides_by_one_key(trail: Trail, sit_down: SitDown) -> N
     ]
     assert orders[2][0]["department"] == "GDS"
     later = sit_down(DISPATCHER, f"/desk/approvals#{orders[0][0]['order_id']}")
-    later.get_by_text("已处理，没有要决定的事").wait_for()
-    expect(later.get_by_role("button", name="收回")).to_have_count(0)
+    later.wait_for_url(f"**/cases/{granted}")
+    later.locator("article h2", has_text=f"{word}号路口东侧").wait_for()
+    expect(later.get_by_role("button", name=re.compile("同意|收回"))).to_have_count(0)
 
 
 def test_a_meeting_gives_an_escalated_case_to_a_department(trail: Trail, sit_down: SitDown) -> None:
@@ -287,18 +293,18 @@ def test_a_meeting_gives_an_escalated_case_to_a_department(trail: Trail, sit_dow
         trail.take(CLERK, case_id, "visits/dissatisfied", {"reason": REASON, "channel": "phone"})
     trail.agenda_item(case_id)
     desk = sit_down(DISPATCHER, "/desk/conference")
-    desk.get_by_role("heading", name=word).wait_for()
+    desk.get_by_role("link", name=word).wait_for()
     check(desk)
     desk.get_by_role("button", name="召开会议").click()
     desk.get_by_label("会议名称").fill(f"{word}联席会议")
     desk.get_by_label("召开日期").fill(str(trail.day(0)))
     desk.locator("form button.main").click()
-    desk.locator("article").get_by_role("button", name="登记到会").click()
+    desk.get_by_role("button", name="登记到会", exact=True).click()
     desk.get_by_label("应到人数").fill("15")
     desk.get_by_label("实到人数").fill("12")
     desk.locator("form button.main").click()
 
-    item = desk.locator("article li", has_text=word)
+    item = desk.locator(".detail li", has_text=word)
     item.get_by_role("button", name="交部门办理").click()
     check(desk)
     item.get_by_role("button", name="主办部门").click()
