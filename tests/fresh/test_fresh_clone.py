@@ -249,6 +249,8 @@ def test_no_page_of_any_role_is_empty_broken_or_inaccessible(
         ("grid_worker", "/errands"),
         ("resident", "/courtyard/:id"),
         ("clerk", "/desk/papers#row"),
+        ("clerk", "/people#household"),
+        ("dispatcher", "/desk#approval"),
     }
     assert far_from_home <= found.keys()
 

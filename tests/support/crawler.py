@@ -19,13 +19,12 @@ from tests.e2e.phone import SIZE, WAIT_MS, Handset, check_by_axe, handset, launc
 
 # What is as it should be, by role and page.
 EXPECTED = {
-    # Only a community's Party secretary may look, and the page says so. The demo's is the committee.
-    ("clerk", "/desk/organisation#party"): ["failed request: 403 /api/v1/party"],
     # Messages are about cases and decisions, in which an operator has no part.
     ("operator", "/messages"): ["empty list"],
 }
 _ON_PHONES = ("resident", "grid_worker")
 _DESK_WIDTH = 1366
+_DESK_HEIGHTS = {1366: 768, 1440: 900}
 _ID = re.compile(r"[0-9a-f-]{16,}|\bc\d\d[\w-]*")
 # What the gateway serves besides the client.
 _ELSEWHERE = re.compile(r"/(api|public|manual)(/|$)")
@@ -41,8 +40,14 @@ _NO_WORKER = "if (navigator.serviceWorker) navigator.serviceWorker.register = ()
 _DRAWN = "() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
 # As `ui/Listing.vue` shows a list that is empty, and one that is not there yet.
 _EMPTY_LIST, _MISSING_LIST = "[data-empty]:visible", "div.aside[role=status]:not(:has(button)):visible"
-_SUB_TABS = "main nav:not(.pages) > button:not([aria-current]):visible"
-_ROWS = "main li > button[aria-current=false]:visible"
+# A page lists its parts as tabs, or as rows of one line.
+_PARTS = "main :is(nav.page-tabs > button, button.one-line):not([aria-current]):visible"
+_ROWS = "main li:not([data-kind]) > button.item-row:not(.one-line, [aria-current]):visible"
+_TODO_KINDS = (
+    "() => [...new Set([...document.querySelectorAll('li[data-kind]')].map(row => row.dataset.kind))]"
+)
+# The register has a page for each person and place, at `/people#ID` or `/people#CODE`.
+_REGISTER_PAGES = {"person": r"[0-9a-f-]{36}", "household": r".*-h\w+", "building": r"c\d\d-g\d\d-\w+"}
 
 
 class Visit(NamedTuple):
@@ -73,7 +78,8 @@ class Crawler:
                 yield from self._visits_of(role, login)
 
     def _visits_of(self, role: str, login: str) -> Iterator[Visit]:
-        size = {**SIZE, "width": self._width or (SIZE["width"] if role in _ON_PHONES else _DESK_WIDTH)}
+        width = self._width or (SIZE["width"] if role in _ON_PHONES else _DESK_WIDTH)
+        size = {"width": width, "height": _DESK_HEIGHTS.get(width, SIZE["height"])}
         script = f"localStorage.language = '{self._language}'; {_NO_WORKER}"
         with handset(self._browser, self._base, script=script, viewport=size) as device:
             window = _Window(device, login)
@@ -108,9 +114,9 @@ class _Window:
 
     def pages(self) -> Iterator[str]:
         """Open one page of each kind that links lead to, and yield its name while it is open."""
-        # `/` and `/desk` are other names of a desk's first tab.
+        # At a desk, `/` is another name of the first page.
         first = self.page.locator("nav a").first.get_attribute("href") or "/"
-        waiting, known = [first], {first, "/", "/desk"}
+        waiting, known = [first], {first, "/"}
         while waiting:
             address = waiting.pop(0)
             self.page.evaluate(_FOLLOW, address)
@@ -128,12 +134,15 @@ class _Window:
         return faults + ["empty list"] * self.page.locator(_EMPTY_LIST).count()
 
     def _views(self, name: str) -> Iterator[str]:
-        """Show a page as it opens, then with a row chosen, then each of its other tabs."""
+        """Show a page as it opens, then with each kind of row chosen, then each of its other parts."""
         yield name
+        for kind in self.page.evaluate(_TODO_KINDS):
+            self.page.locator(f"li[data-kind={kind}] > button").first.dispatch_event("click")
+            yield f"{name}#{kind}"
         if (rows := self.page.locator(_ROWS)).count():
             rows.first.dispatch_event("click")
             yield f"{name}#row"
-        for tab in self.page.locator(_SUB_TABS).element_handles():
+        for tab in self.page.locator(_PARTS).element_handles():
             tab.dispatch_event("click")
             yield f"{name}#{urlsplit(self.page.url).fragment}"
 
@@ -170,7 +179,11 @@ class _Window:
 
 
 def _kind_of(address: str) -> str:
-    return _ID.sub(":id", urlsplit(address).path)
+    _, _, path, _, fragment = urlsplit(address)
+    if path == "/people" and fragment:
+        kinds = (kind for kind, pattern in _REGISTER_PAGES.items() if re.fullmatch(pattern, fragment))
+        return f"{path}#{next(kinds, _ID.sub(':id', fragment))}"
+    return _ID.sub(":id", path)
 
 
 def main() -> int:
