@@ -174,3 +174,10 @@ test('buildings that were imported since the places were stored are listed under
   expect(page.querySelector('h3')!.textContent).toBe('东风家园')
   expect(page.querySelector('a[href="/people#b"]')!.textContent!.trim()).toBe('1号楼')
 })
+
+test.each([HOME, 'b', WANG])('the page %s says beside its open matters what is never listed', async hash => {
+  const { page, says } = open('clerk', hash, { '/history': { ...HISTORY, open: [] } })
+  await says(historyWords.noneOpen)
+  const section = page.querySelector('a[href="/desk/cases#open=true"]')!.closest('section')!
+  for (const text of [historyWords.noneOpen, historyWords.unlisted]) expect(section.textContent).toContain(text)
+})

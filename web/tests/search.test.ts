@@ -167,8 +167,19 @@ test('a long group is shown in full on request', async () => {
   await says('路灯乙')
 })
 
+test('a name that no case contains leads to the open cases, not to a search of the table', async () => {
+  const { page, type, says } = await openSearch('clerk', () => found({ is_personal: true }))
+  type('王桂兰')
+  await says('不论有没有，都不列出')
+  expect([...page.querySelectorAll('[role=option]')].map(row => row.getAttribute('href'))).toEqual([
+    '/desk/cases#open=true',
+  ])
+})
+
 test('the table takes a name as a removable chip, without private matters and never in the URL', async () => {
-  const { type, says, press, sent } = await openSearch('clerk', () => found({ residents: [WANG], is_personal: true }))
+  const { type, says, press, sent } = await openSearch('clerk', () =>
+    found({ residents: [WANG], cases: [aCase('1', '王桂兰门前的灯坏了')], is_personal: true }),
+  )
   type('王桂兰')
   await says('在案件表里')
   await press('ArrowUp')

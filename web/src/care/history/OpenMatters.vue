@@ -11,6 +11,7 @@ import { keyOf, type Members } from './history'
 import HistoryStatus from './HistoryStatus.vue'
 import ShortEntries from './ShortEntries.vue'
 import SupplyLink from './SupplyLink.vue'
+import UnlistedNote from './UnlistedNote.vue'
 import { t } from './words'
 
 /** The open matters of a household or a person. `compact` is for a rail or a phone. */
@@ -50,6 +51,7 @@ const names = computed(() => props.query.data.value?.names ?? {})
         <SupplyLink :entry="entry" />
       </li>
     </ul>
+    <UnlistedNote />
   </PageSection>
 </template>
 

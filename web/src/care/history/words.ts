@@ -3,7 +3,10 @@ import { bilingual } from '../../words/words'
 const zh = {
   open: '没办完的事',
   count: (n: number): string => `${n}件`,
-  noneOpen: '没有在办的事。',
+  noneOpen: '没有可以列出的事。',
+  unlisted: '上报的事只列公共问题和自家报修。纠纷、投诉、信访和保密件，不论有没有，都不列出。',
+  openCases: '到案件表里找',
+  casesUnlisted: '案件和申请，不论有没有，都不在这里列出。',
   timeline: '往来记录',
   noEntries: '还没有记录。',
   earlier: '更早的记录',
@@ -37,7 +40,11 @@ const zh = {
 const en: typeof zh = {
   open: 'Open matters',
   count: n => `${n}`,
-  noneOpen: 'Nothing is open.',
+  noneOpen: 'There is nothing to list here.',
+  unlisted:
+    'Of reports, only public problems and faults in the reporter’s home are listed. Disputes, complaints, petitions and confidential cases never are.',
+  openCases: 'Look in the table of cases',
+  casesUnlisted: 'Cases and applications are never listed here.',
   timeline: 'History',
   noEntries: 'Nothing is on record yet.',
   earlier: 'Earlier entries',

@@ -7,6 +7,7 @@ import { useHistory } from '../../care/history/history'
 import HistoryStatus from '../../care/history/HistoryStatus.vue'
 import ShortEntries from '../../care/history/ShortEntries.vue'
 import Timeline from '../../care/history/Timeline.vue'
+import UnlistedNote from '../../care/history/UnlistedNote.vue'
 import { t as historyWords } from '../../care/history/words'
 import { navigateWithPrefill } from '../../place/prefill'
 import PrintButton from '../../print/PrintButton.vue'
@@ -114,6 +115,7 @@ const announce = () => navigateWithPrefill('/desk/announcements', { places: [bui
         >
           {{ t.moreMatters(matters.length - FIRST_MATTERS) }}
         </button>
+        <UnlistedNote />
       </PageSection>
       <PageSection v-for="{ kind, entries } in sharedSections" :key="kind" :heading="historyWords.kinds[kind]">
         <ShortEntries :entries="entries" :describe="describeShared" />

@@ -10,6 +10,7 @@ import ItemRow from '../../ui/ItemRow.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import Tag from '../../ui/Tag.vue'
 import { nameOf } from '../../words/words'
+import { caseTableUrl } from '../cases/address'
 import { showCasesWith } from '../cases/filterState'
 import Highlighted from '../cases/Highlighted.vue'
 import { listTabs } from '../desks'
@@ -55,6 +56,9 @@ function listFurtherRows(): Row[] {
   const [typed, isPersonal] = [answer.value!.text, results.value.is_personal]
   if (!listTabs('cases').some(({ name }) => name === 'cases'))
     return [{ key: 'centre', icon: Phone, title: t.withoutNumber, detail: { kind: 'centre' } }]
+  // The table has no names or phones to search, so it would find no more than this.
+  if (isPersonal && !results.value.cases.length)
+    return [{ key: 'open', icon: Table2, title: t.openCases, facts: [t.openCasesHow], to: caseTableUrl({ open: true }) }]
   if (!/[\p{L}\p{N}]{2}/u.test(typed)) return []
   const action = () => {
     isSearchOpen.value = false
