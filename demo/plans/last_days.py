@@ -3,6 +3,7 @@
 `last_days.csv` has a row for each case. Its `steps` happen at successive moments, three on a working day;
 `.` lets a moment pass, and `+` joins the steps of one moment. `when` is the number of moments since the last
 step, or the name of an earlier day. `loop` stands for the usual steps, and `day` for the same within one day.
+A fault in the reporter's home has the code of their flat as its `building`.
 """
 
 import csv
@@ -30,12 +31,14 @@ def plan_last_days(moments: Moments, data: ReferenceData) -> Iterator[Turn]:
     """Yield the turns of these cases."""
     matters, places = Matters(data.categories), {each.code: each for each in data.places}
     for number, row in enumerate(csv.DictReader(_FILE.read_text(encoding="utf-8").splitlines())):
+        building, _, flat = row["building"].partition("-d")
         case = SampleCase(
             number=number,
             matter=matters[row["category"]],
-            grid=row["building"].rpartition("-")[0],
-            building=row["building"],
-            location=_get_location(places[row["building"]]),
+            grid=building.rpartition("-")[0],
+            building=building,
+            household=row["building"] if flat else None,
+            location=_get_location(places[building]),
             reporter=row["reporter"],
             text=row["text"],
             result=row["result"],

@@ -22,6 +22,7 @@ class SampleCase(NamedTuple):
     text: str
     result: str
     score: int
+    household: str | None = None
 
     @property
     def key(self) -> str:

@@ -125,6 +125,8 @@ class TurnTaker:
             "text": case.text,
             "occurred_at": (self._turn.at - timedelta(minutes=len(case.text))).isoformat(),
         }
+        if case.household:
+            body["household"] = case.household
         if step in {"report", "spot"}:
             body["category"] = case.matter.code
         if step == "spot":

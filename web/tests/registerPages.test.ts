@@ -181,3 +181,9 @@ test.each([HOME, 'b', WANG])('the page %s says beside its open matters what is n
   const section = page.querySelector('a[href="/desk/cases#open=true"]')!.closest('section')!
   for (const text of [historyWords.noneOpen, historyWords.unlisted]) expect(section.textContent).toContain(text)
 })
+
+test('a vacant flat is not counted as lived in', async () => {
+  const doors = [DOOR, { ...DOOR, code: 'b-d1-h102', is_vacant: true }]
+  const details = { path: TO_BUILDING, is_carer: true, doorways: [], doors }
+  await open('clerk', 'b', { [url('/homes/details', { place: 'b' })]: details }).says(t.homes(2, 1, 1))
+})

@@ -47,7 +47,8 @@ def is_listed_application(subject: HistorySubject) -> Condition:
 def is_listed_report(subject: HistorySubject, communities: tuple[str, ...]) -> Condition:
     """Return the condition that a report of these communities is listed. It needs the public `meanings`.
 
-    A report that is placed at a flat is listed only if that is, or was, its reporter's home.
+    A report that is placed at a flat is listed only if that is, or was, its reporter's home. A
+    building has only the reports that are placed at it.
     """
     own_homes = [
         f"{each.person_id} {home}"
@@ -55,9 +56,11 @@ def is_listed_report(subject: HistorySubject, communities: tuple[str, ...]) -> C
         for home in filter(None, (each.household, *each.former_households))
     ]
     is_at_own_home = equals_any(sa.cast(c.reporter_id, sa.Text) + " " + c.household, own_homes)
-    concerns = equals_any(c.reporter_id, [each.person_id for each in subject.residents])
-    if subject.building is not None:
-        concerns |= text_at(c.building, "code") == subject.building
+    concerns = (
+        equals_any(c.reporter_id, [each.person_id for each in subject.residents])
+        if subject.building is None
+        else text_at(c.building, "code") == subject.building
+    )
     return sa.and_(
         equals_any(c.community, communities),
         concerns,

@@ -129,6 +129,12 @@ def test_a_building_has_public_reports_of_strangers_without_their_reporter(intak
     assert (entry.id, entry.person_id, entry.household) == (case.case_id, None, None)
 
 
+def test_a_building_has_the_faults_in_its_homes_but_no_report_about_elsewhere(intake: Intake) -> None:
+    elsewhere, leak = reported(intake), report(intake, category=LEAK)
+    assert listed(intake) == {elsewhere.case_id, leak.case_id}
+    assert listed(intake, WHOLE_BUILDING) == {leak.case_id}
+
+
 def test_a_fault_follows_its_reporter_and_not_the_flat(intake: Intake) -> None:
     leak = report(intake, category=LEAK)
     tenant = HistoryResident(person_id=uuid4(), household="h101")

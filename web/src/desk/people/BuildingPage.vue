@@ -49,7 +49,7 @@ const units = useUnits(building.code)
 const doors = computed(() => props.details.doors ?? [])
 const summary = computed(() => {
   const { workers = [] } = props.details
-  const inhabited = doors.value.filter(({ residents }) => residents)
+  const inhabited = doors.value.filter(({ residents, is_vacant }) => residents && !is_vacant)
   const people = inhabited.reduce((sum, { residents }) => sum + residents, 0)
   return [
     t.homes(doors.value.length, inhabited.length, people),
