@@ -236,3 +236,12 @@ test('the address of the hotline’s former page opens the search', () => {
   account.value = { roles: ['hotline'] } as typeof account.value
   expect([findNewAddress('/desk/search', ''), isSearchOpen.value]).toEqual(['/desk/window', true])
 })
+
+test('four digits put the case with that number before a resident whose phone ends in them', async () => {
+  const { type, says, selected } = await openSearch('clerk', () =>
+    found({ residents: [WANG], matters: [APPLICATION], cases: [aCase('1', '井盖松动')] }),
+  )
+  type('1216')
+  await says('王桂兰')
+  await waitFor(() => expect(selected()).toContain('井盖松动'))
+})

@@ -8,6 +8,7 @@ import sqlalchemy as sa
 from msgspec import UNSET
 
 from chassis.data.engine import Database
+from chassis.numerals import NUMERAL, convert_to_digits
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
@@ -21,6 +22,8 @@ from services.registry.residents.people.settings import get_person_settings
 MAX_RESULTS, MAX_HOMES_WITHIN = 50, 1_000
 _PARTS = re.compile(r"[0-9]+|[^\W\d_]+")
 _BUILDING = "(号楼|栋|幢|座)"
+# Only these numerals are numbers. The one in `四矿` is part of a name.
+_ADDRESS_NUMERAL = re.compile(f"{NUMERAL}+(?=[号栋幢座室#]|单元)|(?<=单元){NUMERAL}+")
 _IS_BUILDING = re.compile(_BUILDING)
 # `101室`: what people add to the number of a flat.
 _AFTER_A_NUMBER = frozenset({"室", "户", "号"})
@@ -122,9 +125,9 @@ def list_matching_homes(
 def build_address_pattern(address: str) -> str:
     """Return a regular expression for an address: its words and its whole numbers, in this order.
 
-    `四矿1-2-101`, `1号楼101` and `1栋2单元101室` all match `四矿小区1号楼2单元101`. Raises: Invalid.
+    `四矿1-2-101`, `一号楼101` and `1栋2单元101室` all match `四矿小区1号楼2单元101`. Raises: Invalid.
     """
-    parts = _PARTS.findall(unicodedata.normalize("NFKC", address))
+    parts = _PARTS.findall(_ADDRESS_NUMERAL.sub(r" \g<0> ", unicodedata.normalize("NFKC", address)))
     if len(parts) > 1 and parts[-1] in _AFTER_A_NUMBER:
         parts.pop()
     if not parts:
@@ -136,6 +139,8 @@ def _build_part_pattern(part: str) -> str:
     """Return the regular expression for one word or number of an address."""
     if part.isdecimal():
         return f"(?<![0-9]){part}(?![0-9])"
+    if re.fullmatch(f"{NUMERAL}+", part) and (digits := convert_to_digits(part)).isdecimal():
+        return f"({_build_part_pattern(digits)}|(?<!{NUMERAL}){part}(?!{NUMERAL}))"
     return _IS_BUILDING.sub(lambda _: _BUILDING, part)
 
 

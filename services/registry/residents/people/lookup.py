@@ -40,6 +40,8 @@ _MAX_NAMESAKES = 200
 _NAME = re.compile(r"[^\W\d_](?:[^\W\d_]|[ ·•・‧.'-])+(?:[0-9][0-9a-zA-Z]*)?")
 # A phone number, or the number of an identity document.
 _NUMBER = re.compile(r"[a-zA-Z]{0,3}(?:[ ()+-]*[0-9]){7,18}[xX]?")
+# The digits at the end of a masked phone number.
+_PHONE_ENDING = re.compile("(?:尾号)? ?([0-9]{4})")
 _LONG_NUMBER = re.compile("[0-9]{7}")
 _ADDRESS_PART = re.compile(r"[0-9]|[^\W\d_]")
 # `王桂兰 11号楼` tells namesakes apart.
@@ -133,6 +135,8 @@ def _find_persons(connection: Connection, reach: _Reach, text: str) -> _Matches:
     """Return the persons whom a text may mean. Some of them may be outside the caller's reach."""
     if _NUMBER.fullmatch(text):
         return _Matches(_find_by_number(connection, text) if reach.community else ())
+    if reach.is_clerk and (ending := _PHONE_ENDING.fullmatch(text)):
+        return _Matches(_find_by_phone_ending(connection, reach, ending[1]))
     split = _NAME_AND_ADDRESS.fullmatch(text)
     if split and (homes := {each.code for each in _find_homes(connection, reach, split[2], outermost=False)}):
         named = _find_by_name(connection, reach, split[1])
@@ -153,6 +157,16 @@ def _find_by_number(connection: Connection, text: str) -> Sequence[UUID]:
         for each in vault.list_person_indexes(number, column=column)
     )
     return reads.find_by_number(connection, indexes)
+
+
+def _find_by_phone_ending(connection: Connection, reach: _Reach, digits: str) -> Sequence[UUID]:
+    vault = get_person_settings().vault
+    return [
+        person_id
+        for place in reach.places
+        for person_id, sealed in reads.iter_encrypted_phones(connection, place)
+        if decrypt_column(sealed, person_id, "phone", vault).endswith(digits)
+    ]
 
 
 def _find_by_name(connection: Connection, reach: _Reach, text: str) -> _Matches:

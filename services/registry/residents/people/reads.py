@@ -40,16 +40,17 @@ SELECT place_above(place, 'community') FROM (
     UNION ALL SELECT 4, community, made_at::date FROM roll_ruling WHERE person_id = :person_id AND is_addition
 ) AS places ORDER BY rank, valid_from DESC LIMIT 1
 """)
-_NAMES = sa.text("""
+_COLUMN_WITHIN = """
 WITH RECURSIVE below AS (
     SELECT code FROM place WHERE code = :place
     UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
 )
-SELECT person_id, name FROM person WHERE person_id IN (
+SELECT person_id, {column} FROM person WHERE {column} IS NOT NULL AND person_id IN (
     SELECT person_id FROM residence JOIN below ON below.code = residence.household
     UNION SELECT person_id FROM ownership JOIN property_unit USING (unit_id) JOIN below ON below.code = place
 ) ORDER BY birthday, person_id
-""")
+"""
+_NAMES, _PHONES = (sa.text(_COLUMN_WITHIN.format(column=each)) for each in ("name", "phone"))
 _WITH_NUMBER = sa.text(
     "SELECT person_id FROM person WHERE phone_index = ANY(:indexes) OR id_number_index = ANY(:indexes) "
     "ORDER BY birthday, person_id"
@@ -102,6 +103,12 @@ def iter_encrypted_names(connection: Connection, place: str) -> Iterator[tuple[U
     """Yield the encrypted names of everyone who has lived or owned property within a place."""
     for person_id, name in connection.execute(_NAMES, {"place": place}):
         yield person_id, bytes(name)
+
+
+def iter_encrypted_phones(connection: Connection, place: str) -> Iterator[tuple[UUID, bytes]]:
+    """Yield the encrypted phone numbers of the same persons as `iter_encrypted_names`."""
+    for person_id, phone in connection.execute(_PHONES, {"place": place}):
+        yield person_id, bytes(phone)
 
 
 def find_by_number(connection: Connection, indexes: Iterable[bytes]) -> Sequence[UUID]:

@@ -58,6 +58,18 @@ def test_a_clerk_finds_a_resident_by_name_or_number(estate: Database, q: str) ->
     assert found.is_personal
 
 
+def test_only_a_clerk_finds_a_resident_by_the_digits_that_end_a_masked_phone(estate: Database) -> None:
+    flower(estate)
+    assert [names(estate, q) for q in ("5678", "尾号5678", PHONE[3:7], "678")] == [[NAME], [NAME], [], []]
+    assert [names(estate, "5678", by) for by in (COMMITTEE, WORKER, FOREIGNER)] == [[], [], []]
+
+
+@pytest.mark.parametrize("q", ["一号楼一单元101", "一栋一单元一零一室"])
+def test_an_address_may_have_chinese_numerals(estate: Database, q: str) -> None:
+    assert HOME in {each.code for each in search(estate, q).homes}
+    assert HOME not in {each.code for each in search(estate, f"十{q}").homes}
+
+
 def test_each_role_finds_residents_only_in_its_own_place(estate: Database) -> None:
     flower(estate)
     assert [names(estate, "阳小", by) for by in (WORKER, COMMITTEE, OTHER_WORKER)] == [[NAME], ["欧*"], []]

@@ -47,7 +47,7 @@ const latestCalls = hasRole('hotline')
   ? useQuery(() => url('/cases', { limit: LATEST_COUNT }), { isPrivate: true }).data
   : undefined
 
-const groups = computed(() => (results.value ? listGroups(results.value) : []))
+const groups = computed(() => (results.value ? listGroups(results.value, answer.value!.text) : []))
 const total = computed(() => groups.value.reduce((sum, { rows }) => sum + rows.length, 0))
 
 /** The rows after the results, which say where else to look. */
@@ -58,7 +58,9 @@ function listFurtherRows(): Row[] {
     return [{ key: 'centre', icon: Phone, title: t.withoutNumber, detail: { kind: 'centre' } }]
   // The table has no names or phones to search, so it would find no more than this.
   if (isPersonal && !results.value.cases.length)
-    return [{ key: 'open', icon: Table2, title: t.openCases, facts: [t.openCasesHow], to: caseTableUrl({ open: true }) }]
+    return [
+      { key: 'open', icon: Table2, title: t.openCases, facts: [t.openCasesHow], to: caseTableUrl({ open: true }) },
+    ]
   if (!/[\p{L}\p{N}]{2}/u.test(typed)) return []
   const action = () => {
     isSearchOpen.value = false

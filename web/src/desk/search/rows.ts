@@ -200,18 +200,23 @@ function decisionRow(decision: FoundDecision, names: Names): Row {
 }
 
 /** Return the rows of each group that has any. The residents' own matters come first among the cases. */
-export function listGroups(found: Results): { name: GroupName; rows: Row[] }[] {
+export function listGroups(found: Results, typed: string): { name: GroupName; rows: Row[] }[] {
   const homes = found.residents.flatMap(({ household, home }) =>
     household && home ? [[household, home] as const] : [],
   )
   const results = { ...found, names: { ...found.names, ...Object.fromEntries(homes) } }
   const { names, matters, progress } = results
+  const ownMatters = matters.map(each => matterRow(each, results))
+  const cases = results.cases
+    .filter(each => !matters.some(({ id }) => id === each.case_id))
+    .map(each => caseRow(each, names))
+  // Four digits more often end a case's number than a phone's.
+  const isCaseLikelier = cases.length > 0 && /^(尾号)?\d{4}$/.test(typed)
   const groups: Record<GroupName, Row[]> = {
     residents: results.residents.map(each => residentRow(each, names)),
     homes: results.homes.map(homeRow),
     cases: [
-      ...matters.map(each => matterRow(each, results)),
-      ...results.cases.filter(each => !matters.some(({ id }) => id === each.case_id)).map(each => caseRow(each, names)),
+      ...(isCaseLikelier ? [...cases, ...ownMatters] : [...ownMatters, ...cases]),
       ...(progress ? [progressRow(progress, names)] : []),
     ],
     orders: results.orders.map(each => orderRow(each, names)),
@@ -220,7 +225,8 @@ export function listGroups(found: Results): { name: GroupName; rows: Row[] }[] {
     notices: results.notices.map(noticeRow),
     decisions: results.decisions.map(each => decisionRow(each, names)),
   }
-  return (Object.keys(groups) as GroupName[])
+  const order = Object.keys(groups) as GroupName[]
+  return (isCaseLikelier ? [...new Set<GroupName>(['homes', 'cases', ...order])] : order)
     .map(name => ({ name, rows: groups[name] }))
     .filter(({ rows }) => rows.length)
 }
