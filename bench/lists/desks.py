@@ -21,9 +21,10 @@ DESKS = {
     "inspector": (
         *("/cockpit", "/desk", "/desk/conference", "/desk/supervision", "/desk/community"),
         *("/desk/phones", "/desk/phones#shared", "/desk/sign-ins", "/desk/cases"),
-        *(f"/desk/organisation#{tab}" for tab in ("tasks", "committees", "reorganisations", "funds")),
+        *(f"/desk/organisation#{tab}" for tab in ("committees", "reorganisations", "funds")),
+        "/desk/tasks",
     ),
-    "officer-cgj": ("/desk", "/desk/orders", "/desk/organisation", "/desk/cases"),
+    "officer-cgj": ("/desk", "/desk/orders", "/desk/tasks", "/desk/organisation", "/desk/cases"),
     "worker-c02-g03": ("/desk", "/desk/cases"),
     CLERK: (
         *("/desk", "/desk/window", "/desk/applications", "/desk/orders", "/desk/hearings", "/desk/papers"),

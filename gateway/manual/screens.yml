@@ -26,10 +26,15 @@
 /desk/applications: clerk#applications
 /desk/conference: { committee: committee#the-joint-conference, others: dispatcher#the-joint-conference }
 /desk/supervision: { inspector: head#supervising-a-case, others: dispatcher#urging-and-supervising }
-/desk/organisation:
+/desk/tasks:
   committee: committee#tasks-from-departments
   department: department#tasks-for-a-committee
+  clerk: clerk#checks-and-lists-for-departments
+  others: dispatcher#disputed-tasks
+/desk/organisation:
   clerk: clerk#agreements
+  committee: clerk#agreements
+  department: department#tasks-for-a-committee
   others: dispatcher#reorganising-communities
 
 /earlier: resident#sign-in

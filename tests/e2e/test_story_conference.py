@@ -81,7 +81,7 @@ def test_a_committee_reports_a_task_done_and_its_department_sees_that(
     district: District, sit_down: SitDown
 ) -> None:
     text = f"请在{a_word()}楼张贴通知。"
-    department = sit_down("officer-cgj", "/desk/organisation")
+    department = sit_down("officer-cgj", "/desk/tasks")
     department.get_by_role("button", name="委托社区办理").click()
     department.locator("form select").first.select_option("c02")
     department.locator("form select").last.select_option("environment_help")
@@ -90,7 +90,7 @@ def test_a_committee_reports_a_task_done_and_its_department_sees_that(
     department.locator("form [type=number]").fill("0")
     submit(department)
 
-    committee = sit_down(COMMITTEE, "/desk/organisation")
+    committee = sit_down(COMMITTEE, "/desk/tasks")
     follow_message(committee, district.base, text)
     committee.locator("li", has_text=text).get_by_role("button", name="报告办完").click()
     submit(committee, 办理情况="每个楼门都贴了。")

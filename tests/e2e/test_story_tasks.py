@@ -43,8 +43,8 @@ def decide(page: Page, reason: str) -> None:
 def answer_as_clerk(clerk: Page) -> None:
     for task in ("门前三包", "大件垃圾"):
         open_todo(clerk, task)
-    open_tab(clerk, "设置")
-    clerk.get_by_role("button", name="委托").click()
+    open_tab(clerk, "案件")
+    clerk.get_by_role("link", name="委托事项").click()
     press(clerk, "门前三包", "发起排查")
     submit(clerk)
     clerk.get_by_role("link", name="查看排查进度").wait_for()
@@ -53,6 +53,7 @@ def answer_as_clerk(clerk: Page) -> None:
         {"name": "a.jpg", "mimeType": "image/jpeg", "buffer": a_photo()}
     )
     clerk.get_by_text("JPEG ·").wait_for()
+    clerk.get_by_label("仍要报告办完").check()
     submit(clerk)
     press(clerk, "大件垃圾", "提供名单")
     submit(clerk, 理由="用于上门收运")
@@ -87,7 +88,7 @@ def test_a_chore_is_withdrawn_and_a_check_and_a_list_are_answered(district, sit_
 
     clerk = sit_down("clerk-c02", "/desk")
     answer_as_clerk(clerk)
-    officer = sit_down("officer-cgj", "/desk/organisation")
+    officer = sit_down("officer-cgj", "/desk/tasks")
     with officer.expect_download() as names:
         press(officer, "大件垃圾", "下载名单")
     with officer.expect_download() as counts:
@@ -105,5 +106,5 @@ def test_a_chore_is_withdrawn_and_a_check_and_a_list_are_answered(district, sit_
     officer.locator("form select").first.select_option("c02")
     officer.get_by_role("dialog").get_by_text("人数或名单").click()
     submit(officer, 具体要求="统计老年人数", 年龄从="60", 完成期限=days.on(9), **{"经费（元）": "100"})
-    expect(officer.locator("li", has_text="统计老年人数")).to_contain_text("年龄从 60")
+    expect(officer.locator("li", has_text="统计老年人数")).to_contain_text("60岁及以上")
     expect(officer.get_by_role("button", name="下载名单")).to_have_count(0)

@@ -439,7 +439,7 @@ _PATHS = {
     "vote": "/desk/decisions#{}",
     "party": "/desk/organisation#party",
     "mandate": "/votes/{}",
-    "task": "/desk/organisation#tasks",
+    "task": "/desk/tasks#{}",
 }
 
 

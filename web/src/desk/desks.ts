@@ -53,6 +53,12 @@ const SECTIONS: Record<SectionName, readonly Desk[]> = {
       roles: [...COMMUNITY, 'department'],
       page: () => import('./orders/Orders.vue'),
     },
+    {
+      name: 'tasks',
+      to: '/desk/tasks',
+      roles: [...COMMUNITY, ...CENTRE, 'department'],
+      page: () => import('./tasks/Tasks.vue'),
+    },
     { name: 'supervision', to: '/desk/supervision', roles: CENTRE, page: () => import('./urging/Supervision.vue') },
     {
       name: 'conference',

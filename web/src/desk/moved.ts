@@ -21,6 +21,7 @@ const MOVED: Record<string, (hash: string) => string> = {
   '/desk/community#notices': () => '/desk/announcements',
   '/desk/community#report': () => '/desk/public-reports',
   '/desk/handed': () => caseTableUrl({ handed_over: true, sort: 'due' }),
+  '/desk/organisation#tasks': () => '/desk/tasks',
   '/desk/phones#pending': () => '/desk#phone',
   '/desk/questions': toSearch,
   '/desk/recurring': toPage('/cockpit/recurring'),

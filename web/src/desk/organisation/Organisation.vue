@@ -21,11 +21,9 @@ import { t } from './words'
 
 // The organisation page. The URL fragment is `part` or `part/selection`.
 
-const Tasks = defineAsyncComponent(() => import('../tasks/Tasks.vue'))
 const Committees = defineAsyncComponent(() => import('./Committees.vue'))
 const PLANNERS = ['dispatcher', 'inspector', 'clerk', 'committee']
 const PARTS: Record<string, { component: Component; roles: string[]; isShown?: () => boolean }> = {
-  tasks: { component: Tasks, roles: [...PLANNERS, 'department'] },
   chart: { component: Chart, roles: [...PLANNERS, 'department'] },
   committees: { component: Committees, roles: PLANNERS },
   reorganisations: { component: Reorganisations, roles: PLANNERS },
@@ -42,9 +40,8 @@ const allowedParts = computed(() =>
   Object.keys(PARTS).filter(name => PARTS[name]!.roles.some(hasRole) && PARTS[name]!.isShown?.() !== false),
 )
 const rows = computed(() => allowedParts.value.map(key => ({ key, name: t.parts[key]!, hint: '' })))
-const defaultPart = hasRole('department') || hasRole('committee') ? 'tasks' : 'chart'
 const { chosen, choose } = useChoice()
-const activePart = computed(() => allowedParts.value.find(name => name === chosen.value.split('/')[0]) ?? defaultPart)
+const activePart = computed(() => allowedParts.value.find(name => name === chosen.value.split('/')[0]) ?? 'chart')
 const { step, sending } = provideStepDialog()
 void readNames(/* force */ true)
 

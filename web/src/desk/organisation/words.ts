@@ -11,7 +11,6 @@ const zh = {
     funds: '经费',
     agreements: '共驻共建',
     party: '党建',
-    tasks: '委托事项',
   } as Named,
   committees: {
     unfinished: '尚未完成的换届',
@@ -249,7 +248,6 @@ const en: typeof zh = {
     funds: 'Money',
     agreements: 'Agreements',
     party: 'Party work',
-    tasks: 'Tasks',
   },
   committees: {
     unfinished: 'Unfinished changes of office',

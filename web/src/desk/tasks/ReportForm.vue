@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { ref } from 'vue'
 import { ReportTaskDoneLimits } from '../../api/lengths'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
@@ -29,6 +30,7 @@ const form = useForm({
   files: ['evidence'],
 })
 const { values, files } = form
+const isConfirmed = ref(false)
 
 async function send() {
   const evidence: string[] = []
@@ -40,6 +42,10 @@ async function send() {
 
 <template>
   <AppForm :form="form" :action="send" :submit-label="t.save">
+    <div v-if="counts?.check?.unvisited" class="notice">
+      <p>{{ t.unchecked(counts.check.unvisited, counts.check.total) }}</p>
+      <CheckboxField v-model="isConfirmed" name="confirmed" :label="t.reportAnyway" required />
+    </div>
     <CheckboxField v-if="hasCounts" v-model="values.with_counts" name="with_counts" :label="t.withCounts" />
     <CountList v-if="counts && values.with_counts" :counts="counts" :task="task" />
     <p v-if="task.request && !isClerk" class="notice">{{ t.byCentre }}</p>

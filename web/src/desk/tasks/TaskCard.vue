@@ -71,6 +71,9 @@ const saveNames = () =>
 li {
   overflow-wrap: anywhere;
 }
+li[aria-current] {
+  border-color: var(--river);
+}
 .text {
   flex: 1 1 20rem;
 }

@@ -2,9 +2,13 @@
 import { computed, ref, shallowRef } from 'vue'
 import { refreshAll, useQuery } from '../../api/query'
 import type { OwnTask } from '../../api/types'
+import { readNames } from '../../district/names'
+import { useChoice } from '../../router/choice'
 import { account, hasRole } from '../../session/session'
+import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
+import Frame from '../Frame.vue'
 import ProposalForm from './ProposalForm.vue'
 import TaskCard from './TaskCard.vue'
 import { type TaskStep } from './task'
@@ -29,6 +33,11 @@ const ownItems = computed(
 const isProposing = ref(false)
 const opened = shallowRef<{ step: TaskStep; task: OwnTask } | null>(null)
 const itemOf = (task: OwnTask) => entryList.value?.items.find(({ code }) => code === task.item)
+/** The hash has the task that a message is about. */
+const { chosen } = useChoice()
+const isChosen = (task: OwnTask) => task.task_id === chosen.value
+const putChosenFirst = (tasks: OwnTask[] = []) => [...tasks.filter(isChosen), ...tasks.filter(each => !isChosen(each))]
+void readNames(/* force */ true)
 
 function onDone() {
   isProposing.value = false
@@ -38,34 +47,32 @@ function onDone() {
 </script>
 
 <template>
-  <div class="stack">
-    <header class="wrap apart">
-      <div>
-        <h2>{{ t.title }}</h2>
-        <p class="soft">{{ ownDepartment ? t.proposeHow : hasOwnTasks ? t.tasksHow : t.ruleHow }}</p>
-      </div>
-      <button v-if="ownItems.length" type="button" class="button main" @click="isProposing = true">
-        {{ t.propose }}
-      </button>
-    </header>
-    <Listing
-      v-for="({ query, forDistrict }, index) in sections"
-      :key="index"
-      :query="query"
-      :empty="!query.data.value?.items.length"
-      :empty-text="forDistrict ? t.noDisputes : t.noTasks"
-    >
-      <ul class="stack">
-        <TaskCard
-          v-for="task in query.data.value?.items"
-          :key="task.task_id"
-          :task="task"
-          :item="itemOf(task)"
-          :for-district="forDistrict"
-          @step="opened = { step: $event, task }"
-        />
-      </ul>
-    </Listing>
+  <Frame :title="t.title">
+    <PageLayout :heading="t.title">
+      <template #meta>{{ ownDepartment ? t.proposeHow : hasOwnTasks ? t.tasksHow : t.ruleHow }}</template>
+      <template v-if="ownItems.length" #buttons>
+        <button type="button" class="button main" @click="isProposing = true">{{ t.propose }}</button>
+      </template>
+      <Listing
+        v-for="({ query, forDistrict }, index) in sections"
+        :key="index"
+        :query="query"
+        :empty="!query.data.value?.items.length"
+        :empty-text="forDistrict ? t.noDisputes : t.noTasks"
+      >
+        <ul class="stack">
+          <TaskCard
+            v-for="task in putChosenFirst(query.data.value?.items)"
+            :key="task.task_id"
+            :aria-current="isChosen(task) || undefined"
+            :task="task"
+            :item="itemOf(task)"
+            :for-district="forDistrict"
+            @step="opened = { step: $event, task }"
+          />
+        </ul>
+      </Listing>
+    </PageLayout>
     <Sheet v-model="isProposing" :title="t.propose">
       <ProposalForm v-if="isProposing" :items="ownItems" @done="onDone" />
     </Sheet>
@@ -75,5 +82,5 @@ function onDone() {
         <TaskStepForm :task="opened.task" :step="opened.step" :item="itemOf(opened.task)" @done="onDone" />
       </div>
     </Sheet>
-  </div>
+  </Frame>
 </template>

@@ -55,13 +55,17 @@ export function stepsOf(task: OwnTask, forDistrict: boolean): TaskStep[] {
   return conditions.filter(([, holds]) => holds).map(([step]) => step)
 }
 
+function describeAges(min?: number | null, max?: number | null): string {
+  if (typeof max !== 'number') return min ? t.agedFrom(min) : ''
+  return min ? t.agedBetween(min, max) : t.agedUpTo(max)
+}
+
 function describePeople(people: TaskRequestView['people'], services: CatalogueItem[]): string {
   if (!people) return t.everybody
   const options: Record<string, Record<string, string>> = facts.options
   const service = services.find(({ code }) => code === people.service)?.name ?? lists.service
   const conditions = [
-    people.min_age && `${lists.minAge} ${people.min_age}`,
-    typeof people.max_age === 'number' && `${lists.maxAge} ${people.max_age}`,
+    describeAges(people.min_age, people.max_age),
     people.age_on && `${lists.ageOn} ${formatFullDate(people.age_on)}`,
     ...CHOICE_FIELDS.map(field => options[field]![people[field] ?? '']),
     people.needs?.map(need => facts.needs[need]).join(people.any_need ? ' / ' : t.separator),
@@ -74,14 +78,14 @@ export const describeRequest = (
   { kind, subject = 'people', people, questions, wants_names }: TaskRequestView,
   services: CatalogueItem[] = [],
 ): string =>
-  [
+  t.request(
     t.kinds[kind],
-    subject === 'people' ? describePeople(people, services) : canvass.subjects[subject],
-    questions?.join(t.separator),
-    wants_names && t.wantsNames,
-  ]
-    .filter(Boolean)
-    .join(' · ')
+    [
+      subject === 'people' ? describePeople(people, services) : canvass.subjects[subject],
+      questions?.join(t.separator),
+      wants_names && t.wantsNames,
+    ].filter(part => !!part) as string[],
+  )
 
 /** Return counts with their labels. */
 export function countsOf({ check, people, households }: TaskCounts, task: OwnTask): [string, number][] {
