@@ -40,11 +40,15 @@ def decide(page: Page, reason: str) -> None:
     page.get_by_text("已记下").wait_for()
 
 
+def open_tasks(page: Page) -> None:
+    open_tab(page, "案件")
+    page.get_by_role("link", name="委托事项").click()
+
+
 def answer_as_clerk(clerk: Page) -> None:
     for task in ("门前三包", "大件垃圾"):
         open_todo(clerk, task)
-    open_tab(clerk, "案件")
-    clerk.get_by_role("link", name="委托事项").click()
+    open_tasks(clerk)
     press(clerk, "门前三包", "发起排查")
     submit(clerk)
     clerk.get_by_role("link", name="查看排查进度").wait_for()
@@ -71,15 +75,14 @@ def test_a_chore_is_withdrawn_and_a_check_and_a_list_are_answered(district, sit_
     committee.get_by_role("button", name="提出异议").click()
     expect(committee.get_by_role("main")).to_contain_text("部门填报的准入清单事项")
     decide(committee, "推广应用不是环境卫生工作")
-    open_tab(committee, "设置")
+    open_tasks(committee)
     expect(committee.locator("li", has_text="城管通")).to_contain_text("已停止计时")
 
     centre = sit_down("dispatcher", "/desk#task_dispute")
     open_todo(centre, "城管通")
     centre.get_by_role("button", name="裁定", exact=True).click()
     decide(centre, "异议成立")
-    open_tab(centre, "设置")
-    centre.get_by_role("button", name="委托").click()
+    open_tasks(centre)
     expect(centre.locator("li", has_text="城管通")).to_contain_text("已撤销")
     cockpit = sit_down("inspector", "/cockpit")
     expect(cockpit.get_by_role("region", name="部门交给社区的事")).to_contain_text("城")
