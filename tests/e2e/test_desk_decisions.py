@@ -17,7 +17,7 @@ def select(triage: Page, ids: list[str]) -> None:
     for case_id in ids:
         choose(triage, case_id)
         triage.keyboard.press("x")
-    triage.get_by_text(f"已选{len(ids)}件").wait_for()
+    triage.get_by_text(f"已选{len(ids)}件", exact=True).wait_for()
 
 
 def states(district: District, ids: list[str]) -> set[str]:
@@ -49,7 +49,7 @@ def test_the_dispatcher_enters_an_answer_given_by_phone_and_reads_it_beside_the_
     made = district.person("resident").post("/cases", a_report(category=None, text=f"路灯不亮 {mark}"))
     case_id = made.json()["case_id"]
     assert dispatcher.post(f"/cases/{case_id}/question", {"question": "是哪一盏？"}).ok
-    triage = sit_down("dispatcher", "/desk/triage")
+    triage = sit_down("dispatcher", "/desk")
     triage.get_by_role("button", name=mark).click()
     pane = triage.locator(".task")
     expect(pane.get_by_text("是哪一盏？").first).to_be_visible()
@@ -111,7 +111,8 @@ def test_what_the_system_refuses_comes_back_to_the_top_with_its_reason(
     added = reporter.post(f"/cases/{case_id}/evidence", {"evidence": [reporter.photo()]})
     assert added.ok, added.text
     triage.context.set_offline(offline=False)
-    first = triage.locator("[data-waiting]").first
+    group = triage.locator("[data-group]", has=triage.locator(f"[data-waiting='{case_id}']"))
+    first = group.locator("[data-waiting]").first
     # The decision is sent once it can no longer be undone.
     expect(first).to_have_attribute("data-waiting", case_id)
     expect(first).to_contain_text("没有办成")

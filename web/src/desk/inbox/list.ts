@@ -6,7 +6,7 @@ import { MINUTE_MS, useNow } from '../../time/clock'
 import type { ChosenChip } from './address'
 import { sumCounts } from './count'
 import { ALL_KINDS, KINDS, kindsOf } from './kinds'
-import { byUrgency, isLate } from './rows'
+import { byUrgency, groupRows, isLate } from './rows'
 import { t } from './words'
 
 export const PAGE_SIZE = 50
@@ -24,6 +24,8 @@ export interface RowSource {
   isLoading: () => boolean
   hasMore: () => boolean
   more: () => void
+  /** Return whether a row stands first in its group. */
+  isPinned: (todo: Todo) => boolean
   /** Choose the row that opens first. */
   first: (rows: readonly Todo[]) => Todo | undefined
 }
@@ -54,7 +56,12 @@ export function useList(chip: Ref<ChosenChip>, limit: Ref<number>, source?: RowS
 
   /** A newer server may know kinds that this client cannot show. */
   const listed = computed(() => page.value?.items.filter(todo => todo.kind in KINDS) ?? [])
-  const allRows = computed(() => (source?.merge(listed.value) ?? [...listed.value]).sort(byUrgency))
+  const allRows = computed(() => {
+    const sorted = (source?.merge(listed.value) ?? [...listed.value]).sort(byUrgency)
+    if (!source || !sorted.some(source.isPinned)) return sorted
+    const pinnedFirst = (one: Todo, other: Todo) => Number(source.isPinned(other)) - Number(source.isPinned(one))
+    return groupRows(sorted, now.value).flatMap(group => group.rows.sort(pinnedFirst))
+  })
   const rows = computed(() => allRows.value.filter(row => [KINDS[row.kind].chip, 'all'].includes(chip.value)))
 
   /** Count the rows of a kind, and those that are not loaded. */

@@ -131,6 +131,7 @@ export function asRowSource({ query, page, undecided, searchKey, hasMore, more }
     isLoading: () => !page.value && !query.error.value,
     hasMore,
     more,
+    isPinned: todo => refusals.has(todo.key),
     first: chooseFirst,
   }
 }
