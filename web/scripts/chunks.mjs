@@ -61,6 +61,7 @@ const GROUPS = {
     'map/placeMap.ts',
     'router/choice.ts',
     'steps/caseState.ts',
+    'steps/taken.ts',
     'ui/ActionMenu.vue',
     'ui/KeyCap.vue',
     'ui/SearchField.vue',

@@ -6,6 +6,7 @@ import Inbox from '../src/desk/inbox/Inbox.vue'
 import { KINDS } from '../src/desk/inbox/kinds'
 import { byUrgency, groupRows } from '../src/desk/inbox/rows'
 import { wideScreen } from '../src/router/router'
+import { useStepTaken } from '../src/steps/taken'
 import { inHours, lateTodo, press, showTodos, todo, type World } from './todos'
 import { waitFor, waitUntil } from './waiting'
 
@@ -23,7 +24,13 @@ const Pane = defineComponent({
   emits: ['done'],
   setup(props, { emit }) {
     const finish = () => emit('done', '办好了')
-    return () => h('div', [h('textarea'), h('button', { onClick: finish }, props.todos ? '一起办' : '办完')])
+    const reportStep = useStepTaken()
+    return () =>
+      h('div', [
+        h('textarea'),
+        h('button', { onClick: finish }, props.todos ? '一起办' : '办完'),
+        h('button', { onClick: () => reportStep('结论已提交') }, '提交结论'),
+      ])
   },
 })
 const loadPane = () => Promise.resolve({ __esModule: true, default: Pane })
@@ -107,6 +114,20 @@ test('a refresh neither moves the selection nor drops what is typed, even if the
   await waitFor(() => expect(list.rows()).toEqual(['new', 'b']))
   expect(list.page.querySelector('textarea')).toBe(field)
   expect(list.page.textContent).toContain('已不在待办里')
+})
+
+test("a row that leaves after the user's own step is done, and the one after it is not", async () => {
+  const world = topics('a', 'b', 'c')
+  const list = showTodos(Inbox, world)
+  await waitUntil(() => list.page.querySelector('textarea'))
+  list.click('提交结论')
+  world.todos.shift()
+  refreshAll()
+  await list.opens('b')
+  expect(list.page.textContent).toContain('结论已提交')
+  world.todos.shift()
+  refreshAll()
+  await waitFor(() => expect(list.page.textContent).toContain('已不在待办里'))
 })
 
 test('ticked rows are of one kind, and are finished together', async () => {

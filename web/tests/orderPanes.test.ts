@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest'
+import { nextTick } from 'vue'
 import ApprovalPane from '../src/desk/approvals/ApprovalPane.vue'
 import ArchiveButton from '../src/desk/archive/ArchiveButton.vue'
 import ArchivePane from '../src/desk/archive/ArchivePane.vue'
@@ -88,4 +89,32 @@ test('more ticked cases than one request takes are all archived', async () => {
   press('a')
   await waitFor(() => expect(onDone).toHaveBeenCalledWith('已归档101件'))
   expect(posted().map(([, body]) => (body as { items: unknown[] }).items.length)).toEqual([100, 1])
+})
+
+const APPLICATION = caseView({ state: 'in_progress', step: 3, restriction: { procedure: 'application' } })
+const TO_DECIDE = { case_id: 'c', procedure: 'application', proceeding: {}, actions: steps('conclude') }
+
+test.each([
+  ['has loaded', TO_DECIDE, '作出审批决定'],
+  ['cannot be loaded', refusal(503, 'unavailable'), '重试'],
+])('an application is not completed without a decision when its proceeding %s', async (_, proceeding, label) => {
+  const { page, button, find } = openPane(OrderPane, 'department', {
+    '/department/orders/o': orderView({ case: APPLICATION, actions: steps('complete') }),
+    '/cases/c/proceeding': proceeding,
+  })
+  await waitUntil(() => page.querySelector('.action-bar'))
+  expect(find('办结')).toBeUndefined()
+  await button(label)
+  press('e')
+  await nextTick()
+  expect([find('办结'), page.querySelector('.bar-form')]).toEqual([undefined, null])
+})
+
+test('an enquiry is completed as a repair is', async () => {
+  const enquiry = { ...APPLICATION, traits: { procedure: 'application', flags: ['enquiry'] } }
+  const { button } = openPane(OrderPane, 'department', {
+    '/department/orders/o': orderView({ case: enquiry, actions: steps('complete') }),
+    '/cases/c/proceeding': TO_DECIDE,
+  })
+  expect((await button('办结')).classList).toContain('main')
 })

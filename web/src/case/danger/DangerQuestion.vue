@@ -2,14 +2,15 @@
 import { ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
-import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
+import { useStepTaken } from '../../steps/taken'
 import Emergency from '../../ui/Emergency.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
 /** Asks the reporter whether somebody is in danger. With `forCaller`, a clerk relays the question. */
 const props = defineProps<{ of: string; denied?: boolean; forCaller?: boolean; advice?: string }>()
+const reportStep = useStepTaken()
 
 const inDanger = ref<boolean>()
 watch(
@@ -22,7 +23,7 @@ const sendAnswer = (value: boolean) =>
   sending.run(async () => {
     const path = url('/cases/{case_id}/danger/statement', { case_id: props.of })
     inDanger.value = !!(await api.post(path, { in_danger: value })).certain
-    refreshAll()
+    reportStep()
   })
 </script>
 

@@ -10,6 +10,7 @@ import AppForm from '../../forms/AppForm.vue'
 import { FieldErrors, useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
+import { useStepTaken } from '../../steps/taken'
 import { formatDateTime } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t as caseWords } from '../words'
@@ -29,6 +30,7 @@ const form = useForm({
 })
 const { values } = form
 const deciding = useAction()
+const reportStep = useStepTaken()
 const section = ref<HTMLElement>()
 const isOpen = ref(false)
 void form.loaded.then(() => (isOpen.value ||= !!values.passage))
@@ -71,6 +73,7 @@ const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
   deciding.run(async () => {
     await api.post(url('/erasures/{erasure_id}/decision', { erasure_id }), { agreed })
     await refresh()
+    reportStep()
   })
 </script>
 

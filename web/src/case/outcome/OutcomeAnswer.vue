@@ -2,13 +2,13 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { api } from '../../api/client'
 import { AnswerOutcomeLimits } from '../../api/lengths'
-import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import type { MergedOutcome } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import TextField from '../../forms/TextField.vue'
+import { useStepTaken } from '../../steps/taken'
 import { formatDateTime } from '../../time/format'
 import { words } from '../../words/words'
 import CallBack from '../calls/CallBack.vue'
@@ -19,6 +19,7 @@ import { t } from './words'
 /** The result for a merged report, and the form in which its reporter, or whoever rings, says if it is fixed. */
 const props = defineProps<{ caseId: string; outcome: MergedOutcome; isOwn?: boolean; hasCaller: boolean }>()
 const emit = defineEmits<{ done: [fixed: boolean | null] }>()
+const reportStep = useStepTaken()
 
 const DangerWarning = defineAsyncComponent(() => import('../../danger/DangerWarning.vue'))
 
@@ -54,7 +55,7 @@ async function submit() {
   isChanging.value = false
   isNoted.value = fixed === null
   emit('done', fixed)
-  refreshAll()
+  reportStep()
 }
 </script>
 

@@ -5,6 +5,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
+import { stateName } from '../../district/procedures/words'
 import { formatFullDate } from '../../time/format'
 import BarButtons from '../bar/BarButtons.vue'
 import BarForm from '../bar/BarForm.vue'
@@ -17,7 +18,7 @@ import { t } from './words'
  */
 const props = defineProps<{ caseView: CaseView; order: OrderView | undefined }>()
 /** `replaces` names the ordinary steps for which this has its own forms. */
-const emit = defineEmits<{ done: []; replaces: [steps: string[]]; wording: [wording: Wording | null] }>()
+const emit = defineEmits<{ done: [message?: string]; replaces: [steps: string[]]; wording: [wording: Wording | null] }>()
 
 const PARTS = { application: 'application', dispute: 'mediation', petition: 'petition' } as const
 const part = PARTS[props.caseView.restriction!.procedure as keyof typeof PARTS]
@@ -42,6 +43,10 @@ const hasResult = computed(() =>
 /** Enquiries and rescues can end as a repair does. A dispute would skip consent, and a petition its notice. */
 const needsOwnForms = computed(() => !props.caseView.danger && (part === 'mediation' || props.caseView.urgency === 'P'))
 const usesOwnForms = computed(() => needsOwnForms.value || !!view.value?.proceeding[part] || !!conclusion.value)
+const isEnquiry = computed(() => !!props.caseView.traits?.flags?.includes('enquiry'))
+/** An application that came as an ordinary report has no papers, but it needs a decision too. */
+const needsConclusion = computed(() => usesOwnForms.value || !(props.caseView.danger || isEnquiry.value))
+const isLoading = computed(() => !view.value && !(error.value && props.caseView.withheld))
 /** The case's state lags slightly behind the order's. */
 const isCatchingUp = computed(() => props.order?.state === 'completed' && !hasResult.value)
 const canConclude = computed(() => !!view.value && !isCatchingUp.value && allows(view.value, 'conclude'))
@@ -52,7 +57,7 @@ const concludeLabel = computed(() => {
 })
 watchEffect(() =>
   emit('replaces', [
-    ...(canConclude.value && usesOwnForms.value ? ['complete'] : []),
+    ...(needsConclusion.value && (canConclude.value || isLoading.value) ? ['complete'] : []),
     ...(canConclude.value && conclusion.value ? ['correct_result'] : []),
     ...(canFollowUp.value ? ['pass_check', 'fail_check'] : []),
     // A paper that is added as an ordinary photo would not reach the window.
@@ -68,6 +73,11 @@ function onDone() {
   openForm.value = ''
   emit('done')
 }
+
+function onConcluded() {
+  openForm.value = ''
+  emit('done', hasResult.value ? undefined : t.concluded(stateName({ ...props.caseView, state: 'answered' })))
+}
 </script>
 
 <template>
@@ -80,7 +90,7 @@ function onDone() {
     <Panel :view="view" :case-view="caseView" :order="order" @done="onDone" />
     <p v-if="!conclusion && usesOwnForms && isAnswered && view.findings?.length" class="soft">{{ t.notRecorded }}</p>
     <BarForm v-if="openForm === 'conclusion' && allows(view, 'conclude')">
-      <ConclusionForm :view="view" :part="part" @done="onDone" @cancel="openForm = ''" />
+      <ConclusionForm :view="view" :part="part" @done="onConcluded" @cancel="openForm = ''" />
     </BarForm>
     <BarForm v-else-if="openForm === 'followUp' && canFollowUp">
       <FollowUpForm :view="view" :part="part" @done="onDone" @cancel="openForm = ''" />
@@ -88,7 +98,7 @@ function onDone() {
     <BarButtons
       v-else-if="canConclude || canFollowUp"
       v-slot="{ main }"
-      :rank="canFollowUp || (usesOwnForms && !hasResult) ? 'conclusion' : 'none'"
+      :rank="canFollowUp || (needsConclusion && !hasResult) ? 'conclusion' : 'none'"
     >
       <button v-if="canFollowUp" type="button" class="button" :class="{ main }" @click="openForm = 'followUp'">
         {{ t.parts[part].followUp }}

@@ -1,16 +1,17 @@
 <script setup lang="ts">
+import { refreshAll } from '../../api/query'
 import { computed, nextTick, ref } from 'vue'
 import { errorMessage } from '../../api/action'
 import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
 import { AddTextLimits } from '../../api/lengths'
-import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
+import { useStepTaken } from '../../steps/taken'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import BarButtons from '../bar/BarButtons.vue'
 import BarForm from '../bar/BarForm.vue'
@@ -19,6 +20,7 @@ import { t } from './words'
 
 /** Lets the hotline end a ticket: the reply to the city is added to the case, which is then withdrawn. */
 const props = defineProps<{ view: CaseView }>()
+const reportStep = useStepTaken()
 const form = useForm({ draft: `ticket ${props.view.case_id}`, initial: { way: '', text: '' } })
 const { values } = form
 const textField = ref<{ focus(): void }>()
@@ -40,7 +42,7 @@ async function endTicket() {
     await form.post(url('/cases/{case_id}/additions', props.view), { text: ending.value!.begins + values.text.trim() })
     isReplyAdded = true
     await form.post(url('/cases/{case_id}/withdrawal', props.view), {})
-    refreshAll()
+    reportStep()
   } catch (error) {
     if (!isFinalRefusal(error)) throw error
     refreshAll()

@@ -19,7 +19,7 @@ const Proceeding = defineAsyncComponent(() => import('../proceedings/Proceeding.
 const ResultWarnings = defineAsyncComponent(() => import('../doubts/ResultWarnings.vue'))
 
 const { view, order, subject, caseId, names, entries, orders, timelineLines, nextStep, onStepDone } = useCase()
-const { canSupervise, supervisedOrder, hasProceeding, ownWording, wording, stepsOfProceeding } = useCase()
+const { canSupervise, supervisedOrder, hasProceeding, ownWording, wording, stepsOfProceeding, confirmStep } = useCase()
 
 /** The department's newest order of a later cycle, issued after a failed check or a reopening. */
 const laterOrder = computed(() => {
@@ -71,7 +71,7 @@ const hasChangedHands = computed(
     :order="order"
     @wording="ownWording = $event"
     @replaces="stepsOfProceeding = $event"
-    @done="onStepDone"
+    @done="confirmStep"
   />
   <StatusSummary v-if="view" :view="view" :lines="timelineLines" :omits-result="!!wording?.showsResult" />
   <p v-else class="soft">{{ t.handedOn }}</p>

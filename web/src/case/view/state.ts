@@ -1,5 +1,4 @@
 import { computed, inject, provide, ref, type InjectionKey } from 'vue'
-import { refreshAll } from '../../api/query'
 import type { CaseView, DepartmentOrder, OrderView } from '../../api/types'
 import { isLiveDanger } from '../../danger/state'
 import { caseTitle } from '../../district/caseTitle'
@@ -8,6 +7,7 @@ import { stateName } from '../../district/procedures/words'
 import { account, hasRole } from '../../session/session'
 import { awaitsRedirect } from '../../steps/caseState'
 import { IS_DISPUTED } from '../../steps/disputed'
+import { useStepTaken } from '../../steps/taken'
 import { words } from '../../words/words'
 import { ABSENCES } from '../absence/absences'
 import { useNames } from '../names'
@@ -50,7 +50,8 @@ function createState(props: CaseProps, isPhone: boolean) {
   const hasProceeding = computed(() => !!props.view && hasOwnWords(props.view) && !props.order?.sandbox)
   const ownWording = ref<Wording | null>(null)
   const wording = computed(() => (hasProceeding.value ? ownWording.value : null))
-  const stepsOfProceeding = ref<string[]>([])
+  /** Until the proceeding has loaded, it is taken to end with its own conclusion. */
+  const stepsOfProceeding = ref(['complete'])
   const stateLabel = computed(() => {
     const { order, view } = props
     if (!order && awaitsRedirect(view!)) return orders.value[0]?.state === 'recalled' ? t.recalled : t.returned
@@ -91,9 +92,11 @@ function createState(props: CaseProps, isPhone: boolean) {
 
   const { toast, showToast } = useToast()
 
-  function onStepDone() {
-    showToast(t.recorded)
-    refreshAll()
+  const reportStep = useStepTaken()
+
+  function confirmStep(message = t.recorded) {
+    showToast(message)
+    reportStep(message)
   }
 
   return {
@@ -130,7 +133,8 @@ function createState(props: CaseProps, isPhone: boolean) {
     withoutReplacedSteps,
     toast,
     showToast,
-    onStepDone,
+    confirmStep,
+    onStepDone: () => confirmStep(),
   }
 }
 

@@ -1,18 +1,19 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { AddTextLimits } from '../../api/lengths'
-import { refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
 import { FieldErrors, useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
+import { useStepTaken } from '../../steps/taken'
 import { t } from './words'
 
 /** Asks staff for a written summary of a report's recordings, until there is one. */
 const props = defineProps<{ view: CaseView }>()
 const emit = defineEmits<{ done: [] }>()
+const reportStep = useStepTaken()
 
 const needsSummary = computed(
   () =>
@@ -26,7 +27,7 @@ async function save() {
   const text = form.values.text.trim()
   if (!text) throw new FieldErrors({ text: t.needsLine })
   await form.post(url('/cases/{case_id}/additions', props.view), { text })
-  refreshAll()
+  reportStep()
   emit('done')
 }
 </script>

@@ -2,12 +2,15 @@ import { computed, inject, onScopeDispose, provide, proxyRefs, ref, shallowRef, 
 import { refreshAll } from '../../api/query'
 import type { Todo } from '../../api/types'
 import { navigate, wideScreen } from '../../router/router'
+import { STEP_TAKEN } from '../../steps/taken'
 import { findOwnPage, readPlace, rememberedLimit, writePlace, type ChosenChip, type Place } from './address'
 import { provideTodoCount } from './count'
 import { PAGE_SIZE, useList, type RowSource } from './list'
 import { useTicks } from './ticks'
 
 const NOTICE_MS = 8000
+/** A step reaches the other services, and so the list, within this time. */
+const STEP_LAG_MS = 15_000
 
 /** A confirmation, which disappears after a few seconds. */
 export interface Notice {
@@ -46,6 +49,10 @@ function createState(source?: RowSource) {
     onCleanup(() => clearTimeout(timer))
   })
 
+  /** The user's latest step in the open pane. If the row leaves the list after it, the user has done it. */
+  const ownStep = shallowRef<{ key: string | undefined; message: string | undefined; at: number }>()
+  const noteStep = (message?: string) => (ownStep.value = { key: current.value?.key, message, at: Date.now() })
+
   /** The matter that the address names, until the list has loaded. */
   let wanted: (Place & { isLink: boolean }) | undefined
   let shownHash = ''
@@ -61,6 +68,7 @@ function createState(source?: RowSource) {
   function open(key: string | undefined, how?: 'pushState'): void {
     const index = indexOf(key)
     wanted = undefined
+    ownStep.value = undefined
     isPaused.value = false
     current.value = list.rows[index]
     position = Math.max(0, index)
@@ -143,6 +151,9 @@ function createState(source?: RowSource) {
 
   followAddress()
   watch([() => list.rows, () => list.isSettled], settle)
+  watch([isCurrentGone, ownStep], ([isGone, step]) => {
+    if (isGone && step && step.key === current.value?.key && Date.now() - step.at < STEP_LAG_MS) finish(step.message)
+  })
   watch(limit, () => wanted || remember())
   const events = ['popstate', 'hashchange']
   events.forEach(name => addEventListener(name, onNavigation))
@@ -158,6 +169,7 @@ function createState(source?: RowSource) {
     open,
     move,
     finish,
+    noteStep,
     upcoming,
     isPaused,
     pause,
@@ -171,6 +183,7 @@ const INBOX: InjectionKey<InboxState> = Symbol()
 export function provideInbox(source?: RowSource): InboxState {
   const state = createState(source)
   provide(INBOX, state)
+  provide(STEP_TAKEN, state.noteStep)
   return state
 }
 

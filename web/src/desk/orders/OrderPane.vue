@@ -4,6 +4,8 @@ import { refreshAll } from '../../api/query'
 import { allows } from '../../api/steps'
 import type { DepartmentOrder, OrderReceipt, Todo } from '../../api/types'
 import { nameOfCode } from '../../district/names'
+import { hasOwnWords } from '../../district/procedures/procedureOf'
+import { stateName } from '../../district/procedures/words'
 import { printPage } from '../../print/print'
 import PrintButton from '../../print/PrintButton.vue'
 import { t as stepWords } from '../../steps/words'
@@ -21,18 +23,24 @@ const emit = defineEmits<{ done: [message: string] }>()
 const OrderSlip = defineAsyncComponent(() => import('./OrderSlip.vue'))
 
 const step = ref('')
+const pane = ref<InstanceType<typeof CasePane>>()
 const placeOf = (order: DepartmentOrder) =>
   [nameOfCode(order.community), nameOfCode(order.grid), order.case?.address].filter(Boolean).join(' ')
 
+function describeCompletion(): string {
+  const view = pane.value?.view
+  return view && hasOwnWords(view) ? t.completedAs(stateName({ ...view, state: 'answered' })) : t.completed
+}
+
 function onStepDone(_name: string, receipt: unknown) {
   const { order_id: orderId, state } = receipt as Partial<OrderReceipt>
-  if (orderId) emit('done', state === 'completed' ? t.completed : t.taken)
+  if (orderId) emit('done', state === 'completed' ? describeCompletion() : t.taken)
 }
 useKeys([{ keys: ['p'], name: () => t.print, handler: printPage }])
 </script>
 
 <template>
-  <CasePane v-model:step="step" :order-id="todo.order_id!" :without="['sign']" @done="onStepDone">
+  <CasePane ref="pane" v-model:step="step" :order-id="todo.order_id!" :without="['sign']" @done="onStepDone">
     <template #actions="{ order }">
       <template v-if="allows(order!, 'sign')">
         <SignButton :ids="[order!.order_id]" @signed="refreshAll" />

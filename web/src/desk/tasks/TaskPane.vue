@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { refreshAll, useQuery } from '../../api/query'
+import { useQuery } from '../../api/query'
 import type { Todo } from '../../api/types'
 import { readNames } from '../../district/names'
 import { hasRole } from '../../session/session'
+import { useStepTaken } from '../../steps/taken'
 import ActionBar from '../../ui/layout/ActionBar.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import PageSection from '../../ui/layout/PageSection.vue'
@@ -18,6 +19,7 @@ import { t } from './words'
 /** 委托事项: a task for the community to do, or a disputed one for the district to rule on. */
 const { todo } = defineProps<{ todo: Todo }>()
 const emit = defineEmits<{ done: [message: string] }>()
+const reportStep = useStepTaken()
 
 /** After any other step the task still waits for the user. */
 const LAST_STEPS: TaskStep[] = ['reportDone', 'dispute', 'rule']
@@ -33,7 +35,7 @@ const step = ref<TaskStep>()
 
 function onDone() {
   if (LAST_STEPS.includes(step.value!)) emit('done', t.recorded)
-  else refreshAll()
+  else reportStep()
   step.value = undefined
 }
 </script>

@@ -1,13 +1,14 @@
 <script setup lang="ts">
-import { refreshAll } from '../../../api/query'
 import type { Todo } from '../../../api/types'
+import { useStepTaken } from '../../../steps/taken'
 import Problem from './Problem.vue'
 
 /** A recurring problem that waits for the joint conference. */
 defineProps<{ todo: Todo }>()
 defineEmits<{ done: [] }>()
+const reportStep = useStepTaken()
 </script>
 
 <template>
-  <Problem :id="todo.subject_id" @changed="refreshAll" />
+  <Problem :id="todo.subject_id" @changed="reportStep()" />
 </template>
