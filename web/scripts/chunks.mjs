@@ -68,6 +68,7 @@ const GROUPS = {
     'ui/keys.ts',
   ],
   layout: [
+    'care/updates/kinds/words.ts',
     'desk/inbox/Toast.vue',
     'district/RegisterLink.vue',
     'ui/Chips.vue',

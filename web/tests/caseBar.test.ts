@@ -122,6 +122,16 @@ test.each<[string, Role, Setting, object]>([
     },
     { main: ['签收S'], others: ['退回工单', '登记调解结果'] },
   ],
+  [
+    "a community's mediation begins with its parties",
+    'clerk',
+    {
+      view: { restriction: { procedure: 'dispute' }, lead: 'COM' },
+      order: { state: 'signed', actions: steps('complete') },
+      proceeding: { procedure: 'dispute', findings: [], proceeding: {}, actions: steps('open_mediation', 'conclude') },
+    },
+    { main: ['登记当事人和调解员'], others: ['登记未达成协议'] },
+  ],
   ['nothing is filled for an onlooker', 'committee', {}, { main: [], others: [], menu: [] }],
 ])('%s', async (_, role, setting, expected) => {
   const { bar } = await show(role, setting)

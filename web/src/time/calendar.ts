@@ -18,6 +18,9 @@ export const toLocalDay = (at: Time): string => toLocalMinute(at).slice(0, 10)
 
 export const addDays = (at: Time, days: number): string => toLocalDay(new Date(at).getTime() + days * DAY_MS)
 
+/** Return the last day before a due time. One at midnight ends the day before. */
+export const dueDay = (at: Time): string => toLocalDay(new Date(at).getTime() - 1)
+
 /** Return today, or a day relative to it. */
 export const localDay = (daysAhead = 0): string => addDays(now(), daysAhead)
 

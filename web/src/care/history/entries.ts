@@ -3,6 +3,7 @@ import type { Component } from 'vue'
 import type { History, HistoryEntry, HistoryKind } from '../../api/types'
 import { stateName } from '../../district/procedures/words'
 import { hasRole } from '../../session/session'
+import { dueDay } from '../../time/calendar'
 import { now } from '../../time/clock'
 import { formatDate, formatDuration } from '../../time/format'
 import type { Tone } from '../../ui/tone'
@@ -53,7 +54,7 @@ export function stateTone({ state, finding }: HistoryEntry): Tone | undefined {
 
 export function describeDue({ due_at, is_late }: HistoryEntry): string {
   if (!due_at) return ''
-  return is_late ? t.lateBy(formatDuration(now() - Date.parse(due_at))) : t.by(formatDate(due_at))
+  return is_late ? t.lateBy(formatDuration(now() - Date.parse(due_at))) : t.by(formatDate(dueDay(due_at)))
 }
 
 /** Return whom an entry concerns, who deals with it, and how far it is. */

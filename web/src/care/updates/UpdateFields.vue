@@ -10,6 +10,7 @@ import { t as care } from '../words'
 import MoveFields from './MoveFields.vue'
 import OwnerFields from './OwnerFields.vue'
 import { hasMovers, isArrival, isOfHousehold, isTransfer, useDoor, type UpdateValues } from './updates'
+import { t as kindWords } from './kinds/words'
 import { t } from './words'
 
 /** The fields of an update. Without a network, a resident's name is typed instead of chosen. */
@@ -23,7 +24,7 @@ const options = computed(() =>
 )
 /** The register itself asks for heirs, once it knows of the owner's death. */
 const kinds = computed(() =>
-  Object.entries(t.kinds)
+  Object.entries(kindWords.kinds)
     .filter(([kind]) => kind !== 'inheritance' || values.value.kind === kind)
     .map(([value, label]) => ({ value, label })),
 )

@@ -7,6 +7,7 @@ import { isPast } from '../../time/clock'
 import { formatFullDate } from '../../time/format'
 import { localized } from '../../words/words'
 import { t as facts } from '../facts/words'
+import { t as kindWords } from './kinds/words'
 import { t } from './words'
 
 /** Load a household's residents with their full names. They are never stored on the device. */
@@ -95,7 +96,7 @@ export const toDetails = ({ owner_numbers, ...values }: UpdateValues, household:
 
 export const joinParts = (...parts: (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' · ')
 const describeKind = ({ kind, stays_in_district }: Pick<UpdateDetails, 'kind' | 'stays_in_district'>): string =>
-  kind === 'move_out' && stays_in_district ? t.moveInDistrict : t.kinds[kind]
+  kind === 'move_out' && stays_in_district ? t.moveInDistrict : kindWords.kinds[kind]
 export const updateTitle = (details: UpdateDetails): string => joinParts(describeKind(details), details.name)
 export const describeNeeds = (needs: UpdateDetails['needs'] = []): string =>
   needs.map(need => facts.needs[need]).join(facts.separator)

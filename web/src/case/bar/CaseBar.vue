@@ -102,7 +102,8 @@ function onDone(name: string, receipt: unknown) {
   display: none;
 }
 .form-area {
-  max-height: calc(100vh - 10.5rem);
+  /* The case's heading and its stages stay in sight. */
+  max-height: max(50vh, 100vh - 19rem);
   overflow: auto;
   padding: var(--gap-4) var(--pad) 0;
   border-top: 1px solid var(--line);

@@ -10,7 +10,7 @@ import { useCase } from '../view/state'
 import { t } from '../words'
 import Deadline from './Deadline.vue'
 
-/** Beside a case: its deadline, its facts, whom to call, and related cases once it `isSettled`. */
+/** Beside a case: its deadline, what a pane adds, its facts, whom to call, and related cases once it `isSettled`. */
 defineProps<{ deadline: DeadlineSpan | null; activeOrder: OrderView | undefined; isSettled: boolean }>()
 
 const OrderParts = defineAsyncComponent(() => import('../OrderParts.vue'))
@@ -47,6 +47,7 @@ const category = computed(() => {
     :has-own-dates="hasProceeding"
     :category="category"
   />
+  <slot />
   <Facts
     is-in-rail
     :place-link="placeLink"
@@ -74,7 +75,6 @@ const category = computed(() => {
     :names="names"
     @done="onStepDone"
   />
-  <slot />
   <AssignmentAndNotes v-if="isSettled && order" :order="order" />
   <EarlierCases v-if="isSettled && isCaseStaff" :case-id="caseId" />
   <div v-if="view && (hasRole('archivist') || hasRole('inspector'))" class="part unprinted">

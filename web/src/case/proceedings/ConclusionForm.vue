@@ -16,7 +16,12 @@ import ViolenceField from './ViolenceField.vue'
 import { t, type Part } from './words'
 
 /** 作出结论: the decision, agreement or written answer. It also completes the order. */
-const props = defineProps<{ view: ProceedingView; part: Part }>()
+const props = defineProps<{
+  view: ProceedingView
+  part: Part
+  /** No agreement can be recorded before the parties are. */
+  lacksParties?: boolean
+}>()
 const emit = defineEmits<{ done: []; cancel: [] }>()
 
 const FOLLOW_UP_DAYS = 7
@@ -36,8 +41,12 @@ const form = useForm({
   files: ['evidence'],
 })
 const { values, files } = form
-const options = computed(() => (props.view.findings ?? []).map(value => ({ value, label: t.findings[value] })))
-const isAgreement = computed(() => !!values.finding?.startsWith('agreed_'))
+const options = computed(() =>
+  (props.view.findings ?? [])
+    .filter(value => !(props.lacksParties && value.startsWith('agreed_')))
+    .map(value => ({ value, label: t.findings[value] })),
+)
+const isAgreement = computed(() => !props.lacksParties && !!values.finding?.startsWith('agreed_'))
 
 async function conclude() {
   await form.post(url('/cases/{case_id}/conclusion', props.view), {
@@ -56,6 +65,7 @@ async function conclude() {
 
 <template>
   <AppForm :form="form" :action="conclude" :submit-label="t.saveConclusion" @cancel="emit('cancel')">
+    <p v-if="lacksParties" class="soft">{{ t.partiesFirst }}</p>
     <ChoiceField v-model="values.finding" name="finding" :label="t.finding" :options="options" required />
     <AbsenceField v-model="values.absenceNoted" :finding="values.finding" />
     <TextField

@@ -9,6 +9,7 @@ import { stateName } from '../../district/procedures/words'
 import { formatFullDate } from '../../time/format'
 import BarButtons from '../bar/BarButtons.vue'
 import BarForm from '../bar/BarForm.vue'
+import { COMMUNITY_DEPARTMENT } from '../steering/dutyUnit'
 import { wordingOf, type Wording } from './wording'
 import { t } from './words'
 
@@ -18,7 +19,11 @@ import { t } from './words'
  */
 const props = defineProps<{ caseView: CaseView; order: OrderView | undefined }>()
 /** `replaces` names the ordinary steps for which this has its own forms. */
-const emit = defineEmits<{ done: [message?: string]; replaces: [steps: string[]]; wording: [wording: Wording | null] }>()
+const emit = defineEmits<{
+  done: [message?: string]
+  replaces: [steps: string[]]
+  wording: [wording: Wording | null]
+}>()
 
 const PARTS = { application: 'application', dispute: 'mediation', petition: 'petition' } as const
 const part = PARTS[props.caseView.restriction!.procedure as keyof typeof PARTS]
@@ -51,8 +56,17 @@ const isLoading = computed(() => !view.value && !(error.value && props.caseView.
 const isCatchingUp = computed(() => props.order?.state === 'completed' && !hasResult.value)
 const canConclude = computed(() => !!view.value && !isCatchingUp.value && allows(view.value, 'conclude'))
 const canFollowUp = computed(() => !!view.value && usesOwnForms.value && allows(view.value, 'follow_up'))
+/** A bureau may keep the parties' consent in its own files, but a community records it here. */
+const lacksParties = computed(
+  () =>
+    !!view.value &&
+    props.caseView.lead === COMMUNITY_DEPARTMENT &&
+    allows(view.value, 'open_mediation') &&
+    !view.value.proceeding.mediation?.consents?.length,
+)
 const concludeLabel = computed(() => {
   if (conclusion.value) return hasResult.value ? t.correct : t.finish
+  if (lacksParties.value) return t.endWithoutAgreement
   return isAnswered.value ? t.copy : t.parts[part].conclude
 })
 watchEffect(() =>
@@ -90,7 +104,13 @@ function onConcluded() {
     <Panel :view="view" :case-view="caseView" :order="order" @done="onDone" />
     <p v-if="!conclusion && usesOwnForms && isAnswered && view.findings?.length" class="soft">{{ t.notRecorded }}</p>
     <BarForm v-if="openForm === 'conclusion' && allows(view, 'conclude')">
-      <ConclusionForm :view="view" :part="part" @done="onConcluded" @cancel="openForm = ''" />
+      <ConclusionForm
+        :view="view"
+        :part="part"
+        :lacks-parties="lacksParties"
+        @done="onConcluded"
+        @cancel="openForm = ''"
+      />
     </BarForm>
     <BarForm v-else-if="openForm === 'followUp' && canFollowUp">
       <FollowUpForm :view="view" :part="part" @done="onDone" @cancel="openForm = ''" />

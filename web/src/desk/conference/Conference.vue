@@ -10,7 +10,7 @@ import Listing from '../../ui/Listing.vue'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
 import Meeting from './Meeting.vue'
-import { meetingStatus } from './state'
+import { findMeeting, meetingStatus } from './state'
 import WaitingItems from './WaitingItems.vue'
 import { t } from './words'
 
@@ -40,8 +40,8 @@ const rows = computed<Row[]>(() => [
     waits: !meeting.closed_at,
   })),
 ])
-const selectedMeeting = computed(() => agenda.value?.meetings.find(meeting => meeting.meeting_id === chosen.value))
-const highlightedKey = computed(() => (selectedMeeting.value ? chosen.value : WAITING_KEY))
+const selectedMeeting = computed(() => findMeeting(agenda.value?.meetings ?? [], chosen.value))
+const highlightedKey = computed(() => selectedMeeting.value?.meeting_id ?? WAITING_KEY)
 
 /** Count a meeting's agenda items. Until it closes, the referred problems count too. */
 const countItems = ({ items, closed_at }: MeetingView): number => items.length + (closed_at ? 0 : problems.value.length)

@@ -16,3 +16,7 @@ export function meetingStatus(meeting: MeetingView): string {
   if (meeting.members == null) return t.attendance
   return meeting.quorum ? '' : t.noQuorum
 }
+
+/** Return the meeting with an id, or the open one that has the case with that id on its agenda. */
+export const findMeeting = (meetings: readonly MeetingView[], id: string): MeetingView | undefined =>
+  meetings.find(each => each.meeting_id === id || (!each.closed_at && each.items.some(item => item.case_id === id)))

@@ -9,7 +9,7 @@ import PageLayout from '../../ui/layout/PageLayout.vue'
 import MetaLine from '../../ui/MetaLine.vue'
 import Tag from '../../ui/Tag.vue'
 import { pageOf } from './kinds'
-import { dueOf, factsOf, titleOf } from './rows'
+import { dueOf, factsOf, formatDue, titleOf } from './rows'
 import { useInbox } from './state'
 import { t } from './words'
 
@@ -21,7 +21,7 @@ const kind = computed(() => t.kinds[props.todo.kind])
 const due = computed(() => dueOf(props.todo, list.now))
 const facts = computed(() => [
   ...factsOf(props.todo, list.names).filter(fact => fact !== kind.value.name),
-  props.todo.due_at ? t.dueAt(formatDateTime(props.todo.due_at)) : t.since(formatDateTime(props.todo.since)),
+  props.todo.due_at ? t.dueAt(formatDue(props.todo.due_at)) : t.since(formatDateTime(props.todo.since)),
 ])
 useKeys([{ keys: ['enter'], name: () => kind.value.action, handler: () => navigate(pageOf(props.todo)) }])
 </script>

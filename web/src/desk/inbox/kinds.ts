@@ -106,7 +106,7 @@ export const KINDS: Record<TodoKind, Kind> = {
     bulk: () => import('../archive/ArchiveButton.vue'),
   },
   handed_over: { icon: Inbox, chip: 'handedOver', page: casePage, pane: caseSteps },
-  conference: { icon: Landmark, chip: 'conference', page: at('/desk/conference#waiting') },
+  conference: { icon: Landmark, chip: 'conference', page: within('/desk/conference#') },
   problem: {
     icon: Repeat,
     chip: 'conference',
@@ -120,6 +120,7 @@ export const KINDS: Record<TodoKind, Kind> = {
     chip: 'residents',
     page: at('/people'),
     pane: () => import('../updates/UpdatePane.vue'),
+    facts: () => [],
   },
   data_request: { icon: ShieldCheck, chip: 'residents', page: at('/people') },
   phone: { icon: Phone, chip: 'phones', page: at('/desk/phones'), pane: () => import('../phones/PhonesPane.vue') },

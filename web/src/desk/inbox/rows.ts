@@ -1,9 +1,11 @@
 import type { Todo, TodoPage } from '../../api/types'
+import { t as updateWords } from '../../care/updates/kinds/words'
 import { dutyUnitCode } from '../../case/steering/dutyUnit'
 import { caseTitle } from '../../district/caseTitle'
+import { followUpName } from '../../district/procedures/words'
 import { inOneLanguage } from '../../district/title'
-import { daysBetween } from '../../time/calendar'
-import { formatDate, formatDuration, formatTime } from '../../time/format'
+import { daysBetween, dueDay, toLocalDay } from '../../time/calendar'
+import { formatDate, formatDateTime, formatDuration, formatTime } from '../../time/format'
 import { dangersFirst } from '../../ui/danger/certainty'
 import type { Tone } from '../../ui/tone'
 import { named } from '../../words/words'
@@ -20,7 +22,7 @@ export const isLate = (todo: Todo, now: number): boolean => todo.late || dueMs(t
 export function groupOf(todo: Todo, now: number): Group {
   if (todo.danger) return 'danger'
   if (isLate(todo, now)) return 'late'
-  return todo.due_at && daysBetween(now, todo.due_at) === 0 ? 'today' : 'later'
+  return todo.due_at && daysBetween(now, dueDay(todo.due_at)) === 0 ? 'today' : 'later'
 }
 
 /** A to-do leaves out `certain` if it is false, whereas a case that lacks it is certain. */
@@ -43,6 +45,8 @@ const placeOf = (todo: Todo, names: Names): string => todo.address || named(name
 
 export function titleOf(todo: Todo, names: Names): string {
   if (todo.case_id) return caseTitle(todo.title, todo)
+  const change = (updateWords.kinds as Record<string, string>)[todo.change ?? '']
+  if (change) return [change, todo.address].filter(Boolean).join(' · ')
   return inOneLanguage(todo.title) || placeOf(todo, names) || t.kinds[todo.kind].name
 }
 
@@ -54,7 +58,7 @@ export function factsOf(todo: Todo, names: Names): string[] {
     (isAboutDepartment && named(names, dutyUnitCode(todo.department ?? '', todo.community))) || placeOf(todo, names)
   const title = titleOf(todo, names)
   return [
-    t.kinds[todo.kind].name,
+    (todo.kind === 'check' && followUpName(todo)) || t.kinds[todo.kind].name,
     todo.also?.includes('unheard') && t.kinds.unheard.name,
     todo.held_by && t.heldBy(todo.held_by),
     todo.confidential && t.confidential,
@@ -63,10 +67,16 @@ export function factsOf(todo: Todo, names: Names): string[] {
   ].filter((fact): fact is string => !!fact && fact !== title)
 }
 
+const isEndOfDay = (at: string): boolean => dueDay(at) !== toLocalDay(at)
+
+/** Format a due time in full, or only its day if it has the whole of it. */
+export const formatDue = (at: string): string => (isEndOfDay(at) ? formatDate(dueDay(at)) : formatDateTime(at))
+
 export function dueOf(todo: Todo, now: number): { text: string; tone?: Tone } | undefined {
   if (!todo.due_at) return undefined
   if (isLate(todo, now)) return { text: t.lateBy(formatDuration(now - dueMs(todo))), tone: 'late' }
-  const days = daysBetween(now, todo.due_at)
-  if (!days) return { text: t.by(formatTime(todo.due_at)), tone: 'wait' }
-  return { text: days === 1 ? t.tomorrow : formatDate(todo.due_at) }
+  const day = dueDay(todo.due_at)
+  const days = daysBetween(now, day)
+  if (!days) return { text: isEndOfDay(todo.due_at) ? t.today : t.by(formatTime(todo.due_at)), tone: 'wait' }
+  return { text: days === 1 ? t.tomorrow : formatDate(day) }
 }

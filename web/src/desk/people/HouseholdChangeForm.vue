@@ -2,6 +2,7 @@
 import type { UpdateDetails } from '../../api/types'
 import UpdateFields from '../../care/updates/UpdateFields.vue'
 import { checkValues, toDetails, toValues, UNSAVED } from '../../care/updates/updates'
+import { t as kindWords } from '../../care/updates/kinds/words'
 import { t } from '../../care/updates/words'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
@@ -26,7 +27,7 @@ async function enter() {
 
 <template>
   <AppForm :form="form" :action="enter" :submit-label="t.enter" @cancel="emit('cancel')">
-    <h3>{{ t.kinds[kind] }}</h3>
+    <h3>{{ kindWords.kinds[kind] }}</h3>
     <UpdateFields :model-value="form.values" :household="household" is-kind-fixed />
     <p>{{ t.effects[kind] }}</p>
   </AppForm>

@@ -8,6 +8,7 @@ import { t as facts } from '../../care/facts/words'
 import { useHistory } from '../../care/history/history'
 import OpenMatters from '../../care/history/OpenMatters.vue'
 import Timeline from '../../care/history/Timeline.vue'
+import { t as kindWords } from '../../care/updates/kinds/words'
 import { t as updates } from '../../care/updates/words'
 import RegisterLink from '../../district/RegisterLink.vue'
 import { formatFullDate } from '../../time/format'
@@ -125,7 +126,7 @@ function toggleVacancy() {
         <div class="rail-buttons">
           <button type="button" class="button" @click="open('register')">{{ t.register }}</button>
           <button v-for="kind in changeKinds" :key="kind" type="button" class="button" @click="open(kind)">
-            {{ updates.kinds[kind] }}
+            {{ kindWords.kinds[kind] }}
           </button>
           <button v-if="isCarer" type="button" class="button" :disabled="marking.busy" @click="toggleVacancy">
             {{ door?.is_vacant ? t.unmarkVacant : t.markVacant }}

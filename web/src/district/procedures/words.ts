@@ -9,6 +9,8 @@ interface ListWords {
   states: Labels
   /** Names a cycle after the first, which is not rework. */
   again: string
+  /** Names the step that follows the result, which is not a check. */
+  followUp: string
 }
 
 const zh: Partial<Record<Procedure, ListWords>> = {
@@ -23,6 +25,7 @@ const zh: Partial<Record<Procedure, ListWords>> = {
       closed: '已办结',
     },
     again: '重新审批',
+    followUp: '送达',
   },
   dispute: {
     states: {
@@ -33,6 +36,7 @@ const zh: Partial<Record<Procedure, ListWords>> = {
       checked: '待评价',
     },
     again: '再次调解',
+    followUp: '回访当事人',
   },
   petition: {
     states: {
@@ -44,6 +48,7 @@ const zh: Partial<Record<Procedure, ListWords>> = {
       closed: '已办结',
     },
     again: '重新答复',
+    followUp: '送达',
   },
 }
 const en: typeof zh = {
@@ -58,6 +63,7 @@ const en: typeof zh = {
       closed: 'Closed',
     },
     again: 'To be decided again',
+    followUp: 'Handover',
   },
   dispute: {
     states: {
@@ -68,6 +74,7 @@ const en: typeof zh = {
       checked: 'Awaiting a rating',
     },
     again: 'Back in mediation',
+    followUp: 'Follow-up',
   },
   petition: {
     states: {
@@ -79,6 +86,7 @@ const en: typeof zh = {
       closed: 'Closed',
     },
     again: 'To be answered again',
+    followUp: 'Delivery',
   },
 }
 const t = bilingual(zh, en)
@@ -90,3 +98,6 @@ export const stateName = (subject: OfProcedure & { state: string }): string =>
 /** Return the name of an order's cycle after the first. */
 export const laterCycleName = (order: OfProcedure & { cycle: number }): string =>
   t[procedureOf(order)]?.again ?? words.rework(order.cycle)
+
+/** Return what a case's procedure calls the step after its result, unless that is an ordinary check. */
+export const followUpName = (subject: OfProcedure): string | undefined => t[procedureOf(subject)]?.followUp

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { UpdateDetails } from '../../api/types'
 import UpdateFields from '../../care/updates/UpdateFields.vue'
 import { checkValues, joinParts, toDetails, toValues, UNSAVED } from '../../care/updates/updates'
+import { t as kindWords } from '../../care/updates/kinds/words'
 import { t } from '../../care/updates/words'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
@@ -35,7 +36,7 @@ const form = useForm({
 async function send() {
   checkValues(form.values)
   const details = toDetails(form.values, household)
-  const title = joinParts(t.kinds[details.kind], address.value)
+  const title = joinParts(kindWords.kinds[details.kind], address.value)
   await form.enqueue({ kind: 'update', path: '/register-updates', title, body: { details } })
   navigate(back, 'replaceState', { hasSavedUpdate: true })
 }
