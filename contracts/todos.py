@@ -83,7 +83,8 @@ class Todo(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     passed. `count` is the number of attempts at a call, or else of the things that the row stands for.
 
     `danger`, `certain`, `danger_denied` and `confidential` are as in a case. `urged` is true if an order has
-    been urged. `held_by` is the name of a colleague who is working on a report now.
+    been urged. `held_by` is the name of a colleague who is working on a report now. `change` is the kind
+    of an update to the register.
     """
 
     key: str
@@ -111,6 +112,7 @@ class Todo(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     danger_denied: bool = False
     urged: bool = False
     held_by: str | None = None
+    change: str | None = None
 
 
 class TodoCount(msgspec.Struct, frozen=True, kw_only=True):

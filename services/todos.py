@@ -24,7 +24,7 @@ _TIME = TIMESTAMP(timezone=True)
 _FLAGS = ("danger", "certain", "danger_denied", "confidential", "urged")
 _COLUMNS: dict[str, sa.types.TypeEngine[Any]] = {
     **dict.fromkeys(("key", "kind", "subject_id", "title", "number", "state", "category"), sa.Text()),
-    **dict.fromkeys(("community", "grid", "department", "address"), sa.Text()),
+    **dict.fromkeys(("community", "grid", "department", "address", "change"), sa.Text()),
     **dict.fromkeys(("case_id", "order_id"), sa.Uuid()),
     **dict.fromkeys(("since", "due_at"), _TIME),
     **dict.fromkeys(_FLAGS, sa.Boolean()),
@@ -95,6 +95,8 @@ def list_todos(database: Database, principal: Principal, query: ListTodos) -> To
         now = cell_now(connection)
         found = [todo for each in listed for todo in each.find(connection, principal, now)]
         params = {"now": now, "listed": msgspec.to_builtins(found), **_to_params(query)}
+        for bind in {each.bind for each in declared if isinstance(each, SelectedTodos) and each.bind}:
+            params.update(bind(connection, now))
         groups, rows = connection.execute(statements.page if query.limit else statements.counts, params).one()
     items = [_drop_own_kind(each) for each in msgspec.convert(rows or (), list[Todo])]
     shown = items[: query.limit]

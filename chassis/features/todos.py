@@ -1,6 +1,6 @@
 """How a feature declares what waits for staff in their list of to-dos."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
@@ -16,12 +16,13 @@ class SelectedTodos(NamedTuple):
     """To-dos that the database counts and pages, for lists that can be long.
 
     `select` returns queries from `services.todos.select_todos`. They are cached for each caller, so they must
-    depend on nothing else.
+    depend on nothing else. `bind` is given the cell's time, and returns the values of their own parameters.
     """
 
     kinds: tuple[str, ...]
     roles: tuple[str, ...]
     select: Callable[[Principal], Iterable[Query]]
+    bind: Callable[[Connection, datetime], Mapping[str, object]] | None = None
 
 
 class ListedTodos(NamedTuple):

@@ -99,7 +99,8 @@ def urge(order: WorkOrder, *, role: str, now: datetime) -> StepOutcome | None:
         )
         for each in departments
     )
-    return StepOutcome(urged, build_events(events.WorkOrderUrged, urged, at=now), messages=messages)
+    told = build_events(events.WorkOrderUrged, urged, at=now)
+    return StepOutcome(urged, told, messages=messages, detail={"role": role})
 
 
 def set_result_time(order: WorkOrder, at: datetime) -> StepOutcome:

@@ -11,7 +11,7 @@ from contracts.todos import TodoKind
 from contracts.vocabulary import Role
 from services.dispatch.steering.queries import IS_AT_CENTRE, NUMBER, RESTRICTION, WITH_ORDERS
 from services.dispatch.work_order.models import supervision, work_order
-from services.dispatch.work_order.todos import is_confidential
+from services.dispatch.work_order.todos import awaits_department, bind_urged_since, is_confidential
 from services.todos import end_of_day, select_todos
 
 _order = work_order.c
@@ -19,7 +19,7 @@ _IS_DANGER = sa.and_(_order.danger, _order.ended_at.is_(None))
 
 
 def _select(principal: Principal) -> Iterator[Query]:
-    """Select every supervision for an inspector; for a dispatcher, those that no department has."""
+    """Select the supervisions that no department has; for an inspector, the others too unless just urged."""
     query = select_todos(
         TodoKind.SUPERVISION,
         subject_id=sa.func.coalesce(_order.id, supervision.c.case_id),
@@ -35,8 +35,11 @@ def _select(principal: Principal) -> Iterator[Query]:
         confidential=is_confidential(RESTRICTION),
     )
     is_accused = equals_any(text_at(RESTRICTION, "accused_role"), sorted(principal.roles))
-    waits = supervision.c.ended_at.is_(None) if principal.has(Role.INSPECTOR) else IS_AT_CENTRE
+    is_to_follow = sa.and_(supervision.c.ended_at.is_(None), ~awaits_department(work_order))
+    waits = sa.or_(IS_AT_CENTRE, is_to_follow) if principal.has(Role.INSPECTOR) else IS_AT_CENTRE
     yield query.select_from(WITH_ORDERS).where(waits, is_accused.is_not(sa.true()))
 
 
-TODOS = (SelectedTodos((TodoKind.SUPERVISION,), (Role.DISPATCHER, Role.INSPECTOR), _select),)
+TODOS = (
+    SelectedTodos((TodoKind.SUPERVISION,), (Role.DISPATCHER, Role.INSPECTOR), _select, bind_urged_since),
+)

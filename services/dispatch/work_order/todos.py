@@ -1,12 +1,16 @@
 """The orders that wait for a department or for the guidance centre, as to-dos."""
 
 from collections.abc import Iterator
+from datetime import datetime
 
 import sqlalchemy as sa
+from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import TIMESTAMP
 
-from chassis.data.sql import Expression, Query, inline, json_at, text_at
+from chassis.data.sql import Expression, Query, inline, is_one_of, json_at, text_at
+from chassis.data.working_years import read_calendar
 from chassis.features import SelectedTodos
+from chassis.local_time import get_day_start, to_local_day
 from chassis.principal import Principal
 from contracts.procedures import Procedure
 from contracts.todos import TodoKind
@@ -20,6 +24,25 @@ from services.todos import NOW, select_todos
 
 _part, _entry = work_order_part.c, work_order_timeline.c
 _URGED = inline("$[*] ? (@.urged_at != null && @.department == $department)")
+_URGED_SINCE = sa.bindparam("urged_since", type_=TIMESTAMP(timezone=True))
+
+
+def bind_urged_since(connection: Connection, now: datetime) -> dict[str, datetime]:
+    """Return the parameter of `awaits_department`: a working day ago, and before today."""
+    calendar = read_calendar(connection)
+    day_ago = calendar.find_moment(calendar.measure_work_until(now) - calendar.hours.length)
+    return {_URGED_SINCE.key: min(day_ago, get_day_start(to_local_day(now)))}
+
+
+def awaits_department(order: sa.FromClause) -> Expression:
+    """Return whether the district has urged an order within a working day. A danger is never put aside."""
+    is_urged = sa.exists().where(
+        _entry.order_id == order.c.id,
+        _entry.step == inline("urge"),
+        _entry.at > _URGED_SINCE,
+        is_one_of(text_at(_entry.detail, "role"), (Role.DISPATCHER, Role.INSPECTOR)),
+    )
+    return sa.and_(is_urged, ~order.c.danger)
 
 
 def is_confidential(restriction: Expression) -> Expression:
@@ -76,12 +99,17 @@ def _select_late(principal: Principal) -> Iterator[Query]:
         _entry.order_id == orders.c.id, _entry.step == inline(Step.OFFER_AGAIN)
     )
     unsigned = _select_orders(TodoKind.UNSIGNED, orders, due_at=sign_by.scalar_subquery())
-    yield unsigned.where(orders.c.waits == inline(Waiting.SIGNATURE))
-    yield _select_parts(TodoKind.OVERDUE, orders).where(_part.runs_to < NOW)
+    yield unsigned.where(orders.c.waits == inline(Waiting.SIGNATURE), ~awaits_department(orders))
+    yield _select_parts(TodoKind.OVERDUE, orders).where(_part.runs_to < NOW, ~awaits_department(orders))
 
 
 TODOS = (
     SelectedTodos((TodoKind.ORDER,), (Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE), _select_own),
     SelectedTodos((TodoKind.APPROVAL,), (Role.DISPATCHER,), _select_requests),
-    SelectedTodos((TodoKind.UNSIGNED, TodoKind.OVERDUE), (Role.DISPATCHER, Role.INSPECTOR), _select_late),
+    SelectedTodos(
+        (TodoKind.UNSIGNED, TodoKind.OVERDUE),
+        (Role.DISPATCHER, Role.INSPECTOR),
+        _select_late,
+        bind_urged_since,
+    ),
 )

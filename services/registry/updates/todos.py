@@ -1,38 +1,59 @@
 """The updates to the register that wait for the service centre, as to-dos."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from uuid import UUID
 
-from chassis.data.sql import (
-    Query,
-    equals,
-)
-from chassis.features import SelectedTodos
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.engine import Database
+from chassis.data.sql import equals
+from chassis.features import ListedTodos
 from chassis.principal import Principal
-from contracts.todos import TodoKind
+from contracts.todos import Todo, TodoKind
 from contracts.vocabulary import Role
+from services.registry.care.rounds import residents
+from services.registry.care.rounds.repository import load_addresses
 from services.registry.places.organisation.models import places
-from services.registry.updates.repository import updates
-from services.todos import select_todos
+from services.registry.updates.repository import RegisterUpdates, updates
+from services.todos import build_todo
 
 _update, _building, _grid = updates.c, places.alias("building"), places.alias("grid")
 
 
-def _select(principal: Principal) -> Iterator[Query]:
-    query = select_todos(
-        TodoKind.REGISTER_UPDATE,
-        subject_id=_update.update_id,
-        state=_update.state,
-        community=_grid.c.parent,
-        grid=_grid.c.code,
-        address=_building.c.name_zh,
-        since=_update.submitted_at,
-        due_at=_update.due_at,
+def _find(connection: Connection, principal: Principal, _now: datetime) -> Iterator[Todo]:
+    """Find the community's waiting updates. Their kind and their household are stored encrypted."""
+    community = principal.scope.get("community")
+    buildings = (
+        sa.select(_building.c.code)
+        .join_from(_building, _grid, _grid.c.code == _building.c.parent)
+        .where(equals(_grid.c.parent, community))
     )
-    yield (
-        query.join_from(updates, _building, _building.c.code == _update.building)
-        .join(_grid, _grid.c.code == _building.c.parent)
-        .where(_update.settled_at.is_(None), equals(_grid.c.parent, principal.scope.get("community")))
+    waiting = RegisterUpdates.select().where(_update.settled_at.is_(None), _update.building.in_(buildings))
+    found = RegisterUpdates.fetch(connection, waiting)
+    addresses = (
+        load_addresses(connection, {each.content.details.household for each in found}) if found else {}
     )
+    for each in found:
+        address = addresses.get(each.content.details.household)
+        yield build_todo(
+            TodoKind.REGISTER_UPDATE,
+            each.update_id,
+            each.submitted_at,
+            state=each.state,
+            change=each.content.details.kind,
+            community=community,
+            address=address and address.zh,
+            due_at=each.due_at,
+        )
 
 
-TODOS = (SelectedTodos((TodoKind.REGISTER_UPDATE,), (Role.CLERK,), _select),)
+def _log_access(database: Database, principal: Principal, ids: Sequence[str]) -> None:
+    with database.reading() as connection:
+        found = RegisterUpdates.find(connection, [UUID(each) for each in ids]).values()
+    persons = {person for each in found for person in each.list_person_ids()}
+    residents.log_access(database, principal, (), persons=persons)
+
+
+TODOS = (ListedTodos((TodoKind.REGISTER_UPDATE,), (Role.CLERK,), _find, _log_access),)

@@ -120,6 +120,8 @@ def test_an_update_to_the_register_waits_for_the_clerk(desk):
     details = {"household": HOME, "kind": "vacancy", "on": in_days(-1)[:10]}
     key = desk.post(WORKER, "/register-updates", {"details": details})["update_id"]
     assert owners(desk, key) == {CLERK: "register_update"}
+    todo, (update,) = find(desk, CLERK, key), desk.get(CLERK, f"/register-updates?update_id={key}")["items"]
+    assert (todo["change"], todo["address"]) == ("vacancy", update["address"]["zh"])
     desk.post(CLERK, f"/register-updates/{key}/refusal", REASON)
     assert owners(desk, key) == {}
 

@@ -130,6 +130,21 @@ def test_a_late_order_with_a_pending_extension_is_one_row(desk):
         assert owners(desk, case) == {DISPATCHER: "overdue", INSPECTOR: "overdue", CITY_OFFICER: "order"}
 
 
+def test_an_order_that_the_district_has_urged_waits_for_its_department_for_a_working_day(desk):
+    case, order = dispatch(desk)
+    desk.post(CITY_OFFICER, f"/department{order}/signature", {})
+    desk.post(INSPECTOR, f"{order}/supervision", SUPERVISION)
+    everybody = {DISPATCHER: "overdue", INSPECTOR: "supervision", CITY_OFFICER: "order"}
+    with later(desk, days=20):
+        desk.post(CLERK, f"{case}/urging", {})
+        assert owners(desk, case) == everybody
+        desk.post(DISPATCHER, f"{case}/urging", {})
+        assert owners(desk, case) == {CITY_OFFICER: "order"}
+    # Longer than any holiday.
+    with later(desk, days=32):
+        assert owners(desk, case) == everybody
+
+
 def test_a_supervised_case_waits_for_the_inspector_and_stands_once_for_the_dispatcher(desk):
     case = report(desk)
     desk.post(INSPECTOR, f"{case}/supervision", SUPERVISION)
