@@ -21,6 +21,7 @@ NOTE = f"住户希望傍晚来, 记号 {a_word()}。"
 SEES_ALL = ("dispatcher", "inspector", "archivist")
 OUTSIDERS = ("resident", "worker-c01-g01", "clerk-c01", "committee-c01", "officer-sfj", "operator")
 PAGE = {"limit": 100}
+HOME = f"{THEIRS}-s01-d5-h501"
 QUERY = {
     "/cases/nearby": {"grid": THEIRS},
     "/figures/cases": {"figure": "closed"},
@@ -29,6 +30,8 @@ QUERY = {
     "/homes": {"place": THEIRS},
     "/people": {"place": THEIRS},
     "/units": {"place": THEIRS},
+    "/homes/details": {"place": HOME},
+    "/history": {"place": HOME},
     "/topics/raised": {"community": "c02"},
 }
 # Not about a thing of somebody: the value has only to be possible.
@@ -63,7 +66,7 @@ def theirs(district: District) -> dict[str, str]:
     noted = clerk.post(f"/cases/{case['case_id']}/notes", {"text": NOTE})
     assert noted.ok, noted.text
     [somebody, *_] = clerk.get("/people", place=THEIRS).json()["items"]
-    home, today = f"{THEIRS}-s01-d5-h501", worker.get("/round").json()["today"]
+    home, today = HOME, worker.get("/round").json()["today"]
     assert worker.post("/diary", {"household": home, "heard": NOTE, "promise": NOTE, "promise_by": today}).ok
     assert worker.post("/volunteers/tasks", {"place": home, "about": NOTE, "on": today}).ok
     return GIVEN | {
@@ -104,6 +107,12 @@ def test_reading_tells_nobody_more_than_is_theirs(
             told_a_number.append(path)
         if WORDS in answer.text or NOTE in answer.text:
             told_of_others.append(path)
+    for q in (WORDS, NOTE, theirs["number"], "1号楼"):
+        answer = who.post("/search", {"q": q, "community": "c02"})
+        assert answer.status_code in {200, 403}, answer.text
+        assert not hidden.search(answer.text)
+        if WORDS in answer.text or NOTE in answer.text:
+            told_of_others.append("/search")
     assert (failed, told_a_number) == ([], [])
     assert answered > 20
     if login in SEES_ALL:
