@@ -57,7 +57,7 @@ _CURSORS = Cursors(_Position)
 
 @routes.view(
     "GET",
-    "/history",
+    "/homes/history",
     only(Role.CLERK, Role.GRID_WORKER),
     query=query_of(_Parameters),
     answer=History,

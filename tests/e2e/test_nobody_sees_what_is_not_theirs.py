@@ -31,7 +31,7 @@ QUERY = {
     "/people": {"place": THEIRS},
     "/units": {"place": THEIRS},
     "/homes/details": {"place": HOME},
-    "/history": {"place": HOME},
+    "/homes/history": {"place": HOME},
     "/topics/raised": {"community": "c02"},
 }
 # Not about a thing of somebody: the value has only to be possible.

@@ -81,7 +81,7 @@ function open(role: string, hash: string, answers: Record<string, object> = {}) 
     },
     [`/people/${WANG}`]: MASKED,
     [`/round/residents/${WANG}/phone`]: { phone: '12000001219' },
-    '/history': HISTORY,
+    '/homes/history': HISTORY,
     ...answers,
   }
   const { received } = fakeServer(({ path }) => json(byPath[path] ?? byPath[path.split('?')[0]!] ?? { items: [] }))
@@ -129,7 +129,7 @@ test('the window opens with the person chosen, who is not in its address', async
 })
 
 test('a history that lacks a service does not claim that nothing is open', async () => {
-  const { page, says } = open('clerk', HOME, { '/history': { ...HISTORY, open: [], missing: ['intake'] } })
+  const { page, says } = open('clerk', HOME, { '/homes/history': { ...HISTORY, open: [], missing: ['intake'] } })
   await says(historyWords.missing.intake!)
   expect(page.textContent).not.toContain(historyWords.noneOpen)
 })
@@ -137,8 +137,8 @@ test('a history that lacks a service does not claim that nothing is open', async
 test('a chip asks the server for its kind, and older entries follow the newer ones', async () => {
   const query = { place: HOME, kind: 'notice' } as const
   const { page, says, findButton } = open('clerk', HOME, {
-    [url('/history', query)]: { ...HISTORY, items: [entry('notice', '停水')], next_cursor: 'next' },
-    [url('/history', { ...query, cursor: 'next' })]: { ...HISTORY, items: [entry('notice', '停电')] },
+    [url('/homes/history', query)]: { ...HISTORY, items: [entry('notice', '停水')], next_cursor: 'next' },
+    [url('/homes/history', { ...query, cursor: 'next' })]: { ...HISTORY, items: [entry('notice', '停电')] },
   })
   await says('精神不错')
   findButton(historyWords.kinds.notice)!.click()
@@ -176,7 +176,7 @@ test('buildings that were imported since the places were stored are listed under
 })
 
 test.each([HOME, 'b', WANG])('the page %s says beside its open matters what is never listed', async hash => {
-  const { page, says } = open('clerk', hash, { '/history': { ...HISTORY, open: [] } })
+  const { page, says } = open('clerk', hash, { '/homes/history': { ...HISTORY, open: [] } })
   await says(historyWords.noneOpen)
   const section = page.querySelector('a[href="/desk/cases#open=true"]')!.closest('section')!
   for (const text of [historyWords.noneOpen, historyWords.unlisted]) expect(section.textContent).toContain(text)

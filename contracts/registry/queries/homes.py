@@ -17,7 +17,7 @@ class GetHomeDetails(RegistryQuery[HomeDetails]):
     A person stands for their household; one who has died or left is the only member of the answer.
     The community's service centre and the grid's worker see names and care needs. That is logged for each
     person, once a day, and the person can read the log. For phone and identity numbers, see
-    `POST /people/{person_id}/reveal`; for open matters, `GET /history`.
+    `POST /people/{person_id}/reveal`; for open matters, `GET /homes/history`.
     """
 
     method: ClassVar[str] = "home_details"

@@ -11,7 +11,7 @@ from contracts.registry.views.homes import HomeHistory
 from contracts.vocabulary import Name
 from tests.component.gateway.cell import THEN, Cell, code_of
 
-PATH, HOME = "/history?place=s1", Name(zh="1单元101", en="101")
+PATH, HOME = "/homes/history?place=s1", Name(zh="1单元101", en="101")
 
 
 def an_entry(kind: HistoryKind, days_ago: int, *, is_open: bool = False) -> HistoryEntry:

@@ -48,7 +48,7 @@ const loadMore = () =>
   loading.run(async () => {
     const [kind, before] = [chosen.value, pages.value]
     const query = { ...props.subject, kind: kind === 'all' ? null : kind, cursor: nextCursor.value }
-    const page = await api.get(url('/history', query))
+    const page = await api.get(url('/homes/history', query))
     if (kind === chosen.value) loaded.value = [...before, page]
   })
 

@@ -7,7 +7,7 @@ export type HistorySubject = { place: string } | { person_id: string }
 
 /** Load the open matters and the newest entries. They are never stored on the device. */
 export const useHistory = (subject: HistorySubject): Query<History> =>
-  useQuery(() => url('/history', subject), { isPrivate: true })
+  useQuery(() => url('/homes/history', subject), { isPrivate: true })
 
 /** The people whom entries name by id. */
 export type Members = readonly { person_id: string; name: string }[]
