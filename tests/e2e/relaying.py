@@ -156,7 +156,7 @@ class Relay:
         if move.button:
             # A meeting lists other cases too.
             number = self.trail.case(self.case_id)["number"] if self.case_id and move.page else ""
-            within = page.locator("article li", has_text=number) if move.page else page
+            within = page.locator("main li", has_text=number) if move.page else page
             find_action(within, move.button).click()
         form = page.locator(move.form)
         form.wait_for()
@@ -167,7 +167,9 @@ class Relay:
             form.locator("input[type=file]").nth(camera).set_input_files(str(self._district.photo))
             form.locator(".shot, li img").nth(camera).wait_for()
         with page.expect_response(lambda answer: _is_answer_to(move.operation, answer)) as sent:
-            form.locator("button:not([type=button])").click()
+            # The window's button stands in the page's bar, outside its form.
+            in_bar = page.locator(f"button[form='{form.get_attribute('id')}']")
+            form.locator("button:not([type=button])").or_(in_bar).click()
         assert sent.value.ok, f"{move.operation}: {sent.value.text()}"
         body, path = sent.value.request.post_data_json, OPERATIONS[move.operation].path
         assert [name for name in shown if not _has(body, name) and f"{{{name}}}" not in path] == []

@@ -155,7 +155,7 @@ RELAYS: dict[str, tuple[Step, ...]] = {
               "reason": word()},
              LEAD, "更正地点"),
         Move(CLERK, "add_note", {"text": word("#note"), "to": pick("调度", "#to")}, DISPATCHER,
-             form=".notes form"),
+             "写内部备注", form="form:has(#note)"),
     ),
     "corrections": (
         with_a_photo,

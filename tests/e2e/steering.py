@@ -26,7 +26,7 @@ def a_crew_member(district: District, department: str) -> tuple[str, str]:
 
 def urge(desk: Page) -> None:
     """Urge the order of the open case, with one key."""
-    expect(desk.get_by_role("button", name="催办")).to_be_visible(timeout=WAIT_MS)
+    expect(desk.get_by_role("button", name="催办", exact=True)).to_be_visible(timeout=WAIT_MS)
     desk.keyboard.press("u")
     expect(desk.get_by_role("region", name="催办和督办")).to_contain_text("催办，等待", timeout=WAIT_MS)
 

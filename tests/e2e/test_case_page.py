@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from PIL import Image
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check, open_desk, sign_in_again
@@ -46,6 +46,14 @@ def reported(district: District, **changes: object) -> str:
     )
     assert made.status_code == 201, made.text
     return str(made.json()["case_id"])
+
+
+def start_note(page: Page) -> Locator:
+    """Open the form of a note, and return its field."""
+    page.get_by_role("button", name="写内部备注").click()
+    note = page.get_by_label("新备注")
+    expect(note).to_be_focused()
+    return note
 
 
 def a_document() -> dict[str, object]:
@@ -101,7 +109,7 @@ def test_a_note_hands_a_case_over_to_a_colleague_and_is_for_staff_alone(
 ) -> None:
     case_id = reported(district)
     page = opened(CLERK, case_id)
-    page.get_by_label("新备注").fill(NOTE)
+    start_note(page).fill(NOTE)
     page.locator("#to").click()
     page.get_by_role("combobox").fill("调度")
     page.keyboard.press("Enter")
@@ -124,7 +132,7 @@ def test_a_note_hands_a_case_over_to_a_colleague_and_is_for_staff_alone(
 
 def test_a_text_that_is_written_often_is_kept_and_used_again(district: District, opened: Opened) -> None:
     page = opened(CLERK, reported(district))
-    note = page.get_by_label("新备注")
+    note = start_note(page)
     note.fill("已电话联系上报人。")
     page.get_by_role("button", name="常用语").click()
     page.get_by_role("button", name="存为常用语").click()
@@ -150,9 +158,10 @@ def test_what_an_operator_writes_for_the_district_is_ready_for_all_staff(
         page.get_by_role("button", name=f"去掉{text}").wait_for()
         check(page)
     page = opened(CLERK, reported(district))
+    note = start_note(page)
     page.get_by_role("button", name="常用语").click()
     page.get_by_role("dialog").get_by_text(text).click()
-    expect(page.get_by_label("新备注")).to_have_value(text)
+    expect(note).to_have_value(text)
 
 
 def test_a_reporter_rates_with_the_words_that_she_has_added(district: District, phone: Handset) -> None:
