@@ -111,8 +111,8 @@ def show(desk: Page, screen: str) -> None:
         desk.locator(".page-bar a[href^=tel]").wait_for()
     if screen == "conference":
         desk.locator(".list li button").first.click()
-        desk.get_by_role("button", name="查看案件").first.click()
-        desk.get_by_role("link", name="打开案件").wait_for()
+        desk.get_by_role("link", name="查看案件").first.click()
+        desk.locator("article h2").first.wait_for()
     if screen == "calls":
         desk.get_by_label("对方的电话").fill("12000000000")
         desk.get_by_label("反映什么问题").fill("路口的雨水井盖不见了，行人和车辆都很危险。")
@@ -134,7 +134,7 @@ def check_in_both_sizes(desk: Page) -> None:
     desk.evaluate("hash => (location.hash = hash)", opened)
     resize(desk, LARGE)
     if opened:
-        desk.locator("main :is(.page-head, .report) h2").first.wait_for()
+        desk.locator("article h2").first.wait_for()
     check(desk)
 
 

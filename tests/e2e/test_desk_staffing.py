@@ -55,7 +55,7 @@ def test_a_department_added_in_the_browser_works_without_a_queue(
         file = {"name": "名单.csv", "mimeType": "text/csv", "buffer": STAFF.encode("gbk")}
         page.get_by_label("工作人员名单").set_input_files(file)
         page.get_by_text("不认识岗位“保安”").wait_for()
-        summary, details = page.locator(".staff-file").inner_text().split("导入1人")
+        summary, details = page.locator(".detail").inner_text().split("导入1人")
         assert "第4行 欧阳清波 · 与第2行同名" in summary
         assert LOGIN in details
         check(page)
