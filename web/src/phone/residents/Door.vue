@@ -45,6 +45,7 @@ const knownFacts = ({ facts }: GridResident) =>
       </div>
       <UpdateList :household="household" />
       <p v-if="door?.is_vacant" class="card">{{ door.items.length ? t.vacantWithPeople : t.vacant }}</p>
+      <h2 class="unseen">{{ t.door }}</h2>
       <p class="soft" role="status">{{ status }}</p>
       <article v-for="resident in door?.items" :key="resident.person_id" class="card">
         <strong>
