@@ -109,7 +109,7 @@ def sign_in_first(new: NewDistrict) -> Page:
 def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     """Go through the checklist; return the links on the invitation slips, by login."""
     check(page)
-    press(page, "下一步：本区名称")
+    press(page, "下一步：本区名称和功能")
     page.get_by_label("区名", exact=True).fill(NAME)
     page.get_by_label("行政区划代码").fill(CODE)
     page.get_by_label("号码").fill("028-00000000")
