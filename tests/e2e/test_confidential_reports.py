@@ -5,7 +5,7 @@ from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
-from tests.e2e.district import GRID, WORKER, a_report, eventually
+from tests.e2e.district import GRID, WORKER, a_report, a_word, eventually
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.phone import Handset, has_no_barriers, write
 from tests.e2e.sorting import choose
@@ -84,7 +84,7 @@ def test_a_report_that_is_marked_later_comes_back_to_the_dispatcher_for_its_vers
 def test_the_dispatcher_and_not_the_clerk_calls_whoever_made_a_confidential_report(
     district: District, sit_down: SitDown
 ) -> None:
-    (number,), text = heads_of("c02-g01", at_most=1), "楼前的路灯不亮，请不要告诉别人是谁说的。"
+    (number,), text = heads_of("c02-g01", at_most=1), f"{a_word()} 路灯不亮，别说是我说的。"
     reporter = signed_in(district, number)
     case_id = reporter.post("/cases", a_report(grid="c02-g01", text=text)).json()["case_id"]
     Trail(district).checked(case_id)
