@@ -58,7 +58,7 @@ def test_the_dispatcher_enters_an_answer_given_by_phone_and_reads_it_beside_the_
     pane.locator("textarea").fill("东门第二盏")
     pane.locator("form button.main").click()
     choose(triage, case_id)
-    expect(open_report(triage, case_id).get_by_text("东门第二盏")).to_be_visible()
+    expect(open_report(triage, case_id).get_by_text("东门第二盏").first).to_be_visible()
     assert dispatcher.post(f"/cases/{case_id}/classification", {"category": "0202"}).ok
 
 
