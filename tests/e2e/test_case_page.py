@@ -151,6 +151,7 @@ def test_what_an_operator_writes_for_the_district_is_ready_for_all_staff(
 ) -> None:
     text = "您反映的问题已转交责任部门，请您耐心等待。"
     with open_desk(browser, district.base, "operator", "/reference") as page:
+        page.get_by_role("button", name="其他", exact=True).click()
         page.get_by_role("button", name="常用语").click()
         page.get_by_label("新的常用语").fill(text)
         page.get_by_role("button", name="存为常用语").click()

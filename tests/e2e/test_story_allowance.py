@@ -196,6 +196,7 @@ def test_a_daughter_applies_by_phone_with_a_paper_missing(district, sit_down, ph
     refuse_and_read(district, page, mother)
 
     desk.goto(f"{district.base}/people")
+    desk.get_by_text("人数和名单").click()
     desk.get_by_label("办事事项").select_option(label="高龄津贴")
     desk.get_by_text("未获批准", exact=True).click()
     desk.get_by_text("填报部门表格").click()
