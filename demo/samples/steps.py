@@ -121,7 +121,7 @@ class TurnTaker:
         body = self._build_point() | {
             "grid": case.grid,
             "building": case.building,
-            "address": case.location.address,
+            "address": None if case.household else case.location.address,
             "text": case.text,
             "occurred_at": (self._turn.at - timedelta(minutes=len(case.text))).isoformat(),
         }

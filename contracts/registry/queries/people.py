@@ -212,7 +212,7 @@ class PreviewRoll(RegistryQuery[RollPreview]):
 
 
 class ListReveals(RegistryQuery[RevealPage]):
-    """The requests for unmasked data of a person."""
+    """The requests for unmasked data of a person. Only inspectors get those that name a case."""
 
     method: ClassVar[str] = "reveals"
     person_id: UUID

@@ -42,6 +42,7 @@ from services.registry.residents.people.caller_repository import find_callers
 from services.registry.residents.people.errors import NoPhone, SeveralPersons, UnknownPerson
 from services.registry.residents.people.person import validate_reason
 from services.registry.residents.people.reads import find_phone_holders
+from services.registry.residents.people.reasons import names_case
 from services.registry.residents.people.sealed import decrypt_person
 from services.registry.residents.people.settings import get_person_settings
 
@@ -229,9 +230,8 @@ def list_reveals(database: Database, principal: Principal, query: ListReveals) -
         if not may_view(principal, reads.find_person_community(connection, query.person_id)):
             raise UnknownPerson
         audits = principal.has(Role.INSPECTOR)
-        return RevealPage(
-            items=reads.list_reveals(connection, query.person_id, limit=MAX_REVEALS, confidential=audits)
-        )
+        found = reads.list_reveals(connection, query.person_id, limit=MAX_REVEALS, confidential=audits)
+    return RevealPage(items=tuple(each for each in found if audits or not names_case(each.reason)))
 
 
 def _parse_cursor(cursor: str) -> tuple[str, UUID]:

@@ -3,6 +3,8 @@
 They are stored as one text in both languages. Whatever a person has typed is shown as it is.
 """
 
+import re
+
 from msgspec import UNSET, UnsetType
 
 from contracts.vocabulary import Name
@@ -10,6 +12,7 @@ from contracts.vocabulary import Name
 WATCH_ALARM = "邻里守望警报 alarm of a neighbour watch"
 HOUSEHOLD_OPENED = "查看住户情况 opening the page of the household"
 BUILDING_OPENED = "查看楼栋情况 opening the page of the building"
+_CASE_NUMBER = re.compile(r"\d{8}-\d{6}")
 _STOCK = (
     "在窗口发放 handed out at the window",
     "选举委员会成员设置密码 a password for a member of an election committee",
@@ -45,3 +48,8 @@ def split_stock_reason(reason: str) -> Name | UnsetType:
         return UNSET
     chinese, english = reason.split(" ", 1)
     return Name(zh=chinese, en=english)
+
+
+def names_case(reason: str) -> bool:
+    """Return whether a reason ties its person to a case, which may be a private one."""
+    return reason == WATCH_ALARM or bool(_CASE_NUMBER.search(reason))

@@ -20,6 +20,7 @@ from services.registry.places import locating
 from services.registry.privacy import key_rotation
 from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import queries
+from services.registry.residents.people.reasons import WATCH_ALARM
 from services.registry.residents.people.sealed import SEALED
 from services.registry.residents.people.settings import get_person_settings
 from services.registry.service import COMMANDS
@@ -124,6 +125,22 @@ def test_what_is_revealed_is_put_on_record_with_its_reason(estate: Database) -> 
     assert (first.name, second.name) == (None, "王芳")
     assert (first.revealed_to, first.fields, first.reason) == (COMMITTEE.subject, ("phone",), REASON)
     assert (second.revealed_to, second.fields) == (CLERK.subject, tuple(sorted(Revealable)))
+
+
+@pytest.mark.parametrize(
+    "reason", ["办理事项 140303-20270104-000025", "回访案件 140303-20270104-000025", WATCH_ALARM]
+)
+def test_only_an_inspector_reads_the_looks_that_tie_a_person_to_a_case(estate: Database, reason: str) -> None:
+    person_id = flower(estate)
+    reveal(estate, CLERK, person_id, "phone")
+    with estate.engine.begin() as connection:
+        connection.execute(sa.text("UPDATE reveal SET reason = :reason"), {"reason": reason})
+    inspector = Principal(subject=str(uuid4()), roles=frozenset({Role.INSPECTOR}))
+    counts = [
+        len(queries.list_reveals(estate, each, ListReveals(person_id=person_id)).items)
+        for each in (CLERK, COMMITTEE, DISPATCHER, inspector)
+    ]
+    assert counts == [0, 0, 0, 1]
 
 
 def test_a_record_of_what_was_revealed_never_changes(estate: Database) -> None:
