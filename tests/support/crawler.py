@@ -21,11 +21,16 @@ from tests.e2e.phone import SIZE, WAIT_MS, Handset, check_by_axe, handset, launc
 EXPECTED = {
     # Messages are about cases and decisions, in which an operator has no part.
     ("operator", "/messages"): ["empty list"],
+    # A ticket waits for the hotline only on its last day, and the demo's first is due in three.
+    ("hotline", "/desk"): ["empty list"],
 }
 _ON_PHONES = ("resident", "grid_worker")
+# Each role has a different page at these addresses.
+_HOMES = ("/", "/desk")
 _DESK_WIDTH = 1366
 _DESK_HEIGHTS = {1366: 768, 1440: 900}
 _ID = re.compile(r"[0-9a-f-]{16,}|\bc\d\d[\w-]*")
+_UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 # What the gateway serves besides the client.
 _ELSEWHERE = re.compile(r"/(api|public|manual)(/|$)")
 _LINKS = """() => [...document.querySelectorAll('a[href]:not([download], [target])')]
@@ -40,6 +45,8 @@ _NO_WORKER = "if (navigator.serviceWorker) navigator.serviceWorker.register = ()
 _DRAWN = "() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
 # As `ui/Listing.vue` shows a list that is empty, and one that is not there yet.
 _EMPTY_LIST, _MISSING_LIST = "[data-empty]:visible", "div.aside[role=status]:not(:has(button)):visible"
+# `case/Case.vue` loads its lesser parts only once it has been open for this long.
+_CASE_DELAY_MS = 400
 # A page lists its parts as tabs, or as rows of one line.
 _PARTS = "main :is(nav.page-tabs > button, button.one-line):not([aria-current]):visible"
 _ROWS = "main li:not([data-kind]) > button.item-row:not(.one-line, [aria-current]):visible"
@@ -85,14 +92,15 @@ class Crawler:
             window = _Window(device, login)
             for name in window.pages():
                 faults = window.take_faults()
-                if name == "/" or name not in self._checked_by_axe:
+                if name in _HOMES or name not in self._checked_by_axe:
                     self._checked_by_axe.add(name)
                     try:
                         check_by_axe(window.page)
                     except AssertionError as violations:
                         faults.append(str(violations))
                 if self._shots:
-                    file = "-".join(re.findall(r"\w+", f"{role} {name} {size['width']} {self._language}"))
+                    words = f"{role} {name.replace('#', '_')} {size['width']} {self._language}"
+                    file = "-".join(re.findall(r"\w+", words))
                     window.page.screenshot(path=self._shots / f"{file}.png", full_page=True)
                 yield Visit(role, name, faults)
 
@@ -122,6 +130,9 @@ class _Window:
             self.page.evaluate(_FOLLOW, address)
             for name in self._views(_kind_of(address)):
                 self._settle()
+                if self.page.locator(".case").count():
+                    self.page.wait_for_timeout(_CASE_DELAY_MS)
+                    self._settle()
                 yield name
                 for link in self.page.evaluate(_LINKS):
                     if _kind_of(link) not in known and not _ELSEWHERE.match(link):
@@ -136,6 +147,8 @@ class _Window:
     def _views(self, name: str) -> Iterator[str]:
         """Show a page as it opens, then with each kind of row chosen, then each of its other parts."""
         yield name
+        if name.startswith("/desk/") and "#" in name:
+            return
         for kind in self.page.evaluate(_TODO_KINDS):
             self.page.locator(f"li[data-kind={kind}] > button").first.dispatch_event("click")
             yield f"{name}#{kind}"
@@ -183,6 +196,8 @@ def _kind_of(address: str) -> str:
     if path == "/people" and fragment:
         kinds = (kind for kind, pattern in _REGISTER_PAGES.items() if re.fullmatch(pattern, fragment))
         return f"{path}#{next(kinds, _ID.sub(':id', fragment))}"
+    if path.startswith("/desk/") and _UUID.search(fragment):
+        return f"{path}#{_UUID.sub(':id', fragment)}"
     return _ID.sub(":id", path)
 
 
