@@ -143,12 +143,6 @@ h1 {
 .election :deep(.next > h2) {
   font-size: var(--size-xl);
 }
-@media (min-width: 60rem) {
-  .part,
-  .election :deep(.next) {
-    padding: var(--gap-6);
-  }
-}
 @media (min-width: 75rem) {
   .election {
     grid-template-columns: minmax(0, 1fr) var(--rail);

@@ -17,6 +17,7 @@ defineProps<{ href: string; title: string; note: string; state: string; waits?: 
 a {
   display: grid;
   padding: var(--gap-3) var(--gap-4);
+  border: 1px solid var(--card-edge);
   border-radius: var(--rounder);
   background: var(--paper);
   color: inherit;

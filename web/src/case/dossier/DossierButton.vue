@@ -31,7 +31,7 @@ const download = () =>
 
 <template>
   <template v-if="canDownload">
-    <button type="button" class="button plain unprinted" :disabled="downloading.busy" @click="download">
+    <button type="button" class="button unprinted" :disabled="downloading.busy" @click="download">
       {{ downloading.busy ? t.making : t.download }}
     </button>
     <label class="tick unprinted">

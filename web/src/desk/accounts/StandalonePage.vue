@@ -21,7 +21,7 @@ defineProps<{ title: string }>()
 <style scoped>
 main {
   display: grid;
-  min-height: 100vh;
+  min-height: calc(100vh - var(--above));
   padding: var(--gap-6) var(--gap-4);
   place-items: center;
 }

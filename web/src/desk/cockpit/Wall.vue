@@ -124,10 +124,11 @@ h1 {
     grid-template-columns: minmax(0, 1fr);
   }
   .grids {
-    line-height: 1.5;
+    line-height: 1.4;
   }
   .grids > .soft {
     margin-top: 0.75rem;
+    line-height: 1.3;
   }
   .map {
     --most-high: 36rem;

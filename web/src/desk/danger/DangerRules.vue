@@ -150,7 +150,7 @@ async function loadVersion() {
         <strong role="status">{{ trialResult }}</strong>
       </div>
 
-      <AppForm :form="form" :action="save" class="editor">
+      <AppForm :form="form" :action="save">
         <fieldset class="stack" :disabled="!canSave">
           <template v-if="rule">
             <TextField id="name" v-model="rule.name" :label="t.name" />
@@ -223,16 +223,5 @@ async function loadVersion() {
 .trial {
   gap: var(--gap-1);
   background: var(--ground);
-}
-.editor :deep(.form-buttons),
-.editor :deep(.form-error) {
-  position: sticky;
-  /* Below the padding of the page, which scrolls. */
-  bottom: calc(-1 * var(--pad));
-  padding-block: var(--gap-2);
-  background: var(--paper);
-}
-.editor :deep(.form-error) {
-  bottom: calc(var(--touch) + var(--gap-4) - var(--pad));
 }
 </style>

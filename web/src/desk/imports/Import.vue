@@ -180,6 +180,9 @@ defineExpose({ refreshPreview })
   padding: 0;
   border: 0;
 }
+.options > :nth-child(3) {
+  grid-column: 1 / -1;
+}
 .way {
   display: grid;
   gap: var(--gap-3);

@@ -5,6 +5,7 @@ import { navigate } from '../../router/router'
 import { formatDateTime } from '../../time/format'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
+import ActionBar from '../../ui/layout/ActionBar.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import MetaLine from '../../ui/MetaLine.vue'
 import Tag from '../../ui/Tag.vue'
@@ -34,11 +35,13 @@ useKeys([{ keys: ['enter'], name: () => kind.value.action, handler: () => naviga
     </template>
     <template #meta><MetaLine :parts="facts" /></template>
     <p>{{ kind.what }}</p>
-    <p>
-      <a class="button main" :href="pageOf(todo)">
-        {{ kind.action }}
-        <KeyCap of="enter" />
-      </a>
-    </p>
+    <template #bar>
+      <ActionBar :label="kind.name">
+        <a class="button main" :href="pageOf(todo)">
+          {{ kind.action }}
+          <KeyCap of="enter" />
+        </a>
+      </ActionBar>
+    </template>
   </PageLayout>
 </template>

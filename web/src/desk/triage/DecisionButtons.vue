@@ -17,7 +17,7 @@ const { queue, decisions } = useTriage()
       v-for="(suggestion, index) in choices.suggestions"
       :key="suggestion.category"
       type="button"
-      class="button"
+      class="button suggestion"
       :class="{ main: choices.isConfident && !index }"
       :title="t.suggestedHow"
       @click="choices.classify(suggestion.category)"
@@ -60,7 +60,10 @@ const { queue, decisions } = useTriage()
   color: var(--river-deep);
   font-weight: 600;
 }
-.likely .button {
+.likely {
+  align-items: flex-end;
+}
+.suggestion {
   min-height: 3.25rem;
   line-height: 1.4;
   text-align: left;

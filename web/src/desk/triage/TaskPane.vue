@@ -52,11 +52,11 @@ watch(
   <div class="task" @submit.capture="noteSending">
     <CasePane :id="todo.case_id!" ref="pane" v-model:step="step" :without="steps" @done="noteSending">
       <template #top="{ view }">
-        <p v-if="todo.kind === 'question'" class="question">
+        <p v-if="todo.kind !== 'question'" class="what">{{ inboxWords.kinds[todo.kind].what }}</p>
+        <p v-else-if="view.question" class="question">
           <strong>{{ t.question }}</strong>
           {{ view.question }}
         </p>
-        <p v-else class="what">{{ inboxWords.kinds[todo.kind].what }}</p>
       </template>
       <template #actions="{ view }">
         <button

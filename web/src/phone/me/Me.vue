@@ -88,6 +88,7 @@ ul {
   gap: 1px;
   margin: var(--gap-4) 0;
   overflow: hidden;
+  border: 1px solid var(--card-edge);
   border-radius: var(--rounder);
   background: var(--line);
 }

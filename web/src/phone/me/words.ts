@@ -3,7 +3,7 @@ import { bilingual } from '../../words/words'
 const zh = {
   elderModeHow: '字更大，步骤更少，可以朗读',
   language: '语言 Language',
-  storage: '手机存储',
+  storage: '本机存储',
   storageSafe: '系统不会自动清理',
   storageAtRisk: '空间不足时可能被清理，没发出的内容请尽早发送',
   noOfflineStart: '这个浏览器没有网络时打不开本页；已存下的内容不会丢。',
@@ -23,7 +23,7 @@ const zh = {
 const en: typeof zh = {
   elderModeHow: 'Larger text, fewer steps, read aloud',
   language: '语言 Language',
-  storage: 'Storage on this phone',
+  storage: 'Storage on this device',
   storageSafe: 'Never cleared automatically',
   storageAtRisk: 'May be cleared when space runs out, so send what is waiting soon',
   noOfflineStart: 'This browser cannot open this page offline. What is saved stays safe.',

@@ -188,6 +188,7 @@ ul {
   display: grid;
   gap: 1px;
   overflow: hidden;
+  border: 1px solid var(--card-edge);
   border-radius: var(--rounder);
   background: var(--line);
 }

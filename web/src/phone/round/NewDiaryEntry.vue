@@ -243,7 +243,7 @@ usePageClass('has-sticky-buttons')
         <p v-if="values.everyDays && isConfidential" class="soft">{{ t.whyIsOpen }}</p>
       </FormField>
       <p v-if="isConfidential && !promiseId" class="soft">{{ t.reportedInConfidence }}</p>
-      <div class="last">
+      <div class="form-buttons last">
         <button class="button main">{{ t.save }}</button>
         <button v-if="!promiseId" id="report" type="button" class="button" @click="form.submit(saveAndReport)">
           {{ t.saveAndReport }}
@@ -308,11 +308,14 @@ section {
   order: 1;
   bottom: calc(3.75rem + env(safe-area-inset-bottom));
   display: grid;
-  gap: var(--gap-2);
+  align-items: stretch;
   margin: 0 calc(-1 * var(--gap-4));
   padding: var(--gap-3) var(--gap-4);
   background: linear-gradient(transparent, var(--ground) 0.75rem);
   grid-auto-columns: 1fr;
   grid-auto-flow: column;
+}
+:root[data-room='desk'] .last {
+  display: flex;
 }
 </style>

@@ -12,6 +12,7 @@ import { navigate } from '../../../router/router'
 import { hasRole } from '../../../session/session'
 import { formatDateTime } from '../../../time/format'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
+import ActionBar from '../../../ui/layout/ActionBar.vue'
 import PageLayout from '../../../ui/layout/PageLayout.vue'
 import PageSection from '../../../ui/layout/PageSection.vue'
 import Listing from '../../../ui/Listing.vue'
@@ -34,6 +35,7 @@ const openForm = ref<'' | 'split' | 'topic'>('')
 const selectedCaseIds = ref<string[]>([])
 const visibleCount = ref(PAGE_SIZE)
 const canDecide = hasRole('dispatcher') || hasRole('inspector')
+const canRaise = hasRole('committee')
 
 const status = computed(() => problem.value?.summary.status)
 const reportTimes = computed(() => problem.value?.cases.map(report => report.reported_at) ?? [])
@@ -70,7 +72,7 @@ const rejoin = () =>
 
 <template>
   <Listing :query="problemQuery" :empty="false" empty-text="">
-    <PageLayout v-if="problem" :heading="problemTitle(problem.summary)" wide-rail>
+    <PageLayout v-if="problem" :heading="problemTitle(problem.summary)" :wide-rail="openForm === 'topic'">
       <template #above>
         <span class="soft">{{ formatCounts(problem.summary) }}</span>
       </template>
@@ -144,36 +146,37 @@ const rejoin = () =>
               {{ formatDateTime(problem.effect.since) }} · {{ t.effect(problem.effect.before, problem.effect.after) }}
             </p>
           </template>
-          <ErrorMessage :error="sending.error" />
           <RaiseTopic v-if="openForm === 'topic'" :problem="problem.summary" @done="onChanged" />
-          <template v-else-if="openForm === 'split'">
-            <p>{{ t.splitHow }}</p>
-            <button
-              type="button"
-              class="button main"
-              :disabled="!selectedCaseIds.length || selectedCaseIds.length === problem.cases.length"
-              @click="split"
-            >
-              {{ t.splitOff(selectedCaseIds.length) }}
-            </button>
-          </template>
-          <template v-else-if="canDecide">
+          <p v-else-if="openForm === 'split'">{{ t.splitHow }}</p>
+          <p v-else class="soft">{{ canRaise ? t.how : t.whoRaises }}</p>
+        </div>
+      </template>
+      <template v-if="canDecide || canRaise" #bar>
+        <ActionBar :label="t.title">
+          <button
+            v-if="openForm === 'split'"
+            type="button"
+            class="button main"
+            :disabled="!selectedCaseIds.length || selectedCaseIds.length === problem.cases.length"
+            @click="split"
+          >
+            {{ t.splitOff(selectedCaseIds.length) }}
+          </button>
+          <template v-else-if="canDecide && !openForm">
             <a v-if="status === 'referred'" class="button" href="/desk/conference">{{ t.toConference }}</a>
             <button v-else type="button" class="button" :class="{ main: !status }" @click="decide('referred')">
               {{ t.refer }}
             </button>
-            <button v-if="status" type="button" class="button plain" @click="decide('withdrawn')">
-              {{ t.withdraw }}
-            </button>
-            <button v-else type="button" class="button plain" @click="decide('dismissed')">{{ t.dismiss }}</button>
-            <button v-if="problem.cases.length > 1" type="button" class="button plain" @click="openForm = 'split'">
+            <button v-if="status" type="button" class="button" @click="decide('withdrawn')">{{ t.withdraw }}</button>
+            <button v-else type="button" class="button" @click="decide('dismissed')">{{ t.dismiss }}</button>
+            <button v-if="problem.cases.length > 1" type="button" class="button" @click="openForm = 'split'">
               {{ t.split }}
             </button>
-            <button v-if="problem.split_from" type="button" class="button plain" @click="rejoin">{{ t.rejoin }}</button>
+            <button v-if="problem.split_from" type="button" class="button" @click="rejoin">{{ t.rejoin }}</button>
           </template>
-          <button v-if="openForm" type="button" class="button plain" @click="openForm = ''">{{ t.cancel }}</button>
+          <button v-if="openForm" type="button" class="button" @click="openForm = ''">{{ t.cancel }}</button>
           <button
-            v-else-if="hasRole('committee')"
+            v-else-if="canRaise"
             type="button"
             class="button"
             :class="{ main: !status && !canDecide }"
@@ -181,8 +184,8 @@ const rejoin = () =>
           >
             {{ t.raise }}
           </button>
-          <p v-else class="soft">{{ t.whoRaises }}</p>
-        </div>
+          <ErrorMessage :error="sending.error" />
+        </ActionBar>
       </template>
     </PageLayout>
   </Listing>
