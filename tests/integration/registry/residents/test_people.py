@@ -132,9 +132,9 @@ def test_what_is_revealed_is_put_on_record_with_its_reason(estate: Database) -> 
 )
 def test_only_an_inspector_reads_the_looks_that_tie_a_person_to_a_case(estate: Database, reason: str) -> None:
     person_id = flower(estate)
-    reveal(estate, CLERK, person_id, "phone")
+    log = "INSERT INTO reveal (person_id, revealed_to, fields, reason) VALUES (:id, :by, '{phone}', :reason)"
     with estate.engine.begin() as connection:
-        connection.execute(sa.text("UPDATE reveal SET reason = :reason"), {"reason": reason})
+        connection.execute(sa.text(log), {"id": person_id, "by": CLERK.subject, "reason": reason})
     inspector = Principal(subject=str(uuid4()), roles=frozenset({Role.INSPECTOR}))
     counts = [
         len(queries.list_reveals(estate, each, ListReveals(person_id=person_id)).items)
