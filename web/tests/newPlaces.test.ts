@@ -12,7 +12,9 @@ const grid = { code: 'g', tier: 'grid', parent: 'c02', name_zh: '第一网格' }
 const building = { code: 'b', tier: 'building', parent: 'g', name_zh: '东风家园1号楼' }
 const homes = { items: [{ code: 'b-h101', name_zh: '东风家园1号楼101' }] }
 const entries = {
-  items: [{ entitlement_id: 'e', addresses: [{ zh: '东风家园1号楼101' }], electors: [], organisations: [] }],
+  items: [
+    { entitlement_id: 'e', addresses: [{ zh: '东风家园1号楼101' }], places: [], electors: [], organisations: [] },
+  ],
 }
 
 /** Show the finder of a device that stored its places just before a building was added. */

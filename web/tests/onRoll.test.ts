@@ -8,7 +8,7 @@ const election = { subject: 'election', election_id: 'e', community: 'c02', roll
 
 test('an owner is shown with the names of flats that were not looked for too', async () => {
   const addresses = [{ zh: '1号楼101' }, { zh: '2号楼101' }]
-  fakeServer(() => json({ items: [{ entitlement_id: 'e', addresses, electors: [], organisations: [] }] }))
+  fakeServer(() => json({ items: [{ entitlement_id: 'e', addresses, places: [], electors: [], organisations: [] }] }))
   const vote = { subject: 'question', roll: { roll_id: 'r' } } as Vote
   expect((await loadBuildingRoll(vote, 's1'))[0]!.name).toBe('1号楼101、2号楼101')
 })

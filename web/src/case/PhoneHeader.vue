@@ -37,14 +37,14 @@ const unsentEntries = computed(() =>
   <header>
     <Loop v-if="view && !(view.incident_id && view.master_id)" :step="view.step || 6" :late="isLate" :size="56" />
     <div>
-      <h1>{{ isUnconfirmedDanger ? words.dangerReported : state }}</h1>
+      <h1>{{ isUnconfirmedDanger ? t.dangerReported : state }}</h1>
       <p v-if="due" class="soft" :class="{ late: isLate }">
         {{ isLate ? words.late : t.stepDue(formatDateTime(due)) }}
       </p>
     </div>
   </header>
   <p v-for="entry in unsentEntries" :key="entry.key" class="pending" role="status">
-    {{ words.entryKinds[entry.kind] }} · {{ words.isKept }}
+    {{ words.entryKinds[entry.kind] }} · {{ t.isKept }}
   </p>
 </template>
 

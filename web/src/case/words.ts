@@ -1,6 +1,8 @@
 import { bilingual } from '../words/words'
 
 const zh = {
+  isKept: '已记下，有网时自动发送。',
+  dangerReported: '险情已报给区指导中心',
   // How long it may take
   provisionalShort: '暂定，等放假安排公布',
   provisional: '期限暂定：这段时间的放假、调休安排还没有录入',
@@ -362,6 +364,8 @@ const zh = {
 }
 
 const en: typeof zh = {
+  isKept: 'Saved. It is sent once you are online.',
+  dangerReported: 'The guidance centre has been alerted',
   provisionalShort: 'Provisional until the holidays are published',
   provisional: 'Provisional: the holidays and make-up working days of this period have not been entered yet',
   asDecided: 'The date that was decided.',

@@ -72,8 +72,6 @@ export const en: typeof zh = {
   anonymous: 'Anonymous',
   anonymousHow:
     'The case does not say who reported it, and is confidential. Leave out your name and home, also as the place. If you have just sent another report, staff may guess: use another day. You cannot follow, add to or withdraw it, and nobody calls you.',
-  markConfidential: 'Mark as confidential',
-  liftConfidentiality: 'Lift confidentiality',
   nearby: 'Reported near by already',
   join: 'Me too',
   joinedDraft: 'You joined another report, so what is below was not sent. Report it if it adds something.',
@@ -107,7 +105,6 @@ export const en: typeof zh = {
   dangerHeard: 'A life may be in danger. Call for help now; do not wait for our answer:',
   dangerOpen: 'The danger that you reported earlier is still an open case. If anybody is at risk, call now:',
   dangerUnsent: 'This has not arrived yet. If somebody is in danger, call:',
-  dangerReported: 'The guidance centre has been alerted',
   dangerFirst: 'Call for help first:',
   where: 'Exact place',
   map: 'Map',
@@ -217,9 +214,7 @@ export const en: typeof zh = {
   scores: ['Very bad', 'Bad', 'Fair', 'Good', 'Very good'],
   reopen: 'Reopen',
   withdraw: 'Withdraw',
-  reallyWithdraw: 'Nobody will work on it any more. Withdraw it?',
   addEvidence: 'Add photos or a video',
-  isKept: 'Saved. It is sent once you are online.',
 
   today: 'Today',
   checks: 'Checks',

@@ -73,7 +73,6 @@ export const zh = {
   dangerHeard: '您说的情况可能有生命危险，请马上打电话求助，不要等待答复：',
   dangerOpen: '您此前上报的险情还没有结案。如果仍有危险，请马上打电话：',
   dangerUnsent: '还没有送达。如果有人有危险，请直接打电话：',
-  dangerReported: '险情已报给区指导中心',
   dangerFirst: '请先拨打急救或报警电话：',
   where: '具体位置',
   map: '地图',
@@ -135,8 +134,6 @@ export const zh = {
   anonymous: '匿名',
   anonymousHow:
     '案件不记是谁上报的，并且保密。请不要写自己的姓名和住址，地点也别选自己家。刚上报过别的事，最好改天再报，免得被猜到。您收不到进展，不能补充或撤回，也不会有人回访。',
-  markConfidential: '设为保密',
-  liftConfidentiality: '取消保密',
   nearby: '附近已经有人上报',
   join: '我也遇到',
   joinedDraft: '您已点了“我也遇到”，下面写的没有发出。有不同的情况，可以再上报。',
@@ -221,9 +218,7 @@ export const zh = {
   scores: ['很不满意', '不满意', '一般', '满意', '很满意'],
   reopen: '重新办理',
   withdraw: '撤回',
-  reallyWithdraw: '撤回后不再办理。确定撤回吗？',
   addEvidence: '补充照片或录像',
-  isKept: '已记下，有网时自动发送。',
 
   // The grid worker's day: its own words are in phone/round
   today: '今天',

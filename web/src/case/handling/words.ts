@@ -2,6 +2,7 @@ import { formatFullDate } from '../../time/format'
 import { bilingual } from '../../words/words'
 
 const zh = {
+  reallyWithdraw: '撤回后不再办理。确定撤回吗？',
   show: '查看上报人电话',
   name: (name: string): string => `称呼：${name}`,
   call: (phone: string): string => `拨打 ${phone}`,
@@ -48,6 +49,7 @@ const zh = {
 }
 
 const en: typeof zh = {
+  reallyWithdraw: 'Nobody will work on it any more. Withdraw it?',
   show: 'Show the reporter’s number',
   name: name => `Ask for: ${name}`,
   call: phone => `Call ${phone}`,

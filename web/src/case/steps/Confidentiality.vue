@@ -5,7 +5,6 @@ import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { caseTitle } from '../../district/caseTitle'
 import { entries, enqueue } from '../../outbox/outbox'
-import { words } from '../../words/words'
 import { t } from './words'
 
 /** 保密: buttons that set or lift a report's confidentiality. Works offline. */
@@ -38,7 +37,7 @@ function confirmAndSend(step: 'confidentiality' | 'confidentiality/lifting', que
       class="button plain"
       @click="confirmAndSend('confidentiality', t.reallyMark)"
     >
-      {{ words.markConfidential }}
+      {{ t.markConfidential }}
     </button>
     <button
       v-if="allows(props.case, 'lift_confidentiality')"
@@ -46,7 +45,7 @@ function confirmAndSend(step: 'confidentiality' | 'confidentiality/lifting', que
       class="button plain"
       @click="confirmAndSend('confidentiality/lifting', t.reallyLift)"
     >
-      {{ words.liftConfidentiality }}
+      {{ t.liftConfidentiality }}
     </button>
   </template>
 </template>

@@ -74,7 +74,7 @@ const sign = () =>
   })
 
 async function withdraw() {
-  if (!confirm(props.view!.danger ? t.reallyWithdrawDanger : words.reallyWithdraw)) return
+  if (!confirm(props.view!.danger ? t.reallyWithdrawDanger : t.reallyWithdraw)) return
   await enqueue({
     kind: 'withdraw',
     path: url('/cases/{case_id}/withdrawal', props.view!),

@@ -1,6 +1,8 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
+  liftConfidentiality: '取消保密',
+  markConfidential: '设为保密',
   checkAsk: '现场处理好了吗？',
   passes: '处理好了',
   fails: '没有处理好',
@@ -17,6 +19,8 @@ const zh = {
 }
 
 const en: typeof zh = {
+  liftConfidentiality: 'Lift confidentiality',
+  markConfidential: 'Mark as confidential',
   checkAsk: 'Has it been done properly?',
   passes: 'Yes, done',
   fails: 'No, not done',
