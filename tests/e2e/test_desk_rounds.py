@@ -134,7 +134,7 @@ def check_in_both_sizes(desk: Page) -> None:
     desk.evaluate("hash => (location.hash = hash)", opened)
     resize(desk, LARGE)
     if opened:
-        desk.locator("article h2").first.wait_for()
+        desk.locator("main :is(article, .report) h2").first.wait_for()
     check(desk)
 
 

@@ -40,4 +40,4 @@ def test_a_dispatcher_learns_that_it_stopped_switches_it_on_and_corrects_by_one_
         page.keyboard.press("j")
         expect(page.get_by_role("button", name="更正类别或部门")).to_be_visible()
         page.keyboard.press("c")
-        expect(page.get_by_role("dialog").get_by_label("原因")).to_have_value("自动派单有误，现予以更正。")
+        expect(page.get_by_role("article").get_by_label("原因")).to_have_value("自动派单有误，现予以更正。")

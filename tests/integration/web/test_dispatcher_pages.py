@@ -3,6 +3,7 @@
 import json
 from collections.abc import Iterator
 from pathlib import Path
+from uuid import UUID
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
@@ -114,7 +115,10 @@ def test_dangers_that_were_answered_together_keep_the_names_of_their_places(page
     expect(group.get_by_text("河边网格")).to_have_count(2)
 
 
-def test_the_next_danger_on_a_phone_comes_into_sight_and_a_double_tap_does_not_answer_it(page: Page) -> None:
+@pytest.mark.parametrize("is_report_open", [False, True])
+def test_the_next_danger_on_a_phone_comes_into_sight_and_a_double_tap_does_not_answer_it(
+    page: Page, *, is_report_open: bool
+) -> None:
     second = DANGER | {"case_id": AN_ID.replace(AN_ID[:8], "0" * 8), "text": "有人困在电梯里", "words": ""}
     waiting = [CASE | {"case_id": each["case_id"], "excerpt": each["text"]} for each in (DANGER, second)]
     page.route("**/api/v1/desks/dangers", lambda route: route.fulfill(json={"items": [DANGER, second]}))
@@ -123,7 +127,9 @@ def test_the_next_danger_on_a_phone_comes_into_sight_and_a_double_tap_does_not_a
     page.set_viewport_size({"width": 360, "height": 640})
     page.goto("/desk#triage")
     expect(page.locator("[data-waiting]")).to_have_count(2)
-    expect(page.get_by_role("button", name="查看上报人电话")).to_be_visible()
+    if is_report_open:
+        page.locator(f"[data-waiting='{DANGER['case_id']}']").get_by_role("button").click()
+    expect(page.locator("[data-danger]").get_by_role("button", name="查看上报人电话")).to_be_visible()
     expect(page.locator("[data-danger] .main")).to_be_enabled()
     del waiting[0]
     could_answer_at_once = page.locator("[data-danger] .main").evaluate(
@@ -135,8 +141,8 @@ def test_the_next_danger_on_a_phone_comes_into_sight_and_a_double_tap_does_not_a
             button.click()
         })"""
     )
-    expect(page.locator("[data-waiting] [aria-current=true]")).to_have_count(1)
     expect(page.locator("[data-waiting]")).to_have_count(1)
+    expect(page.locator("[data-waiting] [aria-current=true]")).to_have_count(int(is_report_open))
     expect(page.locator("[data-danger] .main")).to_be_enabled()
     expect(page.locator("[data-danger] .text")).to_be_in_viewport(ratio=1)
     assert not could_answer_at_once
@@ -144,7 +150,8 @@ def test_the_next_danger_on_a_phone_comes_into_sight_and_a_double_tap_does_not_a
 
 def test_the_sidebar_and_the_list_count_the_same_reports(page: Page) -> None:
     suggestions = [{"category": "0101", "share": 0.9}]
-    first = {"items": [CASE | {"excerpt": "路灯不亮", "suggestions": suggestions}], "next_cursor": "more"}
+    report = CASE | {"excerpt": "路灯不亮", "suggestions": suggestions}
+    first = {"items": [report | {"case_id": str(UUID(int=n))} for n in range(100)], "next_cursor": "more"}
     todos = NO_TODOS | {"counts": [{"kind": "triage", "waiting": 130, "late": 0}]}
     page.route("**/api/v1/desks/todos?*", lambda route: route.fulfill(json=todos))
     page.route("**/api/v1/desks/triage?*", lambda route: route.fulfill(json=first))
