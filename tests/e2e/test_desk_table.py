@@ -32,10 +32,10 @@ def test_a_case_is_found_by_its_words_from_any_desk_by_keyboard(
 def test_conditions_are_saved_under_a_name_without_the_words(district: District, sit_down: SitDown) -> None:
     name = f"路灯 {uuid4().hex[:6]}"
     page = sit_down("dispatcher", "/desk/search")
-    page.get_by_role("combobox", name="搜索").fill("张秀英")
-    page.get_by_role("option", name="张秀英").last.click()
+    page.get_by_role("combobox", name="搜索").fill("半夜不亮")
+    page.get_by_role("option", name="含“半夜不亮”").click()
     page.wait_for_url("**/desk/cases")
-    words = page.get_by_role("button", name="含“张秀英”")
+    words = page.get_by_role("button", name="含“半夜不亮”")
     pick(page.get_by_label("类别"), "0202")
     page.get_by_text("管理视图").click()
     page.get_by_role("button", name="保存视图").click()

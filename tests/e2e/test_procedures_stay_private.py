@@ -153,7 +153,9 @@ def test_a_danger_to_a_person_is_in_no_nearby_list_no_publication_and_no_inciden
 def test_the_pages_of_a_home_list_no_private_matter_even_to_a_clerk_who_may_open_it(scene):
     search, centre = Search(scene, Role.CLERK), scene.readers[Role.INSPECTOR].person
     search.words = {case_id: (case_id,) for case_id in scene.ids["case_id"]}
-    pages = [each for each in reading_routes() if each.rule in {f"{API}/history", f"{API}/homes/details"}]
+    pages = [
+        each for each in reading_routes() if each.rule in {f"{API}/homes/history", f"{API}/homes/details"}
+    ]
     found = [case_id for case_id, routes in search.run(pages).items() if routes - {CHANGES}]
     listed = [centre.get(f"/cases/{case_id}").json() for case_id in found]
     assert {each["restriction"]["procedure"] for each in listed} == {Procedure.REPAIR, Procedure.APPLICATION}

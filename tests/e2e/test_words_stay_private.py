@@ -114,7 +114,7 @@ def test_a_resident_finds_the_application_and_the_dispute_taken_for_her(scene: S
 
 
 def test_the_pages_of_a_home_show_its_notes_and_public_reports_but_no_dispute(scene: Scene) -> None:
-    pages = [each for each in reading_routes() if each.rule.endswith(("/v1/history", "/homes/details"))]
+    pages = [each for each in reading_routes() if each.rule.endswith(("/homes/history", "/homes/details"))]
     assert Search(scene, "worker").run(pages).keys() == {DIARY, ERRAND}
     assert Search(scene, "clerk").run(pages).keys() == {DIARY, ERRAND, REPORT}
     assert Search(scene, "committee").run(pages) == {}
