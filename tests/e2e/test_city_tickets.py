@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from bench.generated.tickets import make_history, make_tickets, make_workbook
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk, search
+from tests.e2e.desk import check, open_desk, open_tab, search
 from tests.e2e.district import CLERK, a_word
 from tests.e2e.walking import PHONE, Trail
 
@@ -52,7 +52,7 @@ def return_to_city(desk: Page, case_id: str) -> None:
     desk.get_by_text("这张工单已由热线处理").wait_for()
     desk.get_by_role("button", name="查看来电人电话").click()
     desk.get_by_text("对方没有留电话").wait_for()
-    desk.get_by_role("link", name="12345工单").click()
+    open_tab(desk, "受理", "12345工单")
 
 
 def downloaded(desk: Page, button: str, name: str) -> list[tuple[Any, ...]]:
@@ -206,7 +206,7 @@ def test_the_window_shows_an_earlier_question_and_leads_to_the_hotline_and_the_d
         assert district.person("clerk-c02").post("/questions", answered).ok
         search(desk, word)
         desk.get_by_role("group", name="答复过的咨询").get_by_role("option").click()
-        desk.get_by_text("答复：八点").wait_for()
+        desk.get_by_text("答复：八点", exact=True).wait_for()
 
 
 def test_the_hotline_rings_a_caller_while_a_question_is_open(district: District, browser: Browser) -> None:

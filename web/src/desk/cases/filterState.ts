@@ -23,7 +23,7 @@ watch(
   () => wordsByEntry.clear(),
 )
 
-function saveInHistory(page: string, filters: TableFilters): void {
+function saveInHistory(page: string, filters: PartialFilters): void {
   const { q, without_private } = filters
   const wordsKey = q && `${Date.now()}-${wordsByEntry.size}`
   if (wordsKey) wordsByEntry.set(wordsKey, { q, ...(without_private && { without_private }) })
@@ -35,11 +35,11 @@ const readFromHistory = (): TableFilters => ({
   ...wordsByEntry.get(history.state?.wordsKey),
 })
 
-/** Open the table with all cases that contain some words. */
-export function showCasesWith(words: Words): void {
+/** Open the table with these filters. A link cannot, since its address leaves the search words out. */
+export function showCasesWith(filters: PartialFilters): void {
   history.pushState(null, '', CASE_TABLE_PATH)
-  saveInHistory(CASE_TABLE_PATH, words)
-  navigate(CASE_TABLE_PATH, 'replaceState', history.state)
+  saveInHistory(CASE_TABLE_PATH, filters)
+  navigate(urlWithFilters(CASE_TABLE_PATH, filters), 'replaceState', history.state)
 }
 
 /** The page's filters, kept in sync with the URL fragment. */

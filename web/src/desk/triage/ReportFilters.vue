@@ -2,11 +2,10 @@
 import { ListFilter } from '@lucide/vue'
 import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { readNames } from '../../district/names'
-import { navigate } from '../../router/router'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
-import { caseTableUrl } from '../cases/address'
 import CaseSearch from '../cases/CaseSearch.vue'
+import { showCasesWith } from '../cases/filterState'
 import { t as inboxWords } from '../inbox/words'
 import { useTriage } from './state'
 import { t } from './words'
@@ -29,7 +28,7 @@ async function startFiltering() {
 useKeys(
   [
     { keys: ['q'], name: () => t.filter, handler: () => void startFiltering() },
-    { keys: ['t'], name: () => t.inTable, handler: () => queue.isFiltered && navigate(caseTableUrl(filters.value)) },
+    { keys: ['t'], name: () => t.inTable, handler: () => queue.isFiltered && showCasesWith(filters.value) },
   ],
   /* isFallback */ true,
 )
@@ -62,10 +61,10 @@ useKeys(
         {{ inboxWords.tickAll }}
         <KeyCap of="*" />
       </button>
-      <a class="button plain" :href="caseTableUrl(filters)">
+      <button type="button" class="button plain" @click="showCasesWith(filters)">
         {{ t.inTable }}
         <KeyCap of="t" />
-      </a>
+      </button>
       <button type="button" class="button plain" @click="filters = {}">{{ t.showAll }}</button>
     </div>
   </div>
