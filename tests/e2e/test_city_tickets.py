@@ -111,7 +111,7 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         at_window = trail.case(trail.report(CLERK, **trail.caller(CLERK), category=None))
         search(desk, at_window["number"])
         desk.keyboard.press("Enter")
-        desk.get_by_text("这里只显示进展").wait_for()
+        desk.get_by_role("paragraph").filter(has_text="这里只显示进展").wait_for()
     assert [(row[1], row[8]) for row in back] == [(row[1], made[row[1]]["number"]) for row in rows[1:]]
     assert (back[0][9], back[0][11], back[1][9]) == (
         "待回访",

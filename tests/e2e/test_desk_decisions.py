@@ -49,7 +49,7 @@ def test_the_dispatcher_enters_an_answer_given_by_phone_and_reads_it_beside_the_
     made = district.person("resident").post("/cases", a_report(category=None, text=f"路灯不亮 {mark}"))
     case_id = made.json()["case_id"]
     assert dispatcher.post(f"/cases/{case_id}/question", {"question": "是哪一盏？"}).ok
-    triage = sit_down("dispatcher", "/desk")
+    triage = sit_down("dispatcher", "/desk#questions")
     triage.get_by_role("button", name=mark).click()
     pane = triage.locator(".task")
     expect(pane.get_by_text("是哪一盏？").first).to_be_visible()
