@@ -1,0 +1,1 @@
+var e=(e,t)=>e===`COM`?t??``:e;export{e as t};

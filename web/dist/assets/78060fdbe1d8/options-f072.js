@@ -1,0 +1,1 @@
+var e=e=>Object.keys(e).map(t=>({value:t,name:e[t]}));export{e as t};

@@ -1,0 +1,1 @@
+function e(e,t){var n;let{redaction:r,restriction:i}=e;return t===`name_accused`?{...e,given:{accused_role:(i==null?void 0:i.accused_role)??``,accused_department:(i==null?void 0:i.accused_department)??``}}:r&&t===`redact`?{...e,given:{text:r.text,with_place:!!r.place,with_files:!!((n=r.files)!=null&&n.length)}}:e}export{e as t};

@@ -1,2 +1,0 @@
-import{Cr as e,No as t,as as n,bo as r,mo as i,po as a,ts as o,uo as s,yr as c}from"./common-5302.js";var l=/\b(?:\d{17}[\dx]|(?:86)?1[3-9]\d(?:[ -]?\d{4}){2}|0\d{2,3}[ -]?\d{7,8})\b/gi,u=e=>[...new Set(e.normalize(`NFKC`).match(l))],d={key:0,role:`status`},f=e(r({__name:`NumberWarning`,props:{texts:{}},setup(e){let r=e,l=s(()=>u(r.texts.join(`
-`)));return(e,r)=>l.value.length?(t(),i(`p`,d,n(o(c).hasNumber(l.value)),1)):a(``,!0)}}),[[`__scopeId`,`data-v-6529220c`]]);export{f as t};

@@ -1,1 +1,0 @@
-import{No as e,Qi as t,Zi as n,bo as r,mo as i}from"./common-5302.js";import{t as a}from"./desks-a000.js";var o=r({__name:`RedirectToTable`,setup(r){return n(a(t.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(t,n)=>(e(),i(`div`))}});export{o as default};

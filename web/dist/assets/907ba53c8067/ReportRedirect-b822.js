@@ -1,1 +1,0 @@
-import{No as e,Zi as t,bo as n,mo as r}from"./common-5302.js";var i=n({__name:`ReportRedirect`,setup(n){return t(`/cockpit/review`,`replaceState`),(t,n)=>(e(),r(`div`))}});export{i as default};

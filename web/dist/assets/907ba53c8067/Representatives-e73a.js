@@ -1,1 +1,0 @@
-import{No as e,as as t,bo as n,do as r,mo as i,ts as a,vo as o}from"./common-5302.js";import{t as s}from"./words-1c32.js";import{t as c}from"./RepresentativeList-7c50.js";var l={class:`stack`},u={class:`soft`},d=n({__name:`Representatives`,setup(n){return(n,d)=>(e(),i(`article`,l,[r(`h2`,null,t(a(s).register),1),r(`p`,u,t(a(s).registerHow),1),o(c)]))}});export{d as default};

@@ -1,1 +1,0 @@
-import{No as e,as as t,bo as n,do as r,mo as i,ts as a}from"./common-5302.js";import{t as o}from"./words-fd75.js";var s={role:`status`},c=n({__name:`SignInCode`,props:{code:{}},setup(n){return(c,l)=>(e(),i(`p`,s,[r(`strong`,null,t(n.code?a(o).code(n.code):a(o).noCodes),1)]))}});export{c as default};

@@ -1,1 +1,0 @@
-import{Cr as e,Fo as t,No as n,as as r,bo as i,mo as a,so as o}from"./common-5302.js";var s=e(i({__name:`Signatures`,props:{lines:{}},setup(e){return(i,s)=>(n(),a(`ul`,null,[(n(!0),a(o,null,t(e.lines,(e,t)=>(n(),a(`li`,{key:t},r(e),1))),128))]))}}),[[`__scopeId`,`data-v-16827c92`]]);export{s as t};

@@ -1,1 +1,0 @@
-import{n as e}from"./rolldown-runtime-96b8.js";import{No as t,as as n,bo as r,mo as i,ts as a}from"./common-5302.js";import{t as o}from"./words-fca1.js";var s={class:`card`},c=r({__name:`UnconfirmedPhone`,props:{inVote:{type:Boolean}},setup(e){return(r,c)=>(t(),i(`p`,s,n(e.inVote?a(o).paperOnly:a(o).unconfirmed),1))}}),l=e({default:()=>u}),u=c;export{l as n,u as t};

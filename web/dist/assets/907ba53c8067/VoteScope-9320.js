@@ -1,1 +1,0 @@
-import{No as e,as as t,bo as n,mo as r,po as i,ts as a,za as o}from"./common-5302.js";import{t as s}from"./words-fb8a.js";var c={key:0},l=n({__name:`VoteScope`,props:{vote:{}},setup(n){return(l,u)=>{var d;return(d=n.vote.concerned)!=null&&d.length?(e(),r(`p`,c,t(a(s).concerned(n.vote.concerned.map(a(o)))),1)):i(``,!0)}}});export{l as t};

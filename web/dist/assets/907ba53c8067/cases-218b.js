@@ -1,1 +1,0 @@
-import{n as e}from"./deadlines-8e9c.js";import{E as t}from"./controls-ca0f.js";import{Ba as n,D as r,Pr as i}from"./common-5302.js";function a(a,o=()=>``){return((a==null?void 0:a.items)??[]).map(s=>({key:s.case_id,title:t(s.excerpt,s),note:[n(a==null?void 0:a.names,s.grid),i(Date.parse(s.reported_at))].join(` · `),due:e(s.due_at),certainty:r(s),status:o(s)}))}export{a as t};

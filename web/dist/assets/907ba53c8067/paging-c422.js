@@ -1,1 +1,0 @@
-import{Wo as e,uo as t}from"./common-5302.js";var n=e=>({error:t(()=>{var t;return((t=e.find(e=>e.error.value))==null?void 0:t.error.value)??null}),async refresh(){await Promise.all(e.map(e=>e.refresh()))},hasMore:()=>e.some(e=>e.hasMore()),more:()=>e.filter(e=>e.hasMore()).forEach(e=>e.more())});function r(t,n){e(()=>{n()&&t.hasMore()&&t.more()})}export{r as n,n as t};

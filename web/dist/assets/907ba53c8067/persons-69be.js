@@ -1,1 +1,0 @@
-import{$o as e,Ii as t,Li as n}from"./common-5302.js";function r(r){let i=e({items:null,async load(){let{items:e,submitter:a}=await n.post(t(`/cases/{case_id}/persons`,{case_id:r}));Object.assign(i,{items:e,submitter:a})},nameOf:e=>{var t;return((t=i.items)==null||(t=t.find(t=>t.person_id===e))==null?void 0:t.name)??``}});return i}export{r as t};

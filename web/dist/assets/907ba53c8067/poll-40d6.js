@@ -1,1 +1,0 @@
-import{Aa as e,Na as t,Ta as n,ja as r}from"./common-5302.js";async function i(i,a,o){let{isRunning:s,signal:c,everyMs:l=400}=o;for(;!(c!=null&&c.aborted)&&s(i);){await n(l);try{r.value||(i=await a(i))}catch(n){if(e(n)||t.value)throw n}}return i}export{i as t};
