@@ -102,8 +102,8 @@ function onDone(name: string, receipt: unknown) {
   display: none;
 }
 .form-area {
-  /* The case's heading and its stages stay in sight. */
-  max-height: max(50vh, 100vh - 19rem);
+  /* The case's heading stays in sight. */
+  max-height: max(50vh, 100vh - 14rem);
   overflow: auto;
   padding: var(--gap-4) var(--pad) 0;
   border-top: 1px solid var(--line);
