@@ -1,5 +1,6 @@
 """What a dispatcher decides about several reports at once, and what the system refuses."""
 
+import re
 from uuid import uuid4
 
 import pytest
@@ -57,6 +58,7 @@ def test_the_dispatcher_enters_an_answer_given_by_phone_and_reads_it_beside_the_
     pane.get_by_role("button", name="代录答复").click()
     pane.locator("textarea").fill("东门第二盏")
     pane.locator("form button.main").click()
+    triage.get_by_role("button", name=re.compile(r"^分类 \d")).click()
     choose(triage, case_id)
     expect(open_report(triage, case_id).get_by_text("东门第二盏").first).to_be_visible()
     assert dispatcher.post(f"/cases/{case_id}/classification", {"category": "0202"}).ok
@@ -104,13 +106,14 @@ def test_what_the_system_refuses_comes_back_to_the_top_with_its_reason(
     choose(triage, case_id)
     triage.keyboard.press("Enter")
     triage.get_by_role("combobox").fill("0202")
-    triage.context.set_offline(offline=True)
+    # Only the API is cut off: a script of the next report that failed to load would reload the page.
+    triage.route("**/api/**", lambda route: route.abort())
     triage.keyboard.press("Enter")
     # Before the decision is sent, the reporter adds a photo that the dispatcher has not seen.
     reporter = district.person(f"worker-{GRIDS[1]}")
     added = reporter.post(f"/cases/{case_id}/evidence", {"evidence": [reporter.photo()]})
     assert added.ok, added.text
-    triage.context.set_offline(offline=False)
+    triage.unroute("**/api/**")
     group = triage.locator("[data-group]", has=triage.locator(f"[data-waiting='{case_id}']"))
     first = group.locator("[data-waiting]").first
     # The decision is sent once it can no longer be undone.
