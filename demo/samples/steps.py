@@ -121,12 +121,13 @@ class TurnTaker:
         body = self._build_point() | {
             "grid": case.grid,
             "building": case.building,
-            "address": None if case.household else case.location.address,
             "text": case.text,
             "occurred_at": (self._turn.at - timedelta(minutes=len(case.text))).isoformat(),
         }
         if case.household:
             body["household"] = case.household
+        else:
+            body["address"] = case.location.address
         if step in {"report", "spot"}:
             body["category"] = case.matter.code
         if step == "spot":
