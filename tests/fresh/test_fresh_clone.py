@@ -203,7 +203,11 @@ def test_a_newcomer_finds_finished_elections_and_the_committee_can_still_work(
 
 def test_a_newcomer_finds_a_finished_and_a_running_canvass(started: tuple[Path, float, str]) -> None:
     canvasses = _signed_in(started[0], "clerk-c02")("/canvasses")["items"]
-    assert sorted((each["is_ended"], each["total"]) for each in canvasses) == [(False, 40), (True, 50)]
+    assert sorted((each["is_ended"], each["total"]) for each in canvasses) == [
+        (False, 40),
+        (True, 1),
+        (True, 50),
+    ]
 
 
 def test_a_newcomer_finds_something_to_decide(started: tuple[Path, float, str]) -> None:
