@@ -6,12 +6,14 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator, Sequence
+from functools import partial
 from pathlib import Path
 
 import msgspec
 
 from ops.cell import REPOSITORY
 from ops.errors import OperatorError
+from ops.waiting import wait_until
 
 # Set for every process of a cell, so that they can be found after a crash.
 CELL_VARIABLE = "QIAOTOU_CELL"
@@ -20,6 +22,8 @@ REFUSED = 3
 # The hash of a server's configuration files: with it, supervisor knows that a program has changed.
 CONFIGURATION_VARIABLE = "QIAOTOU_CONFIGURATION"
 _ZOMBIE = "Z"
+_MEMORY_FIELD, _CODE_FIELD = 20, 23  # `vsize` and `startcode`, counted from the state
+_EXEC_S = 5
 _KEPT = ("PATH", "HOME", "LANG", "LC_ALL", "TZ", "TMPDIR", "SSL_CERT_FILE")
 
 
@@ -132,17 +136,23 @@ def find_processes(folder: Path) -> dict[int, int]:
 def _read_environments() -> Iterator[tuple[Path, bytes]]:
     """Yield the /proc folder and the environment of each process, as far as they are readable.
 
-    An environment is empty for a moment after `exec`, so empty environments are read a second time.
+    An environment is empty during `exec`, so an empty one is read again once the program is loaded.
     """
-    empty = []
     for entry in Path("/proc").iterdir():
         if entry.name.isdigit():
-            if environment := _read_environment(entry):
-                yield entry, environment
-            else:
-                empty.append(entry)
-    time.sleep(0.005)
-    yield from ((entry, _read_environment(entry)) for entry in empty)
+            if not (environment := _read_environment(entry)):
+                wait_until(partial(_is_loaded, entry), seconds=_EXEC_S, pause_s=0.005)
+                environment = _read_environment(entry)
+            yield entry, environment
+
+
+def _is_loaded(entry: Path) -> bool:
+    """Return False while a process is in `exec`: it then has memory, but no code yet (see proc_pid_stat)."""
+    try:
+        fields = _read_stat(entry)
+    except OSError:
+        return True
+    return fields[_MEMORY_FIELD] == "0" or fields[_CODE_FIELD] != "0"
 
 
 def _read_environment(entry: Path) -> bytes:
@@ -162,8 +172,13 @@ def is_alive(pid: int) -> bool:
 
 def _read_state_and_parent(entry: Path) -> tuple[str, int]:
     """Return the state of a process and its parent's pid."""
-    status = (entry / "stat").read_text().rpartition(")")[2].split()
-    return status[0], int(status[1])
+    fields = _read_stat(entry)
+    return fields[0], int(fields[1])
+
+
+def _read_stat(entry: Path) -> list[str]:
+    """Return the fields of a process's `stat` that follow its name."""
+    return (entry / "stat").read_bytes().rpartition(b")")[2].decode().split()
 
 
 def end_processes(folder: Path, *, within_s: float = 20) -> list[int]:

@@ -69,20 +69,16 @@ def test_the_processes_of_a_cell_are_told_from_all_others(tmp_path: Path) -> Non
         other.stop()
 
 
-def test_a_process_that_has_only_just_begun_is_found(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    just_begun = RunningProgram(a_program(tmp_path, *SLEEP), tmp_path / "log")
-    environ = Path(f"/proc/{just_begun.process.pid}/environ")
-    read_bytes, reads = Path.read_bytes, []
-
-    def empty_at_first(file: Path) -> bytes:
-        reads.append(file)
-        return b"" if reads.count(environ) == 1 and file == environ else read_bytes(file)
-
-    monkeypatch.setattr(Path, "read_bytes", empty_at_first)
-    try:
-        assert list(find_processes(tmp_path)) == [just_begun.process.pid]
-    finally:
-        just_begun.stop()
+def test_a_process_that_is_in_exec_is_found(tmp_path: Path) -> None:
+    """`exec` frees the old program's memory first, so it is slow for a process that has much."""
+    code = "import os, sys; held = b'x' * (500 << 20); print(flush=True); os.execvp('sleep', sys.argv[1:])"
+    told = get_base_environment() | {CELL_VARIABLE: str(tmp_path)}
+    with subprocess.Popen([sys.executable, "-c", code, *SLEEP], env=told, stdout=subprocess.PIPE) as process:
+        try:
+            process.stdout.readline()
+            assert list(find_processes(tmp_path)) == [process.pid]
+        finally:
+            process.kill()
 
 
 def test_what_a_crash_left_is_ended_and_nothing_else(tmp_path: Path) -> None:
