@@ -18,6 +18,7 @@ from chassis.bus.circuit_breaker import CircuitBreaker
 from chassis.bus.connection import HEARTBEAT_S, LINK_ERRORS
 from chassis.bus.inbound import Inbound
 from chassis.bus.link import TRANSIENT, Link
+from chassis.bus.nodes import split_node_urls
 from chassis.context import Context
 from chassis.refusal import Field
 from contracts import naming
@@ -31,6 +32,8 @@ _READ_S = 1.0
 DEFAULT_TIMEOUT_S = 5.0
 # The timeout of the circuit breaker's trial call, whose caller may already have waited for a thread.
 TRIAL_S = 2.5
+# A retired connection stays open this long, for late replies and for threads that had just taken it.
+_RETIRED_S = 5.0
 # A service's own measure misses the time in its queue, which is all that a stalled service adds.
 _WAIT_SECONDS = Summary("qiaotou_rpc_wait_seconds", "From a call to its reply or time-out", ["service"])
 
@@ -105,6 +108,7 @@ class _Session:
         self.calls: dict[str, _Call] = {}
         self._breaker = breaker
         self.alive = True
+        self.retired_at: float | None = None
         self.link.channel.events["basic_return"].add(self._on_return)
         try:
             self.link.consume(_REPLY_TO, self._on_reply, no_ack=True)
@@ -120,11 +124,19 @@ class _Session:
         for call in list(calls.values()):
             call.settle(error=error)
 
+    def retire(self) -> None:
+        """Leave new calls to another connection, and close this one when its own have ended."""
+        self.retired_at = self.retired_at or time.monotonic()
+
+    def _is_needed(self) -> bool:
+        is_spent = self.retired_at is not None and time.monotonic() - self.retired_at > _RETIRED_S
+        return self.alive and (bool(self.calls) or not is_spent)
+
     def _read_replies(self) -> None:
         """Read replies and send heartbeats until the connection ends, and then fail the pending calls."""
         heartbeat_at = time.monotonic()
         try:
-            while self.alive:
+            while self._is_needed():
                 self.link.drain(_READ_S)
                 if time.monotonic() - heartbeat_at > HEARTBEAT_S / 2.5:
                     self.link.send_heartbeat()
@@ -171,8 +183,9 @@ class _ConnectionAttempt:
         threading.Thread(target=self._run, args=(uri, breaker), name="rpc-connect", daemon=True).start()
 
     def needs_retry(self) -> bool:
-        """Return whether the connection failed, was lost, or belongs to the parent of a fork."""
-        lost = self._ended.is_set() and (self.session is None or not self.session.alive)
+        """Return whether the connection failed, was lost or retired, or belongs to the parent of a fork."""
+        ended, session = self._ended.is_set(), self.session
+        lost = ended and (session is None or not session.alive or session.retired_at is not None)
         return lost or self.pid != os.getpid()
 
     def wait(self, seconds: float) -> _Session:
@@ -195,6 +208,7 @@ class RpcClient:
 
     def __init__(self, amqp_uri: str) -> None:
         self._uri = amqp_uri
+        self._is_cluster = len(split_node_urls(amqp_uri)) > 1
         self._attempt_lock = threading.Lock()
         self._breaker = CircuitBreaker()
         self._attempt: _ConnectionAttempt | None = None
@@ -242,10 +256,23 @@ class RpcClient:
         try:
             reply = self._send(key, body, context, min(timeout_s, TRIAL_S) if permit.is_trial else timeout_s)
             answered = True
-            return reply
+        except NoAnswer:
+            if permit.is_trial:
+                self._leave_stale_connection()
+            raise
         finally:
             self._breaker.end(service, permit, answered=answered)
             _WAIT_SECONDS.labels(service).observe(time.monotonic() - started)
+        return reply
+
+    def _leave_stale_connection(self) -> None:
+        """In a cluster, use a new connection from now on.
+
+        A channel that was opened while a node went silent can keep sending requests to that node, although
+        their queue has a new leader. Requests are not confirmed, so missing replies are the only sign.
+        """
+        if self._is_cluster and self._attempt is not None and self._attempt.session is not None:
+            self._attempt.session.retire()
 
     def _send(self, key: str, body: bytes, context: Context, timeout_s: float) -> bytes:
         """Publish a request and wait for the body of the reply."""

@@ -17,6 +17,7 @@ from chassis.principal import Principal
 from chassis.refusal import Conflict
 from chassis.rpc_client import NoAnswer, RemoteRefusal, RpcClient, ServiceUnavailable
 from contracts.rpc import Command, Query
+from ops.waiting import wait_until
 from tests.unit.chassis.fake_links import AnsweringLink
 
 Answer = Callable[[AnsweringLink, dict[str, Any]], None]
@@ -237,6 +238,29 @@ def test_a_connection_lost_under_a_call_is_said_at_once_and_the_next_call_has_an
     there.answer = replying(OK)
     assert there.client.query(GetThing(), context=ASKED) == Thing(3)
     assert len(there.links) == 2
+
+
+@pytest.mark.parametrize(("uri", "links"), [("amqp://one;amqp://two", 2), ("amqp://one", 1)])
+def test_in_a_cluster_an_unanswered_trial_leads_to_a_new_connection(
+    house: Any, monkeypatch: pytest.MonkeyPatch, uri: str, links: int
+) -> None:
+    monkeypatch.setattr(module, "_RETIRED_S", 0.0)
+    there = house(silent)
+    there.client = RpcClient(uri)
+    assert there.client.connected()
+    with ThreadPoolExecutor(1) as pool:
+        patient = pool.submit(there.client.query, GetThing(), context=ASKED, timeout_s=60)
+        assert wait_until(lambda: bool(there.links[0].published), seconds=30, pause_s=0.01)
+        for _ in ("opens the circuit", "the trial"):
+            with pytest.raises(NoAnswer):
+                there.client.query(GetThing(), context=ASKED, timeout_s=0.2)
+        there.answer = replying(OK)
+        assert there.client.query(GetThing(), context=ASKED) == Thing(3)
+        # The old connection still serves the call that waits on it, and is closed afterwards.
+        there.links[0].reply(there.links[0].published[0], OK)
+        assert patient.result() == Thing(3)
+    assert len(there.links) == links
+    assert all(each.dropped.wait(30) for each in there.links[:-1])
 
 
 def test_a_request_that_cannot_be_written_was_not_carried_out(house: Any) -> None:
