@@ -4,17 +4,19 @@ from typing import Generic, TypeVar
 
 from gateway.turns import Turns
 
-# How many pages are told at once, and how many in each second after that. A desk reads from every service.
-AT_ONCE, PAGES_PER_S, DESKS_PER_S = 50, 15, 4
+# How many pages are told at once, and how many in each second after that.
+AT_ONCE, PAGES_PER_S = 50, 15
+# A desk asks every service for its to-dos, so fifty at once would hold up reports for two seconds.
+DESKS_AT_ONCE, DESKS_PER_S = 8, 4
 Page = TypeVar("Page")
 
 
 class Pacer(Generic[Page]):
     """Holds the events of pages until it is their turn. A page gets all of its events in one turn."""
 
-    def __init__(self, *, per_s: float, now: float) -> None:
+    def __init__(self, *, at_once: int, per_s: float, now: float) -> None:
         self._waiting: dict[Page, list[bytes]] = {}
-        self._turns = Turns(at_once=AT_ONCE, per_s=per_s, now=now)
+        self._turns = Turns(at_once=at_once, per_s=per_s, now=now)
 
     def __len__(self) -> int:
         """The number of pages that wait."""

@@ -22,7 +22,7 @@ import msgspec
 from chassis.principal import Principal
 from gateway.live.changes import AccountChange, AnyChange, Change, NewMessage, News, concerns, encode_change
 from gateway.live.open_streams import MAX_STREAMS, OpenStreams, Stream
-from gateway.live.pacing import AT_ONCE, DESKS_PER_S, PAGES_PER_S, Pacer
+from gateway.live.pacing import AT_ONCE, DESKS_AT_ONCE, DESKS_PER_S, PAGES_PER_S, Pacer
 from gateway.live.recent import RecentChanges
 
 # Between these times a page has to connect again, which checks its session.
@@ -77,8 +77,8 @@ class Streams:
         self._selector = selectors.DefaultSelector()
         self._open = OpenStreams(capacity)
         self._recent = RecentChanges()
-        self._phones: Pacer[Stream] = Pacer(per_s=PAGES_PER_S, now=monotonic())
-        self._desks: Pacer[Stream] = Pacer(per_s=DESKS_PER_S, now=monotonic())
+        self._phones: Pacer[Stream] = Pacer(at_once=AT_ONCE, per_s=PAGES_PER_S, now=monotonic())
+        self._desks: Pacer[Stream] = Pacer(at_once=DESKS_AT_ONCE, per_s=DESKS_PER_S, now=monotonic())
         # A heap of the times at which each stream gets its next heartbeat, or ends.
         self._due: list[tuple[float, int, Stream]] = []
         self._numbers = itertools.count()

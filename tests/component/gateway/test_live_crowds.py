@@ -12,7 +12,7 @@ import pytest
 
 from gateway.live.changes import Change, Decision, NewMessage
 from gateway.live.open_streams import MAX_STREAMS, count_possible_streams
-from gateway.live.pacing import AT_ONCE, DESKS_PER_S, PAGES_PER_S
+from gateway.live.pacing import AT_ONCE, DESKS_AT_ONCE, DESKS_PER_S, PAGES_PER_S
 from gateway.live.streams import LIFETIME_S, SHORTEST_LIFETIME_S, StreamHandoff
 from tests.component.gateway.pages import REFUSAL, Pages, read_arrived, somebody
 
@@ -81,10 +81,10 @@ def test_residents_hear_news_for_all_in_turns_and_staff_at_once(pages: Pages, ne
 
 
 def test_clerks_desks_hear_of_a_case_in_turns_but_dispatchers_at_once(pages: Pages) -> None:
-    clerks = [pages.connect(somebody("clerk", community="c01")) for _ in range(AT_ONCE + 2 * DESKS_PER_S)]
+    clerks = [pages.connect(somebody("clerk", community="c01")) for _ in range(CROWD)]
     dispatchers = [pages.connect(DISPATCHER) for _ in range(CROWD)]
     pages.tell(a_change())
-    assert (count_told(clerks), count_told(dispatchers)) == (AT_ONCE, CROWD)
+    assert (count_told(clerks), count_told(dispatchers)) == (DESKS_AT_ONCE, CROWD)
     for _ in range(2):
         pages.wait(1)
         assert count_told(clerks) == DESKS_PER_S
