@@ -6,7 +6,7 @@ from uuid import UUID
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
-from sqlalchemy.dialects.postgresql import JSONPATH
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB, JSONPATH
 
 from chassis.data.sql import (
     Condition,
@@ -49,6 +49,14 @@ _MEMBERS = (
 )
 _APPOINTED_TO_ROLE = "$[*].roles[*] ? (@ == $wanted)"
 _APPOINTED_TO_PLACE = "$[*] ? (@.community == $wanted || @.grid == $wanted || @.department == $wanted)"
+_GRIDS = sa.cast(sa.bindparam("grids"), ARRAY(sa.Text))
+_OF_GRIDS = _ACCOUNTS.where(
+    _account.closed_at.is_(None),
+    (_account.grid == sa.any_(_GRIDS))
+    | sa.func.jsonb_path_query_array(
+        _account.appointments, sa.cast("$[*].grid", JSONPATH), type_=JSONB
+    ).has_any(_GRIDS),
+)
 
 
 class Member(msgspec.Struct, frozen=True, kw_only=True):
@@ -117,6 +125,12 @@ def list_active_account_ids(connection: Connection) -> Sequence[UUID]:
 def list_open_accounts(connection: Connection) -> Sequence[Account]:
     """Return all staff accounts that are not closed; a district has a few hundred."""
     found = connection.execute(_ACCOUNTS.where(_account.closed_at.is_(None))).mappings()
+    return [msgspec.convert(row, Account) for row in found]
+
+
+def list_accounts_of_grids(connection: Connection, grids: Sequence[str]) -> Sequence[Account]:
+    """Return the open accounts that have a post in one of these grids, even a past or future one."""
+    found = connection.execute(_OF_GRIDS, {"grids": list(grids)}).mappings()
     return [msgspec.convert(row, Account) for row in found]
 
 

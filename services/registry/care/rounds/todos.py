@@ -17,9 +17,8 @@ from contracts.limits import EXCERPT_CHARACTERS
 from contracts.registry.events import Tier
 from contracts.todos import Todo, TodoKind
 from contracts.vocabulary import Role
-from services.registry.accounts.account import Account
 from services.registry.accounts.staff import list_staffed_communities
-from services.registry.accounts.staff_reads import list_open_accounts
+from services.registry.accounts.staff_reads import list_accounts_of_grids, list_open_accounts
 from services.registry.care.rounds import repository, residents
 from services.registry.care.rounds.queries import load_reader
 from services.registry.care.rounds.repository import Commitments, commitments
@@ -76,9 +75,9 @@ def _log_access(database: Database, principal: Principal, ids: Sequence[str]) ->
 
 def _find_grids(connection: Connection, principal: Principal, now: datetime) -> Iterator[Todo]:
     """Yield the grids without a worker, and those whose visits are long overdue."""
-    today, staff = to_local_day(now), list_open_accounts(connection)
-    grids = _list_managed_grids(connection, principal, staff, today)
-    workers = group_present_workers(staff, today)
+    today = to_local_day(now)
+    grids = _list_managed_grids(connection, principal, today)
+    workers = group_present_workers(list_accounts_of_grids(connection, list(grids)), today)
     overdue = repository.count_overdue(connection, list(grids), before=today)
     for grid, community in grids.items():
         is_vacant, place = not workers.get(grid), {"community": community, "grid": grid}
@@ -92,15 +91,14 @@ def _find_grids(connection: Connection, principal: Principal, now: datetime) -> 
             yield build_todo(kind, grid, get_day_start(today), **place)
 
 
-def _list_managed_grids(
-    connection: Connection, principal: Principal, staff: Sequence[Account], today: date
-) -> dict[str, str | None]:
+def _list_managed_grids(connection: Connection, principal: Principal, today: date) -> dict[str, str | None]:
     """Return the grids for which the caller arranges cover, each with its community.
 
     The operator answers for communities without staff, once the district is past its setup.
     """
     own = principal.scope.get("community") if principal.has(*_KEEPERS) else None
-    stands_in = principal.has(Role.OPERATOR) and bool(list_staffed_communities(staff, today, Role.DISPATCHER))
+    staff = list_open_accounts(connection) if principal.has(Role.OPERATOR) else ()
+    stands_in = bool(list_staffed_communities(staff, today, Role.DISPATCHER))
     staffed = list_staffed_communities(staff, today, *_KEEPERS)
     found = list_places_on(connection, today, parent=None if stands_in else own, tier=Tier.GRID, ended=False)
     return {
