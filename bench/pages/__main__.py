@@ -45,6 +45,8 @@ GOAL_MS, SOFT_LIMIT = 500, 1024
 # One page in ten is a desk. The first pages' desks and the reporter share the office's address.
 _DESK_EVERY, _OFFICE, _FIRST_PHONE = 10, "127.0.0.2", ipaddress.IPv4Address("127.1.0.1")
 _RESIDENTS, _REPORT_EVERY_S, _SENDERS, _OWN_FILES = 500, 1.0, 32, 500
+# A new cell has yet to compile its statements and train its first model, unlike one with open pages.
+_WARM_UP_S = 15
 _ACCOUNTS = sa.text("SELECT person_id::text FROM person ORDER BY person_id LIMIT :most")
 
 
@@ -113,7 +115,7 @@ class Reporter:
 
 @click.command()
 @click.option("--pages", default=5000, type=click.IntRange(10), show_default=True, help="Then twice as many.")
-@click.option("--seconds", default=40, type=click.IntRange(5), show_default=True, help="Of each turn.")
+@click.option("--seconds", default=60, type=click.IntRange(5), show_default=True, help="Of each turn.")
 def main(pages: int, seconds: int) -> None:
     """Exit with 1 if a report fails, or if with the first pages one has no stream or reports are slow."""
     if raise_open_file_limit() < 2 * pages + _OWN_FILES:
@@ -157,10 +159,13 @@ def _measure(cell: Cell, display: Display, *, pages: int, seconds: int) -> list[
             everybody = _build_pages(
                 2 * pages, clerks, residents, reporter.all_grids, desks=pages // _DESK_EVERY
             )
-        turns = []
+        turns: list[Turn] = []
         for total in (pages, 2 * pages):
             with display.stage(f"{total:,} pages have asked for a stream"):
                 crowd.open(everybody[total - pages : total])
+            if not turns:
+                with display.stage("The new cell has warmed up"):
+                    _take_turn(crowd, reporter, pids, pages=total, seconds=min(seconds, _WARM_UP_S))
             with display.stage(f"Reports were sent for {seconds} s"):
                 turns.append(_take_turn(crowd, reporter, pids, pages=total, seconds=seconds))
         return turns
