@@ -59,8 +59,9 @@ def open_(
     if not api.startswith("https:") or LOOPBACK in api:
         display.warning(f"They also need the website over TLS: set {PUBLIC_URL} to its https:// address.")
     if listener.get_authorities(cell):
-        click.echo(
-            "A kit that was installed earlier may need an upgrade: docs/operator/department-access.md."
+        display.print(
+            "A department kit of 0.3.1 or earlier needs an upgrade: docs/operator/department-access.md.",
+            "部门用的 qiaotou-department 如果是 0.3.1 或更早的版本，请先升级。",
         )
 
 

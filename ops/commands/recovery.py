@@ -194,7 +194,7 @@ def _show_trial_steps(folder: Path, display: Display) -> None:
         "It holds personal data that later erasures do not reach. When you have looked, delete it:",
         "副本里有居民信息，看完请删除：",
     )
-    display.command(f"./qiaotou down{this_cell} && rm -r {shlex.join(folders)}")
+    display.command(f"./qiaotou down{this_cell} && rm -rf {shlex.join(folders)}")
 
 
 def _restore(cell: Cell, out: Path, keys_file: Path, display: Display, *, replace: bool, yes: bool) -> None:

@@ -100,7 +100,8 @@ class Display:
         """Print the state of every component."""
         table = Table(title="Qiaotou 桥头", title_justify="left", header_style="bold")
         for column in (" ", "component", "state", "address", "pid", "since"):
-            table.add_column(column, no_wrap=column != "state", overflow="fold")
+            # A narrow terminal gets more lines, but keeps every state and a whole address.
+            table.add_column(column, no_wrap=column in {" ", "address", "pid"}, overflow="fold")
         for each in components:
             table.add_row(
                 _STATE_SIGNS.get(each.state, "[red]○[/red]"),

@@ -1,4 +1,4 @@
-"""The SVG of the output: Chinese characters have their width, and no font is loaded."""
+"""The commands' output, in a narrow terminal and as an SVG."""
 
 import io
 import re
@@ -6,6 +6,7 @@ import re
 import pytest
 
 from ops.runtime.display import Display
+from ops.runtime.status import Component
 
 ONE_CELL = 12.2
 
@@ -43,3 +44,12 @@ def test_a_long_command_in_an_error_stays_on_one_line_to_be_copied(capsys):
     command = "micromamba create" + " package" * 40
     Display().error(f"Run\n  {command}")
     assert command in capsys.readouterr().out
+
+
+def test_a_terminal_of_80_columns_shows_each_state_and_address() -> None:
+    display, address = Display(), "http://127.0.0.1:26450"
+    display.console.file, display.console.width = io.StringIO(), 80
+    registry = Component(name="registry", state="stopped", address=address, pid=4194304, since=1.8e9)
+    display.print_components([registry])
+    shown = display.console.file.getvalue()
+    assert [each for each in ("registry", "stopped", address, "16:00:00") if each not in shown] == []
