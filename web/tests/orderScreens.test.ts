@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { type Component } from 'vue'
 import type { CaseView, OrderView, TimelineEntry } from '../src/api/types'
 import { stageEntries, caseDeadline } from '../src/case/course'
+import StageProgress from '../src/case/desk/StageProgress.vue'
 import OrderParts from '../src/case/OrderParts.vue'
 import CrewNotes from '../src/case/steering/CrewNotes.vue'
 import { latestSupervisor } from '../src/case/steering/supervision'
@@ -48,6 +49,15 @@ test.each(['in_progress', 'answered', 'checked', 'closed'])(
     expect(stageEntries(entries, 3).slice(0, 3)).toEqual([entries[0], entries[1], entries[4]])
   },
 )
+
+test('a case that a department has signed is shown as being handled, not as awaiting feedback', () => {
+  const at = '2026-03-02T01:00:00Z'
+  const entries = ['reported', 'classified', 'in_progress'].map((state, position) => ({ state, position, at }))
+  const page = document.createElement('div')
+  const view = { state: 'in_progress', step: 3 }
+  mount(page, StageProgress, { view, entries, late: false, awaitsUser: true, actorName: () => '' })
+  expect(page.querySelector('.awaited')?.textContent).toMatch(/^处置.*等您处理/)
+})
 
 test('the crew reads a note with its author', () => {
   expect(textOf(CrewNotes, { order: { order_id: 'first' } })).toMatch(/带梯子.*王芳/)

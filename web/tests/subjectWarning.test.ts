@@ -27,3 +27,10 @@ test('the first form does not rule out a hearing that the words suggest', async 
   await says(WARNING)
   expect(page.textContent).not.toContain('不需要举行听证会')
 })
+
+test('an election or a recall has one procedure, so the first form does not ask for one', async () => {
+  const { page, says } = show(NewMatter, {}, answers)
+  await says('怎样议')
+  Object.assign(page.querySelector('select')!, { value: 'election' }).dispatchEvent(new Event('change'))
+  await vi.waitFor(() => expect(page.textContent).not.toContain('怎样议'))
+})

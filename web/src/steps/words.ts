@@ -457,7 +457,7 @@ const en: typeof zh = {
     finish_count: 'Finish the count',
     publish_result: 'Publish the result',
     recount: 'Count again',
-    certify: 'Confirm the result',
+    certify: 'Certify the result',
     add_work: 'Add work',
     void: 'Declare void',
     take_back: 'Take the last step back',

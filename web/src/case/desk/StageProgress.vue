@@ -44,8 +44,8 @@ const latestEvent = computed(() => {
 const awaited = computed(() => {
   const { step, state } = props.view
   if (awaitsHandingOver.value) return HANDING_OVER
-  // A procedure's third stage is the work itself, and the next begins with its result.
-  if (own.value && step === HANDING_OVER) return step - 1
+  // The third stage is the work itself, and the next begins with its result.
+  if (step === HANDING_OVER) return step - 1
   return step && !['merged', 'refused', 'cancelled'].includes(state) ? step : -1
 })
 function toneOf(index: number) {
@@ -71,8 +71,8 @@ function toneOf(index: number) {
           {{ own?.deeds[latestEvent.step] ?? t.deeds[latestEvent.step] }}
         </span>
       </template>
-      <template v-else-if="view.step && index + 1 >= view.step">
-        <b v-if="index === awaited && awaitsUser" class="unprinted">{{ deskWords.awaitsYou }}</b>
+      <b v-if="index === awaited && awaitsUser" class="unprinted">{{ deskWords.awaitsYou }}</b>
+      <template v-if="!entry && view.step && index + 1 >= view.step">
         <span v-if="index === HANDING_OVER && awaitsHandingOver">{{ stateName(view) }}</span>
         <span v-else-if="index === 1 && awaitsDangerDecision(view)">{{ t.alarmLimit }}</span>
         <span v-else-if="index !== awaited || !awaitsUser">{{ (own?.ahead ?? t.ahead)[index] }}</span>

@@ -2,7 +2,7 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   title: '给居民发通知',
-  how: '停水、停电、封路：住在那里的人各收到一条，结束时再收到一条。',
+  how: '住在所选地点的人各收到一条，结束时再收到一条。',
   places: '哪些楼、网格或社区',
   text: '通知内容',
   textHow: '最要紧的写在前面：什么事，到什么时候，该怎么办。',
@@ -53,7 +53,7 @@ const zh = {
 
 const en: typeof zh = {
   title: 'New announcement',
-  how: 'No water, no power, a closed road: everybody who lives there gets one message, and one more when it is over.',
+  how: 'Everybody who lives in the chosen places gets one message, and one more when it is over.',
   places: 'Buildings, grids or communities',
   text: 'What to say',
   textHow: 'Begin with what matters most: what has happened, until when, and what to do.',

@@ -145,7 +145,7 @@ async function submit() {
         />
       </template>
       <ScopeField v-show="values.subject !== ELECTION" v-model="values.selection" @resolved="places = $event" />
-      <FormField v-slot="{ control }" :label="t.procedure" group>
+      <FormField v-if="values.subject !== ELECTION" v-slot="{ control }" :label="t.procedure" group>
         <label v-for="{ value, isDisabled, hint } in procedureOptions" :key="value" class="tick">
           <input v-model="procedure" type="radio" :name="control.id" :value="value" :disabled="isDisabled" required />
           <span>
