@@ -1,5 +1,8 @@
 """What every test may ask for."""
 
+import gc
+
+from chassis.garbage import tune_garbage_collector
 from tests.support.browsers import browser, playwright  # noqa: F401
 from tests.support.calendar import published_until_2026  # noqa: F401
 from tests.support.cells import running_cell  # noqa: F401
@@ -14,3 +17,9 @@ from tests.support.servers import (  # noqa: F401 - fixtures are found by their 
     server_cell,
     shared_database,
 )
+
+
+def pytest_collection_finish() -> None:
+    """Collect garbage as rarely as a service does. With Python's defaults it takes a sixth of the CPU."""
+    gc.collect()
+    tune_garbage_collector()

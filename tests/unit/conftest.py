@@ -1,7 +1,5 @@
-import gc
 import os
 
-import pytest
 from hypothesis import HealthCheck, settings
 
 from tests.support.examples import examples
@@ -15,9 +13,3 @@ settings.register_profile(
     suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture],
 )
 settings.load_profile("qiaotou")
-
-
-def pytest_collection_finish(session: pytest.Session) -> None:
-    """Thousands of tests and their modules stay to the end: the garbage collector need not visit them."""
-    gc.collect()
-    gc.freeze()
