@@ -35,8 +35,8 @@ DANGERS = (
     "热水把路面冲塌了，有人掉进去了",
 )
 _GUESTS = (7, 32, 57, 122, 139)
-# Entered as separate matters, so that only a dispatcher can add them.
-_KEPT_APART = (20, 40)
+# Entered as separate matters, so that only a dispatcher can add them; late, so that no proposal has them.
+_KEPT_APART = (110, 128)
 _DANGER_AT = dict(zip(range(10, REPORTS, 19), DANGERS, strict=True))
 
 

@@ -119,7 +119,7 @@ class Scene:
     def __init__(self, district: District, streams: ExitStack) -> None:
         self.district, self._streams = district, streams
         self.clerk, self.operator = district.person(f"clerk-{COMMUNITY}"), district.person("operator")
-        self.today: str = self.clerk.get("/round").json()["today"]
+        self._first_day = self.today
         self.words: dict[str, tuple[str, ...]] = dict(WORDS)
         self.photos = dict(PHOTOS)
         self.files: dict[str, list[str]] = {}
@@ -130,6 +130,11 @@ class Scene:
         self._card = district.person(f"worker-{GRID}").get("/round/cards").json()["items"][-1]["code"]
         self.plant()
         clock.drain(district)
+
+    @property
+    def today(self) -> str:
+        """Asked anew each time, since planting may run across midnight."""
+        return str(self.clerk.get("/round").json()["today"])
 
     def plant(self) -> None:
         for name in ("reporter", "principal", "flatmate"):
@@ -176,10 +181,10 @@ class Scene:
             "category": [self.district.code_of(CATEGORY)],
             "department": ["CGJ"],
             "lead": ["CGJ"],
-            "since": [self.today],
-            "until": [str(date.fromisoformat(self.today) + timedelta(days=1))],
+            "since": [self._first_day],
+            "until": [str(date.fromisoformat(self._first_day) + timedelta(days=1))],
             "figure": ["completion"],
-            "year": [self.today[:4]],
+            "year": [self._first_day[:4]],
         }
 
     @property

@@ -133,7 +133,7 @@ def test_swapped_columns_and_two_phones_are_settled_in_the_preview(
     roster = [
         "网格,住址,姓名,出生日期,电话,是否独居",
         *(
-            f"1,对调里1-1-{101 + at // 2},{phone},{BORN},{name},{'是' if at in {2, 4} else ''}"
+            f"1,对调里1-1-{101 + at // 2},{phone},2014-05-17,{name},{'是' if at in {2, 4} else ''}"
             for at, (name, phone) in enumerate(zip(names, phones, strict=True))
         ),
     ]

@@ -121,7 +121,7 @@ def test_an_open_page_shows_the_answer_within_two_seconds_and_a_closed_one_leave
         began = time.monotonic()
         page.wait_for_function("() => document.body.innerText.includes('责任部门已处理')")
         took_s = time.monotonic() - began
-        with page.expect_response("**/read"):
+        with page.expect_response("**/read?thread=true"):
             page.get_by_text("责任部门已处理").click()
     unseen = answered(district)
     let_it_be(district, 10, 30)

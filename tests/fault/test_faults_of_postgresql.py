@@ -10,6 +10,7 @@ import threading
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
 from pathlib import Path
 from urllib.parse import urlsplit, urlunsplit
@@ -111,16 +112,15 @@ class Load:
         self.slowest_s = 0.0
 
     def run_during(self, fault: Callable[[], object]) -> None:
-        threads = [threading.Thread(target=self._send_commands, args=(thing,)) for thing in self._things]
-        threads.append(threading.Thread(target=self._publish_events))
-        for thread in threads:
-            thread.start()
-        try:
-            fault()
-        finally:
-            self._is_healed = True
-        for thread in threads:
-            thread.join()
+        with ThreadPoolExecutor(CLIENTS + 1) as pool:
+            senders = [pool.submit(self._send_commands, thing) for thing in self._things]
+            senders.append(pool.submit(self._publish_events))
+            try:
+                fault()
+            finally:
+                self._is_healed = True
+        for sender in senders:
+            sender.result()
 
     def check(self, running: Process) -> None:
         """Check that every command and event was applied once and in order, and that the process survived."""
@@ -134,8 +134,7 @@ class Load:
     def _send_commands(self, thing: UUID) -> None:
         while self._done[thing] < COMMANDS or not self._is_healed:
             command = Bump(command_id=uuid4(), id=thing)
-            while self._once(command) != "ok":
-                time.sleep(0.1)
+            eventually(lambda command=command: self._once(command) == "ok", within_s=120, every_s=0.1)
             self._done[thing] += 1
             time.sleep(0.05)
 
@@ -280,7 +279,14 @@ def test_a_full_disk_under_postgresql_loses_nothing_that_was_answered(
             over.set()
             filling.join()
             ballast.unlink()
-        server.start_again_if_it_ended()
+        # The server may still be on its way down, and each client may have one earlier answer to come.
+        enough = load.answers["ok"] + CLIENTS
+
+        def is_serving() -> bool:
+            server.start_again_if_it_ended()
+            return load.answers["ok"] > enough
+
+        eventually(is_serving)
 
     load.run_during(fault)
     assert load.answers["unavailable"]

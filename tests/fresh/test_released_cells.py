@@ -91,7 +91,8 @@ def close(district: District, case_id: str) -> None:
 def without_additions(path, answer, before):
     """An upgrade adds emergency categories, steps, a figure and a demo's property company, and no more."""
     if path.startswith("/figures?"):
-        answer = answer | {"groups": [each | {"figures": each["figures"][:-1]} for each in answer["groups"]]}
+        known = {each["figure"] for group in before["groups"] for each in group["figures"]}
+        answer = answer | {"groups": [without_new_figures(each, known) for each in answer["groups"]]}
     if path.startswith("/reference/categories"):
         added = NEW_CATEGORIES - {each["code"] for each in before["items"]}
         return answer | {"items": [each for each in answer["items"] if each["code"] not in added]}
@@ -106,6 +107,10 @@ def without_additions(path, answer, before):
     if path.startswith("/department/orders/") and answer["case"] is not None:
         return answer | {"case": without_new_steps(answer["case"], before["case"])}
     return answer
+
+
+def without_new_figures(group, known):
+    return group | {"figures": [each for each in group["figures"] if each["figure"] in known]}
 
 
 def without_new_limit(case, before):
