@@ -15,6 +15,8 @@ from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.district import PASSWORD, a_report, a_word, eventually, new_session
 
+pytestmark = pytest.mark.extended
+
 # No other test plays these departments.
 LEAD, CO_HANDLER = "YBJ", "TYJ"
 REPORTER = "resident"

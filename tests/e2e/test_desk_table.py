@@ -3,6 +3,7 @@
 from datetime import datetime, timedelta
 from uuid import uuid4
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import District, SitDown
@@ -13,6 +14,7 @@ from tests.e2e.sorting import open_report
 from tests.e2e.walking import Trail
 
 
+@pytest.mark.extended
 def test_a_case_is_found_by_its_words_from_any_desk_by_keyboard(
     district: District, sit_down: SitDown
 ) -> None:
@@ -29,6 +31,7 @@ def test_a_case_is_found_by_its_words_from_any_desk_by_keyboard(
     page.wait_for_url(f"**/cases/{case_id}")
 
 
+@pytest.mark.extended
 def test_conditions_are_saved_under_a_name_without_the_words(district: District, sit_down: SitDown) -> None:
     name = f"路灯 {uuid4().hex[:6]}"
     page = sit_down("dispatcher", "/desk/search")
@@ -61,6 +64,7 @@ def test_conditions_are_saved_under_a_name_without_the_words(district: District,
     page.get_by_role("button", name=name).wait_for(state="detached")
 
 
+@pytest.mark.extended
 def test_a_range_is_classified_at_once_and_exported_with_its_texts_as_they_were_written(
     district: District, sit_down: SitDown
 ) -> None:
@@ -107,6 +111,7 @@ def test_an_export_leaves_out_the_words_of_a_confidential_case(district: Distric
     trail.take("dispatcher", case, "refusal", {"reason": "not_public", "channel": "legal_aid"})
 
 
+@pytest.mark.extended
 def test_triage_sends_a_case_to_the_lead_department_that_was_chosen(
     district: District, sit_down: SitDown
 ) -> None:

@@ -8,6 +8,8 @@ from tests.integration.changes.probes.cases import PAPERS, list_told
 from tests.integration.changes.test_cases import APPROVAL, BUREAU, FAR_CLERK, die, refusal_of
 from tests.integration.changes.world import CLERK, DISPATCHER, FAR_GRID, NEXT_GRID, WORKER
 
+pytestmark = pytest.mark.extended
+
 
 @pytest.fixture
 def mother(cast):

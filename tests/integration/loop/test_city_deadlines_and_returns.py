@@ -15,6 +15,8 @@ from tests.integration.loop.test_todos import complete, dispatch, photos
 from tests.integration.loop.todo_lists import ARCHIVIST, CITY_OFFICER, HOTLINE, change, find, later, owners
 from tests.support.messages import rows
 
+pytestmark = pytest.mark.extended
+
 desk = test_stopped_writes.desk
 REASON = "市民称路灯仍然不亮"
 

@@ -18,6 +18,8 @@ from tests.integration.loop.todo_lists import CITY_OFFICER as LEAD
 from tests.integration.loop.todo_lists import HOTLINE, INSPECTOR, STAFF, change, find, later, owners
 from tests.support.messages import rows
 
+pytestmark = pytest.mark.extended
+
 desk = test_stopped_writes.desk
 ACTING = (DISPATCHER, LEAD)
 

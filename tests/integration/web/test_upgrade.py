@@ -10,7 +10,7 @@ from werkzeug.serving import make_server
 
 from gateway.web_client import DIST, WebClient
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 GONE = Response(status=404)
 
 

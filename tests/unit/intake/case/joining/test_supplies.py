@@ -90,7 +90,7 @@ def test_an_incidents_supply_follows_from_title_category_and_text(
     assert infer_supply(title, own, text) is supply
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_the_weights_are_those_that_the_examples_give() -> None:
     is_current = WEIGHTS.read_text(encoding="utf-8") == build_weights_table()
     assert is_current, "run python -m services.intake.case.joining.training"
