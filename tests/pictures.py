@@ -5,6 +5,7 @@ python -m tests.pictures http://127.0.0.1:8480 [NAME…]
 It changes no case. The first page's pictures are part of the web client, so build that afterwards.
 """
 
+import re
 from collections.abc import Callable
 from functools import cache
 from io import BytesIO
@@ -37,6 +38,10 @@ def writing(text: str) -> Callable[[Page], None]:
     return lambda page: page.locator("main textarea").first.fill(text)
 
 
+def choosing(pattern: str) -> Callable[[Page], None]:
+    return lambda page: page.locator("main").get_by_text(re.compile(pattern)).first.click()
+
+
 PICTURES = {
     "home": Picture("resident", "/", PHONE),
     "report": Picture("resident", "/report", PHONE, writing("楼门口的路灯两晚不亮，老人看不清台阶。")),
@@ -46,7 +51,7 @@ PICTURES = {
     ),
     "counter": Picture("clerk-c02", "/desk/window", DESK, writing("楼道的灯坏了，晚上上楼看不见。")),
     "decisions": Picture("committee-c02", "/desk/decisions", DESK),
-    "triage": Picture("dispatcher", "/desk#triage", DESK, lambda page: page.keyboard.press("j")),
+    "triage": Picture("dispatcher", "/desk#triage", DESK, choosing("装修垃圾")),
     "announcements": Picture(
         "dispatcher", "/desk/announcements", DESK, writing("明天9点至12点停水，请提前储水。")
     ),
@@ -54,7 +59,7 @@ PICTURES = {
     "cases": Picture("dispatcher", "/desk/cases", DESK),
     "orders": Picture("officer-cgj", "/desk", DESK),
     "cockpit": Picture("inspector", "/cockpit", DESK),
-    "review": Picture("inspector", "/cockpit/review", DESK),
+    "review": Picture("inspector", "/cockpit/review", DESK, choosing("上一周|Previous week")),
     "setup": Picture("operator", "/desk/setup", DESK),
     "operations": Picture("operator", "/desk/operations", DESK),
 }
