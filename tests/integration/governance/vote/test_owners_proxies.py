@@ -26,7 +26,7 @@ from tests.integration.governance.test_departures import change
 from tests.integration.governance.vote.test_bundles import KEY, the_bundle, verified
 from tests.support.electing import mandate, open_vote
 from tests.support.messages import sent_of
-from tests.support.released import verify
+from tests.support.released import release, verify
 from tests.support.voting import cast, count, freeze, step, view
 from tests.unit.governance.a_vote import VOTE, elector
 
@@ -83,8 +83,9 @@ def test_article_12_a_tenant_votes_for_three_owners_with_their_heads_and_areas(
     sides = {each.inequality: (each.left, each.right) for each in outcome.inequalities}
     assert (sides["2Y_heads > P_heads"], sides["2Y_area > P_area"][0]) == ((6, 4), 2 * sum(areas))
     assert verified(content, tmp_path).holds
+    verify(release("0.5.0"), "vote", tmp_path / "bundle.json", "--key", KEY.public)
     with pytest.raises(subprocess.CalledProcessError):
-        verify(list_baselines()[-1], "vote", tmp_path / "bundle.json", "--key", KEY.public)
+        verify(release("0.4.0"), "vote", tmp_path / "bundle.json", "--key", KEY.public)
 
 
 @pytest.mark.parametrize("rule", [PLAIN, "CN-OWNERS.major"])

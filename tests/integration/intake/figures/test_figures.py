@@ -224,7 +224,7 @@ def test_a_merge_keeps_a_missed_limit_in_a_way_that_released_verifiers_recompute
     assert found(intake)["*", "on_time"] == (1, 2)
     assert intake.rows("SELECT count(*) FROM case_timeline WHERE step = 'keep_miss'") == [(1,)]
     assert verified_format(intake, tmp_path / "out") == "qiaotou-publication/2"
-    released.verify(released.list_baselines()[-1], "publication", tmp_path / "out")
+    released.verify(released.release("0.4.0"), "publication", tmp_path / "out")
 
 
 def test_merged_reports_count_as_households_of_their_own_community(intake: Intake) -> None:
