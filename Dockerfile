@@ -1,19 +1,22 @@
 # The one image of docker-compose.yml: the wheel, on PostgreSQL's image, whose programs back up and restore.
-# Its major version is that of the service `postgres`. Debian 12 has Python 3.11.
+# Its major version is that of the service `postgres`. Python comes from its own image for the same Debian.
 ARG QIAOTOU_IMAGE_MIRROR=docker.io
+FROM ${QIAOTOU_IMAGE_MIRROR}/library/python:3.14-slim-bookworm AS python
 FROM ${QIAOTOU_IMAGE_MIRROR}/library/postgres:18-bookworm AS dependencies
 
+COPY --from=python /usr/local /usr/local
 ARG QIAOTOU_PACKAGE_MIRROR=
 COPY deploy/use_mirror.sh /opt/use_mirror.sh
 RUN sh -e /opt/use_mirror.sh "$QIAOTOU_PACKAGE_MIRROR" \
     && apt-get update \
-    && apt-get install -y --no-install-recommends ca-certificates curl python3-venv libmagic1 ffmpeg \
+    && apt-get install -y --no-install-recommends ca-certificates curl libmagic1 ffmpeg \
+        libffi8 libsqlite3-0 netbase tzdata \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --system --uid 10001 --no-create-home qiaotou \
     && install -d -o qiaotou /cell /cell/run /cell/log /cell/media /cell/postgres /definitions /settings \
         /settings/registry /settings/intake /settings/dispatch /settings/governance /settings/notify \
         /settings/relay /settings/live /settings/gateway /settings/grafana \
-    && /usr/bin/python3 -m venv /opt/qiaotou
+    && /usr/local/bin/python3 -m venv /opt/qiaotou
 ENV PATH=/opt/qiaotou/bin:$PATH
 COPY requirements/runtime.txt /opt/qiaotou/runtime.txt
 RUN pip install --no-cache-dir --require-hashes -r /opt/qiaotou/runtime.txt

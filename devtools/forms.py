@@ -188,7 +188,8 @@ def _resolve(api: dict[str, Any], schema: dict[str, Any]) -> dict[str, Any]:
     """Resolve a schema's reference, and unwrap it if it is nullable."""
     schema = schema.get("anyOf", [schema])[0]
     name = schema.get("$ref", "").rpartition("/")[2]
-    return api["components"]["schemas"][name] if name else schema
+    named: dict[str, dict[str, Any]] = api["components"]["schemas"]
+    return named[name] if name else schema
 
 
 def _iter_fields(api: dict[str, Any], schema: dict[str, Any], within: str = "") -> Iterator[Field]:

@@ -3,7 +3,7 @@
 import sys
 import sysconfig
 
-OLDEST, NEWEST = (3, 11), (3, 14)
+OLDEST, NEWEST = (3, 14), (3, 15)
 
 
 def is_supported() -> bool:

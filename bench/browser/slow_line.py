@@ -49,8 +49,7 @@ def open_slow_line(port: int, *, kbit_per_s: float, round_trip_s: float) -> Iter
     up, down = (_Direction(kbit_per_s=kbit_per_s, delay_s=round_trip_s / 2) for _ in range(2))
 
     async def connect(from_browser: asyncio.StreamReader, to_browser: asyncio.StreamWriter) -> None:
-        # Python 3.11 logs an error for a connection's task that ends by being cancelled.
-        with suppress(asyncio.CancelledError), closing(to_browser):
+        with closing(to_browser):
             await asyncio.sleep(round_trip_s)
             # Nagle's algorithm would hold small packets back.
             to_browser.get_extra_info("socket").setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)

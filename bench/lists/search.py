@@ -85,7 +85,8 @@ class _QueryClient:
 
     def query(self, kind: Kind, filters: dict[str, Any]) -> None:
         order = PageOrder(filters["order"]) if "order" in filters else None
-        request = ListCases(**(filters | {"order": order}))
+        fields: dict[str, Any] = filters | {"order": order}
+        request = ListCases(**fields)
         queries.list_cases(self._database, kind.user.principal, request)
 
     def close(self) -> None:

@@ -164,7 +164,7 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
         columns, new_values = self._mapped_columns, [self._get(each.new) for each in changes]
         for old, new in zip((self._get(each.old) for each in changes), new_values, strict=True):
             # Identity first: `msgspec.structs.replace` keeps the objects that it does not replace.
-            other = compress(range(len(columns)), map(is_not, old, new))
+            other = compress(range(len(columns)), map(is_not, old, new, strict=True))
             changed.update(index for index in other if old[index] != new[index])
         # In a fixed order, so that equal changes make equal statements.
         indexes = [index for index in sorted(changed) if columns[index] not in self._sql.key]

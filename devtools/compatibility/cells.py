@@ -69,9 +69,7 @@ def restore_snapshot(path: Path, cell: Cell) -> None:
     with tempfile.TemporaryDirectory() as made:
         folder = Path(made)
         with tarfile.open(path) as tar:
-            # Debian's Python 3.11.2 does not have this filter yet.
-            tar.extraction_filter = getattr(tarfile, "data_filter", None)
-            tar.extractall(folder)  # noqa: S202 - made by `keep`
+            tar.extractall(folder, filter="data")
         keys.install(keys.read(folder / _KEYS), cell)
         archive.unpack(folder / _MEDIA, cell.media, user=None)
         state = msgspec.json.decode((folder / _STATE).read_bytes(), type=_State)

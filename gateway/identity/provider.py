@@ -6,17 +6,23 @@ one.
 
 import ssl
 import time
-from base64 import b64encode
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from threading import BoundedSemaphore
 from typing import Any
-from urllib.parse import quote
 
 import structlog
-from authlib.integrations.base_client import BaseApp, OAuth2Mixin, OAuthError, OpenIDMixin
+from authlib.integrations.base_client import (
+    BaseApp,
+    FrameworkIntegration,
+    OAuth2Mixin,
+    OAuthError,
+    OpenIDMixin,
+)
 from authlib.integrations.requests_client import OAuth2Session
+from authlib.oauth2.claims import ClaimsOption
 from joserfc.errors import JoseError
+from joserfc.jwk import KeySetSerialization
 from requests import RequestException
 from requests.adapters import HTTPAdapter
 
@@ -136,23 +142,14 @@ class IdentityProvider:
             self._slots.release()
 
 
-class _Session(OAuth2Session):  # type: ignore[misc]
+class _Session(OAuth2Session):
     """An HTTP session that trusts the system's CAs and SSL_CERT_FILE, and follows no redirects."""
 
     def __init__(self, *arguments: Any, **options: Any) -> None:
-        super().__init__(*arguments, default_timeout=_TIMEOUTS_S, **options)
+        super().__init__(*arguments, **options)
+        self.default_timeout = _TIMEOUTS_S
         self.max_redirects = 0
         self.mount("https://", _TlsAdapter())
-        self.register_client_auth_method((_BASIC, _add_basic_authentication))
-
-
-def _add_basic_authentication(
-    client: Any, _method: str, uri: str, headers: dict[str, str], body: str
-) -> tuple[str, dict[str, str], str]:
-    """Add the client's id and secret, form-encoded first as RFC 6749, 2.3.1 requires; Authlib omits that."""
-    pair = ":".join(quote(each, safe="") for each in (client.client_id, client.client_secret))
-    headers["Authorization"] = f"Basic {b64encode(pair.encode()).decode()}"
-    return uri, headers, body
 
 
 class _TlsAdapter(HTTPAdapter):
@@ -160,7 +157,7 @@ class _TlsAdapter(HTTPAdapter):
         super().init_poolmanager(*arguments, **options, ssl_context=ssl.create_default_context())
 
 
-class _OidcClient(OAuth2Mixin, OpenIDMixin, BaseApp):  # type: ignore[misc]
+class _OidcClient(OAuth2Mixin, OpenIDMixin, BaseApp):
     """Authlib's OpenID Connect client, with validated and cached provider metadata."""
 
     client_cls = _Session
@@ -171,7 +168,7 @@ class _OidcClient(OAuth2Mixin, OpenIDMixin, BaseApp):  # type: ignore[misc]
         self._until = 0.0
         self._metadata_url = f"{settings.issuer.rstrip('/')}/.well-known/openid-configuration"
         super().__init__(
-            framework=None,
+            framework=FrameworkIntegration("provider"),
             client_id=settings.client_id,
             client_secret=settings.client_secret,
             # Without leeway, tokens that last a minute can be used too.
@@ -189,27 +186,27 @@ class _OidcClient(OAuth2Mixin, OpenIDMixin, BaseApp):  # type: ignore[misc]
             self._until = self._monotonic() + _KEPT_S
         return self.server_metadata
 
-    def fetch_jwk_set(self, force: bool = False) -> dict[str, Any]:  # noqa: FBT001, FBT002 - Authlib's
+    def fetch_jwk_set(self, force: bool = False) -> KeySetSerialization:  # noqa: FBT001, FBT002 - Authlib's
         """Return the provider's keys. Raises: RequestException, ValueError."""
         found: Any = super().fetch_jwk_set(force)
         if not isinstance(found, dict) or not isinstance(found.get("keys"), list) or not found["keys"]:
             self.server_metadata.pop("jwks", None)
             raise InvalidMetadataError("it has no keys")
-        return found
+        return KeySetSerialization(keys=found["keys"])
 
     def verify_claims(self, token: dict[str, Any], *, nonce: str) -> dict[str, Any]:
         """Verify a token and return the provider's claims about the user.
 
         Raises: OAuthError, JoseError, RequestException, ValueError.
         """
-        if "id_token" not in token:
-            raise OAuthError("no_id_token")
         metadata = self.load_server_metadata()
-        expected = {
+        expected: dict[str, ClaimsOption] = {
             "iss": {"essential": True, "value": metadata["issuer"]},
-            "aud": {"essential": True, "value": self.client_id},
+            "aud": {"essential": True, "value": self._settings.client_id},
         }
         claims = self.parse_id_token(token, nonce, claims_options=expected, leeway=_CLOCKS_DIFFER_S)
+        if claims is None:
+            raise OAuthError("no_id_token")
         if self._settings.login_claim in claims or _USERINFO not in metadata:
             return dict(claims)
         # Providers may tell more than the subject there alone (OpenID Connect Core, 5.4).

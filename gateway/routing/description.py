@@ -26,7 +26,7 @@ _REF = "#/components/schemas/{name}"
 _ALWAYS = ("malformed_request", "internal")
 _SIGNED_IN = ("unauthenticated", "forbidden")
 _READING = ("unavailable",)
-# Python 3.13 has given them the names of RFC 9110.
+# Python has the names of RFC 9110, but generated clients take their names from the released ones.
 _OLDER_PHRASES = {
     413: "Request Entity Too Large",
     414: "Request-URI Too Long",

@@ -120,7 +120,7 @@ def _check_machine(disk: Callable[[], Finding]) -> list[Finding]:
 def _check_python() -> Finding:
     version = sys.version.split()[0]
     if not interpreter.is_supported():
-        return Finding(BAD, "Python", f"{version}; 3.11 to 3.14 are tested", "请改用 Python 3.11 到 3.14。")
+        return Finding(BAD, "Python", f"{version}; 3.14 or 3.15 is needed", "请改用 Python 3.14。")
     if not interpreter.is_optimized():
         text = f"{version}, built without optimizations, so everything is slower"
         return Finding(

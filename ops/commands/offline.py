@@ -22,8 +22,8 @@ from ops.servers import debian
     default=platform.machine,
     help="What uname -m prints on the target; this machine's by default.",
 )
-@click.option("--wheels-only", is_flag=True, help="Leave out Debian's packages: Python and the servers.")
-@click.option("--python", metavar="PROGRAM", help="A Python of the target's version, if that is another.")
+@click.option("--wheels-only", is_flag=True, help="Leave out Python and Debian's packages of the servers.")
+@click.option("--python", metavar="PROGRAM", help="A Python 3.14, if this command runs on another version.")
 def offline(out: Path, architecture: str, python: str | None, *, wheels_only: bool) -> None:
     """Write a folder from which a machine without a network is installed."""
     display = Display()

@@ -9,7 +9,6 @@ from ops.servers import debian
 
 ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}
 _PACKAGES = (
-    "python3-venv",
     debian.POSTGRESQL,
     debian.RABBITMQ,
     debian.LIBMAGIC,

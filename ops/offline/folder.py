@@ -7,20 +7,19 @@ import shutil
 import sys
 from pathlib import Path
 
-from ops import interpreter
 from ops.errors import OperatorError
 from ops.installation import IS_CHECKOUT
-from ops.offline import debs, wheels
+from ops.offline import conda, debs, wheels
 from ops.runtime.display import Display
 
 _SCRIPT = Path(__file__).with_name("install.sh")
-_DEBIANS_PYTHON = "/usr/bin/python3"
+_PYTHON_VERSION = "3.14"
 
 
 def write(folder: Path, display: Display, *, architecture: str, with_debs: bool, python: str | None) -> None:
     """Write all that `install.sh` needs into a new folder. Raises: OperatorError."""
     _check_possible(folder, with_debs=with_debs)
-    python = python or (_DEBIANS_PYTHON if with_debs else sys.executable)
+    python = python or sys.executable
     target = {
         "architecture": architecture,
         "python_version": _require_supported_version(python),
@@ -34,6 +33,10 @@ def write(folder: Path, display: Display, *, architecture: str, with_debs: bool,
         with display.stage(f"Wheels for Python {target['python_version']} on {architecture}"):
             wheels.write(folder, architecture=architecture, python=python)
         if with_debs:
+            with display.stage(f"Python {target['python_version']}"):
+                conda.write(
+                    folder / "python", architecture=architecture, python_version=target["python_version"]
+                )
             with display.stage(f"Packages of {target['distribution']}"):
                 debs.write(folder / "debs", architecture=architecture)
         (folder / "target").write_text("".join(f"{name}={shlex.quote(to)}\n" for name, to in target.items()))
@@ -64,12 +67,18 @@ def _check_possible(folder: Path, *, with_debs: bool) -> None:
         raise OperatorError(
             "This machine has no apt. Use one with the same Debian release as the target, or --wheels-only."
         )
+    if with_debs and shutil.which("micromamba") is None:
+        raise OperatorError(
+            "The target's Python is downloaded with micromamba (https://mamba.readthedocs.io). "
+            "Install that, or add --wheels-only if the target has Python."
+        )
 
 
 def _require_supported_version(python: str) -> str:
     version = wheels.read_python_version(python)
-    if not interpreter.OLDEST <= tuple(map(int, version.split("."))) <= interpreter.NEWEST:
-        raise OperatorError(f"{python} is Python {version}. Name one of 3.11 to 3.14 with --python.")
+    # An offline folder holds only wheels, and OpenCC has none for 3.15.
+    if version != _PYTHON_VERSION:
+        raise OperatorError(f"{python} is Python {version}. Name a Python {_PYTHON_VERSION} with --python.")
     return version
 
 

@@ -15,6 +15,7 @@ venv=$prefix/lib/qiaotou
 (cd "$here" && sha256sum --check --quiet SHA256SUMS) || fail "This folder is incomplete or damaged. Copy it again."
 # Sets architecture, python_version and distribution.
 . "$here/target"
+own_python=$prefix/lib/qiaotou-python-$python_version
 [ "$(uname -m)" = "$architecture" ] ||
     fail "This folder is for $architecture. Write another: ./qiaotou offline FOLDER --architecture $(uname -m)"
 
@@ -50,26 +51,36 @@ quietly() {
 
 find_python() {
     local each
-    for each in /usr/bin/python3 $(type -ap "python$python_version" python3); do
+    for each in "$own_python/bin/python3" $(type -ap "python$python_version" python3); do
         [ "$("$each" -c 'import sys, ensurepip; print(*sys.version_info[:2], sep=".")' 2>/dev/null)" = "$python_version" ] &&
             echo "$each" && return
     done
     return 1
 }
 
+install_python() {
+    echo "· Installing Python into $own_python …"
+    # A stick may forbid running programs, and micromamba reads a path as a URL.
+    cp -r "$here/python" "$work/python"
+    install -D "$here/python/micromamba" "$venv/micromamba"
+    rm -rf "$own_python" "$work/python/micromamba"
+    quietly "$venv/micromamba" create --no-rc --offline --yes --always-copy --root-prefix "$work/mamba" \
+        --prefix "$own_python" "$work"/python/*
+    rm "$venv/micromamba"
+    touch "$own_python/.complete"
+}
+
 with_debs=
 if [ -n "$distribution" ] && [ "$(id -u)" = 0 ]; then
     with_debs=1
     use_debs
-    if ! find_python >/dev/null; then
-        echo "· Installing Python …"
-        quietly apt-get update
-        quietly apt-get install --yes --no-install-recommends python3-venv
-    fi
 fi
+if [ -d "$here/python" ] && [ ! -e "$own_python/.complete" ]; then install_python; fi
 python=$(find_python) || fail "This folder needs Python $python_version with its module venv on the PATH."
 
 echo "· Installing Qiaotou into $venv …"
+# venv would keep the links to an earlier version's Python.
+rm -f "$venv"/bin/python*
 quietly "$python" -m venv "$venv"
 pip=("$venv/bin/python" -m pip install --isolated --disable-pip-version-check --no-index --no-deps)
 quietly "${pip[@]}" --find-links "$here/wheels" --require-hashes --requirement "$here/requirements.txt"

@@ -16,7 +16,7 @@ _PIP = (sys.executable, "-m", "pip", "--disable-pip-version-check", "--no-input"
 
 
 def read_python_version(python: str) -> str:
-    """Return a Python's version, such as `3.11`. Raises: OperatorError."""
+    """Return a Python's version, such as `3.14`. Raises: OperatorError."""
     return run_for_output(python, "-c", "import sys; print(*sys.version_info[:2], sep='.')").strip()
 
 

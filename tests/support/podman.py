@@ -4,7 +4,6 @@ It runs in namespaces of its own, so its containers have no way out and end with
 network. Nothing is pulled, and the images stay in `CACHE` for the next run.
 """
 
-import ctypes
 import fcntl
 import hashlib
 import os
@@ -22,6 +21,7 @@ CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "qiao
 _RECIPES = REPOSITORY / "tests" / "containers" / "stand_ins"
 _STAND_INS = {
     "postgres": ("library/postgres:18", "library/postgres:18-bookworm"),
+    "python": ("library/python:3.14-slim-bookworm",),
     "rabbitmq": ("library/rabbitmq:4.2-management",),
     "prometheus": ("prom/prometheus:v2.53.0",),
     "grafana": ("grafana/grafana:11.1.0",),
@@ -110,11 +110,11 @@ class Podman:
             Path("/proc/thread-self/ns/net").open("rb") as own,
             Path(f"/proc/{self._pid}/ns/net").open("rb") as its,
         ):
-            _enter_namespace(its.fileno())
+            os.setns(its)
             try:
                 yield
             finally:
-                _enter_namespace(own.fileno())
+                os.setns(own)
 
     def _run_outside(self, *command: str | Path) -> None:
         """Run a command with the engine's files and the network of this machine, which our parent is in."""
@@ -146,9 +146,3 @@ def start_podman(folder: Path) -> Iterator[Podman]:
         engine.provide_images()
         yield engine
         engine.prune()
-
-
-def _enter_namespace(descriptor: int) -> None:
-    """Do what `os.setns` does from Python 3.12 on."""
-    if ctypes.CDLL(None, use_errno=True).setns(descriptor, 0):
-        raise OSError(ctypes.get_errno(), "setns")

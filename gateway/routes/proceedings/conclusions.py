@@ -75,11 +75,12 @@ def conclude_case(body: dict[str, Any], case_id: UUID) -> Response:
     case is archived. If the order was completed without a conclusion, the person who checks the result copies
     the finding from that result.
     """
+    fields: dict[str, Any] = body | {"evidence": evidence.from_own_uploads(body["evidence"])}
     command = ConcludeCase(
         command_id=command_id(principal().subject),
         case_id=case_id,
         expected_version=expected_version(),
-        **body | {"evidence": evidence.from_own_uploads(body["evidence"])},
+        **fields,
     )
     try:
         order_id = send_query(FindOrderToConclude(case_id=case_id))

@@ -125,7 +125,7 @@ def answer_canvass(body: dict[str, Any], canvass_id: UUID) -> Response:
 def _build_report(draft: CanvassCaseDraft, uploads: list[UUID]) -> ReportCase:
     """Build the command that reports a failed answer as a case."""
     files = app_services().uploads.evidence(uploads, owner=principal().subject, on_record=False)
-    fields = asdict(draft) | {"evidence": files, "for_rescuer": draft.danger}
+    fields: dict[str, Any] = asdict(draft) | {"evidence": files, "for_rescuer": draft.danger}
     if fields.pop("report_id"):
         fields["address"] = find_address(draft)
     return ReportCase(

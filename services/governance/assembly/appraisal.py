@@ -2,6 +2,7 @@
 
 from collections import Counter
 from datetime import datetime
+from typing import Any
 
 from msgspec import UNSET
 from msgspec.structs import asdict
@@ -78,6 +79,5 @@ def _validate_member_votes(member: MemberVotes, *, present: int) -> AppraisedMem
             "each member needs at least one vote, and no more than there are people present", field="members"
         )
     name = fit_text(member.name, "name", 1, _MAX_NAME_LENGTH)
-    return AppraisedMember(
-        **asdict(member) | {"name": name}, has_failed=2 * member.incompetent > present or UNSET
-    )
+    fields: dict[str, Any] = asdict(member) | {"name": name}
+    return AppraisedMember(**fields, has_failed=2 * member.incompetent > present or UNSET)

@@ -69,7 +69,7 @@ def compile_any_word(words: Iterable[str]) -> re.Pattern[str]:
 
 def list_fragments(text: str) -> set[str]:
     """Return the characters of a text, and its pairs of adjacent characters."""
-    return {*text, *map(add, text, text[1:])}
+    return {*text, *map(add, text, text[1:], strict=False)}
 
 
 def parse_line(text: str, lists: Lists) -> Line:

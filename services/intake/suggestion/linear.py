@@ -55,7 +55,7 @@ class LinearModel(msgspec.Struct, frozen=True, kw_only=True):
         highest = max(scores, default=0.0)
         odds = [math.exp(self.sharpness * (score - highest)) for score in scores]
         whole = sum(odds)
-        found = map(Guess, self.labels, scores, (each / whole for each in odds))
+        found = map(Guess, self.labels, scores, (each / whole for each in odds), strict=True)
         return sorted(found, key=lambda each: -each.score)
 
 
@@ -75,7 +75,9 @@ def _compute_scores(model: LinearModel, packed_features: bytes) -> tuple[float, 
         return model.intercepts
     scale = math.hypot(*values) * WEIGHT_STEPS
     columns = zip(model.intercepts, zip(*rows, strict=True), strict=True)
-    return tuple(intercept + sum(map(mul, values, column)) / scale for intercept, column in columns)
+    return tuple(
+        intercept + sum(map(mul, values, column, strict=True)) / scale for intercept, column in columns
+    )
 
 
 def extract_features(text: str) -> list[int]:

@@ -1,6 +1,6 @@
 """The triage desk: unclassified reports, with suggested categories and possible duplicates."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import datetime
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -91,7 +91,7 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
         }
         similar = find_duplicates(connection, page, now=now, likely_categories=likely)
         urgencies = {row.case_id: row.urgency for row in connection.execute(_CITY_URGENCIES, {"ids": ids})}
-    items = (
+    items: Iterator[dict[str, Any]] = (
         _collect_item_fields(case, principal, waits.get(case.case_id))
         | {
             "suggestions": suggestions[case.case_id],

@@ -12,5 +12,6 @@ rm -r --one-file-system debian
 
 micromamba create -qy -p "$PWD/postgres" --relocate-prefix /opt/postgres -c conda-forge postgresql=18
 micromamba create -qy -p "$PWD/rabbitmq" --relocate-prefix /opt/rabbitmq -c conda-forge rabbitmq-server=4.2
+micromamba create -qy -p "$PWD/python" --relocate-prefix /usr/local -c conda-forge python=3.14
 apt-get download prometheus
 dpkg-deb -x prometheus_*.deb prometheus

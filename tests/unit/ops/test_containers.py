@@ -186,6 +186,8 @@ def test_the_image_has_the_programs_of_the_database_and_no_rights() -> None:
     lines = Path(REPOSITORY / "Dockerfile").read_text(encoding="utf-8").splitlines()
     image = COMPOSE["services"]["postgres"]["image"].replace(IMAGE_MIRROR, "${QIAOTOU_IMAGE_MIRROR}")
     assert f"FROM {image}-bookworm AS dependencies" in lines
+    python = (REPOSITORY / ".python-version").read_text().strip()
+    assert f"FROM ${{QIAOTOU_IMAGE_MIRROR}}/library/python:{python}-slim-bookworm AS python" in lines
     assert "USER qiaotou" in lines
     assert [name for name, each in COMPOSE["services"].items() if "user" in each] == ["restore"]
 

@@ -33,12 +33,12 @@ def test_the_script_can_be_run() -> None:
 
 
 def test_a_machine_without_python_is_told_what_to_install(machine: Path) -> None:
-    assert "Qiaotou needs Python 3.11 to 3.14" in _failing(machine)
+    assert "Qiaotou needs Python 3.14 or 3.15" in _failing(machine)
 
 
 def test_another_python_than_the_tested_one_is_not_taken(machine: Path) -> None:
     _program(machine, "python3", "exit 1")
-    assert "Qiaotou needs Python 3.11 to 3.14" in _failing(machine)
+    assert "Qiaotou needs Python 3.14 or 3.15" in _failing(machine)
 
 
 def test_a_python_that_cannot_make_environments_is_told_which_package_can(machine: Path) -> None:
@@ -60,13 +60,38 @@ def test_debians_package_for_environments_is_installed(machine: Path) -> None:
 
 def test_a_python_built_with_optimizations_is_preferred(machine: Path) -> None:
     log = machine / "asked"
-    _program(machine, "python3.11", f'[ -f "$1" ] && echo plain || echo "plain $*" >>{log}; exit 1')
-    _program(machine, "python3", f'[ -f "$1" ] && echo optimized || echo "optimized $*" >>{log}; exit 1')
+    _program(machine, "python3", f'[ -f "$1" ] && echo plain || echo "plain $*" >>{log}; exit 1')
+    _program(machine, "python3.15", f'[ -f "$1" ] && echo optimized || echo "optimized $*" >>{log}; exit 1')
     _failing(machine)
     tried = [line.split()[0] for line in log.read_text().splitlines()]
     assert tried[0] == "optimized"
     # It cannot make an environment here, so the other one is tried as well.
     assert "plain" in tried
+
+
+def test_the_python_for_which_every_library_has_a_wheel_comes_first(machine):
+    log = machine / "asked"
+    _program(machine, "python3", f'[ -f "$1" ] && echo optimized || echo 3.15 >>{log}; exit 1')
+    _program(machine, "python3.14", f'[ -f "$1" ] && echo plain || echo 3.14 >>{log}; exit 1')
+    _failing(machine)
+    assert list(dict.fromkeys(log.read_text().split())) == ["3.14", "3.15"]
+
+
+@pytest.mark.parametrize("has_new_python", [True, False])
+def test_an_environment_of_an_old_python_is_replaced_but_keeps_a_running_cells_libraries(
+    machine, has_new_python
+):
+    venv = machine / "clone" / ".venv"
+    for folder in ("bin", "lib/python3.11"):
+        (venv / folder).mkdir(parents=True)
+    (venv / ".qiaotou-runtime").touch()
+    _program(venv, "python", 'case "$*" in *interpreter.py) exit 1;; esac')
+    if has_new_python:
+        _program(machine, "python3.14", '[ -f "$1" ] && echo plain; exit 1')
+    assert ("needs Python 3.14" in _failing(machine)) is not has_new_python
+    left = {each.name for each in venv.iterdir()}
+    assert left == ({"lib"} if has_new_python else {"lib", "bin", ".qiaotou-runtime"})
+    assert (venv / "lib" / "python3.11").is_dir()
 
 
 @pytest.mark.parametrize(("pip_exits", "expected"), [(0, ["bare", "pip"]), (1, ["bare", "pip", "ensurepip"])])
@@ -109,7 +134,7 @@ def test_other_systems_are_pointed_to_containers_and_wsl(machine, system):
     assert ("containers.md" in said, "wsl" in said, "flock" in said) == (True, True, False)
 
 
-@pytest.mark.parametrize(("offered", "is_too_old"), [("3.10.6", True), ("3.13.5", False)])
+@pytest.mark.parametrize(("offered", "is_too_old"), [("3.13.5", True), ("3.14.3", False)])
 def test_a_system_with_an_old_python_is_told_another_source(machine, offered, is_too_old):
     _program(machine, "apt-cache", f"echo '  Candidate: {offered}-1'")
     assert ("micromamba create" in _failing(machine)) is is_too_old

@@ -18,7 +18,7 @@ _REASONS = {
     "expected_integer": ("Expected `int",),
     "expected_string": ("Expected `str",),
     "expected_object": ("Expected `object",),
-    "expected_json": ("JSON is", "Input data was truncated", "'utf-8' codec"),
+    "expected_json": ("JSON is", "Input data was truncated", "Invalid UTF-8", "'utf-8' codec"),
 }
 
 

@@ -117,7 +117,8 @@ def build_bundle(content: BundleContent, *, district: str, key: str, sign: Sign)
     Ballots are sorted by receipt, which reveals nothing about when or by whom they were cast.
     """
     leaves = encode_sorted_leaves(content.ballots)
-    head = _add_boxes_and_posts(_build_head(content, leaves, district=district), content) | {"key": key}
+    head = _add_boxes_and_posts(_build_head(content, leaves, district=district), content)
+    head["key"] = key
     signed = head | {"signature": sign(MARK, head)}
     roll = head["roll"] | {"leaves": [msgspec.Raw(each) for each in content.roll.leaves]}
     return signed | {"roll": roll, "ballots": [msgspec.Raw(each) for each in leaves]}

@@ -4,7 +4,7 @@ No row names a grid or a community, so a canvass follows its buildings through a
 """
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import date, datetime
 from typing import ClassVar, NamedTuple
 from uuid import UUID
@@ -117,7 +117,7 @@ class Progress(NamedTuple):
     """The progress of a canvass in some grids; `since` is when the first remaining target was listed."""
 
     canvass_id: UUID
-    buildings: list[str]
+    buildings: Sequence[str]
     is_ended: bool
     total: int
     remaining: int

@@ -41,9 +41,8 @@ def revise_category(
     Raises: UnclassifiableError.
     """
     fields = {name: value for name, value in stated.items() if name not in TRAITS}
-    blank = {"parent": None, "name_zh": "", "name_en": "", "small": False, "valid_from": on} | dict.fromkeys(
-        TASK
-    )
+    blank: dict[str, Any] = dict.fromkeys(TASK)
+    blank |= {"parent": None, "name_zh": "", "name_en": "", "small": False, "valid_from": on}
     new = replace(before, **fields) if before else Category(code=code, **(blank | fields))
     if stated.get("resembles") and _find_standard_traits(stated["resembles"]) is None:
         raise UnclassifiableError(code, "unknown_standard")

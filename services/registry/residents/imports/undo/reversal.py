@@ -122,7 +122,8 @@ def _flatten(person: Person) -> dict[str, Any]:
 
 def _assemble(values: dict[str, Any]) -> Person:
     facts = PersonFacts(**{name: values[name] for name in PersonFacts.__struct_fields__})
-    return Person(**{name: values[name] for name in Person.__struct_fields__} | {FACTS: facts})
+    fields: dict[str, Any] = {name: values[name] for name in Person.__struct_fields__} | {FACTS: facts}
+    return Person(**fields)
 
 
 def list_withdrawn(present: Person, restored: Person) -> tuple[str, ...]:
