@@ -1,1 +1,0 @@
-import{Ri as e,Ti as t,_i as n}from"./common-6209.js";import{t as r}from"./state-f3f4.js";import{t as i}from"./TodoPage-22f0.js";var a=t({__name:`Inbox`,setup(t){return r(),(t,r)=>(e(),n(i))}});export{a as default};

@@ -1,1 +1,0 @@
-import{Ri as e,Ti as t,_i as n,oa as r,vi as i}from"./common-6209.js";import{t as a}from"./IncidentNews-7222.js";import{y as o}from"./phone-5ba8.js";var s=t({__name:`IncidentNote`,props:{id:{},building:{}},setup(t){let s=o(()=>t.id);return(o,c)=>r(s)?(e(),n(a,{key:0,incident:r(s),building:t.building},null,8,[`incident`,`building`])):i(``,!0)}});export{s as default};

@@ -1,2 +1,0 @@
-import{Ri as e,St as t,Ti as n,ft as r,hi as i,oa as a,ua as o,vi as s,yi as c}from"./common-6209.js";import{t as l}from"./personalNumbers-a8cb.js";var u={key:0,role:`status`},d=t(n({__name:`NumberWarning`,props:{texts:{}},setup(t){let n=t,d=i(()=>l(n.texts.join(`
-`)));return(t,n)=>d.value.length?(e(),c(`p`,u,o(a(r).hasNumber(d.value)),1)):s(``,!0)}}),[[`__scopeId`,`data-v-6529220c`]]);export{d as t};

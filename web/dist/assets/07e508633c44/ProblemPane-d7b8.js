@@ -1,1 +1,0 @@
-import{Ri as e,Ti as t,_i as n,oa as r}from"./common-6209.js";import{b as i}from"./controls-ca0f.js";import{t as a}from"./Problem-657b.js";var o=t({__name:`ProblemPane`,props:{todo:{}},emits:[`done`],setup(t){let o=i();return(i,s)=>(e(),n(a,{id:t.todo.subject_id,onChanged:s[0]||=e=>r(o)()},null,8,[`id`]))}});export{o as default};

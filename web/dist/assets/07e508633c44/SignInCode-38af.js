@@ -1,1 +1,0 @@
-import{Ri as e,Ti as t,gi as n,oa as r,ua as i,yi as a}from"./common-6209.js";import{t as o}from"./words-fd75.js";var s={role:`status`},c=t({__name:`SignInCode`,props:{code:{}},setup(t){return(c,l)=>(e(),a(`p`,s,[n(`strong`,null,i(t.code?r(o).code(t.code):r(o).noCodes),1)]))}});export{c as default};

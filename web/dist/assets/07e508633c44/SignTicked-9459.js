@@ -1,1 +1,0 @@
-import{Ri as e,Ti as t,_i as n}from"./common-6209.js";import{t as r}from"./SignButton-660a.js";var i=t({__name:`SignTicked`,props:{todos:{}},emits:[`done`],setup(t,{emit:i}){let a=i;return(i,o)=>(e(),n(r,{ids:t.todos.map(e=>e.order_id),"is-bulk":``,onSigned:o[0]||=e=>a(`done`,e)},null,8,[`ids`]))}});export{i as default};

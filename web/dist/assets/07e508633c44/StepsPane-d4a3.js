@@ -1,1 +1,0 @@
-import{Ri as e,Ti as t,_i as n}from"./common-6209.js";import{t as r}from"./CasePane-666f.js";var i=t({__name:`StepsPane`,props:{todo:{}},emits:[`done`],setup(t){return(i,a)=>(e(),n(r,{id:t.todo.case_id},null,8,[`id`]))}});export{i as default};

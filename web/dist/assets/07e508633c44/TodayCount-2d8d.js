@@ -1,1 +1,0 @@
-import{Ri as e,Ti as t,ir as n,oa as r,ua as i,vi as a,yi as o}from"./common-6209.js";import{n as s}from"./prefetch-fe83.js";import{r as c,t as l}from"./tasks-7c91.js";var u={key:0},d=t({__name:`TodayCount`,setup(t){let{today:d}=l();return c().then(n).then(()=>s(!0)).then(c),(t,n)=>r(d).length?(e(),o(`span`,u,i(r(d).length),1)):a(``,!0)}});export{d as default};

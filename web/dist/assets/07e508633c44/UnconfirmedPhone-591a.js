@@ -1,1 +1,0 @@
-import{n as e}from"./rolldown-runtime-96b8.js";import{Ri as t,Ti as n,oa as r,ua as i,yi as a}from"./common-6209.js";import{t as o}from"./words-fca1.js";var s={class:`card`},c=n({__name:`UnconfirmedPhone`,props:{inVote:{type:Boolean}},setup(e){return(n,c)=>(t(),a(`p`,s,i(e.inVote?r(o).paperOnly:r(o).unconfirmed),1))}}),l=e({default:()=>u}),u=c;export{l as n,u as t};

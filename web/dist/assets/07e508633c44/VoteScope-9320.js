@@ -1,1 +1,0 @@
-import{Ri as e,Ti as t,Ur as n,oa as r,ua as i,vi as a,yi as o}from"./common-6209.js";import{t as s}from"./words-fb8a.js";var c={key:0},l=t({__name:`VoteScope`,props:{vote:{}},setup(t){return(l,u)=>{var d;return(d=t.vote.concerned)!=null&&d.length?(e(),o(`p`,c,i(r(s).concerned(t.vote.concerned.map(r(n)))),1)):a(``,!0)}}});export{l as t};

@@ -1,1 +1,0 @@
-import{Oi as e,ra as t}from"./common-6209.js";var n=Symbol(),r=()=>e(n,t([])),i=e=>{var t;return!(e!=null&&(t=e.absences)!=null&&t.some(({part:e,cause:t})=>![`party`,`mediator`].includes(e)&&[`deceased`,`deleted`].includes(t)))};export{i as n,r,n as t};

@@ -1,1 +1,0 @@
-import{n as e}from"./rolldown-runtime-96b8.js";import{i as t,r as n}from"./dangers-69b9.js";var r=e({adviceFor:()=>i}),i=e=>Object.keys(n).filter(t=>n[t].test(e)).map(e=>t.advice[e]).join(` `);export{r as n,i as t};

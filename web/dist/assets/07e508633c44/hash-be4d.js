@@ -1,1 +1,0 @@
-import{n as e,t}from"./sha2-1f50.js";var n=async n=>e(t(new Uint8Array(await n.arrayBuffer())));export{n as t};

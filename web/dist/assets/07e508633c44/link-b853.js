@@ -1,1 +1,0 @@
-import{v as e}from"./common-6209.js";var t=({longitude_deg:t,latitude_deg:n})=>e?`https://uri.amap.com/marker?position=${t},${n}&coordinate=wgs84`:`geo:${n},${t}?q=${n},${t}`;export{t};

@@ -1,1 +1,0 @@
-import{t as e}from"./words-85d6.js";function t({facility:t,premises:n,provider:r}){var i;let a=(i=t??n)!=null&&i.step_free?e.stepFree:e.steps;return t?[e.kinds[t.kind],t.hours,a].join(` · `):n?[e.uses[n.use],e.area(n.area_hundredths_m2/100),a].join(` · `):[r==null?void 0:r.services,r==null?void 0:r.credit_code].join(` · `)}export{t};

@@ -1,1 +1,0 @@
-import{wn as e}from"./common-6209.js";function t({order_id:t,state:n}){let r=e.value.filter(e=>e.path.includes(t)&&e.state!==`refused`);return[`offered`,`signed`].includes(n)?r.some(({kind:e})=>e===`complete`)?`completed`:r.some(({kind:e})=>e===`sign`)?`signed`:n:n}export{t};

@@ -1,1 +1,0 @@
-import{ea as e,ra as t}from"./common-6209.js";var n=700;function r(){let r=t(!1),i;e(()=>clearTimeout(i));function a(){r.value=!0,clearTimeout(i),i=setTimeout(()=>r.value=!1,n)}return{isPaused:r,pause:a}}export{r as t};

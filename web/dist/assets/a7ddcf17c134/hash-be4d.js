@@ -1,0 +1,1 @@
+import{n,t}from"./sha2-1f50.js";var e=async e=>n(t(new Uint8Array(await e.arrayBuffer())));export{e as t};

@@ -1,0 +1,1 @@
+import{t}from"./words-85d6.js";function e({facility:e,premises:n,provider:r}){var i;let a=(i=e??n)!=null&&i.step_free?t.stepFree:t.steps;return e?[t.kinds[e.kind],e.hours,a].join(` · `):n?[t.uses[n.use],t.area(n.area_hundredths_m2/100),a].join(` · `):[r==null?void 0:r.services,r==null?void 0:r.credit_code].join(` · `)}export{e as t};
