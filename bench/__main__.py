@@ -8,7 +8,6 @@ import json
 import sys
 from collections.abc import Callable
 from pathlib import Path
-from typing import TypeVar
 
 import click
 import msgspec
@@ -47,7 +46,6 @@ PHONE_FOLDER = REPOSITORY / "var" / "bench-phone"
 VOTE_FOLDER = REPOSITORY / "var" / "bench-vote"
 ROSTER_FOLDER = REPOSITORY / "var" / "bench-roster"
 HISTORY_FOLDER = REPOSITORY / "var" / "bench-history"
-Shown = TypeVar("Shown")
 
 
 @click.command()
@@ -238,7 +236,7 @@ def _measure_phone(*, quiet: bool) -> phone_bench.PhoneFigures:
         return phone_bench.measure(cell, display)
 
 
-def _print_results(figures: Shown, show: Callable[[Shown], None], *, as_json: bool) -> None:
+def _print_results[Shown](figures: Shown, show: Callable[[Shown], None], *, as_json: bool) -> None:
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(figures), ensure_ascii=False))
     else:

@@ -23,7 +23,7 @@ class Context(msgspec.Struct, frozen=True, kw_only=True):
     deadline: float | None = None
 
     @classmethod
-    def for_system(cls, *, correlation_id: str | None = None, deadline: float | None = None) -> "Context":
+    def for_system(cls, *, correlation_id: str | None = None, deadline: float | None = None) -> Context:
         """Return the context of work that no user asked for. It gets a new correlation id by default."""
         return cls(
             principal=get_system_principal(),
@@ -52,7 +52,7 @@ class Context(msgspec.Struct, frozen=True, kw_only=True):
         return headers
 
     @classmethod
-    def from_headers(cls, headers: Mapping[str, Any]) -> "Context":
+    def from_headers(cls, headers: Mapping[str, Any]) -> Context:
         """Read a context from AMQP headers. Raises: MalformedRequest."""
         try:
             principal = headers.get(_PRINCIPAL)

@@ -3,7 +3,7 @@
 from base64 import urlsafe_b64decode, urlsafe_b64encode
 from collections.abc import Callable, Sequence
 from datetime import datetime
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -11,11 +11,8 @@ from chassis.refusal import MalformedCursor
 
 _MAX_LENGTH = 200
 
-C = TypeVar("C", bound=tuple[Any, ...])
-T = TypeVar("T")
 
-
-class Cursors(Generic[C]):
+class Cursors[C: tuple[Any, ...]]:
     """Encodes and decodes the pagination cursors of a list. `kind` is a named tuple of its sort keys."""
 
     def __init__(self, kind: type[C]) -> None:
@@ -45,7 +42,7 @@ class Cursors(Generic[C]):
             raise MalformedCursor
         return position
 
-    def page(
+    def page[T](
         self, rows: Sequence[T], limit: int, place_of: Callable[[T], C]
     ) -> tuple[tuple[T, ...], str | None]:
         """Return the first `limit` rows, and the cursor of the next page if there are more."""

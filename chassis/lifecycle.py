@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from enum import StrEnum
-from typing import Any, Generic, NamedTuple, Protocol, TypeVar, overload
+from typing import Any, NamedTuple, Protocol, overload
 
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.envelope import Payload
@@ -25,12 +25,6 @@ class StepContext(Protocol):
         """The role that takes the step, as named in the table."""
 
 
-State = TypeVar("State", bound=StrEnum)
-Step = TypeVar("Step", bound=StrEnum)
-Role = TypeVar("Role", bound=StrEnum)
-F = TypeVar("F", bound=StepContext)
-
-
 def always(_: object) -> bool:
     """Match any context: the default `when` of a row that has no alternatives."""
     return True
@@ -45,7 +39,7 @@ def never(_: object) -> bool:
     return False
 
 
-class Row(NamedTuple, Generic[State, Step, Role, F]):
+class Row[State: StrEnum, Step: StrEnum, Role: StrEnum, F: StepContext](NamedTuple):
     """One allowed transition; `source` None means that the object does not exist yet.
 
     `when` chooses between the rows of one state and step. `guard` and `evidence` raise a refusal if a
@@ -68,7 +62,7 @@ class Row(NamedTuple, Generic[State, Step, Role, F]):
     effects: tuple[Callable[[Any, Any], Any], ...] = ()
 
 
-class LifeCycle(Generic[State, Step, Role, F]):
+class LifeCycle[State: StrEnum, Step: StrEnum, Role: StrEnum, F: StepContext]:
     """A state machine defined by a table of rows. If it has a `name`, refusals list the allowed steps."""
 
     def __init__(self, table: Iterable[Row[State, Step, Role, F]], *, name: str = "") -> None:
@@ -146,7 +140,7 @@ class LifeCycle(Generic[State, Step, Role, F]):
         return next((row for row in self._rows.get((state, kind, step), ()) if row.when(facts)), None)
 
 
-def _check_condition(condition: Callable[[F], None], facts: F) -> Refusal | None:
+def _check_condition[F: StepContext](condition: Callable[[F], None], facts: F) -> Refusal | None:
     try:
         condition(facts)
     except Refusal as refusal:

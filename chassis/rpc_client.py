@@ -6,7 +6,7 @@ import time
 from contextlib import suppress
 from functools import cache
 from itertools import count
-from typing import Any, TypeVar
+from typing import Any
 
 import amqp
 import msgspec
@@ -26,7 +26,6 @@ from contracts.rpc import Command, Query, Request
 
 log = structlog.get_logger()
 
-T = TypeVar("T")
 _REPLY_TO = "amq.rabbitmq.reply-to"
 _READ_S = 1.0
 DEFAULT_TIMEOUT_S = 5.0
@@ -213,12 +212,12 @@ class RpcClient:
         self._breaker = CircuitBreaker()
         self._attempt: _ConnectionAttempt | None = None
 
-    def call(self, command: Command[T], *, context: Context, timeout_s: float = DEFAULT_TIMEOUT_S) -> T:
+    def call[T](self, command: Command[T], *, context: Context, timeout_s: float = DEFAULT_TIMEOUT_S) -> T:
         """Send a command and return its result. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
         key = naming.name_command_key(command.service, command.method)
         return self._request(command, key, rpc.encode_request(command=command), context, timeout_s)
 
-    def query(self, query: Query[T], *, context: Context, timeout_s: float = DEFAULT_TIMEOUT_S) -> T:
+    def query[T](self, query: Query[T], *, context: Context, timeout_s: float = DEFAULT_TIMEOUT_S) -> T:
         """Return the answer to a query. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
         key = naming.name_query_key(query.service, query.method)
         return self._request(query, key, rpc.encode_arguments(query), context, timeout_s)
@@ -235,7 +234,9 @@ class RpcClient:
         if self._attempt is not None and self._attempt.session is not None:
             self._attempt.session.end(NoAnswer())
 
-    def _request(self, request: Request[T], key: str, body: bytes, context: Context, timeout_s: float) -> T:
+    def _request[T](
+        self, request: Request[T], key: str, body: bytes, context: Context, timeout_s: float
+    ) -> T:
         """Send a request and decode the result. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
         reply = rpc.decode_reply(self._send_through_breaker(request.service, key, body, context, timeout_s))
         if reply.error is None:

@@ -47,7 +47,7 @@ class Limit(msgspec.Struct, frozen=True):
             raise ValueError(f"{text!r} is no limit")
         return cls(int(found[1]), Unit(found[2]))
 
-    def halve(self) -> "Limit":
+    def halve(self) -> Limit:
         """Return half the limit, rounded up to a whole unit."""
         return Limit((self.amount + 1) // 2, self.unit)
 

@@ -2,14 +2,12 @@
 
 import time
 from collections.abc import Iterable, Iterator
-from typing import TypeVar
 
-T = TypeVar("T")
 # A request takes dozens of turns, and waits for one slice before each.
 _SLICE_S = 0.001
 
 
-class YieldingList(list[T]):
+class YieldingList[T](list[T]):
     """A list that periodically yields to other green threads while it is iterated."""
 
     def __iter__(self) -> Iterator[T]:
@@ -17,7 +15,7 @@ class YieldingList(list[T]):
         return iter_yielding(super().__iter__())
 
 
-def iter_yielding(items: Iterable[T]) -> Iterator[T]:
+def iter_yielding[T](items: Iterable[T]) -> Iterator[T]:
     """Iterate in order, letting other green threads run every millisecond."""
     until = 0.0
     for item in items:

@@ -24,7 +24,7 @@ class Standing(msgspec.Struct, frozen=True, kw_only=True):
     department: str | None = None
     further_grids: tuple[str, ...] = ()
 
-    def holds(self, appointment: "Appointment") -> bool:
+    def holds(self, appointment: Appointment) -> bool:
         """Return whether an appointment's roles are in effect at its place."""
         if appointment.grid in self.further_grids:
             return appointment.roles == (Role.GRID_WORKER,)

@@ -8,14 +8,12 @@ import time
 from collections.abc import Sequence
 from datetime import UTC, datetime
 from os import urandom
-from typing import ClassVar, Protocol, TypeVar
+from typing import ClassVar, Protocol
 from uuid import UUID
 
 import msgspec
 
 from contracts.nesting import check_depth
-
-T = TypeVar("T")
 
 CONTENT_TYPE = "application/cloudevents+json"
 BATCH_CONTENT_TYPE = "application/cloudevents-batch+json"
@@ -85,7 +83,10 @@ def to_epoch_attribute(epoch: int) -> int | msgspec.UnsetType:
 
 
 def uuid7() -> UUID:
-    """Return a time-ordered UUID (RFC 9562 version 7); for ids, not for cursors."""
+    """Return a time-ordered UUID (RFC 9562 version 7); for ids, not for cursors.
+
+    Unlike `uuid.uuid7` it has no counter, so one id says nothing about the next.
+    """
     milliseconds = time.time_ns() // 1_000_000
     random = int.from_bytes(urandom(10), "big")
     value = (milliseconds & (2**48 - 1)) << 80
@@ -148,7 +149,7 @@ def split(body: bytes) -> list[bytes]:
     return events if all(each.startswith(b"{") for each in events) else [body]
 
 
-def decode_data(raw: msgspec.Raw | bytes, payload_type: type[T]) -> T:
+def decode_data[T](raw: msgspec.Raw | bytes, payload_type: type[T]) -> T:
     """Decode a message body as `payload_type`. Raises: MalformedEvent."""
     try:
         return msgspec.json.decode(check_depth(raw), type=payload_type)

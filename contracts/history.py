@@ -131,7 +131,7 @@ class HistoryPart(msgspec.Struct, frozen=True, kw_only=True):
     items: tuple[HistoryEntry, ...] = ()
 
     @classmethod
-    def of(cls, entries: Iterable[HistoryEntry], wanted: HistoryRange) -> "HistoryPart":
+    def of(cls, entries: Iterable[HistoryEntry], wanted: HistoryRange) -> HistoryPart:
         """Return those of some entries that a page needs."""
         entries = tuple(entries)
         found = cls(

@@ -5,15 +5,13 @@ Every service with an inbox takes these requests.
 
 from datetime import datetime
 from functools import cache
-from typing import Annotated, Any, ClassVar, TypeVar, cast
+from typing import Annotated, Any, ClassVar, cast
 from uuid import UUID
 
 import msgspec
 
 from contracts.limits import limited
 from contracts.rpc import Command, Query, Request
-
-M = TypeVar("M", bound=Request[Any])
 
 
 class ParkedMessage(msgspec.Struct, frozen=True, kw_only=True):
@@ -62,7 +60,7 @@ class ReplayParked(Command[ReplayReceipt]):
 
 
 @cache
-def to(service: str, message: type[M]) -> type[M]:
+def to[M: Request[Any]](service: str, message: type[M]) -> type[M]:
     """Return a variant of a request class that is addressed to one service."""
     made: Any = type(message)
     return cast("type[M]", made(message.__name__, (message,), {"service": service}))

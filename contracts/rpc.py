@@ -1,12 +1,8 @@
 """The base types of RPC requests, which know their service, their method and the type of their answer."""
 
-from typing import Any, ClassVar, Generic, Protocol, TypeVar, cast, dataclass_transform, get_args
+from typing import Any, ClassVar, Protocol, cast, dataclass_transform, get_args
 
 import msgspec
-
-A = TypeVar("A")
-A_co = TypeVar("A_co", covariant=True)
-R_co = TypeVar("R_co", covariant=True)
 
 
 class _RequestMeta(msgspec.StructMeta):
@@ -18,7 +14,7 @@ class _RequestMeta(msgspec.StructMeta):
 
 
 @dataclass_transform(kw_only_default=True, frozen_default=True, field_specifiers=(msgspec.field,))
-class Request(msgspec.Struct, Generic[A], metaclass=_RequestMeta, frozen=True, kw_only=True):
+class Request[A](msgspec.Struct, metaclass=_RequestMeta, frozen=True, kw_only=True):
     """A request to a service; its answer has the type `A`."""
 
     service: ClassVar[str]
@@ -30,17 +26,17 @@ class Request(msgspec.Struct, Generic[A], metaclass=_RequestMeta, frozen=True, k
         return cast("type[A]", get_args(cls.__orig_bases__[0])[0])  # type: ignore[attr-defined]
 
 
-class RequestType(Protocol[R_co, A_co]):
+class RequestType[R, A](Protocol):
     """The class of a request `R` with an answer `A`, so that a handler's types can be checked against it."""
 
-    def __call__(self, *args: Any, **kwargs: Any) -> R_co:
+    def __call__(self, *args: Any, **kwargs: Any) -> R:
         """Return a request."""
 
-    def answer_type(self) -> type[A_co]:
+    def answer_type(self) -> type[A]:
         """Return the type of the request's answer."""
 
 
-class Command(Request[A]):
+class Command[A](Request[A]):
     """A request that changes data.
 
     The order of its fields must not change: repeats are recognised by the hash of the JSON, even after an
@@ -51,7 +47,7 @@ class Command(Request[A]):
     worked_out: ClassVar[tuple[str, ...]] = ()
 
 
-class Query(Request[A], omit_defaults=True):
+class Query[A](Request[A], omit_defaults=True):
     """A request that reads data; its fields are the arguments of the RPC method.
 
     Arguments that have their default value are not sent. A handler may log access to personal data as a side
@@ -59,7 +55,7 @@ class Query(Request[A], omit_defaults=True):
     """
 
 
-class WritingQuery(Query[A]):
+class WritingQuery[A](Query[A]):
     """A request that changes data, but is sent as a query to keep it out of the command log.
 
     The log stores every command's hash and answer permanently, and returns that answer to a repeat. That is

@@ -86,7 +86,7 @@ class Names(NamedTuple):
     departments: dict[str, str]
 
     @classmethod
-    def of(cls, data: ReferenceData) -> "Names":
+    def of(cls, data: ReferenceData) -> Names:
         """Read the names from the reference data."""
         return cls(
             {place.code: place.name_zh for place in data.places if place.tier is Tier.GRID},

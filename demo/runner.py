@@ -93,7 +93,7 @@ class PlanRunner:
                         raise
                     time.sleep(_RETRY_PAUSE_S)
 
-    def _run_slot(self, attempt: "Attempt", pool: ThreadPoolExecutor) -> None:
+    def _run_slot(self, attempt: Attempt, pool: ThreadPoolExecutor) -> None:
         slot = attempt.slot
         self._move_clock(attempt)
         moved = time.monotonic()
@@ -112,7 +112,7 @@ class PlanRunner:
         self._departments.wait_for_answers(within_s=self._retry_for_s)
         time.sleep(max(0.0, self._min_slot_s - (time.monotonic() - moved)))
 
-    def _move_clock(self, attempt: "Attempt") -> None:
+    def _move_clock(self, attempt: Attempt) -> None:
         """Set the clock to the slot's time once the cell is idle, unless an earlier attempt already has."""
         if attempt.number > 1 and self._is_clock_at(attempt.slot):
             return
@@ -153,7 +153,7 @@ class Attempt:
         """Seconds since the first attempt."""
         return time.monotonic() - self._began
 
-    def again(self, slot: Slot) -> "Attempt":
+    def again(self, slot: Slot) -> Attempt:
         """Return the next attempt; the count and the timer restart if `slot` is a different slot."""
         return Attempt(slot, self.number + 1, self._began) if slot is self.slot else Attempt(slot, 1)
 

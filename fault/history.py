@@ -7,11 +7,9 @@ with the system.
 from collections.abc import Iterator
 from enum import StrEnum
 from pathlib import Path
-from typing import IO, TypeVar
+from typing import IO
 
 import msgspec
-
-Record = TypeVar("Record", bound=msgspec.Struct)
 
 CLIENTS, RECEIVED, FAULTS = "clients.jsonl", "heard.jsonl", "faults.jsonl"
 RESTORES = "restores.jsonl"
@@ -120,7 +118,7 @@ def read_restores(folder: Path) -> Iterator[RestoreRecord]:
         yield from _read_json_lines(folder / RESTORES, RestoreRecord)
 
 
-def _read_json_lines(path: Path, kind: type[Record]) -> Iterator[Record]:
+def _read_json_lines[Record: msgspec.Struct](path: Path, kind: type[Record]) -> Iterator[Record]:
     decoder = msgspec.json.Decoder(kind)
     with path.open("rb") as file:
         for line in file:

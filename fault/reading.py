@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import urlencode, urlsplit
 
 import msgspec
@@ -25,7 +25,6 @@ _RETRIED = frozenset({429, 502, 503, 504})
 _READINGS = 5
 
 OnProgress = Callable[[int, int], None]
-T = TypeVar("T")
 
 
 class _CaseListItem(msgspec.Struct, frozen=True):
@@ -86,7 +85,7 @@ class Api:
         self._own = threading.local()
         self._all: list[http.client.HTTPConnection] = []
 
-    def get(self, path: str, kind: type[T], **query: str | int) -> T | None:
+    def get[T](self, path: str, kind: type[T], **query: str | int) -> T | None:
         """Return the resource at a path, None if there is none. Raises: UnreadableError."""
         whole = f"/api/v1{path}?{urlencode(query)}" if query else f"/api/v1{path}"
         until = time.monotonic() + self._retry_for_s
@@ -119,7 +118,7 @@ class Api:
             connection.request("GET", path, headers=self._headers)
             response = connection.getresponse()
             return response.status, response.read()
-        except (http.client.HTTPException, OSError):
+        except http.client.HTTPException, OSError:
             connection.close()
             raise
 
@@ -197,7 +196,7 @@ def _read_log_leaves(api: Api) -> Iterator[FinalLeaf]:
         since = page.next_index
 
 
-def _require_page(page: T | None) -> T:
+def _require_page[T](page: T | None) -> T:
     if page is None:
         raise UnreadableError("a list does not exist")
     return page

@@ -54,7 +54,7 @@ class Watchdog:
         try:
             connection.request("GET", path, headers={"Authorization": f"Bearer {self._token}"})
             connection.getresponse().read()
-        except (OSError, http.client.HTTPException):
+        except OSError, http.client.HTTPException:
             # A refused connection is an immediate answer, not a block.
             pass
         finally:

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 from functools import lru_cache, partial
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import sqlalchemy as sa
 from flask import Flask
@@ -76,7 +76,6 @@ from gateway.speech.settings import read_speech_settings
 from gateway.thread_pool import ThreadPool
 from gateway.web_client import WebClient
 
-T = TypeVar("T")
 _REFERENCE_TIMEOUT_S = 1.0
 _MAX_FORM_PARTS = 16
 # Pages ask for the overview 0.4 seconds after a change, which must be in it.
@@ -283,10 +282,10 @@ def _fetch_session_status(rpc: Rpc, principal: Principal, last_sign_out: int) ->
     return _query_registry(rpc, GetSessionStatus(last_sign_out=last_sign_out), principal)
 
 
-def _query_registry(rpc: Rpc, query: Query[T], principal: Principal | None = None) -> T | None:
+def _query_registry[T](rpc: Rpc, query: Query[T], principal: Principal | None = None) -> T | None:
     """Send a query to registry; return None if it does not answer within a short timeout."""
     context = Context(principal=principal, correlation_id=f"gateway.{query.method}")
     try:
         return rpc.query(query, context=context, timeout_s=_REFERENCE_TIMEOUT_S)
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         return None

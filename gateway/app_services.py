@@ -3,7 +3,7 @@
 import time
 from collections.abc import Mapping
 from datetime import UTC, datetime
-from typing import Protocol, TypeVar, cast
+from typing import Protocol, cast
 
 import msgspec
 from flask import Flask, current_app, g, request
@@ -42,7 +42,6 @@ from gateway.restores import Restores
 from gateway.settings import GatewaySettings
 from gateway.thread_pool import ThreadPool
 
-T = TypeVar("T")
 TIMEOUT_S = 5.0
 # For figures that read each case of up to a year, which takes seconds of CPU in a large district.
 YEAR_TIMEOUT_S = 20.0
@@ -56,10 +55,10 @@ _NAME = "qiaotou"
 class Rpc(Protocol):
     """A client of the services, such as `chassis.rpc_client.RpcClient`."""
 
-    def call(self, command: Command[T], *, context: Context, timeout_s: float = TIMEOUT_S) -> T:
+    def call[T](self, command: Command[T], *, context: Context, timeout_s: float = TIMEOUT_S) -> T:
         """Send a command and return its receipt."""
 
-    def query(self, query: Query[T], *, context: Context, timeout_s: float = TIMEOUT_S) -> T:
+    def query[T](self, query: Query[T], *, context: Context, timeout_s: float = TIMEOUT_S) -> T:
         """Return the answer to a query."""
 
     def connected(self) -> bool:
@@ -156,12 +155,12 @@ def principal() -> Principal:
     return caller().principal
 
 
-def send_command(command: Command[T], *, timeout_s: float = TIMEOUT_S) -> T:
+def send_command[T](command: Command[T], *, timeout_s: float = TIMEOUT_S) -> T:
     """Send a command on behalf of the caller and return its receipt."""
     return app_services().rpc.call(command, context=context(timeout_s), timeout_s=timeout_s)
 
 
-def send_query(query: Query[T], *, timeout_s: float = TIMEOUT_S) -> T:
+def send_query[T](query: Query[T], *, timeout_s: float = TIMEOUT_S) -> T:
     """Send a query on behalf of the caller and return its result."""
     return app_services().rpc.query(query, context=context(timeout_s), timeout_s=timeout_s)
 

@@ -15,5 +15,5 @@ def read(record: Path) -> datetime | None:
     """Return the time in a file, None if it is missing or damaged."""
     try:
         return datetime.fromisoformat(record.read_text(encoding="ascii"))
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None

@@ -39,7 +39,7 @@ class SqlErasureSignal:
             driver = self._listen()
             select.select([driver], [], [], seconds)
             return bool(list(driver.notifies(timeout=0)))
-        except (SQLAlchemyError, psycopg.Error):
+        except SQLAlchemyError, psycopg.Error:
             self.close()
             time.sleep(seconds)
             return False

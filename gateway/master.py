@@ -89,6 +89,6 @@ def _fetch_checks(url: str) -> dict[str, bool]:
     except urllib.error.HTTPError as error:
         with error:
             checks = json.load(error).get("checks", {})
-    except (OSError, ValueError, KeyError):
+    except OSError, ValueError, KeyError:
         return {}
     return {"http": True, **checks}

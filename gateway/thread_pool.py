@@ -2,10 +2,6 @@
 
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from typing import TypeVar
-
-T = TypeVar("T")
-R = TypeVar("R")
 
 
 class ThreadPool:
@@ -14,7 +10,7 @@ class ThreadPool:
     def __init__(self, size: int) -> None:
         self._pool = ThreadPoolExecutor(size, thread_name_prefix="thread_pool")
 
-    def map(self, work: Callable[[T], R], things: Sequence[T]) -> list[R]:
+    def map[T, R](self, work: Callable[[T], R], things: Sequence[T]) -> list[R]:
         """Return the results of `work` in the order of `things`. It runs without Flask's request context."""
         return list(self._pool.map(work, things))
 

@@ -80,7 +80,7 @@ class _Group(click.Group):
         ctx.meta[HELP] = not {"-h", "--help"}.isdisjoint(ctx.args)
         try:
             return super().invoke(ctx)
-        except (click.ClickException, click.Abort, click.exceptions.Exit, BrokenPipeError):
+        except click.ClickException, click.Abort, click.exceptions.Exit, BrokenPipeError:
             raise
         except Exception as error:
             is_expected = isinstance(error, (OperatorError, *UNAVAILABLE))

@@ -38,7 +38,7 @@ def _find_owner(folder: Path) -> int | None:
         real = Path(os.path.realpath(folder))
         # Unlike `Path.exists`, it does not raise for what is out of reach.
         return next(each for each in (real, *real.parents) if os.path.exists(each)).stat().st_uid  # noqa: PTH110
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return None
 
 

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing
 from functools import partial
 from itertools import cycle, islice
-from typing import Any, TypeVar
+from typing import Any
 
 from bench import cpu
 from bench.browser.chromium import launch_browser, open_window
@@ -27,8 +27,6 @@ from ops.errors import OperatorError
 from ops.ports import LOOPBACK
 from ops.runtime.status import list_components
 from services.registry.demo import PASSWORD
-
-T = TypeVar("T")
 
 
 class Measuring:
@@ -63,7 +61,7 @@ class Measuring:
                 run = partial(_time_each, partial(_count, client), paths)
                 yield self._measure(f"count of 待办 of {login}", run, None)
 
-    def _repeat(self, items: Iterable[T]) -> Iterator[T]:
+    def _repeat[T](self, items: Iterable[T]) -> Iterator[T]:
         return islice(cycle(items), self._rounds)
 
     def _sign_in(self, login: str) -> Client:

@@ -86,7 +86,7 @@ class Outage:
             doubled=len(members - accepted),
         )
 
-    def _open_client(self, token: str = "") -> "closing[Client]":
+    def _open_client(self, token: str = "") -> closing[Client]:
         return closing(Client(LOOPBACK, self._cell.ports["gateway"], token, retry_for_s=_PATIENCE_S))
 
     def _send(self, numbers: range, began: float) -> None:

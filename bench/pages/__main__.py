@@ -108,7 +108,7 @@ class Reporter:
             with closing(OfficeClient(self._port, self._tls, self._token)) as client:
                 client.post("/api/v1/cases", said | how)
         # The proxy's refusals are not JSON.
-        except (RefusedError, OSError, ValueError):
+        except RefusedError, OSError, ValueError:
             return None
         return time.monotonic() - began
 

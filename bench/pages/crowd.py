@@ -185,7 +185,7 @@ class Crowd:
                 connection.request("GET", f"/api/v1{address}", None, headers)
                 with connection.getresponse() as response:
                     response.read()
-            except (OSError, http.client.HTTPException):
+            except OSError, http.client.HTTPException:
                 self._count("failed")
                 connection.close()
             else:

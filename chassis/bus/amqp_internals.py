@@ -50,7 +50,7 @@ def _decode_text(data: Any) -> Any:
 def _decode_properties(data: bytes, offset: int) -> tuple[dict[str, Any], int]:
     try:
         properties: tuple[dict[str, Any], int] = serialization.decode_properties_basic(data, offset)
-    except (AMQPError, ValueError, OverflowError, OSError, struct.error, IndexError):
+    except AMQPError, ValueError, OverflowError, OSError, struct.error, IndexError:
         return {}, len(data)
     return properties
 

@@ -28,7 +28,7 @@ LINK_ERRORS: tuple[type[Exception], ...] = (*BROKER_ERRORS, AttributeError)
 class BusChannel(CancellingChannel):
     """A channel that sends and delivers message bodies as plain bytes."""
 
-    def __init__(self, connection: "BusConnection", channel_id: int | None = None, **kwargs: Any) -> None:
+    def __init__(self, connection: BusConnection, channel_id: int | None = None, **kwargs: Any) -> None:
         super().__init__(connection, channel_id, auto_decode=False, **kwargs)
 
     def prepare_message(self, *args: Any, **kwargs: Any) -> Any:

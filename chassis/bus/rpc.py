@@ -1,7 +1,7 @@
 """The wire format of RPC requests and replies: nameko's, with a problem added to errors."""
 
 from collections.abc import Callable, Mapping
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -9,13 +9,11 @@ from chassis.refusal import Field, MalformedRequest, Refusal
 from contracts.envelope import UNREADABLE
 from contracts.nesting import check_depth
 
-T = TypeVar("T")
-
 # The header of a request whose caller can read several replies in one message.
 SEVERAL_REPLIES = "several-replies"
 
 
-class _Request(msgspec.Struct, Generic[T], frozen=True):
+class _Request[T](msgspec.Struct, frozen=True):
     """The body of a request. Only keyword arguments are supported."""
 
     kwargs: T
@@ -60,7 +58,7 @@ def encode_arguments(arguments: object) -> bytes:
     return msgspec.json.encode({"args": [], "kwargs": arguments})
 
 
-def build_arguments_decoder(target: type[T]) -> Callable[[bytes], T]:
+def build_arguments_decoder[T](target: type[T]) -> Callable[[bytes], T]:
     """Return a function that decodes a request's arguments as `target`, or raises MalformedRequest."""
     decoder = msgspec.json.Decoder(_Request[target])  # type: ignore[valid-type]
 

@@ -60,7 +60,7 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
             key = sha256(_NEXT + key).digest()
         return key
 
-    def settle_in(self, period: int) -> "KeyFile":
+    def settle_in(self, period: int) -> KeyFile:
         """Return a copy that records that all data has been re-encrypted in `period`.
 
         The copy retains the previous period's key.
@@ -69,7 +69,7 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
         key = self.derive_key(oldest).hex()
         return msgspec.structs.replace(self, period=oldest, key=key, settled=max(self.settled, period))
 
-    def with_deleted(self, deleted: dict[UUID, datetime], *, now: datetime) -> "KeyFile":
+    def with_deleted(self, deleted: dict[UUID, datetime], *, now: datetime) -> KeyFile:
         """Return a copy with these deletions added.
 
         Deletions that are older than every backup that can still be decrypted are dropped.

@@ -66,7 +66,7 @@ class Vault:
         self.periods = periods
 
     @classmethod
-    def parse(cls, keys: str, index_key: str, period_keys: str = "") -> "Vault":
+    def parse(cls, keys: str, index_key: str, period_keys: str = "") -> Vault:
         """Parse `1:<64 hex>,2:<64 hex>` and 64 hex digits; `period_keys` is the path of a file, if any.
 
         Raises: NoSealingKeysError.

@@ -6,7 +6,7 @@ SQLAlchemy takes about a quarter of a millisecond of Python per statement, and a
 from collections.abc import Mapping, Sequence
 from contextlib import AbstractContextManager
 from types import MappingProxyType
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import msgspec
 from sqlalchemy import Connection
@@ -14,7 +14,6 @@ from sqlalchemy import Connection
 from chassis.data.parameters import bind
 from chassis.data.pipelining import PipeliningConnection, Rows, Statement
 
-V = TypeVar("V")
 _NO_PARAMETERS: Mapping[str, object] = MappingProxyType({})
 
 
@@ -48,7 +47,7 @@ def records(
     return [dict(zip(names, row, strict=True)) for row in raw.rows(result)]
 
 
-def values(
+def values[V](
     connection: Connection, kind: type[V], sql: str, parameters: Mapping[str, object] = _NO_PARAMETERS
 ) -> list[V]:
     """Return every row as a struct with a field for each column. Raises: psycopg.Error."""

@@ -56,7 +56,7 @@ class FailFastPool(sa.QueuePool):
         self.breaker.admit()
         return super().connect()
 
-    def recreate(self) -> "FailFastPool":
+    def recreate(self) -> FailFastPool:
         """Return a new pool for the same database."""
         pool = super().recreate()
         assert isinstance(pool, FailFastPool)

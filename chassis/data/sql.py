@@ -1,13 +1,12 @@
 """Helpers for queries that are composed with SQLAlchemy Core."""
 
 from collections.abc import Iterable, Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import ARRAY, JSONB
 
-V = TypeVar("V")
 Condition = sa.ColumnElement[bool]
 Expression = sa.ColumnElement[Any]
 Query = sa.Select[*tuple[Any, ...]]
@@ -75,7 +74,7 @@ def has_key(value: Expression, key: Expression) -> Condition:
     return value.bool_op("?")(key)
 
 
-def fetch_values(
+def fetch_values[V](
     connection: sa.Connection, kind: type[V], query: sa.Executable, params: Mapping[str, object] | None = None
 ) -> list[V]:
     """Run a query and return each row as a struct with a field for each column."""

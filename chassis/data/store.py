@@ -7,17 +7,12 @@ dropped if the message is refused, and otherwise written at the end.
 from abc import abstractmethod
 from collections.abc import Callable, Iterable
 from datetime import datetime
-from typing import ClassVar, Generic, NamedTuple, Protocol, TypeVar
+from typing import ClassVar, NamedTuple, Protocol
 from uuid import UUID
 
 from sqlalchemy import Connection
 
 from chassis.context import Context
-
-K = TypeVar("K")
-A = TypeVar("A")
-R = TypeVar("R")
-S = TypeVar("S", bound="Staged")
 
 
 class Unit(Protocol):
@@ -30,11 +25,11 @@ class Unit(Protocol):
     context: Context
     cause: UUID | None
 
-    def store(self, cls: type[S]) -> S:
+    def store[S: Staged](self, cls: type[S]) -> S:
         """Return this unit's instance of another store."""
 
 
-class Change(NamedTuple, Generic[K, A]):
+class Change[K, A](NamedTuple):
     """A value to write; `old` is None if it is new."""
 
     key: K
@@ -68,7 +63,7 @@ class Staged:
         raise AssertionError
 
 
-class Store(Staged, Generic[K, A]):
+class Store[K, A](Staged):
     """An identity map of frozen values by key."""
 
     def __init__(self, uow: Unit) -> None:
@@ -124,7 +119,7 @@ class Store(Staged, Generic[K, A]):
             self._kept.clear()
 
 
-class Journal(Staged, Generic[R]):
+class Journal[R](Staged):
     """An append-only collection of rows, inserted when the unit of work is flushed."""
 
     flush_order: ClassVar[int] = 10

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import compress
 from operator import attrgetter, is_not
-from typing import Any, ClassVar, Generic, Literal, NamedTuple, TypeVar, get_args
+from typing import Any, ClassVar, Literal, NamedTuple, get_args
 
 import msgspec
 import sqlalchemy as sa
@@ -12,8 +12,6 @@ from sqlalchemy import Connection
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Journal, Store
 
-K = TypeVar("K")
-V = TypeVar("V")
 Lock = Literal["UPDATE", "SHARE"]
 
 
@@ -25,7 +23,7 @@ def list_columns(table: sa.Table, alias: str = "") -> str:
     return ", ".join(f'{alias or table.name}."{column.name}"' for column in table.c)
 
 
-class _TableMapping(Generic[V]):
+class _TableMapping[V]:
     """Maps the rows of a table to values of one class."""
 
     table: ClassVar[sa.Table]
@@ -35,7 +33,7 @@ class _TableMapping(Generic[V]):
     _columns: ClassVar[tuple[str, ...]]
     # The columns with a field or property of the same name.
     _mapped_columns: ClassVar[tuple[str, ...]]
-    _get: ClassVar["attrgetter[tuple[Any, ...]]"]
+    _get: ClassVar[attrgetter[tuple[Any, ...]]]
     _select: ClassVar[str]
 
     def __init_subclass__(cls, *, table: sa.Table | None = None, **kwargs: Any) -> None:
@@ -99,7 +97,7 @@ class _TableMapping(Generic[V]):
             yield dict(zip(cls._columns, row, strict=True))
 
 
-class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
+class TableStore[K, V](_TableMapping[V], Store[K, V]):
     """A store of frozen structs, keyed by the primary key of their table.
 
     `class Topics(TableStore[UUID, Topic], table=topic, lock="UPDATE")` is a complete repository. With `lock`,
@@ -107,7 +105,7 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
     existing row, so it need not be loaded first.
     """
 
-    _sql: ClassVar["_SqlFragments"]
+    _sql: ClassVar[_SqlFragments]
 
     def __init_subclass__(
         cls, *, table: sa.Table | None = None, lock: Lock | None = None, upsert: bool = False, **kwargs: Any
@@ -194,7 +192,7 @@ class TableStore(_TableMapping[V], Store[K, V], Generic[K, V]):
         return dict(zip(names, key if len(names) > 1 else (key,), strict=True))
 
 
-class TableJournal(_TableMapping[V], Journal[V]):
+class TableJournal[V](_TableMapping[V], Journal[V]):
     """An append-only table, e.g. `class Record(TableJournal[Line], table=civic_record)`."""
 
     def write_many(self, rows: list[V]) -> None:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from datetime import datetime
-from typing import TypeVar, cast
+from typing import cast
 from uuid import UUID
 
 from sqlalchemy import Connection
@@ -13,8 +13,6 @@ from chassis.data.epochs import NOW_AND_EPOCH
 from chassis.data.outbox import Outbox
 from chassis.data.store import AfterCommit, Staged
 from chassis.principal import Principal
-
-S = TypeVar("S", bound=Staged)
 
 
 class UnitOfWork:
@@ -52,7 +50,7 @@ class UnitOfWork:
         """The caller of the current message. Raises: Forbidden if there is none."""
         return self.context.require_principal()
 
-    def store(self, cls: type[S]) -> S:
+    def store[S: Staged](self, cls: type[S]) -> S:
         """Return this unit's instance of a store or journal."""
         part = self._parts.get(cls)
         if part is None:

@@ -1,19 +1,17 @@
 """Hooks let one feature call others that it may not import, within its own transaction."""
 
 from importlib import import_module
-from typing import Any, Generic, NamedTuple, TypeVar
-
-T = TypeVar("T")
+from typing import Any, NamedTuple
 
 
 class Attachment(NamedTuple):
     """What one feature has attached to one hook."""
 
-    hook: "Hook[Any]"
+    hook: Hook[Any]
     values: tuple[Any, ...]
 
 
-class Hook(Generic[T]):
+class Hook[T]:
     """A place to which the features of a service attach values of type `T`, such as functions to call.
 
     `service_module` names the module that lists the service's `FEATURES`. It is imported on first use, so a

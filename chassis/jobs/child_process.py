@@ -66,7 +66,7 @@ class ChildProcess:
         self._process.stdin.write(f"{database.engine.url.render_as_string(hide_password=False)}\n".encode())
         self._process.stdin.flush()
 
-    def _collect(self, process: "subprocess.Popen[bytes]") -> None:
+    def _collect(self, process: subprocess.Popen[bytes]) -> None:
         """Kill the process if it has run too long; if it has ended, set the pause before the next run."""
         if process.poll() is None:
             if time.monotonic() - self._began_at > MAX_RUN_S:

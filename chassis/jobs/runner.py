@@ -7,7 +7,7 @@ nothing of that transaction is saved, and the next call in any process claims th
 import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 from uuid import UUID
 
 from sqlalchemy import Connection
@@ -36,12 +36,8 @@ class QueuedJob(Protocol):
         """The caller who queued the job, and in whose name it runs."""
 
 
-J = TypeVar("J", bound=QueuedJob)
-T = TypeVar("T")
-
-
 @dataclass(frozen=True, kw_only=True)
-class AttemptLimit(Generic[J]):
+class AttemptLimit[J: QueuedJob]:
     """Ends a job as failed after `MAX_ATTEMPTS` attempts.
 
     `count` adds an attempt and returns the total. Its connection commits at once, so the count survives a
@@ -53,7 +49,7 @@ class AttemptLimit(Generic[J]):
 
 
 @dataclass(frozen=True, kw_only=True)
-class JobRunner(Generic[J]):
+class JobRunner[J: QueuedJob]:
     """Runs one kind of job. Let a timer call `run_queued`.
 
     `claim` returns the next job, or None, and holds a lock that keeps other processes from claiming it. `run`
@@ -99,7 +95,7 @@ class JobRunner(Generic[J]):
         self.run(job, uow, database)
 
 
-def iter_with_progress(items: Iterable[T], report: Callable[[int], None]) -> Iterator[T]:
+def iter_with_progress[T](items: Iterable[T], report: Callable[[int], None]) -> Iterator[T]:
     """Yield the items, and call `report` with the number done every 200 items. Other threads keep running."""
     for done, item in enumerate(iter_yielding(items)):
         if done % _PROGRESS_INTERVAL == 0:

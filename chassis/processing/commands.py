@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable, Sequence
 from hashlib import sha256
-from typing import Any, ClassVar, NamedTuple, Protocol, TypeVar, cast
+from typing import Any, ClassVar, NamedTuple, Protocol, cast
 from uuid import UUID, uuid4
 
 import msgspec
@@ -35,10 +35,6 @@ class Command(Protocol):
         """The idempotency key: a command with this id is executed only once."""
 
 
-C = TypeVar("C")
-R = TypeVar("R", bound=msgspec.Struct)
-
-
 class CommandRoute(NamedTuple):
     """A command type with its handler and the data to prefetch.
 
@@ -51,7 +47,7 @@ class CommandRoute(NamedTuple):
     kept: bool = True
 
 
-def command(
+def command[C, R: msgspec.Struct](
     message: RequestType[C, R],
     handler: Callable[[C, UnitOfWork], R],
     *,

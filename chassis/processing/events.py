@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Sequence
 from datetime import datetime
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 import structlog
 
@@ -24,8 +24,6 @@ log = structlog.get_logger()
 _FAILURES_BEFORE_SINGLES = 3
 _BATCH_SIZE = 200
 
-E = TypeVar("E")
-
 
 class EventRoute(NamedTuple):
     """An event type with its handler and the data to prefetch."""
@@ -35,7 +33,7 @@ class EventRoute(NamedTuple):
     loads: Sequence[Load]
 
 
-def on(
+def on[E](
     payload: type[E], handler: Callable[[E, UnitOfWork], None], *, loads: Sequence[Load] = ()
 ) -> EventRoute:
     """Declare the handler of the event type `payload`, and the data to prefetch for it.

@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Callable, Sequence
-from typing import Any, NamedTuple, TypeVar, cast
+from typing import Any, NamedTuple, cast
 
 import msgspec
 import structlog
@@ -20,9 +20,6 @@ from contracts.rpc import Query, RequestType
 
 log = structlog.get_logger()
 
-A = TypeVar("A")
-Q = TypeVar("Q")
-
 
 class QueryRoute(NamedTuple):
     """A query type with its handler."""
@@ -31,19 +28,21 @@ class QueryRoute(NamedTuple):
     handler: Callable[[Database, Context, Any], Any]
 
 
-def answer(message: RequestType[Q, A], handler: Callable[[Database, Principal, Q], A]) -> QueryRoute:
+def answer[Q, A](message: RequestType[Q, A], handler: Callable[[Database, Principal, Q], A]) -> QueryRoute:
     """Declare the handler of a query that requires an authenticated caller."""
     return answer_in_context(
         message, lambda database, context, query: handler(database, context.require_principal(), query)
     )
 
 
-def answer_anyone(message: RequestType[Q, A], handler: Callable[[Database, Q], A]) -> QueryRoute:
+def answer_anyone[Q, A](message: RequestType[Q, A], handler: Callable[[Database, Q], A]) -> QueryRoute:
     """Declare the handler of a public query, which needs no caller."""
     return answer_in_context(message, lambda database, _context, query: handler(database, query))
 
 
-def answer_system(message: RequestType[Q, A], handler: Callable[[Database, Context, Q], A]) -> QueryRoute:
+def answer_system[Q, A](
+    message: RequestType[Q, A], handler: Callable[[Database, Context, Q], A]
+) -> QueryRoute:
     """Declare the handler of a query that no user may send, only a part of the system."""
 
     def checked(database: Database, context: Context, query: Q) -> A:
@@ -54,7 +53,9 @@ def answer_system(message: RequestType[Q, A], handler: Callable[[Database, Conte
     return answer_in_context(message, checked)
 
 
-def answer_in_context(message: RequestType[Q, A], handler: Callable[[Database, Context, Q], A]) -> QueryRoute:
+def answer_in_context[Q, A](
+    message: RequestType[Q, A], handler: Callable[[Database, Context, Q], A]
+) -> QueryRoute:
     """Declare the handler of a query that needs the whole request context."""
     return QueryRoute(cast("type[Query[Any]]", message), handler)
 

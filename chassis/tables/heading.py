@@ -67,7 +67,7 @@ class Layout:
         }
         self._order = {heading: order for order, heading in enumerate(self.names)}
 
-    def with_headings(self, headings: Mapping[str, str]) -> "Layout":
+    def with_headings(self, headings: Mapping[str, str]) -> Layout:
         """Return a layout that also accepts these headings, given by column name."""
         wider = copy(self)
         added = {_normalise(text): name for name, text in headings.items() if text and name in self.columns}

@@ -11,7 +11,7 @@ from msgspec import UNSET, UnsetType
 from contracts.dispatch.views import OrderReceipt, ResultReceipt, StatementReceipt
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import Code, DoneAt, Version, described, limited, words
-from contracts.rpc import A, Command
+from contracts.rpc import Command
 from contracts.vocabulary import Evidence, SuspensionReason
 
 _Reason = Annotated[str, words(1, 5_000)]
@@ -27,7 +27,7 @@ class StatementKind(StrEnum):
     SUSPENSION = "suspension"  # 挂起理由
 
 
-class DispatchCommand(Command[A]):
+class DispatchCommand[A](Command[A]):
     """A command that the dispatch service handles."""
 
     service: ClassVar[str] = "dispatch"

@@ -13,7 +13,7 @@ from contracts.intake.erasure import FilesInOrders, Wording
 from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.erasure import Mark
 from contracts.limits import Code, Cursor, PageSize, described
-from contracts.rpc import A, Query, WritingQuery
+from contracts.rpc import Query, WritingQuery
 
 
 class Waiting(StrEnum):
@@ -24,7 +24,7 @@ class Waiting(StrEnum):
     SIGNATURE = "signature"  # 待签收
 
 
-class DispatchQuery(Query[A]):
+class DispatchQuery[A](Query[A]):
     """A query that dispatch answers."""
 
     service: ClassVar[str] = "dispatch"

@@ -53,16 +53,16 @@ from contracts.governance.views.votes import (
 )
 from contracts.limits import Code, Cursor, PageSize, Search, limited
 from contracts.registry.events import ReorganisationInForce
-from contracts.rpc import A, Query
+from contracts.rpc import Query
 
 
-class GovernanceQuery(Query[A]):
+class GovernanceQuery[A](Query[A]):
     """A query that governance answers."""
 
     service: ClassVar[str] = "governance"
 
 
-class CommunityList(GovernanceQuery[A]):
+class CommunityList[A](GovernanceQuery[A]):
     """A page of a public list, newest first, of one community or of all."""
 
     community: Code | None = None

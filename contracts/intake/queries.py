@@ -52,7 +52,7 @@ from contracts.limits import (
     limited,
     one_of,
 )
-from contracts.rpc import A, Query
+from contracts.rpc import Query
 from contracts.vocabulary import Evidence
 
 _FirstDay = Annotated[date, described("The first day; by default half a year before the last.")]
@@ -68,7 +68,7 @@ WithoutPrivate = Annotated[
 ]
 
 
-class IntakeQuery(Query[A]):
+class IntakeQuery[A](Query[A]):
     """A query that intake answers."""
 
     service: ClassVar[str] = "intake"

@@ -7,7 +7,6 @@ from contracts.intake.queries import IntakeQuery, Related, WithoutPrivate
 from contracts.intake.views.exports import ReportedSince, ReportedUntil
 from contracts.intake.views.table import EXPORT_BATCH_SIZE, ExportedCases, TableIds, TablePage
 from contracts.limits import Code, PageSize, Search, Street, described, limited, one_of
-from contracts.rpc import A
 
 _Figure = Annotated[Code, described("The cases behind this figure, as in `GET /figures/cases`.")]
 _Work = Annotated[
@@ -18,7 +17,7 @@ _Work = Annotated[
 _Sort = Annotated[str, one_of("reported", "due", "department", "place", "category", "step")]
 
 
-class TableQuery(IntakeQuery[A]):
+class TableQuery[A](IntakeQuery[A]):
     """The filters and the order of a view of the table. Without `sort`, the newest case comes first."""
 
     q: Search | None = None

@@ -7,10 +7,10 @@ import msgspec
 
 from contracts.limits import Cursor, PageSize, described
 from contracts.notify.views import MessagePage, NotificationSettings, TextPreviews
-from contracts.rpc import A, Query
+from contracts.rpc import Query
 
 
-class NotifyQuery(Query[A]):
+class NotifyQuery[A](Query[A]):
     """A query that notify answers."""
 
     service: ClassVar[str] = "notify"

@@ -2,13 +2,11 @@
 
 from collections.abc import Mapping, Sequence
 from random import Random
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from demo.plans import closed_scenarios, open_scenarios, procedure_scenarios
 from demo.plans.scenarios import Scenario
 from demo.plans.volumes import REPORTED, STILL_OPEN, apply_scale
-
-T = TypeVar("T")
 
 # Of the 1116 cases that the five communities close; all others are straight.
 _CLOSED = {
@@ -133,7 +131,7 @@ def draw_elsewhere_open(number: int, rng: Random) -> list[OpenScenario]:
     ]
 
 
-def shuffle(items: Sequence[T], rng: Random) -> list[T]:
+def shuffle[T](items: Sequence[T], rng: Random) -> list[T]:
     """Return the items in random order."""
     return rng.sample(items, len(items))
 

@@ -23,7 +23,7 @@ class Kind(NamedTuple):
     type: str
     schema: Schema
 
-    def among(self, kinds: Iterable["Kind"]) -> list["Kind"]:
+    def among(self, kinds: Iterable[Kind]) -> list[Kind]:
         """Return those of `kinds` that accept values of this kind's type; `number` accepts integers too."""
         taking = (self.type, "number") if self.type == "integer" else (self.type,)
         return [each for each in kinds if each.type in taking]

@@ -6,7 +6,7 @@ each account.
 
 from collections.abc import Callable
 from functools import cache, wraps
-from typing import TypeVar, cast
+from typing import cast
 
 import limits
 from flask import Flask, Response, current_app, request
@@ -14,7 +14,6 @@ from limits.storage import MemoryStorage
 from limits.strategies import FixedWindowRateLimiter
 from werkzeug.exceptions import TooManyRequests
 
-View = TypeVar("View", bound=Callable[..., Response])
 _RATE = "QIAOTOU_LOGIN_RATE"
 
 _parsed = cache(limits.parse)
@@ -27,7 +26,7 @@ class Limiter:
         self._storage = MemoryStorage()
         self._counts = FixedWindowRateLimiter(self._storage)
 
-    def limit(self, rate: Callable[[], str]) -> Callable[[View], View]:
+    def limit[View: Callable[..., Response]](self, rate: Callable[[], str]) -> Callable[[View], View]:
         """Return a view decorator that raises TooManyRequests when the rate is exceeded."""
 
         def decorate(view: View) -> View:

@@ -78,19 +78,19 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
         """Return the last recorded use of the session."""
         return self.used_at or self.created_at
 
-    def used(self, now: datetime) -> "Session":
+    def used(self, now: datetime) -> Session:
         """Return a copy marked as used at `now`; this extends the session of a named device."""
         expires_at = self.expires_at if self.device is None else now + ON_DEVICE
         return msgspec.structs.replace(self, used_at=now, expires_at=expires_at).limited()
 
-    def limited(self) -> "Session":
+    def limited(self) -> Session:
         """Return a copy whose expiry is capped at the maximum lifetime of a resident's session."""
         latest = self.created_at + (GUEST_LIFETIME if GUEST in self.scope else RESIDENT_LIFETIME)
         if Role.RESIDENT in self.roles and self.expires_at > latest:
             return msgspec.structs.replace(self, expires_at=latest)
         return self
 
-    def on(self, day: date) -> "Session":
+    def on(self, day: date) -> Session:
         """Return a copy with the roles and the place that its appointments give on `day`."""
         if not self.appointments:
             return self

@@ -6,7 +6,6 @@ and several may run at once.
 
 import time
 from collections.abc import Callable, Iterable, Sequence
-from typing import TypeVar
 from uuid import UUID
 
 import structlog
@@ -31,8 +30,6 @@ from contracts.rpc import Query
 from gateway.app_services import Rpc
 
 log = structlog.get_logger()
-T = TypeVar("T")
-R = TypeVar("R")
 
 # Longer than the service waits for a scan, or its answer would be lost each time.
 _TIMEOUT_S = SCAN_TIMEOUT_S + 30.0
@@ -85,17 +82,17 @@ class Eraser:
                 return 0
         return len(records)
 
-    def _ask(self, query: Query[T]) -> T:
+    def _ask[T](self, query: Query[T]) -> T:
         return ask_as_system(self._rpc, query)
 
 
-def ask_as_system(rpc: Rpc, query: Query[T]) -> T:
+def ask_as_system[T](rpc: Rpc, query: Query[T]) -> T:
     """Send a query as the system, with a timeout that is long enough for scanning a table."""
     context = Context.for_system(deadline=time.time() + _TIMEOUT_S)
     return rpc.query(query, context=context, timeout_s=_TIMEOUT_S)
 
 
-def _try_each(work: Callable[[T], R], items: Iterable[T]) -> list[R]:
+def _try_each[T, R](work: Callable[[T], R], items: Iterable[T]) -> list[R]:
     """Call `work` for each item, and return the results. A refusal is logged and skipped."""
     results = []
     for each in items:

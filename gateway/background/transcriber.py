@@ -44,7 +44,7 @@ class Transcriber:
                 text = self._transcribe(job.media_id)
             except SpeechServerError as error:
                 _note_failure(error.cause, status=error.status)
-            except (ProgramFailedError, FileNotFoundError):
+            except ProgramFailedError, FileNotFoundError:
                 _note_failure("unreadable")
             else:
                 ask_as_system(

@@ -3,14 +3,12 @@
 import threading
 import time
 from collections.abc import Callable
-from typing import Generic, TypeVar
 
-T = TypeVar("T")
 REFRESH_S = 60.0
 RETRY_S = 5.0
 
 
-class Cached(Generic[T]):
+class Cached[T]:
     """A cached value that is reloaded after `refresh_s`, a minute by default.
 
     `read` returns None if the service does not answer; the old value is then retained.

@@ -4,11 +4,8 @@ import threading
 import time
 from collections import OrderedDict
 from collections.abc import Callable, Hashable
-from typing import Generic, TypeVar
 
 from gateway.turns import Turns
-
-T = TypeVar("T")
 
 # How many answers are fresh at once, and how many in each second after that.
 FRESH_AT_ONCE, FRESH_PER_S = 50, 2
@@ -16,7 +13,7 @@ AGE_S = 10.0
 _MAX_ANSWERS = 2000
 
 
-class CrowdCache(Generic[T]):
+class CrowdCache[T]:
     """Gives a crowd the latest answer to the same question, if that is younger than `AGE_S`."""
 
     def __init__(self, *, monotonic: Callable[[], float] = time.monotonic) -> None:

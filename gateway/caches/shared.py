@@ -4,12 +4,9 @@ import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import Future
-from typing import Generic, TypeVar
-
-T = TypeVar("T")
 
 
-class SharedResult(Generic[T]):
+class SharedResult[T]:
     """Caches a result or an exception for all callers, until `age_s` after its computation began.
 
     Callers that come later wait for the next result, which is computed once for all of them.
@@ -33,7 +30,7 @@ class SharedResult(Generic[T]):
         return made.result()
 
 
-def _run_to_future(make: Callable[[], T]) -> "Future[T]":
+def _run_to_future[T](make: Callable[[], T]) -> Future[T]:
     """Call `make` and return a completed future with its result or its exception."""
     made: Future[T] = Future()
     try:

@@ -48,5 +48,5 @@ class Tickets:
         """Return a ticket, None if it is forged or older than ten minutes."""
         try:
             return msgspec.convert(self._signer.loads(cookie, max_age=int(LIFETIME.total_seconds())), Ticket)
-        except (BadData, msgspec.ValidationError):
+        except BadData, msgspec.ValidationError:
             return None

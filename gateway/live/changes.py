@@ -4,7 +4,6 @@ A change only has ids. Recipients read the rest from the API, which checks what 
 """
 
 from contextlib import suppress
-from typing import Generic, TypeVar
 from uuid import UUID
 
 import msgspec
@@ -69,10 +68,9 @@ class AccountChange(msgspec.Struct, frozen=True, kw_only=True):
 
 News = Change | Decision | NewMessage
 AnyChange = News | AccountChange
-D = TypeVar("D")
 
 
-class _Event(msgspec.Struct, Generic[D]):
+class _Event[D](msgspec.Struct):
     """The envelope of an event, of which only the data is read."""
 
     data: D

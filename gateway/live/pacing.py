@@ -1,17 +1,14 @@
 """Spreads out news for many pages, each of which answers it with a dozen requests."""
 
-from typing import Generic, TypeVar
-
 from gateway.turns import Turns
 
 # How many pages are told at once, and how many in each second after that.
 AT_ONCE, PAGES_PER_S = 50, 15
 # A desk asks every service for its to-dos, so fifty at once would hold up reports for two seconds.
 DESKS_AT_ONCE, DESKS_PER_S = 8, 4
-Page = TypeVar("Page")
 
 
-class Pacer(Generic[Page]):
+class Pacer[Page]:
     """Holds the events of pages until it is their turn. A page gets all of its events in one turn."""
 
     def __init__(self, *, at_once: int, per_s: float, now: float) -> None:

@@ -7,13 +7,12 @@ import math
 import re
 from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta, timezone
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 from PIL import Image
 from PIL.ExifTags import GPS, IFD, Base
 
-T = TypeVar("T")
 _CHINA = timezone(timedelta(hours=8))
 _YEARS = range(2000, 2100)
 _EXIF_TIME = "%Y:%m:%d %H:%M:%S"
@@ -48,7 +47,7 @@ def read_from_video(tags: Mapping[str, str]) -> Capture:
     )
 
 
-def _read_or_none(read: Callable[[], T]) -> T | None:
+def _read_or_none[T](read: Callable[[], T]) -> T | None:
     """Return the result of `read`, None if it fails: metadata can be malicious."""
     try:
         return read()

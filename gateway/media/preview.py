@@ -35,7 +35,7 @@ def make_preview_of_file(shown: Path) -> bytes:
             # Decoding at an eighth of the size is enough and several times as fast.
             picture.draft("RGB", (MAX_SIDE_PX, MAX_SIDE_PX))
             return make_preview(picture)
-    except (OSError, ValueError, SyntaxError):
+    except OSError, ValueError, SyntaxError:
         return b""
 
 

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor, wait
 from datetime import timedelta
 from pathlib import Path
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 import msgspec
 from PIL import Image, ImageOps
@@ -21,7 +21,6 @@ from gateway.media.reduce import compute_served_size, with_eight_bits
 from gateway.media.video import RenderedVideo
 from gateway.settings import MIB
 
-T = TypeVar("T")
 # The sensors that are sold as 64 megapixels have up to 65.5 million.
 MAX_PIXELS = 66_000_000
 # These are decoded at full size, with up to 17 bytes per pixel.
@@ -116,7 +115,7 @@ class MediaRenderer:
             raise MediaTypeRefused("the picture is damaged; take it again or choose another") from error
 
 
-def _run_in_pool(pool: ThreadPoolExecutor, work: Callable[[], T]) -> T:
+def _run_in_pool[T](pool: ThreadPoolExecutor, work: Callable[[], T]) -> T:
     """Run `work` in a pool. Raises: Unavailable if it cannot start in time; any error of `work`."""
     future = pool.submit(work)
     _, waiting = wait([future], timeout=_WAIT_S)

@@ -99,7 +99,7 @@ def report(form: str) -> Response:
     g.caller = reporting.authenticate_program(request.form.get("api_key", ""))
     try:
         number, notice = _report_as_sent()
-    except (Invalid, NotFound, RemoteRefusal):
+    except Invalid, NotFound, RemoteRefusal:
         if (taken := reporting.report_danger(request.form)) is None:
             raise
         number, notice = taken, _TAKEN_AS_DANGER.zh if errors.wants_chinese() else _TAKEN_AS_DANGER.en

@@ -195,7 +195,7 @@ def fetch_department_names(address: str) -> Mapping[str, Name]:
     try:
         with urllib.request.urlopen(url, timeout=_TIMEOUT_S) as answer:
             found = msgspec.json.decode(answer.read(), type=Departments).items
-    except (OSError, HTTPException, msgspec.MsgspecError):
+    except OSError, HTTPException, msgspec.MsgspecError:
         return {}
     return {each.code: Name(zh=each.name_zh, en=each.name_en) for each in found}
 
@@ -205,5 +205,5 @@ def _load_sent_alerts(record: Path | None) -> list[Key]:
         told = [] if record is None else json.loads(record.read_bytes())
         # An earlier release may have had others.
         return [(alert, code) for alert, code in told if alert in ALERTS]
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return []

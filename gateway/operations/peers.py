@@ -29,5 +29,5 @@ def _is_healthy(host: Host) -> bool:
             connection.request("GET", "/api/v1/healthz")
             with connection.getresponse() as response:
                 return response.status == HTTPStatus.OK
-    except (OSError, HTTPException):
+    except OSError, HTTPException:
         return False

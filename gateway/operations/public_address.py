@@ -49,7 +49,7 @@ class PublicAddress:
             return
         try:
             self._last = self._visit()
-        except (OSError, HTTPException, ValueError):
+        except OSError, HTTPException, ValueError:
             self._last = _Visit(Failure.UNREACHABLE)
 
     def run(self) -> None:

@@ -120,7 +120,7 @@ def _list_parked(rpc: Rpc, request_context: Context, service: str) -> list[Parke
     """Return a service's parked messages, or None if it does not answer."""
     try:
         found = rpc.query(to(service, ListParked)(), context=request_context, timeout_s=_TIMEOUT_S)
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         return None
     return [
         ParkedView(**msgspec.structs.asdict(each), service=service, title=explain_reason(each.reason))

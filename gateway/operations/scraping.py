@@ -80,7 +80,7 @@ def scrape(target: Target, *, wanted: frozenset[str] = frozenset()) -> Scrape:
             if is_broker
             else _parse_health(json.loads(_fetch(target, "/health")))
         )
-    except (OSError, HTTPException, ValueError):
+    except OSError, HTTPException, ValueError:
         return Scrape(process=target.process, up=False)
     samples = tuple(
         Sample(each.name, {"process": target.process, **each.labels}, each.value) for each in found

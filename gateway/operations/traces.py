@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from datetime import datetime
 from enum import StrEnum
-from typing import TypeVar
 from uuid import UUID
 
 import msgspec
@@ -23,7 +22,6 @@ from gateway.app_services import Rpc
 from gateway.operations.words import explain_reason
 from gateway.thread_pool import ThreadPool
 
-A = TypeVar("A")
 _TIMEOUT_S = 5.0
 _DEPARTMENT = name_department_queue("")
 _MAX_ALIKE = 20
@@ -133,11 +131,11 @@ class Tracer:
             for each in answer.items
         }
 
-    def _query(self, query: Query[A]) -> A | None:
+    def _query[A](self, query: Query[A]) -> A | None:
         """Send a query; return None if the service does not answer."""
         try:
             return self._rpc.query(query, context=self._context, timeout_s=_TIMEOUT_S)
-        except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+        except RemoteRefusal, ServiceUnavailable, NoAnswer:
             self._silent.add(query.service)
             return None
 

@@ -67,6 +67,6 @@ def _measure_broker_expiry(file: str, now: datetime) -> list[Sample]:
     """Return a sample with the seconds until the broker's certificate expires, if it has one."""
     try:
         chain = x509.load_pem_x509_certificates(Path(file).read_bytes())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return []
     return [Sample(BROKER_CERTIFICATE, {}, (chain[0].not_valid_after_utc - now).total_seconds())]

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 import msgspec
@@ -25,7 +25,6 @@ from contracts.states import SETTLED_CASE_STATES
 from contracts.vocabulary import Role
 from gateway.app_services import TIMEOUT_S, app_services, context, principal, send_query, system_time
 
-T = TypeVar("T")
 _MAX_PAGE_SIZE = 100
 Ask = Callable[[Query[Any]], Any]
 
@@ -92,7 +91,7 @@ def count_open_cases(person_id: UUID, *, confidential: bool = False) -> int:
     return sum(each.state not in SETTLED_CASE_STATES for each in counted)
 
 
-def _query_on_behalf_of(person_id: UUID) -> Ask:
+def _query_on_behalf_of[T](person_id: UUID) -> Ask:
     """Return a function that queries services on a person's behalf."""
     person = Principal(subject=str(person_id), roles=frozenset({str(Role.RESIDENT)}))
 

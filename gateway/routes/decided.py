@@ -1,7 +1,6 @@
 """Adds governance's words, which stay off the bus, to decided work and to messages."""
 
 from collections.abc import Collection, Iterable
-from typing import TypeVar
 from uuid import UUID
 
 from msgspec.structs import replace
@@ -12,7 +11,7 @@ from contracts.governance.views.assemblies import WorkOfCases
 from contracts.intake.views.cases import DECIDED_WORK, CaseDecision, CaseExcerpt, CaseSummary, CaseView
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.notify.views import MessageView
-from contracts.rpc import A, Query
+from contracts.rpc import Query
 from gateway.app_services import send_query
 
 # Cases and messages can be read without these words.
@@ -23,7 +22,6 @@ _PAGES = {
     "assembly": "/public/assemblies",
     "vote": "/public/votes",
 }
-Listed = TypeVar("Listed", bound=CaseExcerpt | CaseSummary)
 
 
 def add_decision(view: CaseView) -> CaseView:
@@ -38,7 +36,9 @@ def add_decision(view: CaseView) -> CaseView:
     return replace(view, text=work.text, decision=decision)
 
 
-def add_decisions_to_excerpts(items: Iterable[Listed]) -> tuple[Listed, ...]:
+def add_decisions_to_excerpts[Listed: CaseExcerpt | CaseSummary](
+    items: Iterable[Listed],
+) -> tuple[Listed, ...]:
     """Return the items of a list. For decided work, the excerpt becomes the start of the decision's text."""
     items = tuple(items)
     found = _fetch_decided_work(
@@ -75,9 +75,9 @@ def _fetch_decided_work(case_ids: list[UUID]) -> WorkOfCases:
     return found or WorkOfCases(items=())
 
 
-def _ask(query: Query[A]) -> A | None:
+def _ask[A](query: Query[A]) -> A | None:
     """Return governance's answer, or None while it is unavailable."""
     try:
         return send_query(query, timeout_s=_TIMEOUT_S)
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         return None

@@ -156,7 +156,7 @@ def _fetch_counts(message: type[Query[DeskCounts]]) -> tuple[DeskCount, ...]:
     """Return one service's desk counts; empty if it does not answer, so that other desks still show."""
     try:
         return send_query(message(), timeout_s=_COUNTS_TIMEOUT_S).items
-    except (ServiceUnavailable, NoAnswer):
+    except ServiceUnavailable, NoAnswer:
         return ()
 
 

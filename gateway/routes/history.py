@@ -80,7 +80,7 @@ def history(query: dict[str, Any]) -> Response:
     for each in _list_other_queries(home.subject, wanted):
         try:
             parts.append(send_query(each, timeout_s=_PART_TIMEOUT_S))
-        except (ServiceUnavailable, NoAnswer):
+        except ServiceUnavailable, NoAnswer:
             missing.append(each.service)
     found = merge_parts(parts, wanted.limit)
     items, further = _CURSORS.page(found.items, asked.limit, lambda each: _Position(each.at, each.id))

@@ -1,7 +1,6 @@
 """Enriches lists with previews, the names of codes and, for orders, the excerpts of their cases."""
 
 from collections.abc import Iterable
-from typing import TypeVar
 from uuid import UUID
 
 import msgspec
@@ -31,7 +30,6 @@ from gateway.routes import decided
 _EXCERPTS_TIMEOUT_S = 1.0
 # As many as intake gives at once.
 MAX_EXCERPTS = 100
-Summary = TypeVar("Summary", bound=CaseSummary)
 
 
 def enrich_cases(page: CasePage) -> CasePage:
@@ -164,7 +162,7 @@ def fetch_excerpts(case_ids: set[UUID]) -> dict[UUID, CaseExcerpt]:
         return {}
     try:
         found = send_query(ListExcerpts(case_ids=tuple(case_ids)), timeout_s=_EXCERPTS_TIMEOUT_S)
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         return {}
     return {each.case_id: each for each in decided.add_decisions_to_excerpts(found.items)}
 
@@ -194,7 +192,7 @@ def _with_colleagues(items: tuple[TriageItem, ...]) -> tuple[TriageItem, ...]:
     return tuple(msgspec.structs.replace(each, held_by=held.get(each.case_id)) for each in items)
 
 
-def _with_previews(items: Iterable[Summary]) -> tuple[Summary, ...]:
+def _with_previews[Summary: CaseSummary](items: Iterable[Summary]) -> tuple[Summary, ...]:
     items = tuple(items)
     previews = _load_preview_urls(each.picture for each in items)
     return tuple(

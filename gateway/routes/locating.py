@@ -82,7 +82,7 @@ def _find(report: Mapping[str, Any], *, is_grid_known: bool) -> GridFound:
     if chosen := report.get("household") or report.get("building"):
         try:
             return send_query(FindGrid(building=chosen))
-        except (ServiceUnavailable, NoAnswer):
+        except ServiceUnavailable, NoAnswer:
             # It may be an emergency: with a grid it goes on, and has only the address that it came with.
             if not is_grid_known:
                 raise

@@ -70,5 +70,5 @@ def _describe_lock(session: Session) -> DeskLock:
 def _fetch_open_dangers() -> tuple[OpenDanger, ...] | None:
     try:
         return send_query(ListDangers()).items
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         return None

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Iterable, Iterator
 from functools import cached_property
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 from unicodedata import normalize
 from uuid import UUID
 
@@ -36,7 +36,6 @@ from gateway.schemas.derived import body_of
 
 routes = Routes("search", "One search for residents, homes, cases, orders, notices and decisions.")
 
-T = TypeVar("T")
 # The other groups are useful without the one of a service that is slow.
 _TIMEOUT_S = 3.0
 _STAFF = tuple(role for role in Role if role is not Role.RESIDENT)
@@ -66,11 +65,11 @@ class _Search:
         self.may_be_phone = self.case_number is None and _PHONE.fullmatch(self.typed) is not None
         self.missing: set[str] = set()
 
-    def ask(self, query: Query[T]) -> T | None:
+    def ask[T](self, query: Query[T]) -> T | None:
         """Return the answer to a query, or note that its service is missing."""
         try:
             return self._rpc.query(query, context=self._context, timeout_s=_TIMEOUT_S)
-        except (ServiceUnavailable, NoAnswer):
+        except ServiceUnavailable, NoAnswer:
             self.missing.add(query.service)
             return None
 

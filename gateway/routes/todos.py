@@ -14,7 +14,7 @@ from chassis.refusal import Invalid
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.dispatch.queries import ListOrders, Waiting
 from contracts.intake.views.cases import CaseExcerpt
-from contracts.rpc import A, Query
+from contracts.rpc import Query
 from contracts.todo_queries import (
     TODO_QUERIES,
     ListDispatchTodos,
@@ -87,10 +87,10 @@ def _parse_kinds(text: str | None) -> tuple[TodoKind, ...]:
         raise Invalid("not one of the choices", field="kind") from error
 
 
-def _ask(rpc: Rpc, request_context: Context, query: Query[A]) -> A | None:
+def _ask[A](rpc: Rpc, request_context: Context, query: Query[A]) -> A | None:
     try:
         return rpc.query(query, context=request_context, timeout_s=_TIMEOUT_S)
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         return None
 
 

@@ -40,5 +40,5 @@ def _code_exists(code: str, listing: Query[Iterable[_HasCode]]) -> bool:
     """Return whether registry lists a code; True while registry is unavailable."""
     try:
         return any(each.code == code for each in send_query(listing, timeout_s=_TIMEOUT_S))
-    except (ServiceUnavailable, NoAnswer):
+    except ServiceUnavailable, NoAnswer:
         return True

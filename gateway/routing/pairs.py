@@ -1,7 +1,7 @@
 """Sends two commands to two services: once the first is carried out, the second is sure to be sent."""
 
 from contextlib import suppress
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import msgspec
 from flask import g
@@ -13,11 +13,10 @@ from contracts.rpc import Command
 from gateway.app_services import app_services, principal, send_command
 from gateway.pending_commands import TEMPORARY_REFUSALS, PendingCommand
 
-A = TypeVar("A")
-B = TypeVar("B")
 
-
-def send_pair(first: Command[A], second: Command[B], *, receipt_field: str | None = None) -> tuple[A, B]:
+def send_pair[A, B](
+    first: Command[A], second: Command[B], *, receipt_field: str | None = None
+) -> tuple[A, B]:
     """Send two commands and return their receipts.
 
     If the request is interrupted after `first`, the background process sends `second`. The route must have

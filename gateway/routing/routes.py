@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable, Collection, Sequence
 from functools import wraps
 from inspect import cleandoc
-from typing import Any, ClassVar, TypeVar, cast
+from typing import Any, ClassVar, cast
 
 import marshmallow as ma
 import msgspec
@@ -29,7 +29,6 @@ from gateway.routing.forwarding import (
 )
 from gateway.schemas.derived import body_of, query_of
 
-View = TypeVar("View", bound=Callable[..., Response])
 _PARAMETER = re.compile(r"<(?:[^:>]*:)?(\w+)>")
 _parser = Parser()
 
@@ -129,7 +128,7 @@ class Routes:
         )
         view(_name_view(passed_on, name or message.method, message))
 
-    def view(
+    def view[View: Callable[..., Response]](
         self,
         method: str,
         path: str,
@@ -195,7 +194,7 @@ class Routes:
         return declare
 
 
-def _with_argument_parsing(
+def _with_argument_parsing[View: Callable[..., Response]](
     view: View, arguments: Sequence[tuple[str, ma.Schema]], *, described: View
 ) -> View:
     """Wrap a view so that its arguments are parsed directly, in fewer steps than flask-smorest takes.
@@ -210,7 +209,7 @@ def _with_argument_parsing(
     return cast("View", run)
 
 
-def _name_view(view: View, name: str, message: type[msgspec.Struct]) -> View:
+def _name_view[View: Callable[..., Response]](view: View, name: str, message: type[msgspec.Struct]) -> View:
     """Name a view, and use the message's docstring as its description."""
     view.__name__, view.__doc__ = name, cleandoc(message.__doc__ or "")
     return view

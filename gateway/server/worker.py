@@ -217,7 +217,7 @@ class Worker(BaseWorker):  # type: ignore[misc]
                 connection.parse()
             if connection.answer(self.wsgi, is_last=not self.alive or self._is_near_limit()):
                 return True
-        except (StopIteration, NoMoreData):
+        except StopIteration, NoMoreData:
             # The client has ended without a complete request.
             pass
         except OSError as error:

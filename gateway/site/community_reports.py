@@ -34,7 +34,7 @@ def _find_phone(community: str) -> str:
     """Return a community's phone number; empty if it was dissolved or registry is unavailable."""
     try:
         return send_query(GetOffices(code=community)).centre.number
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         return ""
 
 

@@ -161,7 +161,7 @@ def _resolve_deadlines(sheet: Sheet) -> Sheet:
     sheet = sheet._replace(lines=[returns.use_return_deadline(each) for each in sheet.lines])
     try:
         return sheet._replace(lines=[rows.resolve_deadline(each, calendar_from) for each in sheet.lines])
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         return sheet
 
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from datetime import date, datetime, time, timedelta
 from enum import StrEnum
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import msgspec
 
@@ -24,7 +24,6 @@ from chassis.working_time import Limit, Unit, compute_due
 from contracts.intake.views.hotline import REMARKS, HistoricalCase, normalise_ticket_number
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 
-T = TypeVar("T")
 _MAX_NUMBER_LENGTH = _MAX_NAME_LENGTH = 64
 _MAX_URGENCY_LENGTH = 20
 # A spreadsheet keeps 15 digits of a number.
@@ -108,7 +107,7 @@ class _FaultyRowError(Exception):
         self.cause, self.value = cause, value[:_MAX_NUMBER_LENGTH]
 
 
-def parse(lines: Iterable[Line], one: Callable[[Line], T]) -> tuple[list[T], list[SheetFault]]:
+def parse[T](lines: Iterable[Line], one: Callable[[Line], T]) -> tuple[list[T], list[SheetFault]]:
     """Parse each line with the function `one`; return the results, and the faults of the other lines.
 
     A line that repeats an earlier line's number is a fault.
@@ -132,7 +131,7 @@ def read_ticket(line: Line) -> TicketRow:
     return ticket
 
 
-def read_leniently(line: Line) -> tuple[TicketRow, list[SheetFault]]:
+def read_leniently[T](line: Line) -> tuple[TicketRow, list[SheetFault]]:
     """Return a ticket with the cells that can be read, and the faults of the others.
 
     A deadline without an hour ends with its day.
@@ -305,7 +304,7 @@ def read_moment(line: Line, column: str, *, otherwise: timedelta = timedelta()) 
             return None
         if clock:
             return _on_the_clock(day, clock)
-    except (Unreadable, ValueError):
+    except Unreadable, ValueError:
         return None
     if serial := _SERIAL.fullmatch(plain):
         otherwise = timedelta(seconds=round(float(serial[1].replace(",", ".")) * 86_400)) or otherwise

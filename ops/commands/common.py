@@ -5,7 +5,7 @@ import shlex
 import signal
 from collections.abc import Callable, Collection
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import click
 
@@ -20,10 +20,9 @@ from ops.unused_folder import remove_if_unused
 
 HELP = "qiaotou.help"
 _YES, _NO = ("y", "yes", "是", "是的"), ("n", "no", "", "否", "不", "不是")
-F = TypeVar("F", bound=Callable[..., Any])
 
 
-def cell_option(function: F) -> F:
+def cell_option[F: Callable[..., Any]](function: F) -> F:
     """Add the option `--cell` to a command, which receives the value as `folder` and the cell's settings."""
     return click.option(
         "--cell",

@@ -26,7 +26,7 @@ def is_due(record: Path, now: datetime) -> bool:
     )
     try:
         return datetime.fromisoformat(record.read_text(encoding="ascii")) < night
-    except (FileNotFoundError, ValueError):
+    except FileNotFoundError, ValueError:
         return True
 
 

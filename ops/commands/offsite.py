@@ -2,10 +2,11 @@
 
 import os
 import shlex
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from itertools import groupby
 from pathlib import Path
+from typing import Any
 
 import click
 from msgspec.structs import replace
@@ -14,7 +15,6 @@ from rich.markup import escape
 from chassis.local_time import SHANGHAI, to_local_day
 from ops.cell import Cell
 from ops.commands.common import (
-    F,
     cell_option,
     format_cell_option,
     format_up_command,
@@ -49,7 +49,7 @@ _scratch_option = click.option(
 )
 
 
-def _add_source_options(function: F) -> F:
+def _add_source_options[F: Callable[..., Any]](function: F) -> F:
     """Add the options by which a new machine finds the backups."""
     keys = click.option("--keys", metavar="PLACE", help="The place of the keys; by default this cell's.")
     repository = click.option(

@@ -67,7 +67,7 @@ def read(keys_file: Path, backup: Manifest) -> list[SecretBallot]:
         found = msgspec.json.decode(path.read_bytes(), type=_Content)
     except OSError as error:
         raise OperatorError(f"{path} cannot be read: {error.strerror}.") from error
-    except (UnicodeError, msgspec.MsgspecError):
+    except UnicodeError, msgspec.MsgspecError:
         return []
     seal = _seal(found.ballots, backup, keys.read(keys_file).for_backup(backup).secrets[keys.SEAL])
     return found.ballots if hmac.compare_digest(found.seal.encode(), seal.encode()) else []

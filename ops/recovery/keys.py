@@ -38,7 +38,7 @@ class Keys(msgspec.Struct, frozen=True, kw_only=True):
     periods: KeyFile | None = None
     earlier: tuple[EarlierKeys, ...] = ()
 
-    def for_backup(self, manifest: Manifest) -> "Keys":
+    def for_backup(self, manifest: Manifest) -> Keys:
         """Return the keys as they were at a backup, because its database accepts only that time's tokens."""
         for each in self.earlier:
             if manifest.began_at < each.until and manifest.sealing_version <= each.sealing_version:

@@ -58,7 +58,7 @@ class Manifest(msgspec.Struct, frozen=True, kw_only=True):
     # The number of secret ballots that are in the file of ballots instead; left out if there are none.
     ballots_apart: int | msgspec.UnsetType = msgspec.UNSET
 
-    def with_seal(self, secret: str) -> "Manifest":
+    def with_seal(self, secret: str) -> Manifest:
         """Return the manifest with its seal."""
         return msgspec.structs.replace(self, seal=self._compute_seal(secret))
 

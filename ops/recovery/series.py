@@ -50,7 +50,7 @@ def _list_backups(series: Path, seal: str) -> list[tuple[datetime, Path]]:
     for folder in _list_folders(series, _NAME):
         try:
             found = manifest.read(folder)
-        except (OperatorError, OSError):
+        except OperatorError, OSError:
             continue
         if found.is_sealed_by(seal):
             backups.append((found.began_at, folder))

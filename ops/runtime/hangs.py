@@ -113,7 +113,7 @@ def ask(port: int) -> Reply:
             connection.getresponse().read()
     except TimeoutError:
         return Reply.SILENT
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return Reply.NOT_LISTENING
     return Reply.ANSWERED
 

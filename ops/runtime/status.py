@@ -80,7 +80,7 @@ def _fetch_health_report(port: int) -> dict[str, Any] | None:
         with closing(http.client.HTTPConnection(LOOPBACK, port, timeout=_TIMEOUT_S)) as connection:
             connection.request("GET", "/health")
             answer: dict[str, Any] = json.loads(connection.getresponse().read())
-    except (OSError, http.client.HTTPException, ValueError):
+    except OSError, http.client.HTTPException, ValueError:
         return None
     return answer
 

@@ -76,7 +76,7 @@ class Supervisor:
         """Return whether supervisor responds."""
         try:
             self._call("getState")
-        except (OSError, xmlrpc.client.Error, xmlrpc.client.ProtocolError):
+        except OSError, xmlrpc.client.Error, xmlrpc.client.ProtocolError:
             return False
         return True
 
@@ -112,7 +112,7 @@ class Supervisor:
         """Return every process by name; none if supervisor is not running."""
         try:
             rows = cast("list[dict[str, Any]]", self._call("getAllProcessInfo"))
-        except (OSError, xmlrpc.client.Error, xmlrpc.client.ProtocolError):
+        except OSError, xmlrpc.client.Error, xmlrpc.client.ProtocolError:
             return {}
         return {row["name"]: msgspec.convert(row, ProcessInfo) for row in rows}
 

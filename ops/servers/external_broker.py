@@ -113,7 +113,7 @@ class ExternalBroker:
         for _ in self._apis[1:]:
             try:
                 return self._send_to_first(method, path, content)
-            except (requests.ConnectionError, requests.Timeout):
+            except requests.ConnectionError, requests.Timeout:
                 self._apis.append(self._apis.pop(0))
         return self._send_to_first(method, path, content)
 

@@ -42,7 +42,7 @@ def find_owner(path: Path) -> str | None:
     """Return the unprivileged user who owns a path, if it exists and this process can act as that user."""
     try:
         return path.owner() if is_root() and path.stat().st_uid != 0 else None
-    except (FileNotFoundError, KeyError):
+    except FileNotFoundError, KeyError:
         return None
 
 

@@ -1,13 +1,11 @@
 """Authorization within a community. Pure."""
 
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 from uuid import UUID
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.vocabulary import Role
-
-R = TypeVar("R", bound=str)
 
 _DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 _PLACED = (Role.COMMITTEE, Role.CLERK, Role.RESIDENT)
@@ -37,7 +35,7 @@ def require_community(principal: Principal, *roles: str) -> str:
     return community
 
 
-def authorize(principal: Principal, community: str, *roles: R) -> R:
+def authorize[R: str](principal: Principal, community: str, *roles: R) -> R:
     """Return the role in which the caller may act in a community. Raises: Forbidden.
 
     Dispatchers may act in any community. Other roles may act in their own community, and in any dissolved

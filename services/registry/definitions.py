@@ -1,7 +1,7 @@
 """A store for definitions (places, accounts, …) that publishes an event whenever one changes."""
 
 from collections.abc import Mapping
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 import msgspec
 
@@ -9,18 +9,15 @@ from chassis.data.outbox import Outbox
 from chassis.data.table_store import TableStore
 from contracts.envelope import Payload
 
-K = TypeVar("K")
-V = TypeVar("V")
 
-
-class StoredDefinition(NamedTuple, Generic[V]):
+class StoredDefinition[V](NamedTuple):
     """A definition and the number of events published about it."""
 
     value: V
     emitted: int
 
 
-class DefinitionStore(TableStore[K, StoredDefinition[V]], Generic[K, V]):
+class DefinitionStore[K, V](TableStore[K, StoredDefinition[V]]):
     """A table with a column for each field of the definition, and the column `emitted`."""
 
     @classmethod

@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Mapping
 from datetime import date, datetime, timedelta
-from typing import TypeVar
 from uuid import UUID
 
 import msgspec
@@ -13,8 +12,6 @@ from chassis.data.sql import Condition, Expression, Query, equals_any
 from chassis.local_time import get_day_start
 from chassis.principal import Principal
 from contracts.history import HistoryRange
-
-_Key = TypeVar("_Key")
 
 
 class HistoryScope(msgspec.Struct, frozen=True, kw_only=True):
@@ -48,7 +45,7 @@ class HistoryScope(msgspec.Struct, frozen=True, kw_only=True):
         return household if person_id is None else self.persons.get(person_id)
 
 
-def is_since(key: Expression, at: Expression, days: Mapping[_Key, date]) -> Condition:
+def is_since[Key](key: Expression, at: Expression, days: Mapping[Key, date]) -> Condition:
     """Return the condition that `key` is among `days`, and that the time `at` is not before its day."""
     by_day = defaultdict(list)
     for each, day in days.items():

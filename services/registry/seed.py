@@ -5,7 +5,7 @@ import sys
 from collections.abc import Callable, Container, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import msgspec
 import sqlalchemy as sa
@@ -47,7 +47,6 @@ AS_REVIEWED = Amendments()
 _PATIENCE_S = 120.0
 # The exit code when the reason is printed for the person who starts the cell.
 REFUSED = 3
-V = TypeVar("V", Place, Department, Category)
 _HAS_ACCOUNT = sa.text("SELECT EXISTS (SELECT FROM account WHERE account_id = :id)")
 
 
@@ -134,7 +133,7 @@ def define(data: ReferenceData, uow: UnitOfWork) -> SeedCounts:
     return seeded
 
 
-def _define_all(
+def _define_all[V: (Place, Department, Category)](
     stores: type[DefinitionStore[str, V]],
     definitions: Sequence[V],
     uow: UnitOfWork,

@@ -21,7 +21,7 @@ _ON_PHONES = ("resident", "worker-", "officer-")
 class Answer(NamedTuple):
     """How a field is filled in. `enter` gets the form and the field's name, and returns what must be read."""
 
-    enter: Callable[["Relay", Locator, str], str]
+    enter: Callable[[Relay, Locator, str], str]
 
 
 def _field(form: Locator, name: str) -> Locator:
@@ -31,7 +31,7 @@ def _field(form: Locator, name: str) -> Locator:
 def word(at: str = "") -> Answer:
     """Type a word that nobody else has written; `at` selects the input of a form that is made by hand."""
 
-    def enter(_: "Relay", form: Locator, name: str) -> str:
+    def enter(_: Relay, form: Locator, name: str) -> str:
         typed = a_word()
         (form.locator(at) if at else _field(form, name).locator("textarea, input")).fill(f"写了{typed}")
         return typed
@@ -42,7 +42,7 @@ def word(at: str = "") -> Answer:
 def value(typed: str, shown: str, at: str = "") -> Answer:
     """Type a number."""
 
-    def enter(_: "Relay", form: Locator, name: str) -> str:
+    def enter(_: Relay, form: Locator, name: str) -> str:
         (form.locator(at) if at else _field(form, name).locator("input")).fill(typed)
         return shown
 
@@ -52,7 +52,7 @@ def value(typed: str, shown: str, at: str = "") -> Answer:
 def day(ahead: int) -> Answer:
     """Choose a day, so many ahead of today."""
 
-    def enter(relay: "Relay", form: Locator, name: str) -> str:
+    def enter(relay: Relay, form: Locator, name: str) -> str:
         chosen = relay.trail.day(ahead)
         _field(form, name).locator("input").fill(str(chosen))
         return f"{chosen.month}月{chosen.day}日"
@@ -63,7 +63,7 @@ def day(ahead: int) -> Answer:
 def tap(label: str, shown: str = "") -> Answer:
     """Tap a choice or a tick box."""
 
-    def enter(_: "Relay", form: Locator, name: str) -> str:
+    def enter(_: Relay, form: Locator, name: str) -> str:
         field = _field(form, name)
         (field if field.count() else form).get_by_text(re.compile(f"^{label}")).first.click()
         return shown or label
@@ -74,7 +74,7 @@ def tap(label: str, shown: str = "") -> Answer:
 def select(label: str, shown: str) -> Answer:
     """Choose from the form's one drop-down list."""
 
-    def enter(_: "Relay", form: Locator, _name: str) -> str:
+    def enter(_: Relay, form: Locator, _name: str) -> str:
         form.locator("select").select_option(label=label)
         return shown
 
@@ -84,7 +84,7 @@ def select(label: str, shown: str) -> Answer:
 def pick(name_in_list: str, button: str = "", shown: str = "") -> Answer:
     """Find something in a long list."""
 
-    def enter(_: "Relay", form: Locator, name: str) -> str:
+    def enter(_: Relay, form: Locator, name: str) -> str:
         (form.locator(button) if button else _field(form, name).locator("> .field > .pick > .button")).click()
         dialog = form.page.get_by_role("dialog")
         dialog.get_by_role("combobox").fill(name_in_list)
@@ -114,11 +114,11 @@ class Move(NamedTuple):
     button: str = ""
     line: str = ""
     photos: int = 0
-    page: Callable[["Relay"], str] | None = None
+    page: Callable[[Relay], str] | None = None
     form: str = "form.asked"
     reveal: str = ""
     taps: tuple[str, ...] = ()
-    then: Callable[["Relay"], object] | None = None
+    then: Callable[[Relay], object] | None = None
 
 
 Step = Move | Callable[["Relay"], object]

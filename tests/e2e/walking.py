@@ -36,7 +36,7 @@ class Row(NamedTuple):
 class Walk(NamedTuple):
     """A walk, and the rows that it takes."""
 
-    go: Callable[["Trail"], None]
+    go: Callable[[Trail], None]
     cases: frozenset[Row]
     orders: frozenset[Row]
 
@@ -44,10 +44,10 @@ class Walk(NamedTuple):
 WALKS: list[Walk] = []
 
 
-def walks(*, cases: str = "", orders: str = "") -> Callable[[Callable[["Trail"], None]], Any]:
+def walks(*, cases: str = "", orders: str = "") -> Callable[[Callable[[Trail], None]], Any]:
     """Declare the rows that a walk takes, one a line: `source kind step target`."""
 
-    def declare(go: Callable[["Trail"], None]) -> Callable[["Trail"], None]:
+    def declare(go: Callable[[Trail], None]) -> Callable[[Trail], None]:
         WALKS.append(Walk(go, frozenset(_rows(cases)), frozenset(_rows(orders))))
         return go
 

@@ -51,7 +51,7 @@ class Clone:
     def cell(self) -> Path:
         return self.folder / "var" / "cell"
 
-    def start(self, *arguments: str) -> "subprocess.Popen[str]":
+    def start(self, *arguments: str) -> subprocess.Popen[str]:
         """Start `./qiaotou` from somewhere else, as a person's shell would."""
         entry = None if self._user is None else pwd.getpwnam(self._user)
         return subprocess.Popen(

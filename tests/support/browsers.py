@@ -10,7 +10,7 @@ if TYPE_CHECKING:
 
 
 @pytest.fixture(scope="session")
-def playwright() -> Iterator["Playwright"]:
+def playwright() -> Iterator[Playwright]:
     """Give what starts browsers."""
     # Most tests need no browser, and this import takes as long as many of them.
     from playwright.sync_api import sync_playwright  # noqa: PLC0415
@@ -20,7 +20,7 @@ def playwright() -> Iterator["Playwright"]:
 
 
 @pytest.fixture(scope="session")
-def browser(playwright: "Playwright") -> Iterator["Browser"]:
+def browser(playwright: Playwright) -> Iterator[Browser]:
     """Give the browser that all tests share; each closes the windows that it opens."""
     from playwright.sync_api import expect  # noqa: PLC0415
 
@@ -33,7 +33,7 @@ def browser(playwright: "Playwright") -> Iterator["Browser"]:
     running.close()
 
 
-def find_action(within: "Page | Locator", name: str) -> "Locator":
+def find_action(within: Page | Locator, name: str) -> Locator:
     """Return the button of an action, after opening the menu of rare actions if it is in there."""
     button = within.get_by_role("button", name=name, exact=True)
     menu = ":is(.action-menu, .bar-menu):not([open])"

@@ -2,10 +2,8 @@
 
 import os
 from collections.abc import Sequence
-from typing import TypeVar
 
 WHOLE = "QIAOTOU_WHOLE_TEST"
-T = TypeVar("T")
 
 
 def examples(number: int) -> int:
@@ -13,6 +11,6 @@ def examples(number: int) -> int:
     return 10 * number if os.environ.get(WHOLE) else number
 
 
-def every(step: int, cases: Sequence[T], *, start: int = 0) -> Sequence[T]:
+def every[T](step: int, cases: Sequence[T], *, start: int = 0) -> Sequence[T]:
     """Return every `step`-th case, beginning with number `start`; all of them in `test --ci`."""
     return cases if os.environ.get(WHOLE) else cases[start % step :: step]

@@ -158,7 +158,7 @@ class Reporter:
             answer = connection.getresponse()
             content = json.loads(answer.read())
             return Answer(answer.status, dict(answer.headers), content, time.monotonic() - began)
-        except (OSError, http.client.HTTPException):
+        except OSError, http.client.HTTPException:
             return Answer(0, {}, {}, time.monotonic() - began)
         finally:
             connection.close()

@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import datetime
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 from uuid import UUID
 
 from chassis.context import Context
@@ -20,7 +20,6 @@ from chassis.processing.events import EventRoute
 from contracts import envelope
 from contracts.envelope import CloudEvent
 
-S = TypeVar("S", bound=Staged)
 Line = tuple[str, str]
 Derived = Mapping[type[Any], Callable[["MemoryService"], dict[Any, Any]]]
 
@@ -29,7 +28,7 @@ class MemoryUnitOfWork(UnitOfWork):
     """One transaction on dictionaries, whose changes are visible to others after `flush`."""
 
     def __init__(
-        self, service: "MemoryService", *, now: datetime, context: Context, cause: UUID | None
+        self, service: MemoryService, *, now: datetime, context: Context, cause: UUID | None
     ) -> None:
         self._service = service
         self.source = service.name
@@ -40,7 +39,7 @@ class MemoryUnitOfWork(UnitOfWork):
         self.opened = []
         self._parts = {}
 
-    def store(self, cls: type[S]) -> S:
+    def store[S: Staged](self, cls: type[S]) -> S:
         part = self._parts.get(cls)
         if part is None:
             part = self._parts[cls] = self._service.part(cls)(self)

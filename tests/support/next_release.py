@@ -31,7 +31,7 @@ class CaseClassifiedV2(AcceptedCaseEvent, frozen=True, kw_only=True):
     city_due_at: datetime | msgspec.UnsetType = msgspec.UNSET
 
     @classmethod
-    def lift(cls, earlier: CaseClassified, /) -> "CaseClassifiedV2":
+    def lift(cls, earlier: CaseClassified, /) -> CaseClassifiedV2:
         said = msgspec.structs.asdict(earlier)
         departments = (said.pop("lead"), *said.pop("co_handlers"))
         return cls(**said, departments=departments)

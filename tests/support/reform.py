@@ -39,7 +39,7 @@ WAITS = "SELECT count(*) FROM pg_locks WHERE NOT granted AND relation = to_regcl
 
 
 @contextmanager
-def cell_before_reform() -> Iterator["Merger"]:
+def cell_before_reform() -> Iterator[Merger]:
     with own_cell("reform") as cell:
         DepartmentList(cell).begin_before_reform()
         running = start(cell, QIAOTOU_DUE_POLL_S="0.5")

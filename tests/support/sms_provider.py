@@ -26,7 +26,7 @@ _FORBIDDEN = {
     r"[【】]|(?<!\d)(1[3-9]\d{9}|0\d{2,3}-?\d{7,8})(?!\d)": "isv.TEMPLATE_PARAMS_ILLEGAL",
 }
 _BEIJING = timezone(timedelta(hours=8))
-_SERVING: list["SmsProvider"] = []
+_SERVING: list[SmsProvider] = []
 
 
 class SmsProvider(ThreadingHTTPServer):

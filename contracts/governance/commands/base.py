@@ -2,10 +2,10 @@
 
 from typing import ClassVar
 
-from contracts.rpc import A, Command
+from contracts.rpc import Command
 
 
-class GovernanceCommand(Command[A]):
+class GovernanceCommand[A](Command[A]):
     """A command that the governance service handles."""
 
     service: ClassVar[str] = "governance"

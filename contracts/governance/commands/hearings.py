@@ -9,7 +9,6 @@ from contracts.governance.commands.assemblies import Actions
 from contracts.governance.commands.base import GovernanceCommand
 from contracts.governance.views.hearings import Answered, Capacity, HearingReceipt, RegistrationReceipt, Side
 from contracts.limits import described, limited, words
-from contracts.rpc import A
 from contracts.vocabulary import Evidence
 
 
@@ -35,7 +34,7 @@ class PlainStep(StrEnum):
 _Words = Annotated[str, words(2, 20_000)]
 
 
-class HearingRequest(GovernanceCommand[A]):
+class HearingRequest[A](GovernanceCommand[A]):
     """The base class of commands on one hearing, with any type of receipt."""
 
     command_id: UUID

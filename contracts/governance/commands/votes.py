@@ -22,7 +22,6 @@ from contracts.governance.views.votes import (
 )
 from contracts.limits import Code, Version, described, limited, words
 from contracts.registry.views.committees import OfficeHolder
-from contracts.rpc import A
 from contracts.vocabulary import RollKind
 
 
@@ -37,7 +36,7 @@ class WorkItem(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 Confirmed = Annotated[bool, described("Confirms that an apparent mistake is intended: see `please_confirm`.")]
 
 
-class VoteRequest(GovernanceCommand[A]):
+class VoteRequest[A](GovernanceCommand[A]):
     """The base class of commands on one vote, with any type of receipt.
 
     `expected_version` is the version that the caller has seen; None skips the check.

@@ -19,7 +19,7 @@ from contracts.limits import (
     one_of,
     words,
 )
-from contracts.rpc import A, Command
+from contracts.rpc import Command
 from contracts.vocabulary import ChosenPlace, Evidence, LawfulChannel, Point, RefusalReason, Role
 
 PersonsChannel = Annotated[Channel, one_of(*(each for each in Channel if each is not Channel.MEETING))]
@@ -48,7 +48,7 @@ class Allowance(StrEnum):
     FLOODED = "flooded"  # another such danger has woken the dispatchers in the last minutes
 
 
-class IntakeCommand(Command[A]):
+class IntakeCommand[A](Command[A]):
     """A command that the intake service handles."""
 
     service: ClassVar[str] = "intake"

@@ -2,10 +2,10 @@
 
 from typing import ClassVar
 
-from contracts.rpc import A, Command
+from contracts.rpc import Command
 
 
-class RegistryCommand(Command[A]):
+class RegistryCommand[A](Command[A]):
     """A command that the registry service handles."""
 
     service: ClassVar[str] = "registry"

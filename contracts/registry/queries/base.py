@@ -5,14 +5,14 @@ Passwords and personal data are only sent by RPC, which is not persistent, and a
 
 from typing import ClassVar
 
-from contracts.rpc import A, Query, WritingQuery
+from contracts.rpc import Query, WritingQuery
 
 
-class RegistryQuery(Query[A]):
+class RegistryQuery[A](Query[A]):
     """A query that registry answers."""
 
     service: ClassVar[str] = "registry"
 
 
-class RegistryWritingQuery(RegistryQuery[A], WritingQuery[A]):
+class RegistryWritingQuery[A](RegistryQuery[A], WritingQuery[A]):
     """A query that changes registry's data and must stay out of its command log."""

@@ -163,7 +163,7 @@ def _add_night_reach(found: steering.DutyPhones) -> steering.DutyPhones:
     """Add how each unit is reached at night. A dispatcher gets the numbers even while registry is down."""
     try:
         reach = send_query(GetNightReach(phones=found.phones), timeout_s=_REACH_TIMEOUT_S)
-    except (ServiceUnavailable, NoAnswer):
+    except ServiceUnavailable, NoAnswer:
         return found
     return replace(found, reach=reach.units)
 

@@ -21,7 +21,7 @@ def add_to_desk(desk: ElectionDesk) -> ElectionDesk:
     """Add the housemates to an election's desk. The count goes on without them while registry is down."""
     try:
         return replace(desk, housemates=_find(desk, timeout_s=_DESK_TIMEOUT_S))
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         return desk
 
 

@@ -9,7 +9,7 @@ from flask import Response
 from contracts.intake.commands.corrections import LeaveIncident
 from contracts.intake.incident_queries import GetPublicIncident, ListPublicIncidents
 from contracts.intake.views.incidents import PublicIncident, PublicIncidents
-from contracts.rpc import A, Query
+from contracts.rpc import Query
 from contracts.vocabulary import Role
 from gateway.app_services import app_services, send_query
 from gateway.auth.access import PUBLIC, only
@@ -45,7 +45,7 @@ def get_public_incident(incident_id: UUID) -> Response:
     return answer(_share(GetPublicIncident(incident_id=incident_id)))
 
 
-def _share(query: Query[A]) -> A:
+def _share[A](query: Query[A]) -> A:
     return cast("A", app_services().public_answers.get(query, partial(send_query, query)))
 
 

@@ -23,6 +23,6 @@ def add_resolutions(timeline: Timeline) -> Timeline:
         return timeline
     try:
         found = send_query(GetResolutionTexts(resolution_ids=ids), timeout_s=_TIMEOUT_S)
-    except (ServiceUnavailable, NoAnswer):
+    except ServiceUnavailable, NoAnswer:
         return timeline
     return msgspec.structs.replace(timeline, resolutions=found.texts)

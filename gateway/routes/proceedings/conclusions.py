@@ -84,7 +84,7 @@ def conclude_case(body: dict[str, Any], case_id: UUID) -> Response:
     )
     try:
         order_id = send_query(FindOrderToConclude(case_id=case_id))
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         # Violence must not wait for dispatch. The conclusion itself counts only with the order's result.
         if command.violence:
             send_command(command)

@@ -36,7 +36,7 @@ def _look_up_place_and_parties(dispute: Mapping[str, Any]) -> dict[str, Any]:
     """
     try:
         check_persons(dispute["parties"])
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         if not (dispute["violence"] or find_dangers((dispute["text"], dispute["terms"]))):
             raise
         return locate_report(dispute) | {"parties": ()}

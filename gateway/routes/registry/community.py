@@ -81,7 +81,7 @@ def _look_up_case(case_id: UUID | None) -> dict[str, Any]:
         return {"has_order": _has_order(case_id)}
     try:
         return {"is_case_open": send_query(GetCase(case_id=case_id)).state not in SETTLED_CASE_STATES}
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         return {}
 
 

@@ -30,7 +30,7 @@ def add_reports(canvass: CanvassView) -> CanvassView:
     try:
         incident = send_query(GetPublicIncident(incident_id=canvass.canvass_id), timeout_s=_LIST_TIMEOUT_S)
         found = _fetch((each.report.case_id for each in canvass.targets if each.report), _LIST_TIMEOUT_S)
-    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+    except RemoteRefusal, ServiceUnavailable, NoAnswer:
         return canvass
     targets = (
         _add_report(each, found.get(each.report.case_id)) if each.report else each for each in canvass.targets

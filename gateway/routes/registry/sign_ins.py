@@ -76,7 +76,7 @@ class SignInAttempt:
     def _find_account(self) -> AccountView | None:
         try:
             return send_query(GetLoginOwner(login=self.login)) if self.login else None
-        except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+        except RemoteRefusal, ServiceUnavailable, NoAnswer:
             return None
 
 

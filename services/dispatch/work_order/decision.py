@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from datetime import datetime
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 import msgspec
 from msgspec import UNSET
@@ -27,8 +27,6 @@ from services.dispatch.work_order.guards import GuardInput
 from services.dispatch.work_order.lifecycle import Row, Step, transition
 from services.dispatch.work_order.party import Party
 from services.dispatch.work_order.work_order import WorkOrder
-
-E = TypeVar("E", bound=WorkOrderEvent)
 
 
 class ToDepartment(NamedTuple):
@@ -81,7 +79,9 @@ def apply_row(order: WorkOrder, row: Row, **changes: Any) -> WorkOrder:
     )
 
 
-def build_events(kind: type[E], order: WorkOrder, *, at: datetime, **more: Any) -> tuple[E, ...]:
+def build_events[E: WorkOrderEvent](
+    kind: type[E], order: WorkOrder, *, at: datetime, **more: Any
+) -> tuple[E, ...]:
     """Return a tuple with one event about the order; empty for a sandbox order."""
     if order.sandbox:
         return ()

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 from enum import StrEnum
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 from uuid import UUID
 
 import msgspec
@@ -49,7 +49,6 @@ from services.dispatch.work_order.work_order import WorkOrder
 from services.refusals import UnknownDepartment
 
 MAX_PAGE_SIZE = 100
-E = TypeVar("E", bound=StrEnum)
 
 
 class _Cursor(NamedTuple):
@@ -229,7 +228,7 @@ def _build_community_filter(principal: Principal, query: ListOrders) -> dict[str
     return {} if own is None else {"community": own}
 
 
-def _parse_enum(words: type[E], text: str | None, *, field: str) -> E | None:
+def _parse_enum[E: StrEnum](words: type[E], text: str | None, *, field: str) -> E | None:
     try:
         return None if text is None else words(text)
     except ValueError as error:

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 import msgspec
@@ -26,7 +26,6 @@ from services.governance.meeting.meeting import Meeting
 from services.governance.meeting.models import agenda_item, meeting, resolution
 from services.governance.meeting.repository import Attendances, Meetings
 
-V = TypeVar("V")
 _ITEMS = (
     sa.select(
         agenda_item.c.id.label("item_id"),
@@ -147,7 +146,7 @@ def count_open(connection: Connection) -> dict[str, int]:
     return {row.state: row.number for row in connection.execute(_OPEN)}
 
 
-def _read_views_by_meeting(
+def _read_views_by_meeting[V](
     connection: Connection, query: sa.Executable, view: type[V], meetings: list[UUID]
 ) -> dict[UUID, list[V]]:
     """Run a query for these meetings, and return its rows as views, grouped by meeting id."""

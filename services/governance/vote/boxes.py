@@ -116,7 +116,7 @@ class Polling(msgspec.Struct, frozen=True, kw_only=True):
             raise NotFound("this vote has no such ballot box")
         return self.boxes[number - 1]
 
-    def replace_box(self, box: Box) -> "Polling":
+    def replace_box(self, box: Box) -> Polling:
         """Return the boxes with one of them replaced."""
         return replace(self, boxes=tuple(box if each.number == box.number else each for each in self.boxes))
 

@@ -1,7 +1,7 @@
 """Handlers for the preparation of a vote, up to its opening, and for objections."""
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 import msgspec
@@ -50,8 +50,6 @@ from services.governance.vote.repository import (
 from services.governance.vote.vote import StepOutcome, Vote, apply_row, build_guard_input
 from services.refusals import UnknownPlace
 from services.wording import fit_text
-
-Content = TypeVar("Content", bound=commands.VoteContent)
 
 
 def draft_vote(command: commands.DraftVote, uow: UnitOfWork) -> VoteReceipt:
@@ -315,7 +313,7 @@ def _save_objection(objection: results.Objection, uow: UnitOfWork) -> ObjectionR
     )
 
 
-def _resolve_grid(content: Content, uow: UnitOfWork) -> Content:
+def _resolve_grid[Content: commands.VoteContent](content: Content, uow: UnitOfWork) -> Content:
     """If `place` is part of a grid, such as a doorway, set `place` to the grid and `places` to that part.
 
     The grid is found by removing segments from the end of the code.

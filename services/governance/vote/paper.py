@@ -75,7 +75,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
     choice: tuple[str, ...]
     scan_sha256: str
 
-    def agrees_with(self, other: "Entry") -> bool:
+    def agrees_with(self, other: Entry) -> bool:
         """Return whether both clerks have read the same choice, from the same scan if both had one."""
         scans = {self.scan_sha256, other.scan_sha256} - {""}
         return set(self.choice) == set(other.choice) and len(scans) <= 1

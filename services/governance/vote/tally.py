@@ -13,13 +13,13 @@ class Total(msgspec.Struct, frozen=True, kw_only=True):
     heads: int = 0
     area_hundredths_m2: int = 0
 
-    def add_ballot(self, ballot: Ballot) -> "Total":
+    def add_ballot(self, ballot: Ballot) -> Total:
         """Return the total with one more ballot."""
         return Total(
             heads=self.heads + 1, area_hundredths_m2=self.area_hundredths_m2 + ballot.area_hundredths_m2
         )
 
-    def add_total(self, other: "Total") -> "Total":
+    def add_total(self, other: Total) -> Total:
         """Return the sum of this total and another."""
         return Total(
             heads=self.heads + other.heads,

@@ -85,7 +85,7 @@ class Actor(NamedTuple):
     received_at: datetime | None = None
     roles: frozenset[str] = frozenset()
 
-    def after(self, case: Case) -> "Actor":
+    def after(self, case: Case) -> Actor:
         """Return a copy of the actor whose time is no earlier than the case's last timeline entry.
 
         A transaction that waited for the case's lock may have begun before that entry was written. Without
@@ -93,7 +93,7 @@ class Actor(NamedTuple):
         """
         return self._replace(now=max(self.now, case.updated_at))
 
-    def since(self, done_at: datetime | UnsetType | None, case: Case) -> "Actor":
+    def since(self, done_at: datetime | UnsetType | None, case: Case) -> Actor:
         """Return a copy of the actor backdated to `done_at`, if the case had its present state at `done_at`.
 
         The time never precedes the last timeline entry, which may be a reminder sent in the meantime.

@@ -453,7 +453,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         is_urgent_work = self.urgency is Urgency.URGENT and self.procedure is not Procedure.PETITION
         return () if self.holds_danger and is_urgent_work else petition.answered_before
 
-    def with_danger(self, **changes: object) -> "Case":
+    def with_danger(self, **changes: object) -> Case:
         """Return a copy of the case with some fields of its danger changed."""
         return msgspec.structs.replace(self, danger=msgspec.structs.replace(self.danger, **changes))
 

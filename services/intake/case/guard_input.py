@@ -1,15 +1,13 @@
 """What the guards of a case inspect: the actor, the stored case, and the request. Pure."""
 
 from datetime import datetime
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from contracts.vocabulary import Evidence, Point
 from services.intake.case.advancing import Actor
 from services.intake.case.case import Case
 from services.intake.case.states import By
 from services.intake.reference.values import Category, Grid
-
-R = TypeVar("R")
 
 
 class Related(NamedTuple):
@@ -54,7 +52,7 @@ class GuardInput(NamedTuple):
         assert self.stored is not None, "the guards of a new case read its request"
         return self.stored
 
-    def get_request(self, kind: type[R]) -> R:
+    def get_request[R](self, kind: type[R]) -> R:
         """Return the step's request; an empty one if the step is only being listed as a possible action."""
         if self.request is None:
             return kind()

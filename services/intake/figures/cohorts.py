@@ -14,7 +14,7 @@ class CountedAs(StrEnum):
     PETITION = "petition"
 
     @classmethod
-    def of(cls, traits: Traits) -> "CountedAs":
+    def of(cls, traits: Traits) -> CountedAs:
         """Return how a case with these traits is counted.
 
         A complaint about staff always counts as a petition, since a missed limit would name its department.

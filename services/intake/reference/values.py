@@ -81,7 +81,7 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     # The last name of each earlier meaning of the code, from the first on.
     earlier_names: tuple[str, ...] = ()
 
-    def succeed(self, earlier: "Category") -> "Category":
+    def succeed(self, earlier: Category) -> Category:
         """Return this definition with the names of the meanings that the code had before it."""
         names = (earlier.get_name(meaning) for meaning in range(1, self.traits.meaning))
         return msgspec.structs.replace(self, earlier_names=tuple(names))

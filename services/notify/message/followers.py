@@ -20,19 +20,19 @@ class CaseFollowers(msgspec.Struct, frozen=True):
     asked: tuple[UUID, ...] = ()
     submitter: UUID | None = None
 
-    def add_followers(self, other: "CaseFollowers") -> "CaseFollowers":
+    def add_followers(self, other: CaseFollowers) -> CaseFollowers:
         """Return these followers with the reporter and supporters of `other` added as supporters."""
         came = ((other.reporter,) if other.reporter is not None else ()) + other.supporters
         new = tuple(dict.fromkeys(each for each in came if each not in (self.reporter, *self.supporters)))
         asked = tuple(dict.fromkeys(self.asked + other.asked))
         return msgspec.structs.replace(self, supporters=self.supporters + new, asked=asked)
 
-    def merge(self, other: "CaseFollowers") -> "CaseFollowers":
+    def merge(self, other: CaseFollowers) -> CaseFollowers:
         """Add the followers of a merged case. Its reporter will be asked whether the problem is fixed."""
         asked = other.asked if other.reporter is None else (*other.asked, other.reporter)
         return self.add_followers(msgspec.structs.replace(other, asked=asked))
 
-    def without(self, account: UUID) -> "CaseFollowers":
+    def without(self, account: UUID) -> CaseFollowers:
         """Return these followers without one supporter."""
         return CaseFollowers(
             self.reporter,

@@ -115,13 +115,13 @@ class Category(msgspec.Struct, frozen=True):
     name_en: str
     is_complaint: bool = False
     meaning: int = 1
-    earlier: tuple["Category", ...] = ()
+    earlier: tuple[Category, ...] = ()
 
-    def find_meaning(self, meaning: int) -> "Category | None":
+    def find_meaning(self, meaning: int) -> Category | None:
         """Return the category that the code stood for in one of its meanings, if that is known."""
         return next((each for each in (self, *self.earlier) if each.meaning == meaning), None)
 
-    def redefine(self, new: "Category") -> "Category":
+    def redefine(self, new: Category) -> Category:
         """Return the category with `new` in place of the names that it had in the same meaning."""
         known = {each.meaning: each for each in (*self.earlier, replace(self, earlier=()), new)}
         *earlier, latest = (known[meaning] for meaning in sorted(known))

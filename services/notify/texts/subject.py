@@ -41,7 +41,7 @@ class SubjectChange(msgspec.Struct, frozen=True):
     danger_kind: str | None = None
     meanings: dict[str, int] = {}
 
-    def after(self, earlier: "SubjectChange") -> "SubjectChange":
+    def after(self, earlier: SubjectChange) -> SubjectChange:
         """Combine this change with an `earlier` one; where both set a field, this change wins."""
         confidential = earlier.confidential if self.confidential is None else self.confidential
         reported_at = self.reported_at or earlier.reported_at

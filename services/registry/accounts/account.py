@@ -75,7 +75,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     appointments: tuple[Appointment, ...] = ()
     closed_at: datetime | None = None
 
-    def as_of(self, day: date) -> "Account":
+    def as_of(self, day: date) -> Account:
         """Return a copy of the account with the roles and the place that it has on `day`."""
         if not self.appointments and self.closed_at is None:
             return self

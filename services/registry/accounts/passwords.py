@@ -4,7 +4,7 @@ import os
 from collections.abc import Callable
 from functools import lru_cache
 from secrets import token_urlsafe
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 from argon2 import PasswordHasher
@@ -13,7 +13,6 @@ from argon2.exceptions import InvalidHashError, VerificationError
 from chassis.data.green_waiting import is_green
 from services.registry.accounts.account import MAX_PASSWORD_LENGTH
 
-T = TypeVar("T")
 # Each hash takes 64 MiB and several cores; more at a time would only finish later.
 _MAX_CONCURRENT_HASHES = 2
 
@@ -26,7 +25,7 @@ class Cost(msgspec.Struct, frozen=True, kw_only=True):
     lanes: int = 4
 
     @classmethod
-    def from_env(cls) -> "Cost":
+    def from_env(cls) -> Cost:
         """Read `QIAOTOU_ARGON2`, e.g. `3,65536,4`: iterations, memory in KiB, lanes. Raises: ValueError."""
         setting = os.environ.get("QIAOTOU_ARGON2")
         if not setting:
@@ -67,11 +66,11 @@ class Passwords:
     def _verify(self, against: str, password: str) -> bool:
         try:
             return self._hasher.verify(against, password)
-        except (VerificationError, InvalidHashError):
+        except VerificationError, InvalidHashError:
             return False
 
 
-def _run_in_os_thread(work: Callable[[], T]) -> T:
+def _run_in_os_thread[T](work: Callable[[], T]) -> T:
     """Run a hash in an operating-system thread, because it would block all green threads."""
     if not is_green():
         return work()

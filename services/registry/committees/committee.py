@@ -71,7 +71,7 @@ class Term(msgspec.Struct, frozen=True, kw_only=True):
         """Return the post that this election gave to a person."""
         return next((each for each in self.holders if each.person_id == person_id), None)
 
-    def replace_holder(self, changed: Holder) -> "Term":
+    def replace_holder(self, changed: Holder) -> Term:
         """Return the term with a person's post replaced."""
         holders = (changed if each.person_id == changed.person_id else each for each in self.holders)
         return replace(self, holders=tuple(holders))
@@ -144,7 +144,7 @@ class Committee(msgspec.Struct, frozen=True, kw_only=True):
         terms = (*self.terms, *self.current)
         return next((each for each in terms if each.election_id == election_id), None)
 
-    def replace_term(self, changed: Term) -> "Committee":
+    def replace_term(self, changed: Term) -> Committee:
         """Return the committee with one of its terms replaced."""
         if self.coming is not None and self.coming.election_id == changed.election_id:
             return replace(self, coming=changed)

@@ -141,7 +141,7 @@ def _sign_oauth_state(account_id: UUID, until: datetime) -> str:
 def _is_valid_state(state: str, account_id: UUID, *, now: datetime) -> bool:
     try:
         until = datetime.fromtimestamp(int(state.partition("x")[0], 16), now.tzinfo)
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         return False
     return now < until and hmac.compare_digest(_sign_oauth_state(account_id, until).encode(), state.encode())
 

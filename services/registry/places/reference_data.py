@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from datetime import date
 from importlib import resources
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import msgspec
 
@@ -21,7 +21,6 @@ from services.registry.places.organisation.department import Department, check_d
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableTableError
 from services.registry.places.organisation.place import Place, check_tree
 
-T = TypeVar("T")
 Row = dict[str, str]
 _BESIDE_DEG = 0.0002
 _POSITION = "longitude_deg latitude_deg"
@@ -74,7 +73,7 @@ def list_recommended_categories() -> set[str]:
     return {row["code"] for row in rows if row["recommended"] == "yes"}
 
 
-def _read_data_file(name: str, value_of: Callable[[Row], T]) -> list[T]:
+def _read_data_file[T](name: str, value_of: Callable[[Row], T]) -> list[T]:
     """Read a data file, even if it was edited and saved with a spreadsheet program.
 
     Raises: ReferenceDataError.

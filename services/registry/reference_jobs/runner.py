@@ -4,7 +4,6 @@ A file's changes and the end of its job are written in one transaction, so an in
 """
 
 from collections.abc import Iterator, Sequence
-from typing import TypeVar
 
 import msgspec
 from msgspec.structs import replace
@@ -26,7 +25,6 @@ from services.registry.reference_jobs.outcome import summarise_changes
 from services.registry.reference_jobs.repository import KEPT_FOR, Job, Jobs
 from services.registry.residents.people.settings import get_person_settings
 
-T = TypeVar("T")
 _MAX_REFUSALS = 500
 
 
@@ -47,7 +45,7 @@ def _save_outcome(job: Job, view: ReferenceJobView, uow: UnitOfWork) -> None:
     uow.store(Jobs).put(job.job_id, replace(job, view=view, content=None, expires_at=uow.now + KEPT_FOR))
 
 
-def _load(job: Job, uow: UnitOfWork, database: Database) -> ReferenceJobView:
+def _load[T](job: Job, uow: UnitOfWork, database: Database) -> ReferenceJobView:
     """Decrypt and load a job's file, and return the outcome or the refusal."""
 
     def track(state: ImportState, items: Sequence[T], /) -> Iterator[T]:

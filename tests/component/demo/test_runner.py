@@ -41,7 +41,7 @@ class Cell:
                 raise found[1]
 
     @contextmanager
-    def connected(self, **_: float) -> Iterator["Cell"]:
+    def connected(self, **_: float) -> Iterator[Cell]:
         self.fail("open")
         yield self
 

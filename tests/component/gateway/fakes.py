@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 import msgspec
@@ -27,8 +27,6 @@ from gateway.media.upload import Upload
 from gateway.media.video import RenderedVideo
 from gateway.pending_commands import PendingCommand
 from gateway.restores import RecentRestores
-
-T = TypeVar("T")
 
 
 @dataclass
@@ -58,13 +56,13 @@ class FakeRpc:
     def tell(self, service: str, method: str, answer: Any) -> None:
         self.answers[service, method] = answer
 
-    def call(self, command: Command[T], *, context: Context, timeout_s: float = 5.0) -> T:
+    def call[T](self, command: Command[T], *, context: Context, timeout_s: float = 5.0) -> T:
         assert timeout_s > 0
         read = msgspec.json.decode(msgspec.json.encode(command), type=type(command))
         asked = Asked(command.service, command.method, context, {}, command=read)
         return self._answer(asked, command.answer_type())
 
-    def query(self, query: Query[T], *, context: Context, timeout_s: float = 5.0) -> T:
+    def query[T](self, query: Query[T], *, context: Context, timeout_s: float = 5.0) -> T:
         assert timeout_s > 0
         sent = msgspec.json.encode(query)
         said, read = msgspec.json.decode(sent), msgspec.json.decode(sent, type=type(query))
@@ -81,7 +79,7 @@ class FakeRpc:
     def last(self) -> Asked:
         return self.asked[-1]
 
-    def _answer(self, asked: Asked, result: type[T]) -> T:
+    def _answer[T](self, asked: Asked, result: type[T]) -> T:
         self.asked.append(asked)
         if self.is_away:
             raise ServiceUnavailable

@@ -113,11 +113,11 @@ def test_a_container_listens_where_the_others_reach_it(
     assert len({each["QIAOTOU_AMQP_URI"] for each in became}) == len(became)
 
 
-def _run(told: dict[str, str], *arguments: str) -> "subprocess.CompletedProcess[str]":
+def _run(told: dict[str, str], *arguments: str) -> subprocess.CompletedProcess[str]:
     return _python(told, "-m", "ops.container", *arguments)
 
 
-def _python(told: dict[str, str], *arguments: str, typed: str = "") -> "subprocess.CompletedProcess[str]":
+def _python(told: dict[str, str], *arguments: str, typed: str = "") -> subprocess.CompletedProcess[str]:
     return subprocess.run(
         [sys.executable, "-W", "ignore", *arguments],
         cwd=REPOSITORY,

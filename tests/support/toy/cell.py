@@ -5,7 +5,7 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 from uuid import UUID, uuid4
 
 import amqp
@@ -25,7 +25,6 @@ from tests.support.toy.process import Process, eventually
 from tests.support.toy.service import Bump, Thing, metadata
 
 _QUORUM = {"x-queue-type": "quorum", "x-single-active-consumer": True}
-R = TypeVar("R", bound=Request[Any])
 _REPLY_TO = "amq.rabbitmq.reply-to"
 
 
@@ -246,7 +245,7 @@ def a_thing() -> UUID:
     return uuid4()
 
 
-def to(service: str, request: R) -> R:
+def to[R: Request[Any]](service: str, request: R) -> R:
     """Return a request for a toy of this name: each toy's process has its own, and this one the first's."""
     message: Any = type(request)
     named = type(message)(message.__name__, (message,), {"service": service, "__module__": __name__})

@@ -29,7 +29,7 @@ class BumpedV2(msgspec.Struct, frozen=True, kw_only=True):
     way: str = ""
 
     @classmethod
-    def lift(cls, earlier: Bumped, /) -> "BumpedV2":
+    def lift(cls, earlier: Bumped, /) -> BumpedV2:
         if earlier.way == "cannot be lifted":
             raise ValueError("as told")
         return cls(id=earlier.id, count=earlier.n, by="", way=earlier.way)

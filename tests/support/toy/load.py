@@ -41,7 +41,7 @@ class Load:
             command_id = uuid4()
             try:
                 self._toy.bump(next(things), command_id=command_id)
-            except (ServiceUnavailable, NoAnswer, RemoteRefusal):
+            except ServiceUnavailable, NoAnswer, RemoteRefusal:
                 self.unanswered.append(command_id)
             self.commands.append(command_id)
 

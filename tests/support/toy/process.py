@@ -48,7 +48,7 @@ class Process:
         )
         self.pid = self._running.process.pid
 
-    def wait_until_healthy(self, *, within_s: float = 60.0) -> "Process":
+    def wait_until_healthy(self, *, within_s: float = 60.0) -> Process:
         eventually(lambda: self._alive() and self.health()[0] == 200, within_s=within_s)
         return self
 

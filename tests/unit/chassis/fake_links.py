@@ -166,7 +166,7 @@ class ConfirmingLink:
 class AnsweringLink:
     """The RPC client's link: `answer` gives the replies to a request, if any."""
 
-    def __init__(self, answer: Callable[["AnsweringLink", dict[str, Any]], None]) -> None:
+    def __init__(self, answer: Callable[[AnsweringLink, dict[str, Any]], None]) -> None:
         self.channel = self
         self.events: dict[str, set[Callable[..., None]]] = defaultdict(set)
         self.published: list[dict[str, Any]] = []

@@ -1,7 +1,7 @@
 """The commands and facts of the whole life-cycle, each as it is usually asked."""
 
 from datetime import timedelta
-from typing import Any, TypeVar
+from typing import Any
 
 from contracts.governance.events import ResolutionCertified
 from contracts.intake.commands import cases as intake
@@ -11,13 +11,12 @@ from contracts.intake.views.cases import Channel
 from contracts.vocabulary import LawfulChannel, RefusalReason
 from tests.unit.intake.builders import GRID, LAMP_POST, NOW, RUBBISH, a_photo, an_id
 
-C = TypeVar("C")
 QUESTION = "请说明是哪一盏路灯，附近有什么标志？"
 ANSWER = "三号楼东侧第二盏，旁边是公交站。"
 REASON = "路灯还是不亮，没有人来修过。"
 
 
-def asked(kind: type[C], given: dict[str, Any], fields: dict[str, Any]) -> C:
+def asked[C](kind: type[C], given: dict[str, Any], fields: dict[str, Any]) -> C:
     common = {"command_id": an_id(kind.__name__), "case_id": an_id("case")}
     return kind(**(common | given | fields))
 
@@ -66,7 +65,7 @@ def another_category(**fields: Any) -> corrections.CorrectCategory:
     return asked(corrections.CorrectCategory, {"category": RUBBISH.code, "reason": REASON}, fields)
 
 
-def with_reason(kind: type[C], **fields: Any) -> C:
+def with_reason[C](kind: type[C], **fields: Any) -> C:
     return asked(kind, {"reason": REASON}, fields)
 
 

@@ -91,7 +91,7 @@ class Deed(NamedTuple):
     name: str
     by: Principal
     service: str
-    command: Callable[["Loop"], Command | None]
+    command: Callable[[Loop], Command | None]
 
 
 class Loop:

@@ -12,7 +12,7 @@ from ops.cell import REPOSITORY
 from ops.ports import pick_free
 
 
-def start(code: str, log_file: Path) -> "subprocess.Popen[bytes]":
+def start(code: str, log_file: Path) -> subprocess.Popen[bytes]:
     command = container_init.wrap((sys.executable, "-uc", code), log_file)
     return subprocess.Popen(command, cwd=REPOSITORY, stdout=subprocess.PIPE)
 

@@ -48,7 +48,7 @@ class JoinTarget(msgspec.Struct, frozen=True, kw_only=True):
         """Whether water, power, heating or gas is off."""
         return self.supply not in {None, Supply.NONE}
 
-    def is_like(self, other: "JoinTarget") -> bool:
+    def is_like(self, other: JoinTarget) -> bool:
         """Return whether two incidents cut off the same supply, or else have the same category."""
         if self.cuts_supply and other.cuts_supply:
             return self.supply is other.supply

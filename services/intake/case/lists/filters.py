@@ -148,7 +148,7 @@ class Cursor(NamedTuple):
     rank: DangerRank | None = None
 
     @classmethod
-    def of(cls, last: CaseSummary, order: PageOrder) -> "Cursor":
+    def of(cls, last: CaseSummary, order: PageOrder) -> Cursor:
         """Return the cursor that points at the last case of a page."""
         if order is PageOrder.DUE:
             rank = rank_danger(danger=last.danger, certain=last.certain, denied=last.danger_denied)

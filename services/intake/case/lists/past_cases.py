@@ -50,7 +50,7 @@ class Standing(msgspec.Struct, frozen=True, gc=False):
     due_at: datetime | None = None
     closed_at: datetime | None = None
 
-    def apply(self, entry: Change) -> "Standing":
+    def apply(self, entry: Change) -> Standing:
         """Return the standing after the next entry of the timeline."""
         named = "department" if entry.step is Step.ORDER_OFFERED else "lead"
         closed_at = None if entry.state in STILL_OPEN else self.closed_at

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 from uuid import UUID
 
 import sqlalchemy as sa
@@ -53,8 +53,6 @@ _TEXTS = (
 _ROW = IndexRow(_TEXTS, IS_CALL)
 # Compiling these long conditions takes longer than running them.
 _WITHOUT_JIT = sa.text("SELECT set_config('jit', 'off', true)")
-
-S = TypeVar("S", bound=CaseSummary)
 
 
 class Scope(NamedTuple):
@@ -110,7 +108,7 @@ def find_related_cases(
     return sorted(ranks, key=ranks.__getitem__, reverse=True)[:MAX_RELATED]
 
 
-def add_matches(summary: S, meaning: Meaning, readable: str, *, related: bool) -> S:
+def add_matches[S: CaseSummary](summary: S, meaning: Meaning, readable: str, *, related: bool) -> S:
     """Return a list's entry with an excerpt and the words to highlight in the text that is `readable`."""
     found = find_matches(meaning, readable)
     return replace(summary, related=related, matches=found, excerpt=cut_excerpt(readable, found))

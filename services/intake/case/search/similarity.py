@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 from types import MappingProxyType
-from typing import Generic, NamedTuple, Protocol, TypeVar
+from typing import NamedTuple, Protocol
 
 from contracts.vocabulary import Point
 from services.distance import measure_distance_m
@@ -44,9 +44,6 @@ class Comparable(Protocol):
         """The time of the report."""
 
 
-C = TypeVar("C", bound=Comparable)
-
-
 class DraftReport(NamedTuple):
     """The fields of a report for which duplicates are sought; `unfinished` while it is being written.
 
@@ -63,7 +60,7 @@ class DraftReport(NamedTuple):
     meanings: Mapping[str, int] = MappingProxyType({})
 
 
-class Match(NamedTuple, Generic[C]):
+class Match[C: Comparable](NamedTuple):
     """A possible duplicate with its score; `distance_m` is None if either position is unknown."""
 
     case: C
@@ -71,7 +68,7 @@ class Match(NamedTuple, Generic[C]):
     distance_m: float | None
 
 
-def find_best_matches(
+def find_best_matches[C: Comparable](
     cases: Iterable[C], draft: DraftReport, *, comparer: TextComparer, now: datetime, limit: int
 ) -> list[Match[C]]:
     """Return the possible duplicates of a draft report, best match first."""
@@ -81,7 +78,9 @@ def find_best_matches(
     return sorted(found, key=lambda each: each.likeness, reverse=True)[:limit]
 
 
-def _score_match(case: C, draft: DraftReport, comparer: TextComparer, now: datetime) -> Match[C] | None:
+def _score_match[C: Comparable](
+    case: C, draft: DraftReport, comparer: TextComparer, now: datetime
+) -> Match[C] | None:
     """Score a case by place, category, text and age; None if it is too far away or unrelated."""
     away = None if case.point is None or draft.point is None else measure_distance_m(case.point, draft.point)
     is_near = case.grid == draft.grid if away is None else away <= NEAR_M

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
-from typing import TypeVar
 from uuid import UUID
 
 import msgspec
@@ -27,7 +26,6 @@ MAX_INTERVAL_DAYS = 180
 # A household that declines is asked again after half a year. Otherwise the next visit is due as agreed.
 _WAITS = {Met.NOT_HOME: timedelta(days=1), Met.DECLINED: timedelta(days=182)}
 _FARTHEST = timedelta(days=366)
-_Value = TypeVar("_Value")
 
 
 class Home(msgspec.Struct, frozen=True, kw_only=True):
@@ -273,7 +271,7 @@ def correct_errand(
     return msgspec.structs.replace(corrected, person_id=principal, errand=kept)
 
 
-def _default_if_unset(value: _Value | UnsetType, present: _Value) -> _Value:
+def _default_if_unset[Value](value: Value | UnsetType, present: Value) -> Value:
     return present if value is UNSET else value
 
 

@@ -45,7 +45,7 @@ def request(
         connection.request(method, target, body, headers or {})
         response = connection.getresponse()
         return Response(response.status, response.read(_MAX_RESPONSE_BYTES))
-    except (OSError, http.client.HTTPException, ValueError):
+    except OSError, http.client.HTTPException, ValueError:
         return Outcome(State.UNKNOWN, reason="no_answer")
     finally:
         connection.close()

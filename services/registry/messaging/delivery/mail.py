@@ -58,7 +58,7 @@ class MailServer:
             code, text = client.data(content)
         except smtplib.SMTPDataError as error:
             return _classify_smtp_error(error.smtp_code, error.smtp_error)
-        except (OSError, smtplib.SMTPException):
+        except OSError, smtplib.SMTPException:
             # The server may have accepted the text, and only its answer was lost.
             return Outcome(State.UNKNOWN, reason="no_answer")
         return _classify_smtp_error(code, text) if code >= _REFUSED_FOR_NOW else Outcome(State.ACCEPTED)

@@ -44,7 +44,7 @@ class Profile(msgspec.Struct, frozen=True, kw_only=True):
     unused_parts: tuple[OptionalPart, ...] = ()
     reply_frame: ReplyFrame = ReplyFrame()
 
-    def replace_emblem(self, content: bytes | None) -> "Profile":
+    def replace_emblem(self, content: bytes | None) -> Profile:
         """Return the profile with another emblem, or with none."""
         digest = None if content is None else sha256(content).hexdigest()[:_DIGEST_CHARACTERS]
         return msgspec.structs.replace(self, emblem=content, emblem_digest=digest)

@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Mapping
 from datetime import date
 from functools import cache
-from typing import TypeVar
 
 import msgspec
 from msgspec.structs import replace
@@ -31,7 +30,6 @@ from services.registry.places.organisation.place import Place, is_code
 from services.registry.places.organisation.version import list_earlier_names
 from services.registry.places.organisation.version_repository import list_versions
 
-V = TypeVar("V", PlaceView, CategoryView, DepartmentView)
 # About as many as one message holds. Only flats and doorways are ever more.
 MAX_PLACES = 25_000
 
@@ -124,7 +122,7 @@ def get_community(database: Database, query: GetCommunity) -> CommunityView:
     return found
 
 
-def _build_views_with_earlier_names(
+def _build_views_with_earlier_names[V: (PlaceView, CategoryView, DepartmentView)](
     found: Iterable[Place | Category | Department],
     view: type[V],
     names: Mapping[tuple[ReferenceKind, str], tuple[EarlierName, ...]],
@@ -139,7 +137,9 @@ def _build_views_with_earlier_names(
     )
 
 
-def _build_view(item: Place | Category | Department, view: type[V]) -> V:
+def _build_view[V: (PlaceView, CategoryView, DepartmentView)](
+    item: Place | Category | Department, view: type[V]
+) -> V:
     fields = msgspec.structs.asdict(item)
     for optional in ("street", "number"):
         if fields.get(optional) is None:

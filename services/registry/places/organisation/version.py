@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from itertools import groupby, pairwise
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 import msgspec
 
@@ -16,7 +16,6 @@ from services.registry.places.organisation.place import Place, check_tree
 
 # What was in force before the first change.
 ALWAYS = date.min
-T = TypeVar("T")
 
 
 Definition = Place | Department | Category | WorkingHours
@@ -91,7 +90,7 @@ def check_versions(present: CurrentDefinitions, versions: Iterable[Version], *, 
         )
 
 
-def find_in_force(
+def find_in_force[T](
     day: date, present: Mapping[str, T], type_: type[T], versions: Iterable[Version]
 ) -> dict[str, T]:
     """Return the definitions of one type that are in force on a day (today or later), by code."""

@@ -4,7 +4,6 @@ The libraries for maps need much memory, and a small file can keep them busy for
 """
 
 from collections.abc import Mapping
-from typing import TypeVar
 
 import msgspec
 
@@ -17,8 +16,6 @@ MAX_BYTES = 5 * 1024 * 1024
 # The gateway waits for 30 s.
 WITHIN_S = 25
 _PROGRAM = ("-E", "-s", "-m", "services.registry.places.outlines.reading.program")
-
-_Answer = TypeVar("_Answer", bound=msgspec.Struct)
 
 
 class ReadOutlines(msgspec.Struct, frozen=True, kw_only=True, tag=True):
@@ -83,7 +80,7 @@ def unproject(job: Unproject) -> tuple[Position, ...]:
     return _run(job, Unprojected).positions
 
 
-def _run(job: ReadOutlines | Unproject, expected: type[_Answer]) -> _Answer:
+def _run[Answer: msgspec.Struct](job: ReadOutlines | Unproject, expected: type[Answer]) -> Answer:
     """Run a job in a process of its own, and return its answer. Raises: ReferenceDataError."""
     written = run_isolated(_PROGRAM, msgspec.msgpack.encode(job), within_s=WITHIN_S)
     try:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -23,8 +23,6 @@ from services.registry.places.reference.tables import normalise_limit
 
 # Programs of release 0.4 and earlier name a new category's group by the first two of four digits.
 _IMPLIED_GROUP = re.compile(r"\d{2}(?=\d{2}$)")
-D = TypeVar("D", bound=Definition)
-S = TypeVar("S", bound=msgspec.Struct)
 
 
 def apply_to_place(before: Place | None, command: DefinePlace, code: str) -> Place:
@@ -73,7 +71,7 @@ def apply_to_department(before: Department, command: DefineDepartment) -> Depart
     return msgspec.structs.replace(before, **provided, **_get_new_number(command))
 
 
-def make_next_version(new: D, old: D | None, *, on: date) -> D:
+def make_next_version[D: Definition](new: D, old: D | None, *, on: date) -> D:
     """Return `new` as the next version of `old`, effective from the day `on`.
 
     A place keeps its first day. A category's `valid_from` is reset if its kind, department, urgency, limit
@@ -114,7 +112,7 @@ def make_next_version(new: D, old: D | None, *, on: date) -> D:
     return new
 
 
-def rebase(later: D, old: D | None, new: D, *, on: date) -> D:
+def rebase[D: Definition](later: D, old: D | None, new: D, *, on: date) -> D:
     """Return a change scheduled for later, rebased from `old` onto the new version.
 
     Fields that the scheduled change sets itself keep their scheduled values.
@@ -133,7 +131,7 @@ def rebase(later: D, old: D | None, new: D, *, on: date) -> D:
     return version
 
 
-def _merge(later: S, old: S | None, new: S) -> S:
+def _merge[S: msgspec.Struct](later: S, old: S | None, new: S) -> S:
     changed = {
         field: getattr(new, field)
         for field in new.__struct_fields__

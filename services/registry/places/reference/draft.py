@@ -3,7 +3,7 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -39,7 +39,6 @@ from services.registry.places.reference.publishing import publish_versions
 from services.wording import is_printable_line
 
 _MAX_NAME_LENGTH = 120
-D = TypeVar("D", bound=Definition)
 
 
 class Draft:
@@ -60,7 +59,7 @@ class Draft:
         begun = [each for each in self._list_versions(kind, code) if each.since <= self._on]
         return begun[-1].definition if begun else self._find_current_definition(kind, code)
 
-    def list_definitions(self, type_: type[D]) -> dict[str, D]:
+    def list_definitions[D: Definition](self, type_: type[D]) -> dict[str, D]:
         """Return the definitions of one type on the effective date, with those that begin later."""
         present = {
             code: each for held in self._present for code, each in held.items() if isinstance(each, type_)

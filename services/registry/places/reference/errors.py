@@ -17,11 +17,11 @@ class InvalidReference(Refusal):
     code = "unfit_reference"
 
     @classmethod
-    def from_error(cls, error: ReferenceDataError) -> "InvalidReference":
+    def from_error(cls, error: ReferenceDataError) -> InvalidReference:
         """Build the refusal for an error in reference data."""
         return cls(str(error), item=error.code, **error.faults)
 
-    def add_row(self, row: int | None) -> "InvalidReference":
+    def add_row(self, row: int | None) -> InvalidReference:
         """Return this refusal with the number of the file's row added, or unchanged if `row` is None."""
         return self if row is None else InvalidReference(f"row {row}: {self.detail}", row=row, **self.fields)
 

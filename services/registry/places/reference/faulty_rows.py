@@ -2,20 +2,18 @@
 
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
 from chassis.refusal import Invalid
 from chassis.tables.reader import Line, Table
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.reference.errors import InvalidReference, InvalidRows
 
-T = TypeVar("T")
 _MAX_SEARCH_S = 8.0
 # Faults that a row may have only because a faulty one was left out.
 _CONSEQUENCES = ("community_missing", "group_unnamed", "purpose_lost", "purpose_redefined")
 
 
-def load_or_list_faults(table: Table, load: Callable[[Table], T]) -> T:
+def load_or_list_faults[T](table: Table, load: Callable[[Table], T]) -> T:
     """Load a table. If a row is refused, try the others without it, to report their faults too.
 
     The caller must discard what these trials have stored. Raises: InvalidReference.
@@ -42,7 +40,7 @@ def load_or_list_faults(table: Table, load: Callable[[Table], T]) -> T:
     raise InvalidRows(faults)
 
 
-def _load(table: Table, load: Callable[[Table], T]) -> T:
+def _load[T](table: Table, load: Callable[[Table], T]) -> T:
     try:
         return load(table)
     except ReferenceDataError as error:

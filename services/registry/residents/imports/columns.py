@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Mapping
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from chassis.tables.cells import compact
 from chassis.tables.errors import Unreadable
@@ -13,8 +13,6 @@ from contracts.registry.views.people import IdKind, RowFault, UnitUse
 from services.registry.residents.imports.facts import FACT_COLUMNS
 from services.registry.residents.people import documents
 from services.registry.residents.people.id_number import convert_to_18_digits
-
-T = TypeVar("T")
 
 USES: dict[str, UnitUse] = {
     word: use
@@ -112,7 +110,7 @@ class Faults:
             self.add(line.number, column, "required")
         return read(text or "")
 
-    def read(self, line: Line, column: str, read: Callable[[str], T | None], code: str) -> T | None:
+    def read[T](self, line: Line, column: str, read: Callable[[str], T | None], code: str) -> T | None:
         """Parse a cell; return None if it is empty or unreadable. An unreadable cell is a fault."""
         text = line.text(column)
         try:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 from uuid import UUID
 
 import msgspec
@@ -38,9 +38,8 @@ from services.registry.residents.people.person import Household
 from services.registry.residents.people.settings import get_person_settings
 
 MAX_BYTES, MAX_ROWS = 5 * 1024 * 1024, 10_000
-T = TypeVar("T")
 # Yields the items that it is given, and may report how many there were.
-Pace = Callable[[Iterable[T]], Iterable[T]]
+type Pace[T] = Callable[[Iterable[T]], Iterable[T]]
 
 
 class ImportOptions(NamedTuple):

@@ -4,7 +4,6 @@ An import's changes and its final state are written in one transaction, so an in
 """
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import TypeVar
 
 import msgspec
 import structlog
@@ -45,7 +44,6 @@ from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.settings import get_person_settings
 
 log = structlog.get_logger()
-T = TypeVar("T")
 _PREVIEWED = "核对导入文件 an import was previewed"
 
 
@@ -76,7 +74,7 @@ def _save_outcome(job: Job, uow: UnitOfWork) -> None:
     )
 
 
-def _import_file(job: Job, uow: UnitOfWork, database: Database) -> Job:
+def _import_file[T](job: Job, uow: UnitOfWork, database: Database) -> Job:
     """Check a job's file, write its rows unless it is refused or a dry run, and return the ended job."""
 
     def track(state: ImportState) -> Callable[[Iterable[T]], Iterator[T]]:

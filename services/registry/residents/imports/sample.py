@@ -58,7 +58,7 @@ def _load_sample_rows() -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(text)))
 
 
-def _fill_sheet(sheet: "Worksheet", rows: Sequence[Sequence[str]], widths: Sequence[int]) -> None:
+def _fill_sheet(sheet: Worksheet, rows: Sequence[Sequence[str]], widths: Sequence[int]) -> None:
     from openpyxl.styles import Alignment, Font  # noqa: PLC0415
     from openpyxl.utils import get_column_letter  # noqa: PLC0415
 

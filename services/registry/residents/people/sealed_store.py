@@ -1,7 +1,7 @@
 """Stores of tables with encrypted columns."""
 
 from collections.abc import Mapping
-from typing import Any, ClassVar, Generic, TypeVar
+from typing import Any, ClassVar
 
 import msgspec
 
@@ -9,11 +9,8 @@ from chassis.crypto.sealing import ColumnRef
 from chassis.data.table_store import TableStore
 from services.registry.residents.people.settings import get_person_settings
 
-K = TypeVar("K")
-V = TypeVar("V")
 
-
-class SealedStore(TableStore[K, V], Generic[K, V]):
+class SealedStore[K, V](TableStore[K, V]):
     """A store that encrypts the columns listed in `sealed`.
 
     The store must be declared with `upsert`, unless an update only ever empties these columns. Encrypted

@@ -127,7 +127,7 @@ class StoredRollEntry(msgspec.Struct, frozen=True, kw_only=True):
     area_hundredths_m2: int
 
     @classmethod
-    def from_line(cls, roll_id: UUID, line: Line) -> "StoredRollEntry":
+    def from_line(cls, roll_id: UUID, line: Line) -> StoredRollEntry:
         """Convert a line of a roll to its stored form."""
         return cls(
             roll_id=roll_id,

@@ -214,7 +214,7 @@ def test_a_broken_connection_is_made_again_for_the_next_call(toy: ToyCell, amqp_
 def answered(client: RpcClient, service: str) -> bool:
     try:
         return slow(client, service, timeout_s=1.0) > 0
-    except (ServiceUnavailable, NoAnswer):
+    except ServiceUnavailable, NoAnswer:
         return False
 
 

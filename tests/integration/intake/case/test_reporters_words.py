@@ -132,7 +132,7 @@ def read_by(intake: Intake, case: CaseReceipt, who: Principal) -> set[str]:
     for answer, query in questions:
         try:
             answers.append(answer(intake.database, who, query))
-        except (NotFound, Forbidden):
+        except NotFound, Forbidden:
             continue
     told = msgspec.json.encode(answers).decode()
     return {each for each in SECRETS if each in told}

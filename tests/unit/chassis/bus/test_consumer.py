@@ -55,7 +55,7 @@ class Stage:
         self.connected.append(self.consumer.connected.is_set())
         self.during(batch)
 
-    def run(self) -> "Stage":
+    def run(self) -> Stage:
         self.consumer.run()
         return self
 

@@ -42,7 +42,7 @@ class Life:
 
     def then(
         self, step: str, *, state: str, role: str = "dispatch", after_h: float = 1.0, **more: Any
-    ) -> "Life":
+    ) -> Life:
         self.at += timedelta(hours=after_h)
         self.cycle = more.pop("cycle", self.cycle)
         self.entries.append(
@@ -63,30 +63,30 @@ class Life:
         )
         return self
 
-    def classified(self, category: str = "0202", lead: str = "CGJ") -> "Life":
+    def classified(self, category: str = "0202", lead: str = "CGJ") -> Life:
         return self.then("classify", state="classified", facts={"category": category, "lead": lead})
 
-    def offered(self, *, due_in_h: float | None = 72, lead: str = "CGJ") -> "Life":
+    def offered(self, *, due_in_h: float | None = 72, lead: str = "CGJ") -> Life:
         due = None if due_in_h is None else stamp(self.at + timedelta(hours=due_in_h))
         return self.then("work_order.offered", state="classified", facts={"lead": lead, "due_at": due})
 
-    def answered(self, *, after_h: float = 10, contacted: bool = True) -> "Life":
+    def answered(self, *, after_h: float = 10, contacted: bool = True) -> Life:
         self.then("work_order.signed", state="in_progress")
         at = stamp(self.at + timedelta(hours=after_h))
         facts = {"answered_at": at, "contacted_at": at if contacted else None}
         return self.then("work_order.completed", state="answered", after_h=after_h, facts=facts)
 
-    def checked(self) -> "Life":
+    def checked(self) -> Life:
         return self.then("pass_check", state="checked", role="grid_worker")
 
-    def satisfied(self, *, score: int = 5, resolved: bool = True) -> "Life":
+    def satisfied(self, *, score: int = 5, resolved: bool = True) -> Life:
         facts = {"resolved": resolved, "score": score}
         return self.then("record_satisfied", state="closed", role="clerk", facts=facts)
 
-    def archived(self) -> "Life":
+    def archived(self) -> Life:
         return self.then("archive", state="archived", role="archivist")
 
-    def whole(self, category: str = "0202") -> "Life":
+    def whole(self, category: str = "0202") -> Life:
         return self.classified(category).offered().answered().checked().satisfied().archived()
 
 

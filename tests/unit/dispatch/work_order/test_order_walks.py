@@ -46,15 +46,15 @@ NOBODY = NamedStatement(None, "", None)
 ENDS_AFTER = 8
 
 
-def is_in(*states: State) -> Callable[["OrderWalk"], bool]:
+def is_in(*states: State) -> Callable[[OrderWalk], bool]:
     return lambda walk: walk.order.state in states
 
 
-def has_gone_on(walk: "OrderWalk") -> bool:
+def has_gone_on(walk: OrderWalk) -> bool:
     return walk.taken >= ENDS_AFTER
 
 
-def asks(kind: RequestKind | None) -> Callable[["OrderWalk"], bool]:
+def asks(kind: RequestKind | None) -> Callable[[OrderWalk], bool]:
     return lambda walk: (walk.order.request and walk.order.request.kind) == kind
 
 

@@ -5,7 +5,6 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from hashlib import sha256
 from pathlib import Path
-from typing import TypeVar
 from uuid import UUID, uuid5
 
 import msgspec
@@ -28,7 +27,6 @@ LIFE = (
     ("command", "archive", "archived"),
 )
 STEPS = ("sign", "hand_in", "complete", "check", "visit", "archive")
-T = TypeVar("T")
 
 
 def an_id(of: str) -> str:
@@ -98,7 +96,7 @@ def correct_run(loops: int = 2) -> ARun:
     return run
 
 
-def change(things: list[T], at: int, /, **changes: object) -> None:
+def change[T](things: list[T], at: int, /, **changes: object) -> None:
     """Change fields of one object in a list."""
     things[at] = msgspec.structs.replace(things[at], **changes)  # type: ignore[type-var]
 

@@ -39,7 +39,7 @@ class _MultiPolygon(msgspec.Struct, tag_field="type", tag="MultiPolygon"):
 class _Geometries(msgspec.Struct, tag_field="type", tag="GeometryCollection"):
     """A GeoJSON GeometryCollection."""
 
-    geometries: list["_Geometry"]
+    geometries: list[_Geometry]
 
 
 class _Point(msgspec.Struct, tag_field="type", tag="Point"):

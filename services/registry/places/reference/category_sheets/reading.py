@@ -46,7 +46,7 @@ class Stated(NamedTuple):
     lead: str | None = None
     lead_number: str | None = None
 
-    def fill(self, other: "Stated") -> "Stated":
+    def fill(self, other: Stated) -> Stated:
         """Return these values, with the gaps filled from others."""
         return Stated._make(own or its for own, its in zip(self, other, strict=True))
 
@@ -55,11 +55,11 @@ class Stated(NamedTuple):
 class Entry:
     """A group or category of the sheet. `row` is the first row that has it; `code` is given later."""
 
-    parent: "Entry | None"
+    parent: Entry | None
     number: str | None
     row: int
     names: Counter[str] = field(default_factory=Counter)
-    children: list["Entry"] = field(default_factory=list)
+    children: list[Entry] = field(default_factory=list)
     stated: Stated = field(default_factory=Stated)
     code: str = ""
 
@@ -69,7 +69,7 @@ class Entry:
         return max(self.names, key=lambda each: (self.names[each], len(each), each))
 
     @property
-    def path(self) -> tuple["Entry", ...]:
+    def path(self) -> tuple[Entry, ...]:
         """Its groups from the top down, and itself."""
         return (*self.parent.path, self) if self.parent else (self,)
 
@@ -78,7 +78,7 @@ class Entry:
         """Whether cases cannot be filed under it."""
         return self.parent is None or bool(self.children)
 
-    def walk(self) -> Iterator["Entry"]:
+    def walk(self) -> Iterator[Entry]:
         """Yield it and everything below it, each group before its members."""
         yield self
         for each in self.children:

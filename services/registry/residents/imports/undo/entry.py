@@ -33,7 +33,7 @@ class Details(msgspec.Struct, frozen=True, array_like=True):
     facts: str
 
     @classmethod
-    def of(cls, person: Person) -> "Details":
+    def of(cls, person: Person) -> Details:
         """Return the values of a person."""
         return cls(
             person.name,

@@ -1,7 +1,7 @@
 """Stores the records of imports, their encrypted entries, and the requests to undo them."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 import msgspec
@@ -16,7 +16,6 @@ from services.registry.residents.imports.repository import try_lock_imports
 from services.registry.residents.imports.undo.entry import Entry, ImportRecord, Undo, Written
 from services.registry.residents.people.settings import get_person_settings
 
-T = TypeVar("T")
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)
 _BATCH_SIZE = 2000
@@ -114,7 +113,7 @@ def _locate(entry_id: UUID) -> ColumnRef:
     return ColumnRef(entries.name, entry_id, "content")
 
 
-def iter_batches(items: Collection[T]) -> Iterator[list[T]]:
+def iter_batches[T](items: Collection[T]) -> Iterator[list[T]]:
     """Yield the items in lists that one statement handles well within its time limit."""
     listed = list(items)
     for start in range(0, len(listed), _BATCH_SIZE):
