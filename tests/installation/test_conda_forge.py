@@ -31,7 +31,7 @@ def cell() -> Iterator[Cell]:
 def install_as_documented(home: Path) -> Path:
     """Return the folder of the programs."""
     page = (REPOSITORY / "docs" / "operator" / "installation.md").read_text()
-    (line,) = re.findall(r"^micromamba .*", page, flags=re.MULTILINE)
+    (line,) = re.findall(r"^micromamba .*qiaotou-servers.*", page, flags=re.MULTILINE)
     output_of(*shlex.split(line.replace("~", str(home))))
     return home / "qiaotou-servers" / "bin"
 
