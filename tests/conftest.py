@@ -2,6 +2,7 @@
 
 import gc
 
+import chassis.entrypoints  # noqa: F401 - sets eventlet up before a test imports it
 from chassis.garbage import tune_garbage_collector
 from tests.support.browsers import browser, playwright  # noqa: F401
 from tests.support.calendar import published_until_2026  # noqa: F401
