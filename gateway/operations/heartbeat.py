@@ -1,7 +1,6 @@
 """Requests an address outside the cell every minute, so that a dead machine is noticed."""
 
 import time
-import urllib.request
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 from http.client import HTTPException
@@ -10,6 +9,7 @@ from urllib.parse import urlsplit
 import structlog
 
 from gateway.operations.answers import Operations, Urgency
+from gateway.operations.fetching import open_url
 from gateway.operations.samples import Sample
 
 log = structlog.get_logger()
@@ -47,7 +47,7 @@ class Heartbeat:
         if any(each.urgency is Urgency.URGENT for each in state.problems) and not self._can_mail():
             return
         try:
-            urllib.request.urlopen(self._url, timeout=_TIMEOUT_S).close()  # noqa: S310 - the scheme is checked
+            open_url(self._url, timeout_s=_TIMEOUT_S).close()
         except (OSError, HTTPException, ValueError) as error:
             log.warning("heartbeat.not_sent", error=type(error).__name__, status=getattr(error, "code", None))
             self._is_failing = True

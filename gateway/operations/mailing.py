@@ -5,7 +5,6 @@ import os
 import smtplib
 import threading
 import time
-import urllib.request
 from collections.abc import Callable, Collection, Mapping
 from http.client import HTTPException
 from pathlib import Path
@@ -26,6 +25,7 @@ from chassis.mail import (
 from contracts.vocabulary import Name
 from gateway.answers import Departments
 from gateway.operations.answers import Operations
+from gateway.operations.fetching import open_url
 from gateway.operations.letters import write_body, write_subject
 from gateway.operations.notices import Key, Notice, Notices
 from gateway.operations.samples import Sample
@@ -193,7 +193,7 @@ def fetch_department_names(address: str) -> Mapping[str, Name]:
     """Fetch the departments' names from the gateway at `address`; empty if that fails."""
     url = f"http://{address}/api/v1/reference/departments"
     try:
-        with urllib.request.urlopen(url, timeout=_TIMEOUT_S) as answer:
+        with open_url(url, timeout_s=_TIMEOUT_S) as answer:
             found = msgspec.json.decode(answer.read(), type=Departments).items
     except OSError, HTTPException, msgspec.MsgspecError:
         return {}
