@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 import msgspec
-from python_calamine import CalamineSheet, CalamineWorkbook, PasswordError, SheetVisibleEnum
+from python_calamine import CalamineWorkbook, MergedCellsNotSupported, PasswordError, SheetVisibleEnum
 
 MEMORY_BYTES, CPU_S = 1024 * 1024 * 1024, 60
 # Workbooks are compressed, so the uncompressed size is limited as well.
@@ -113,7 +113,7 @@ def read_sheets(content: bytes, max_rows: int) -> str | Sheets:
             found = {
                 name: _read_sparse_rows(content, name, xml, max_rows)
                 if (xml := sparse.get(name))
-                else _read_rows(book.get_sheet_by_name(name), max_rows)
+                else _read_rows(book, name, max_rows)
                 for name in visible
             }
         if content.startswith(_ZIP) and _needs_full_parse(content):
@@ -135,10 +135,15 @@ def _find_hidden_rows(content: bytes) -> list[set[int]]:
     return found
 
 
-def _read_rows(sheet: CalamineSheet, max_rows: int) -> Converted:
+def _read_rows(book: CalamineWorkbook, name: str, max_rows: int) -> Converted:
+    try:
+        sheet = book.get_sheet_by_name(name, load_merged_cells=True)
+        ranges = sheet.merged_cell_ranges
+    except MergedCellsNotSupported:  # in OpenDocument
+        sheet, ranges = book.get_sheet_by_name(name, load_merged_cells=False), []
     above, before = sheet.start or (0, 0)
     rows = ([*[""] * before, *row] for row in sheet.to_python())
-    merged = [(top + 1, bottom + 1, left) for (top, left), (bottom, _) in sheet.merged_cell_ranges or ()]
+    merged = [(top + 1, bottom + 1, left) for (top, left), (bottom, _) in ranges]
     return _convert_rows(enumerate(rows, start=above + 1), merged, max_rows)
 
 
