@@ -18,6 +18,7 @@ from typing import NamedTuple
 import msgspec
 
 from bench import alone, floor, work
+from bench.floor import Floor
 from bench.measure import Figures, measure
 from bench.participants import DEPARTMENT, Participants, sign_in_participants
 from ops.cell import REPOSITORY, Cell
@@ -88,7 +89,7 @@ class ComparisonReport(msgspec.Struct, frozen=True, kw_only=True):
     reported: Waits
     answered: Waits
     comparisons: tuple[Comparison, ...]
-    floor: floor.Floor
+    floor: Floor
 
 
 class Side(NamedTuple):
