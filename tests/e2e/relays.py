@@ -174,7 +174,7 @@ RELAYS: dict[str, tuple[Step, ...]] = {
         until("answered"),
         Move(LEAD, "correct_result", {"text": word()}, RESIDENT, "更正答复"),
         Move(LEAD, "correct_result", {"text": word(), "media": implied("已撤下传错的文件")}, RESIDENT,
-             "处理后的第1张传错了", line="更正答复", photos=1),
+             "传错了：处理后的第1张", line="更正答复", photos=1),
     ),
     "a question by mistake": (
         for_a_caller,

@@ -127,7 +127,7 @@ def test_a_case_names_the_community_to_ring_unless_it_is_confidential(
     offices.locator("a[href^='tel:']").first.wait_for()
     expect(offices.locator(":scope > p")).to_have_count(0, timeout=WAIT_MS)
     expect(offices.get_by_text("网格员 ·")).to_have_count(0 if confidential else 1)
-    page.get_by_role("button", name="想打电话问问").click()
+    page.get_by_role("button", name="打电话", exact=True).click()
     expect(offices.get_by_role("link").first).to_be_focused()
     expect(offices.get_by_role("link").first).to_be_in_viewport()
     trail.take(RESIDENT, case_id, "withdrawal")

@@ -412,7 +412,7 @@ def certify_and_take_office(story: Story) -> None:
         story.chair.reload()
     story.chair.once("dialog", lambda question: question.accept())
     story.chair.get_by_role("button", name="登记就职").click()
-    assert TIED[0] in story.print(f"打印{TIED[0]}的通知书", "invitation")
+    assert TIED[0] in story.print(f"打印通知书 {TIED[0]}", "invitation")
 
 
 def sign_in_as_director(story: Story) -> None:

@@ -108,7 +108,7 @@ def open_as(window, person):
 
 def print_letter(page, folder):
     page.get_by_role("link", name="有当选人还没有启用账号").click()
-    letter = printed(page, "打印司马红梅的通知书", folder / "letter.pdf")
+    letter = printed(page, "打印通知书 司马红梅", folder / "letter.pdf")
     assert "副主任" in letter
     assert "simahongmei" in letter
     expect(page.get_by_text(f"{SUPERVISORS[0]}打印了通知书")).to_be_visible()
@@ -212,7 +212,7 @@ def test_a_new_committee_takes_office(district, browser, phone, tmp_path):
     assert told["committee.took_office"].startswith("/office/")
     with open_desk(browser, district.base, "dispatcher", "/desk/organisation#committees") as page:
         page.get_by_text("还缺一台打印机").wait_for()
-        page.get_by_role("button", name="登记上官立新离任").click()
+        page.get_by_role("button", name="登记离任 上官立新").click()
         page.get_by_label("原因").fill("本人辞职")
         page.get_by_role("dialog").get_by_role("button", name="登记离任").click()
         page.get_by_text("本人辞职").wait_for()

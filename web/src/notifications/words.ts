@@ -9,7 +9,6 @@ const zh = {
     string,
     string
   >,
-  first: (name: string): string => `先用${name}`,
   toFront: '先用它',
   follow: '关注本区的公众号后才能收到微信提醒。关联后，在微信里打开不用再输验证码。',
   mustFollow: '已关联，但您还没有关注本区的公众号。关注之前，提醒会改用下一种方式。',
@@ -55,7 +54,6 @@ const en: typeof zh = {
     email: 'E-mail',
     webhook: 'Other channels of the district',
   },
-  first: name => `Use ${name} first`,
   toFront: 'Use first',
   follow:
     'Messages arrive only if you follow the district’s official account. Once linked, you need no code in WeChat.',

@@ -46,7 +46,13 @@ async function save() {
     {{ ' ' }}
     <a v-if="phone" :href="`tel:${phone}`">{{ phone }}</a>
     <span v-else class="soft">{{ t.noPhone }}</span>
-    <button v-if="editable" type="button" class="button plain" :aria-label="t.setPhone(name)" @click="isEditing = true">
+    <button
+      v-if="editable"
+      type="button"
+      class="button plain"
+      :aria-label="`${phone ? t.edit : t.fillIn} ${t.phoneOf(name)}`"
+      @click="isEditing = true"
+    >
       {{ phone ? t.edit : t.fillIn }}
     </button>
   </p>

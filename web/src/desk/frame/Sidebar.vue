@@ -45,6 +45,7 @@ const post = computed(() => {
   const place = grid ?? community ?? department
   return place ? nameOfCode(place) : words.roles[roles[0] as keyof typeof words.roles]
 })
+const shownCount = computed(() => (unreadCount.value > MAX_SHOWN_COUNT ? t.over(MAX_SHOWN_COUNT) : unreadCount.value))
 </script>
 
 <template>
@@ -70,13 +71,14 @@ const post = computed(() => {
       class="entry foot"
       href="/messages"
       :title="words.messages"
-      :aria-label="t.bell(unreadCount)"
+      :aria-label="t.bell(shownCount)"
       :aria-current="path === '/messages' ? 'page' : undefined"
     >
       <Bell />
       <span class="word">{{ words.messages }}</span>
+      {{ ' ' }}
       <span v-if="unreadCount" class="number soft">
-        {{ unreadCount > MAX_SHOWN_COUNT ? t.over(MAX_SHOWN_COUNT) : unreadCount }}
+        {{ shownCount }}
       </span>
     </a>
     <button type="button" class="entry" :title="t.help" @click="emit('help')">

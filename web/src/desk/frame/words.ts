@@ -57,7 +57,7 @@ const zh = {
   pages: '本栏目的页面',
   help: '帮助和快捷键',
   openManual: '打开本页的使用说明',
-  bell: (n: number): string => (n ? `消息，${n}条未读` : '消息'),
+  bell: (n: number | string): string => (n ? `消息，${n}条未读` : '消息'),
   over: (n: number): string => `${n}+`,
   openInBrowser: '微信里不能下载或打印，请在浏览器里打开本页。',
   markAll: '全部标为已读',

@@ -79,7 +79,7 @@ async function onLeft() {
       <PrintOut
         v-else-if="post.invite_by === 'letter'"
         :label="t.printLetter"
-        :aria-label="t.printFor(post.name)"
+        :aria-label="`${t.printLetter} ${post.name}`"
         :prepare="prepareLetter"
       >
         <InvitationLetter v-if="letter" :community="community" :post="post" :invitation="letter" />
@@ -88,7 +88,7 @@ async function onLeft() {
         v-if="post.is_serving && hasRole('dispatcher')"
         type="button"
         class="button plain"
-        :aria-label="t.endPostOf(post.name)"
+        :aria-label="`${t.endPost} ${post.name}`"
         @click="isLeaving = true"
       >
         {{ t.endPost }}

@@ -28,7 +28,6 @@ const zh = {
   takeBackHow: '收回后，原密码立即失效，请重新设置。',
   cannotCollect: '请用本人已确认的手机号登录后领取，或向选举委员会、区指导中心索取通知书。',
   printLetter: '打印通知书',
-  printFor: (name: string): string => `打印${name}的通知书`,
   letterHow: '通知书须当面交给本人。每次打印都会记录并告知本人，此前打印的随即作废。',
   letter: {
     title: '居民委员会工作账号通知书',
@@ -119,7 +118,6 @@ const en: typeof zh = {
   cannotCollect:
     'To collect it, sign in with your own confirmed phone number, or ask the election committee or the district for a letter.',
   printLetter: 'Print the letter',
-  printFor: name => `Print the letter for ${name}`,
   letterHow:
     'Hand a letter to the winner in person. Each one is recorded, the winner is told, and earlier letters stop working.',
   letter: {

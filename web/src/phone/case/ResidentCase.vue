@@ -16,7 +16,6 @@ import Report from '../../case/view/Report.vue'
 import { useSpokenText } from '../../case/view/spoken'
 import Standing from '../../case/view/Standing.vue'
 import { provideCase } from '../../case/view/state'
-import { t as caseWords } from '../../case/words'
 import Offices from '../../district/offices/Offices.vue'
 import { hasOwnWords } from '../../district/procedures/procedureOf'
 import MatterMessages from '../../notifications/MatterMessages.vue'
@@ -94,7 +93,7 @@ function showOffices() {
     <template #bar>
       <p class="toast" role="status">{{ toast }}</p>
       <div ref="bar" class="requests">
-        <button type="button" class="button ring" :aria-label="caseWords.whomToRing" @click="showOffices">
+        <button type="button" class="button ring" @click="showOffices">
           <Phone />
           {{ t.ring }}
         </button>

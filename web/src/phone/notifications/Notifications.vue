@@ -121,7 +121,7 @@ void finishLinking()
               v-if="on && position"
               type="button"
               class="button plain"
-              :aria-label="t.first(t.names[channel] ?? channel)"
+              :aria-label="`${t.toFront} ${t.names[channel] ?? channel}`"
               @click="moveToFront(channel)"
             >
               {{ t.toFront }}

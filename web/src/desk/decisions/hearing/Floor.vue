@@ -97,7 +97,7 @@ watch(
             type="button"
             class="button plain"
             :disabled="sending.busy"
-            :aria-label="t.next(speech.seat)"
+            :aria-label="`${t.give} ${t.seat(speech.seat)}`"
             @click="giveFloor(speech)"
           >
             {{ t.give }}
