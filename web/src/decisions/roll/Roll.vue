@@ -69,7 +69,6 @@ watch(building, () => loading.run(loadBuilding))
       <AppForm
         v-if="maySearch(vote)"
         class="inline"
-        role="search"
         :form="form"
         :action="() => loading.run(search)"
         :submit-label="t.find"

@@ -45,7 +45,7 @@ defineExpose({ taking })
 </script>
 
 <template>
-  <AppForm class="inline" role="search" :form="form" :action="search" :submit-label="t.find" :disabled="taking.busy">
+  <AppForm class="inline" :form="form" :action="search" :submit-label="t.find" :disabled="taking.busy">
     <TextField
       ref="addressField"
       v-model="form.values.address"
