@@ -1,16 +1,21 @@
 """The identity provider of a district: `oidc-provider-mock` on this machine."""
 
+import atexit
 import contextlib
+import functools
 import json
 import os
+import shutil
 import subprocess
 import sys
+import tempfile
 from collections.abc import Iterator
 from typing import Any
 from urllib.parse import parse_qsl, urlencode, urlsplit, urlunsplit
 
 import requests
 
+from ops.cell import REPOSITORY
 from ops.ports import pick_free
 from ops.waiting import wait_until
 
@@ -41,6 +46,17 @@ class Provider:
         return dict(parse_qsl(urlsplit(answer.headers["Location"]).query))
 
 
+@functools.cache
+def install_its_authlib() -> str:
+    """Return a folder with the version of Authlib that the mock works with."""
+    folder = tempfile.mkdtemp()
+    atexit.register(shutil.rmtree, folder)
+    pinned = REPOSITORY / "requirements" / "provider-mock.txt"
+    pip = (sys.executable, "-m", "pip", "install", "--quiet", "--no-deps", "--no-compile")
+    subprocess.run([*pip, f"--target={folder}", f"--requirement={pinned}"], check=True)
+    return folder
+
+
 @contextlib.contextmanager
 def identity_provider(*people: dict[str, Any], port: int = 0) -> Iterator[Provider]:
     """Run a provider that knows these people by their claims."""
@@ -50,7 +66,7 @@ def identity_provider(*people: dict[str, Any], port: int = 0) -> Iterator[Provid
     command = (sys.executable, "-W", "ignore", "-m", "oidc_provider_mock", "--port", str(port), *known)
     process = subprocess.Popen(
         command,
-        env=os.environ | {"AUTHLIB_INSECURE_TRANSPORT": "1"},
+        env=os.environ | {"AUTHLIB_INSECURE_TRANSPORT": "1", "PYTHONPATH": install_its_authlib()},
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
     )
