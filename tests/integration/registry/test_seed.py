@@ -345,7 +345,9 @@ def test_the_command_says_in_one_sentence_that_the_clock_was_moved(database: Dat
         run_module(("services.registry.seed",), {"QIAOTOU_DATABASE_URL": url, "QIAOTOU_MODE": "production"})
 
 
-def test_the_people_of_a_demo_cell_move_in_once_and_whoever_moved_stays_away(database: Database) -> None:
+def test_the_people_of_a_demo_cell_move_in_once_and_whoever_moved_stays_away(database, monkeypatch):
+    # Children are born as the days pass.
+    monkeypatch.setattr("demo.district.seed.to_local_day", lambda _: date(2027, 1, 5))
     assert seeded(database, "demo").persons == 7753
     counts = "SELECT (SELECT count(*) FROM person), (SELECT count(*) FROM property_unit)"
     assert rows(database, counts) == [(7753, 3050)]
