@@ -98,7 +98,7 @@ def _exec_module(name: str, arguments: Sequence[str]) -> NoReturn:
     os.execv(sys.executable, [sys.executable, "-P", launcher, name, *arguments])  # noqa: S606
 
 
-def _exec_devtools(name: str, arguments: Sequence[str]) -> NoReturn:
+def _exec_in_checkout(name: str, arguments: Sequence[str]) -> NoReturn:
     """Run a developer's tool at the top of the checkout; arguments that are paths keep their meaning."""
     if Path.cwd() != REPOSITORY:
         arguments = [str(Path.cwd() / each) if _is_test_path(each) else each for each in arguments]
@@ -187,7 +187,7 @@ def doctor_(folder: Path) -> None:
 @main.command(hidden=not IS_CHECKOUT)
 def check() -> None:
     """Run the linter, type checks, import rules, checks of generated documents, and unit tests."""
-    _exec_devtools("devtools", ["check"])
+    _exec_in_checkout("tools.testing", ["check"])
 
 
 @main.command(context_settings=_PASSED_ON, hidden=not IS_CHECKOUT)
@@ -200,21 +200,21 @@ def check() -> None:
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def test(**options: object) -> None:
     """Run the checks and the quick tests, or pass ARGUMENTS such as paths on to pytest."""
-    _exec_devtools("devtools", ["test", json.dumps(options)])
+    _exec_in_checkout("tools.testing", ["test", json.dumps(options)])
 
 
 @main.command(context_settings=_PASSED_ON, add_help_option=False, hidden=not IS_CHECKOUT)
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def bench(arguments: tuple[str, ...]) -> None:
     """Measure throughput, latency and CPU time."""
-    _exec_module("bench", arguments)
+    _exec_module("tools.bench", arguments)
 
 
 @main.command(context_settings=_PASSED_ON, add_help_option=False, hidden=not IS_CHECKOUT)
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def fault(arguments: tuple[str, ...]) -> None:
     """Inject faults into a cell under load, and check that no report is lost."""
-    _exec_module("fault", arguments)
+    _exec_module("tools.fault", arguments)
 
 
 @main.command(context_settings=_PASSED_ON, add_help_option=False)
@@ -228,7 +228,7 @@ def demo(arguments: tuple[str, ...]) -> None:
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def web(arguments: tuple[str, ...]) -> None:
     """Build the web client; --check only compares the committed files with the source."""
-    _exec_devtools("devtools.web", arguments)
+    _exec_in_checkout("tools.web", arguments)
 
 
 @main.command(context_settings=_PASSED_ON, add_help_option=False, hidden=True)

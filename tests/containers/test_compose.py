@@ -11,8 +11,6 @@ from typing import Any
 import pytest
 import requests
 
-from bench import steps
-from bench.participants import DEPARTMENT, GRIDS, sign_in_participants
 from chassis.data.migrate import list_revisions
 from contracts.department import CompleteOrder, SignOrder
 from demo.departments import Departments
@@ -23,6 +21,8 @@ from services.registry.demo import PASSWORD
 from tests.support.compose import Compose, has_docker
 from tests.support.podman import Podman, start_podman
 from tests.support.toy.process import eventually
+from tools.bench import steps
+from tools.bench.participants import DEPARTMENT, GRIDS, sign_in_participants
 
 API, KEYS = "/api/v1", "/keys/qiaotou-keys.json"
 WITHIN_S = 120

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parents[2]
-PACKAGES = ("bench", "chassis", "contracts", "demo", "devtools", "fault", "gateway", "ops", "services")
+PACKAGES = ("chassis", "contracts", "demo", "gateway", "ops", "services", "tools")
 
 
 def find_hidden_names(source):

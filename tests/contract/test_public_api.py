@@ -5,9 +5,9 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from devtools.compatibility.operations import parse_operations
 from gateway import openapi
 from ops.cell import REPOSITORY
+from tools.compatibility.operations import parse_operations
 
 PUBLIC = set(parse_operations(json.loads(openapi.PATH.read_bytes())))
 # Upgrade notes also name what is gone.

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from fault.figures import Figures, list_goals
 from ops.cell import REPOSITORY
+from tools.fault.figures import Figures, list_goals
 
 SEED = "20121130"
 
@@ -18,7 +18,7 @@ SEED = "20121130"
 def ran() -> tuple[int, dict[str, Any], str]:
     """Run it once; return the exit code, the figures, and everything that was printed."""
     done = subprocess.run(
-        [sys.executable, "-m", "fault", "--short", "--seed", SEED, "--json"],
+        [sys.executable, "-m", "tools.fault", "--short", "--seed", SEED, "--json"],
         check=False,
         capture_output=True,
         text=True,

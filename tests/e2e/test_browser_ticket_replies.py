@@ -6,11 +6,11 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Browser, expect
 
-from bench.generated.tickets import make_tickets, make_workbook
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.test_city_tickets import open_tickets
 from tests.e2e.walking import Trail
+from tools.bench.generated.tickets import make_tickets, make_workbook
 
 pytestmark = pytest.mark.extended
 

@@ -9,11 +9,11 @@ import pytest
 from openpyxl import load_workbook
 from playwright.sync_api import Browser, Page, expect
 
-from bench.generated.tickets import make_history, make_tickets, make_workbook
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk, open_tab, search
 from tests.e2e.district import CLERK, a_word
 from tests.e2e.walking import PHONE, Trail
+from tools.bench.generated.tickets import make_history, make_tickets, make_workbook
 
 pytestmark = pytest.mark.extended
 

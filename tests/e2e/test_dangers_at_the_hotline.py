@@ -8,12 +8,12 @@ from uuid import uuid4
 import pytest
 import requests
 
-from bench.generated.tickets import make_workbook
 from contracts.intake.guessed_place import GUESSED
 from tests.e2e.conftest import District
 from tests.e2e.district import CLERK
 from tests.e2e.test_open311 import key_of
 from tests.e2e.walking import Trail
+from tools.bench.generated.tickets import make_workbook
 
 FIRE, LAMP, HOME = "家里着火了，老人出不来", "楼道灯坏了", "四矿小区11号楼"
 

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from typing import Any
 
-from devtools import forms
 from tests.e2e.relaying import Move
 from tests.e2e.relays import RELAYS
 from tests.unit.web.operations import API, OPERATIONS, Operation
 from tests.unit.web.test_operations import FOR_PROGRAMS
+from tools.generate import forms
 
 LOOP = ("/cases", "/orders", "/department/orders", "/conference/meetings/{meeting_id}/items")
 OTHER_OPERATIONS = {

@@ -9,7 +9,6 @@ import psycopg
 import pytest
 from playwright.sync_api import Browser, Page, Playwright, Request, expect
 
-from fault.proxy import run_proxy
 from ops.servers.servers import Servers
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, a_word, eventually
@@ -27,6 +26,7 @@ from tests.e2e.phone import (
     write,
 )
 from tests.support.videos import a_video
+from tools.fault.proxy import run_proxy
 
 pytestmark = pytest.mark.slow
 

@@ -14,9 +14,9 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-from devtools.web import DIST
 from tests.e2e.district import WORKER, a_word, eventually, new_session
 from tests.e2e.phone import WAIT_MS, found, handset
+from tools.web import DIST
 
 pytestmark = pytest.mark.extended
 

@@ -7,12 +7,12 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from bench.generated.tickets import make_workbook
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.district import eventually
 from tests.e2e.test_city_tickets import downloaded, hand_in, open_tickets
 from tests.e2e.walking import Trail
+from tools.bench.generated.tickets import make_workbook
 
 TEXT, ADDRESS, REASON = "路灯不亮，晚上看不清路。", "桥头一区2栋", "市民称修好两天后又不亮了"
 FIRST, SECOND = "经查，灯泡损坏，已更换。", "经查，电缆老化，已更换电缆。"

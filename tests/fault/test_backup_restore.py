@@ -15,11 +15,6 @@ import pytest
 
 from contracts.department import CellRestored
 from contracts.envelope import decode, get_epoch
-from fault.checker import Verdict, check, read_and_check
-from fault.final_state import load
-from fault.history import RESTORES, Log, RestoreRecord, read_received_messages
-from fault.load.loops import REST, Loops, Pace
-from fault.load.participants import CATEGORIES, sign_in_participants
 from gateway.media.storage import describe_file
 from ops.program import find_processes
 from ops.recovery import manifest
@@ -30,6 +25,11 @@ from ops.waiting import wait_until
 from tests.e2e import http_client
 from tests.e2e.district import new_session
 from tests.support.cells import RunningCell, own_cell, start
+from tools.fault.checker import Verdict, check, read_and_check
+from tools.fault.final_state import load
+from tools.fault.history import RESTORES, Log, RestoreRecord, read_received_messages
+from tools.fault.load.loops import REST, Loops, Pace
+from tools.fault.load.participants import CATEGORIES, sign_in_participants
 
 BEFORE, AFTER, ANEW = 20, 60, 10
 PACE = Pace(40.0, 24)

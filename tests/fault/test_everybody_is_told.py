@@ -11,7 +11,6 @@ from urllib.parse import parse_qs, urlsplit
 import psycopg
 import pytest
 
-from bench.sms_sink import SmsSink
 from chassis.processing.parking import SUSPECTED
 from demo.district.people import iter_homes
 from ops.parked.repository import ParkedMessages
@@ -24,6 +23,7 @@ from tests.e2e.phone import handset, has_no_barriers, launch, show_as
 from tests.support import clock
 from tests.support.cells import own_cell, start
 from tests.support.tencent import CODE, tencent_server
+from tools.bench.sms_sink import SmsSink
 
 pytestmark = pytest.mark.extended
 

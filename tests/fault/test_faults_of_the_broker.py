@@ -10,8 +10,6 @@ from collections.abc import Iterator
 
 import pytest
 
-from fault.faults.fault import Fault
-from fault.faults.servers import BROKER, EndedServer, MemoryAlarm, StoppedServer, SuspendedBroker
 from ops.runtime.status import list_components
 from tests.support.cells import RunningCell, fault_target
 from tests.support.gateway_reports import (
@@ -26,6 +24,8 @@ from tests.support.gateway_reports import (
 )
 from tests.support.prometheus import Prometheus
 from tests.support.toy.process import eventually
+from tools.fault.faults.fault import Fault
+from tools.fault.faults.servers import BROKER, EndedServer, MemoryAlarm, StoppedServer, SuspendedBroker
 
 pytestmark = pytest.mark.extended
 

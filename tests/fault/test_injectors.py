@@ -6,23 +6,23 @@ from collections.abc import Iterator
 import psycopg
 import pytest
 
-from bench.loop import Loops
-from bench.participants import DEPARTMENT, sign_in_participants
-from fault.faults.departments import list_department_faults
-from fault.faults.fault import Fault, Measurements
-from fault.faults.links import LINK_FAILURES, BrokenLink
-from fault.faults.messages import PARKED_WITHIN_S, list_message_faults
-from fault.faults.processes import list_gateway_faults, list_relay_faults, list_service_faults
-from fault.faults.servers import list_postgres_faults
-from fault.inconsistencies import Inconsistencies, find_inconsistencies
-from fault.links import SERVERS
-from fault.target import Target
 from ops.parked.repository import ParkedMessages
 from ops.ports import LOOPBACK
 from ops.runtime.department_settings import read_settings
 from ops.waiting import wait_until
 from services.registry.demo import PASSWORD
 from tests.support.cells import RunningCell, fault_target
+from tools.bench.loop import Loops
+from tools.bench.participants import DEPARTMENT, sign_in_participants
+from tools.fault.faults.departments import list_department_faults
+from tools.fault.faults.fault import Fault, Measurements
+from tools.fault.faults.links import LINK_FAILURES, BrokenLink
+from tools.fault.faults.messages import PARKED_WITHIN_S, list_message_faults
+from tools.fault.faults.processes import list_gateway_faults, list_relay_faults, list_service_faults
+from tools.fault.faults.servers import list_postgres_faults
+from tools.fault.inconsistencies import Inconsistencies, find_inconsistencies
+from tools.fault.links import SERVERS
+from tools.fault.target import Target
 
 pytestmark = pytest.mark.extended
 

@@ -18,16 +18,16 @@ import psycopg
 import pytest
 import requests
 
-from bench.votes import Committee, Voter, make_ballot, sign_in_voters
 from demo.http_client import Client, RefusedError
-from fault.checker import Verdict, read_and_check
-from fault.load.loops import REST, Loops, Pace
-from fault.load.participants import sign_in_participants
 from ops.ports import LOOPBACK
 from ops.runtime.display import Display
 from ops.runtime.reconfiguration import change_process_counts
 from tests.support.cells import RunningCell, own_cell, start
 from tests.support.toy.process import eventually
+from tools.bench.votes import Committee, Voter, make_ballot, sign_in_voters
+from tools.fault.checker import Verdict, read_and_check
+from tools.fault.load.loops import REST, Loops, Pace
+from tools.fault.load.participants import sign_in_participants
 
 KILLED = (
     "intake",

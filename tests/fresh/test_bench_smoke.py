@@ -16,7 +16,7 @@ PARTS = {"gateway", "intake", "dispatch", "governance", "notify", "registry", "r
 
 def test_the_smoke_bench_closes_every_loop_and_gives_its_figures() -> None:
     ran = subprocess.run(
-        [sys.executable, "-W", "ignore", "-m", "bench", "--smoke", "--json"],
+        [sys.executable, "-W", "ignore", "-m", "tools.bench", "--smoke", "--json"],
         cwd=ROOT,
         capture_output=True,
         text=True,
@@ -33,7 +33,7 @@ def test_the_smoke_bench_closes_every_loop_and_gives_its_figures() -> None:
 
 
 def test_the_history_bench_imports_every_case_and_changes_no_published_figure() -> None:
-    command = [sys.executable, "-W", "ignore", "-m", "bench", "--history", "--cases", "500", "--json"]
+    command = [sys.executable, "-W", "ignore", "-m", "tools.bench", "--history", "--cases", "500", "--json"]
     ran = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False, timeout=1200)
     assert ran.returncode == 0, f"{ran.stdout}\n{ran.stderr}"
     figures = json.loads(ran.stdout.splitlines()[-1])
@@ -43,7 +43,7 @@ def test_the_history_bench_imports_every_case_and_changes_no_published_figure() 
 def test_the_bench_of_an_old_cell_runs_every_timer_erasure_and_screen_and_a_backup() -> None:
     """So few reports say nothing about their cost, so that goal alone may be missed."""
     sizes = ["--cases", "2000", "--young", "500", "--reports", "4"]
-    command = [sys.executable, "-W", "ignore", "-m", "bench.aged", *sizes]
+    command = [sys.executable, "-W", "ignore", "-m", "tools.bench.aged", *sizes]
     ran = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False, timeout=2400)
     output = f"{ran.stdout}\n{ran.stderr}"
     assert "Seconds for the first backup" in output, output

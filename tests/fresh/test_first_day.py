@@ -13,7 +13,6 @@ import pytest
 import requests
 from playwright.sync_api import Browser, Page, expect
 
-from bench.generated.roster import make_roster
 from chassis.local_time import SHANGHAI
 from ops.cell import REPOSITORY
 from ops.runtime.department_settings import get_api_url
@@ -22,6 +21,7 @@ from tests.e2e.district import a_photo, eventually
 from tests.e2e.phone import handset
 from tests.support.cells import own_cell, runner
 from tests.support.outlines import zipped_shapefile
+from tools.bench.generated.roster import make_roster
 
 pytestmark = pytest.mark.extended
 

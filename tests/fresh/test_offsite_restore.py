@@ -11,9 +11,6 @@ import psycopg
 import pytest
 import requests
 
-from bench import steps
-from bench.participants import DEPARTMENT, sign_in_participants
-from bench.votes import Committee, make_ballot, sign_in_voters
 from chassis.crypto.sealing import ColumnRef, Vault
 from demo.http_client import Client
 from gateway import backup_records
@@ -31,6 +28,9 @@ from services.registry.demo import PASSWORD
 from tests.support.cells import RunningCell, own_cell, start
 from tests.support.sshd import sftp_server
 from tests.support.traces import Trace, any_in
+from tools.bench import steps
+from tools.bench.participants import DEPARTMENT, sign_in_participants
+from tools.bench.votes import Committee, make_ballot, sign_in_voters
 
 pytestmark = pytest.mark.extended
 

@@ -14,10 +14,6 @@ import pytest
 from qiaotou_department import Contact, Department, Settings, demonstration, steps
 
 from demo.district.company import COMPANY
-from devtools.compatibility import cells
-from devtools.compatibility.answers import find_changed_paths
-from devtools.compatibility.baselines import Baseline, list_baselines
-from devtools.compatibility.people import GRID, People
 from gateway.http.responses import PREFIX
 from gateway.wsgi import describe_only
 from ops.admin.publication import publish
@@ -30,6 +26,10 @@ from tests.e2e.neighbours import heads_of, signed_in
 from tests.support import clock
 from tests.support.categories import WATCH
 from tests.support.cells import own_cell, start
+from tools.compatibility import cells
+from tools.compatibility.answers import find_changed_paths
+from tools.compatibility.baselines import Baseline, list_baselines
+from tools.compatibility.people import GRID, People
 
 RELEASES = list_baselines()
 OLDER = [pytest.param(each, marks=pytest.mark.extended) for each in RELEASES[:-1]]

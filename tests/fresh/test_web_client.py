@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from devtools.web import CHECKS, DIST, WEB, find_stale_files, prepare, run_script
 from ops.errors import OperatorError
+from tools.web import CHECKS, DIST, WEB, find_stale_files, prepare, run_script
 
 PHONE_GZIP_KB, REPORT_FORM_GZIP_KB, DESK_GZIP_KB = 70, 80, 135
 PHONE_SCRIPTS, REPORT_FORM_SCRIPTS, DESK_SCRIPTS = 4, 7, 25

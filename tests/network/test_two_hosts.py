@@ -17,7 +17,6 @@ import psycopg
 import pytest
 import requests
 
-from fault.cluster.nodes import Cluster
 from ops import settings
 from ops.cell import REPOSITORY, Cell
 from ops.ports import LOOPBACK, pick_free
@@ -31,6 +30,7 @@ from tests.support.namespaces import Host, Network, network
 from tests.support.nginx import nginx
 from tests.support.one_case import take_to_the_archive
 from tests.support.waiting import looks
+from tools.fault.cluster.nodes import Cluster
 
 pytestmark = [pytest.mark.slow, pytest.mark.extended]
 

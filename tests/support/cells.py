@@ -14,9 +14,6 @@ import psycopg
 import pytest
 from psycopg import sql
 
-from fault.links import Links
-from fault.startup import build_target, build_wiring
-from fault.target import Target
 from ops.cell import REPOSITORY, Cell
 from ops.errors import OperatorError
 from ops.program import is_alive
@@ -31,6 +28,9 @@ from ops.servers.servers import Servers, read_servers_from_environment
 from ops.waiting import wait_until
 from tests.support.servers import remove, temporary_cell
 from tests.support.templates import TemplateStartup
+from tools.fault.links import Links
+from tools.fault.startup import build_target, build_wiring
+from tools.fault.target import Target
 
 
 class RunningCell:

@@ -14,14 +14,14 @@ from uuid import uuid4
 
 import psycopg
 
-from bench.participants import make_photo
 from demo.http_client import Client
-from fault.proxy import Proxy, run_proxy
-from fault.target import Target
 from ops.cell import SERVICES
 from ops.ports import LOOPBACK
 from tests.integration.gateway.running import Gateway
 from tests.support.toy.process import eventually
+from tools.bench.participants import make_photo
+from tools.fault.proxy import Proxy, run_proxy
+from tools.fault.target import Target
 
 PASSWORD = "qiaotou-demo-2012"
 CREATED, UNKNOWN_OUTCOME = 201, 504

@@ -3,10 +3,10 @@
 from contextlib import AbstractContextManager
 from pathlib import Path
 
-from bench.pages.nginx import Nginx, run_nginx
 from ops.ports import pick_free
 from ops.servers import debian
 from tests.support.tls import certificate
+from tools.bench.pages.nginx import Nginx, run_nginx
 
 
 def nginx(

@@ -1,8 +1,8 @@
-"""`--in-part NAME` keeps the tests that `devtools/parts.py` assigns to that part."""
+"""`--in-part NAME` keeps the tests that `tools/testing/parts.py` assigns to that part."""
 
 import pytest
 
-from devtools import parts
+from tools.testing import parts
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

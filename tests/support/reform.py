@@ -10,7 +10,6 @@ from itertools import count
 
 import psycopg
 
-from bench.participants import make_photo
 from chassis.local_time import to_local_day
 from demo.district.before_reform import LEADERS, NEW, OFFICE, OLD
 from demo.http_client import RefusedError
@@ -23,6 +22,7 @@ from tests.e2e.district import eventually
 from tests.support import clock
 from tests.support.cells import RunningCell, own_cell, start
 from tests.support.waiting import looks
+from tools.bench.participants import make_photo
 
 GRIDS = [f"{code}-g{number:02}" for code in NEW for number in range(1, 11)]
 THREADS, PATIENCE_S = 16, 240.0

@@ -1,4 +1,4 @@
-// For bench/texts/form.py: reads `{ texts, categories }` as JSON, and writes what the report form makes of each text.
+// For tools/bench/texts/form.py: reads `{ texts, categories }` as JSON, and writes what the report form makes of each text.
 import { json } from 'node:stream/consumers'
 import { join } from 'node:path'
 import { runnerImport } from 'vite'

@@ -10,7 +10,6 @@ from uuid import uuid4
 import pytest
 from openpyxl import load_workbook
 
-from bench.generated.tickets import make_tickets, make_workbook
 from chassis.local_time import SHANGHAI
 from chassis.tables.errors import InvalidFile
 from contracts.dispatch.queries import ListLatestResults
@@ -25,6 +24,7 @@ from gateway.gazetteer import Gazetteer
 from gateway.tickets import exporting, importing, results, rows, sheet
 from gateway.tickets.labels import Labels
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
+from tools.bench.generated.tickets import make_tickets, make_workbook
 
 Rows = Sequence[Sequence[object]]
 DAY = date(2026, 3, 2)

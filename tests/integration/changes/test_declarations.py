@@ -6,9 +6,9 @@ import pytest
 
 from chassis.features.tables import PersonalData
 from contracts.changes import Change
-from devtools.changes import list_matters
 from tests.integration.changes.probe import load_probes
 from tests.support.features import SERVICES, list_features, list_tables
+from tools.generate.changes import list_matters
 
 # A table about homes may be declared as impersonal; `tests/integration/features` checks those about persons.
 _TABLES_ABOUT_HOMES = """

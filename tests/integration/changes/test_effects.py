@@ -6,8 +6,8 @@ import pytest
 
 from chassis.features.matters import Effect
 from contracts.changes import Change
-from devtools.changes import list_matters
 from tests.integration.changes.probe import Seen, load_probes
+from tools.generate.changes import list_matters
 
 PROBES = load_probes()
 CASES = [

@@ -6,11 +6,11 @@ from hypothesis import HealthCheck, Phase, given, note, settings
 from hypothesis import strategies as st
 
 from contracts.changes import BOUNDARY_CHANGES, LOCAL_MOVES, Change
-from devtools.changes import list_matters
 from services.registry.demo import derive_account_id
 from tests.integration.changes.probe import load_probes
 from tests.integration.changes.world import COMMUNITY, FAR_GRID, HOME_GRID, NEXT_GRID, OTHER_COMMUNITY
 from tests.support.examples import examples
+from tools.generate.changes import list_matters
 
 PROBES = load_probes()
 WATCH, APPLICATION, DAYS = "neighbour watch", "application", 7

@@ -7,7 +7,6 @@ from collections.abc import Callable, Iterator
 import psycopg
 import pytest
 
-from fault.proxy import Proxy, run_proxy
 from ops.cell import Cell
 from ops.program import RunningProgram
 from ops.servers.postgres import PostgresServer
@@ -15,6 +14,7 @@ from ops.servers.rabbitmq import RabbitNode
 from tests.support.servers import _create_chassis as create_chassis
 from tests.support.servers import remove, temporary_cell
 from tests.support.toy.cell import ToyCell
+from tools.fault.proxy import Proxy, run_proxy
 
 MakeToy = Callable[..., ToyCell]
 

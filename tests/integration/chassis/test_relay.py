@@ -16,10 +16,10 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.relay import _LOCK_KEY
 from contracts import naming
-from fault.proxy import Proxy, run_proxy
 from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import Process, eventually
 from tests.support.toy.service import Bump
+from tools.fault.proxy import Proxy, run_proxy
 
 pytestmark = pytest.mark.slow
 

@@ -8,13 +8,13 @@ from contextlib import closing
 import pytest
 
 from chassis.data.engine import Database
-from fault.proxy import Proxy, run_proxy
 from gateway import tokens
 from gateway.auth.repository import SqlSessions
 from ops.servers.databases import Databases
 from ops.servers.rabbitmq import RabbitNode
 from tests.integration.gateway.running import Gateway
 from tests.support.toy.process import eventually
+from tools.fault.proxy import Proxy, run_proxy
 
 LONGEST_S = 10.0
 CLIENTS, ROUNDS = 48, 3

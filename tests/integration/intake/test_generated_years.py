@@ -4,7 +4,6 @@ from collections.abc import Callable
 from contextlib import closing
 from datetime import UTC, datetime
 
-from bench.desks import fill
 from chassis.principal import Principal
 from contracts.dispatch.queries import ListOrders
 from contracts.governance.queries import GetAgenda
@@ -19,6 +18,7 @@ from tests.integration.intake.district import DISPATCHER
 from tests.integration.intake.running import Intake
 from tests.support.messages import rows
 from tests.support.patience import patient_database
+from tools.bench.desks import fill
 
 
 def test_generated_cases_have_lives_and_orders_like_real_ones(

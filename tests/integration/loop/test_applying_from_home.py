@@ -10,7 +10,6 @@ from alembic.migration import MigrationContext
 from alembic.operations import Operations
 from msgspec.structs import replace
 
-from bench.participants import make_photo
 from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.principal import Principal
@@ -33,6 +32,7 @@ from services.registry.demo import CLERK, COMMITTEE, RESIDENT, WORKER, derive_ac
 from services.registry.lists.releases import release_list
 from tests.integration.loop.test_stopped_writes import API, DISPATCHER, OFFICER, Desk
 from tests.support.messages import rows
+from tools.bench.participants import make_photo
 
 PAPERS = ["身份证", "户口簿", "本人银行卡或社保卡"]
 

@@ -5,11 +5,11 @@ import io
 import pytest
 from openpyxl import load_workbook
 
-from bench.generated.tickets import make_workbook
 from tests.integration.loop import test_stopped_writes
 from tests.integration.loop.test_city_deadlines_and_returns import confirm, finish, import_ticket, send
 from tests.integration.loop.test_stopped_writes import API, DISPATCHER
 from tests.integration.loop.todo_lists import HOTLINE, change
+from tools.bench.generated.tickets import make_workbook
 
 desk = test_stopped_writes.desk
 WORDS, ADDRESS = "补充：家有90岁老人，请加急。", "松园三区2号楼"

@@ -5,8 +5,6 @@ from uuid import UUID
 
 import pytest
 
-from bench import steps
-from bench.participants import DEPARTMENT, GRIDS, sign_in_with
 from contracts.department import SignOrder
 from gateway import tokens
 from gateway.app import create_app
@@ -18,6 +16,8 @@ from services.registry.demo import PASSWORD
 from tests.integration.dispatch.district import completing
 from tests.integration.loop.inline_cell import InlineClient
 from tests.unit.dispatch.builders import said
+from tools.bench import steps
+from tools.bench.participants import DEPARTMENT, GRIDS, sign_in_with
 
 # A change that raises a count has to be worth it for every case: see `./qiaotou bench --against`.
 STATEMENTS = {"gateway": 1, "intake": 80, "dispatch": 85, "governance": 43, "notify": 70}

@@ -5,7 +5,6 @@ from uuid import uuid4
 
 from psycopg.types.json import Jsonb
 
-from bench.participants import make_photo
 from chassis.context import Context
 from chassis.principal import Principal
 from contracts.intake.commands.hotline import ImportTicket
@@ -27,6 +26,7 @@ from tests.integration.loop.todo_lists import (
     list_todos,
     owners,
 )
+from tools.bench.participants import make_photo
 
 desk = test_stopped_writes.desk
 TEXT = "南门的路灯不亮了。"

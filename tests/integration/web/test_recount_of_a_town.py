@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect
 
-from bench.recount import BALLOTS, make_bundle
 from tests.e2e.phone import SIZE, handset
+from tools.bench.recount import BALLOTS, make_bundle
 
 pytestmark = pytest.mark.extended
 

@@ -25,7 +25,7 @@ from chassis.bus.amqp_internals import CancellingChannel
 from chassis.data import psycopg_internals
 
 ROOT = Path(__file__).parents[3]
-PACKAGES = ("bench", "chassis", "contracts", "demo", "devtools", "fault", "gateway", "ops", "services")
+PACKAGES = ("chassis", "contracts", "demo", "gateway", "ops", "services", "tools")
 USED = {
     "chassis/bus/amqp_internals.py": {"_on_basic_cancel_ok", "_quick_recv"},
     "chassis/data/psycopg_internals.py": {"_WaitTimeout", "_deallocate", "_get_tx_start_command"},

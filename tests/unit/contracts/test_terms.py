@@ -1,6 +1,6 @@
 from contracts.terms import TERMS
 from contracts.vocabulary import Role
-from devtools.lifecycle import MACHINES, chinese_words
+from tools.generate.lifecycle import MACHINES, chinese_words
 
 NAMES = (
     "case",

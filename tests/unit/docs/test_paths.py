@@ -7,7 +7,7 @@ import pytest
 
 from tests.unit.docs.test_links import PAGES, REPOSITORY, anchors_of
 
-FOLDERS = "bench|chassis|clients|contracts|demo|deploy|devtools|docs|fault|gateway|ops|services|tests|web"
+FOLDERS = "chassis|clients|contracts|demo|deploy|docs|gateway|ops|services|tests|tools|web"
 PATH = re.compile(rf"(?<![\w./-])(?:\./)?((?:{FOLDERS})/[\w./*-]*)")
 MODULE = re.compile(rf"-m ((?:{FOLDERS})(?:\.\w+)*)")
 PAGE = re.compile(r"\b(docs/[\w./-]+\.md)(?:#([\w-]+))?")

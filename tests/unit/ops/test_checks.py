@@ -3,9 +3,9 @@ import io
 import pytest
 from rich.console import Console
 
-from devtools import checks
-from devtools.jobs import Job
 from ops.runtime.display import Display
+from tools.testing import checks
+from tools.testing.jobs import Job
 
 
 @pytest.fixture

@@ -25,7 +25,7 @@ MORE = yaml.safe_load(
 OURS = (*SERVICES, "relay", "live", "gateway")
 IMAGE_MIRROR = "${QIAOTOU_IMAGE_MIRROR:-docker.io}"
 RUN_ONCE = "prepare"
-FOR_DEVELOPERS = {"bench", "devtools", "fault"}
+FOR_DEVELOPERS = {"tools"}
 
 
 @pytest.mark.parametrize("process", [*OURS, "prepare", "first-cases"])

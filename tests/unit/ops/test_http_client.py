@@ -5,10 +5,10 @@ from contextlib import ExitStack, closing
 
 import pytest
 
-from bench.client import LoadClient
 from demo import http_client
 from demo.http_client import Client, RefusedError
 from tests.support.answers import Answers
+from tools.bench.client import LoadClient
 
 WHOLE = b'HTTP/1.1 201 Created\r\nContent-Length: 12\r\n\r\n{"ok": true}'
 BROKEN_OFF = WHOLE[:-1]

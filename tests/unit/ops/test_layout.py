@@ -6,21 +6,10 @@ import pytest
 
 from ops.cell import REPOSITORY
 
-SOURCE = (
-    "bench",
-    "chassis",
-    "contracts",
-    "demo",
-    "devtools",
-    "fault",
-    "gateway",
-    "ops",
-    "services",
-    "web/src",
-)
+SOURCE = ("chassis", "contracts", "demo", "gateway", "ops", "services", "tools", "web/src")
 MAX_FILES = 50
-# Tests of several services together, or of the released versions.
-ACROSS_FOLDERS = {"changes", "compatibility", "features", "loop", "reorganisation"}
+# Tests of several services together.
+ACROSS_FOLDERS = {"changes", "features", "loop", "reorganisation"}
 
 
 def test_no_source_folder_holds_more_than_fifty_loose_files():

@@ -5,7 +5,6 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 
-from bench.__main__ import main as bench
 from demo.__main__ import main as demo
 from ops import container
 from ops.cell import Cell
@@ -16,6 +15,7 @@ from ops.runtime.mode import read_requested_mode, resolve_mode
 from ops.runtime.production import check_passwords
 from ops.runtime.startup import Startup
 from ops.servers.servers import load_saved_servers
+from tools.bench.__main__ import main as bench
 
 
 @pytest.fixture

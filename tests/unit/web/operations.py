@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from devtools import forms
 from gateway.openapi import describe_all_routes
+from tools.generate import forms
 
 API = describe_all_routes()
 _WRITING = ("post", "put", "patch", "delete")

@@ -7,7 +7,6 @@ import pytest
 
 from chassis.lifecycle import Trigger, never
 from contracts.governance.commands import conference
-from devtools import forms
 from gateway.openapi import describe_all_routes
 from services.dispatch.work_order import lifecycle as work_order
 from services.governance.assembly import lifecycle as assembly
@@ -18,6 +17,7 @@ from services.intake.case import lifecycle as case
 from services.intake.case.states import RECORDED_AS, Step
 from tests.support.contracts import commands_in
 from tests.unit.web.test_texts import SOURCE, texts_of_list
+from tools.generate import forms
 
 FORMS = forms.build_forms(describe_all_routes())
 WORDS = {key for file in (SOURCE / "steps").rglob("words.ts") for key in texts_of_list(file, "zh")}

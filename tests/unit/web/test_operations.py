@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from devtools import forms
 from tests.unit.web.operations import API, OPERATIONS, Operation
 from tests.unit.web.test_texts import COMMENT, COMPONENTS, MODULES
+from tools.generate import forms
 
 # No person needs these.
 FOR_PROGRAMS = {

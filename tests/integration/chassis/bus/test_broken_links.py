@@ -5,10 +5,10 @@ import time
 import pytest
 
 from chassis.context import Context
-from fault.proxy import Proxy
 from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import Process, eventually
 from tests.support.toy.service import Slow
+from tools.fault.proxy import Proxy
 
 pytestmark = pytest.mark.extended
 

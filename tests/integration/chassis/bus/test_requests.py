@@ -14,12 +14,12 @@ from chassis.bus.circuit_breaker import OPEN_AFTER_S
 from chassis.context import Context
 from chassis.rpc_client import NoAnswer, RemoteRefusal, RpcClient, ServiceUnavailable
 from contracts import naming
-from fault.proxy import Proxy
 from tests.support.messages import answer_of
 from tests.support.servers import connect
 from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import eventually
 from tests.support.toy.service import Bump, GetThing, Odd, Slow, Thing
+from tools.fault.proxy import Proxy
 
 pytestmark = pytest.mark.extended
 

@@ -11,9 +11,9 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
-from fault.proxy import Proxy, run_proxy
 from tests.support.toy.cell import ToyCell, a_thing
 from tests.support.toy.process import Process, eventually
+from tools.fault.proxy import Proxy, run_proxy
 
 pytestmark = pytest.mark.extended
 

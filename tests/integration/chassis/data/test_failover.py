@@ -14,12 +14,12 @@ from chassis.bus.connection import connect
 from chassis.bus.link import PERSISTENT, Link
 from chassis.context import Context
 from chassis.rpc_client import NoAnswer, RpcClient, ServiceUnavailable
-from fault.proxy import Proxy, run_proxy
 from ops.servers.rabbitmq import RabbitNode
 from tests.support.tls import TlsProxy, certificate
 from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import eventually
 from tests.support.toy.service import Bump
+from tools.fault.proxy import Proxy, run_proxy
 
 Nodes = tuple[Proxy, Proxy, Proxy]
 

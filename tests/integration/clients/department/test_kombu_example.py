@@ -10,8 +10,8 @@ import msgspec
 from qiaotou_department import Settings
 
 from contracts import department, envelope
-from fault.proxy import run_proxy
 from tests.integration.clients.department.standing_in import CODE, Dispatch, eventually
+from tools.fault.proxy import run_proxy
 
 EXAMPLE = Path(__file__).parents[4] / "clients" / "department" / "examples" / "plain_kombu.py"
 

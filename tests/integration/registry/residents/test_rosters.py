@@ -5,7 +5,6 @@ from uuid import uuid4
 
 import pytest
 
-from bench.generated.roster import make_roster
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -33,6 +32,7 @@ from tests.integration.registry.residents.test_imports import CLERK, HOME, HUSBA
 from tests.support.ledger import HEADINGS, untidy_ledger
 from tests.support.messages import a_command, answer_of, rows, sent
 from tests.unit.registry.neighbours import correcting, registering
+from tools.bench.generated.roster import make_roster
 
 OPERATOR = Principal(subject=str(uuid4()), roles=frozenset({Role.OPERATOR}))
 NEW = "SELECT tier, count(*) FROM place WHERE name_zh LIKE '示例%' GROUP BY tier ORDER BY tier"

@@ -8,7 +8,7 @@ from qiaotou_verifier.bundle import read
 from qiaotou_verifier.check import verify
 from qiaotou_verifier.votes import verify_vote
 
-from devtools.compatibility.baselines import FOLDER
+from tools.compatibility.baselines import FOLDER
 
 
 @pytest.fixture(params=sorted(FOLDER.glob("*/signed.tar.xz")), ids=lambda each: each.parent.name)

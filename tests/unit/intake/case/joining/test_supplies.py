@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from bench.texts.joining import UNRELATED, Outages
 from contracts.categories import Flag, Traits
 from contracts.intake.views.incidents import Supply
 from contracts.vocabulary import Kind, Urgency
 from services.intake.case.joining.supplies import WEIGHTS, infer_supply
 from services.intake.case.joining.training import build_weights_table
 from services.intake.reference.values import Category
+from tools.bench.texts.joining import UNRELATED, Outages
 
 # The model has not learned from these.
 REPORTS = json.loads(Path(__file__).with_name("reports.json").read_text(encoding="utf-8"))

@@ -1,1 +1,0 @@
-"""Tools for developers: checks, the test runner and generators. An installed product needs none of them."""

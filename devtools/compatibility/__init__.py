@@ -1,5 +1,0 @@
-"""Checks that programs written against the last release still work.
-
-`python -m devtools.compatibility` records the baseline of a release; the unit tests compare the code with
-the newest one.
-"""

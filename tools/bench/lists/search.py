@@ -1,0 +1,203 @@
+"""`./qiaotou bench --search`: measures lists and searches over a hundred thousand cases.
+
+Intake's own code writes the cases into a separate cell. Then several clients, each a process with one
+connection, send the queries of `questions` without a pause: first directly to PostgreSQL through intake's
+queries, then over HTTP.
+"""
+
+import itertools
+import multiprocessing
+import time
+from concurrent.futures import ProcessPoolExecutor
+from contextlib import closing
+from datetime import UTC, datetime
+from random import Random
+from typing import Any
+from urllib.parse import urlencode
+
+import msgspec
+import sqlalchemy as sa
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from contracts.intake.queries import ListCases
+from contracts.intake.views.cases import PageOrder
+from demo.http_client import Client
+from ops.cell import Cell
+from ops.ports import LOOPBACK
+from ops.runtime.display import Display
+from ops.servers.servers import Servers
+from services.intake.case import queries
+from services.intake.case.repository import CaseStore
+from services.registry.demo import PASSWORD
+from services.registry.places import reference_data
+from tools.bench.generated.reports import Reports
+from tools.bench.lists.questions import KINDS, USERS, Kind
+
+CASES, CONNECTIONS, SECONDS = 100_000, 8, 30.0
+GOAL_MS = 50.0
+_WARM_UP_S = 5.0
+_BATCH = 1000
+_TABLES = "cases, case_words"
+
+
+class Latency(msgspec.Struct, frozen=True, kw_only=True):
+    """The response times of one kind of query, in milliseconds."""
+
+    kind: str
+    asked: int
+    p50_ms: float
+    p95_ms: float
+    p99_ms: float
+
+
+class SearchFigures(msgspec.Struct, frozen=True, kw_only=True):
+    """The measured response times, keyed by access path: `queries` (straight to PostgreSQL) or `http`."""
+
+    cases: int
+    connections: int
+    seconds: float
+    load_seconds: float
+    latencies: dict[str, tuple[Latency, ...]]
+    questions_per_s: dict[str, float]
+    worst_p95_ms: dict[str, float]
+
+
+class ClientTask(msgspec.Struct, frozen=True, kw_only=True):
+    """The settings of one client process: where it sends queries, and when they are measured.
+
+    `begins_at` and `ends_at` are in epoch seconds.
+    """
+
+    database_url: str = ""
+    port: int = 0
+    tokens: dict[str, str] = {}
+    seed: int
+    begins_at: float
+    ends_at: float
+
+
+class _QueryClient:
+    """Calls intake's queries in this process."""
+
+    def __init__(self, url: str) -> None:
+        self._database = Database(url, source="intake", pool_size=1)
+
+    def query(self, kind: Kind, filters: dict[str, Any]) -> None:
+        order = PageOrder(filters["order"]) if "order" in filters else None
+        fields: dict[str, Any] = filters | {"order": order}
+        request = ListCases(**fields)
+        queries.list_cases(self._database, kind.user.principal, request)
+
+    def close(self) -> None:
+        self._database.close()
+
+
+class _HttpClient:
+    """Sends queries to the gateway."""
+
+    def __init__(self, port: int, tokens: dict[str, str]) -> None:
+        self._client = Client(LOOPBACK, port)
+        self._tokens = tokens
+
+    def query(self, kind: Kind, filters: dict[str, Any]) -> None:
+        self._client.get(f"/api/v1/cases?{urlencode(filters)}", token=self._tokens[kind.user.login])
+
+    def close(self) -> None:
+        self._client.close()
+
+
+def measure(cell: Cell, display: Display, *, cases: int, connections: int, seconds: float) -> SearchFigures:
+    """Load cases into a running cell, and measure queries."""
+    url = Servers(cell).databases.url("intake")
+    began = time.monotonic()
+    with display.stage(f"{cases} cases are written"):
+        load(url, cases)
+    loaded = time.monotonic() - began
+    ways = {"queries": {"database_url": url}, "http": _prepare_http_access(cell)}
+    latencies, rates = {}, {}
+    for way, access in ways.items():
+        with display.stage(f"{connections} connections have asked for {seconds:.0f} s: {way}"):
+            spent = _run_clients(access, connections=connections, seconds=seconds)
+        latencies[way] = tuple(
+            summarise_latency(kind.name, spent[kind.name]) for kind in KINDS if kind.name in spent
+        )
+        rates[way] = round(sum(map(len, spent.values())) / seconds, 1)
+    return SearchFigures(
+        cases=cases,
+        connections=connections,
+        seconds=seconds,
+        load_seconds=round(loaded, 1),
+        latencies=latencies,
+        questions_per_s=rates,
+        worst_p95_ms={way: max(each.p95_ms for each in found) for way, found in latencies.items()},
+    )
+
+
+def load(url: str, number: int) -> None:
+    """Write cases as intake does, in batches, and update PostgreSQL's statistics."""
+    database = Database(url, source="intake")
+    reports = iter(Reports(number, reference_data.read(), until=datetime.now(UTC)))
+    context = Context.for_system()
+    with closing(database):
+        with database.engine.begin() as connection:
+            connection.execute(sa.text(f"TRUNCATE {_TABLES}"))
+        while batch := list(itertools.islice(reports, _BATCH)):
+            with database.writing(context) as uow:
+                for case in batch:
+                    uow.store(CaseStore).put(case.case_id, case)
+        with database.engine.connect().execution_options(isolation_level="AUTOCOMMIT") as connection:
+            connection.execute(sa.text(f"VACUUM (ANALYZE) {_TABLES}"))
+
+
+def run_client(task: ClientTask) -> list[tuple[str, float]]:
+    """Send queries without a pause; return the kind and duration in seconds of each measured query."""
+    random = Random(task.seed)
+    client: _QueryClient | _HttpClient = (
+        _QueryClient(task.database_url) if task.database_url else _HttpClient(task.port, task.tokens)
+    )
+    spent = []
+    with closing(client):
+        while (now := time.time()) < task.ends_at:
+            kind = random.choice(KINDS)
+            filters = kind.filters(random)
+            began = time.perf_counter()
+            client.query(kind, filters)
+            if now >= task.begins_at:
+                spent.append((kind.name, time.perf_counter() - began))
+    return spent
+
+
+def _run_clients(access: dict[str, Any], *, connections: int, seconds: float) -> dict[str, list[float]]:
+    spent: dict[str, list[float]] = {}
+    spawning = multiprocessing.get_context("spawn")
+    with ProcessPoolExecutor(connections, mp_context=spawning) as clients:
+        begins_at = time.time() + _WARM_UP_S
+        tasks = [
+            ClientTask(**access, seed=seed, begins_at=begins_at, ends_at=begins_at + seconds)
+            for seed in range(connections)
+        ]
+        for kind, took in itertools.chain.from_iterable(clients.map(run_client, tasks)):
+            spent.setdefault(kind, []).append(took)
+    return spent
+
+
+def _prepare_http_access(cell: Cell) -> dict[str, Any]:
+    """Return the gateway's port and a token for each user."""
+    port = cell.ports["gateway"]
+    with closing(Client(LOOPBACK, port, retry_for_s=30)) as client:
+        answers = {
+            user.login: client.post("/api/v1/sessions", {"login": user.login, "password": PASSWORD})
+            for user in USERS
+        }
+    return {"port": port, "tokens": {login: str(answer["token"]) for login, answer in answers.items()}}
+
+
+def summarise_latency(kind: str, spent: list[float]) -> Latency:
+    """Return the response times of one kind of query, measured in seconds."""
+    ordered = sorted(spent)
+
+    def at(share: float) -> float:
+        return round(ordered[min(len(ordered) - 1, int(len(ordered) * share))] * 1000, 1)
+
+    return Latency(kind=kind, asked=len(ordered), p50_ms=at(0.5), p95_ms=at(0.95), p99_ms=at(0.99))

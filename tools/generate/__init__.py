@@ -1,0 +1,1 @@
+"""Writes the pages and files that follow from the code."""
