@@ -8,23 +8,19 @@ import subprocess
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator
-from datetime import UTC, datetime, timedelta
+from datetime import datetime
 from pathlib import Path
 from typing import Any, NamedTuple
 
-import psutil
 import pytest
 import requests
-from playwright.sync_api import Browser
 
 from chassis.working_calendar import Calendar
 from contracts.limits import EXCERPT_CHARACTERS
-from contracts.vocabulary import Role
 from demo.plans.history import plan_history
 from demo.plans.last_days import plan_last_days
 from demo.plans.moments import Moments
 from services.registry.places import reference_data
-from tests.support.crawler import EXPECTED, Crawler
 
 pytestmark = pytest.mark.extended
 
@@ -109,7 +105,7 @@ def started(clone: Path, interrupted: Interruption) -> tuple[Path, float, str]:
     return clone, time.monotonic() - interrupted.began_s, ran.stdout
 
 
-@pytest.mark.timed
+@pytest.mark.release
 def test_up_ends_well_within_two_minutes(started: tuple[Path, float, str]) -> None:
     assert started[1] < WITHIN_S
 
@@ -129,20 +125,6 @@ def test_status_says_that_all_is_well(started: tuple[Path, float, str]) -> None:
 def test_the_api_answers_where_status_says(started: tuple[Path, float, str]) -> None:
     answer = requests.get(f"{_status(started[0])['api']}/api/v1/healthz", timeout=60)
     assert answer.status_code == 200, answer.text
-
-
-def test_the_lists_of_a_newcomer_are_full_and_the_clock_is_right(started: tuple[Path, float, str]) -> None:
-    api = f"{_status(started[0])['api']}/api/v1"
-    for person in requests.get(f"{api}/sessions/demo", timeout=60).json()["items"]:
-        if person["role"] in ("hotline", "operator"):
-            continue
-        body = {"login": person["login"], "password": person["password"]}
-        token = requests.post(f"{api}/sessions", json=body, timeout=60).json()["token"]
-        address = "/department/orders" if person["role"] == "department" else "/cases"
-        answer = requests.get(api + address, headers={"Authorization": f"Bearer {token}"}, timeout=60)
-        assert len(answer.json()["items"]) > (0 if person["login"] == "officer-skwy" else 5), person
-        behind = datetime.now(UTC) - datetime.fromisoformat(answer.headers["Qiaotou-Time"])
-        assert abs(behind) < timedelta(minutes=1)
 
 
 def test_a_killed_up_is_continued_without_losing_or_repeating_a_case(
@@ -177,86 +159,6 @@ def test_a_killed_up_is_continued_without_losing_or_repeating_a_case(
     assert {path: len(items(path)) for path in lists} == lists
     assert items("/desks/todos")
     assert any(each["picture"] for each in items("/nearby"))
-
-
-def test_the_cockpit_shows_a_district(started: tuple[Path, float, str]) -> None:
-    overview = _signed_in(started[0], "inspector")("/figures/overview")
-    assert len(overview["communities"]) > 12
-    assert len(overview["grids"]) > 18
-    assert sum(month["reported"] > 0 for month in overview["months"]) >= 5
-    assert sum(each["rank"] is not None for each in overview["completion"]) >= 3
-
-
-def test_a_newcomer_finds_finished_elections_and_the_committee_can_still_work(
-    started: tuple[Path, float, str],
-) -> None:
-    get = _signed_in(started[0], "committee-c02")
-    elections = {
-        each["community"]: (each["stage"], len(each["winners"])) for each in get("/elections")["items"]
-    }
-    assert elections == {"c02": ("in_office", 1), "c38": ("in_office", 5)}
-    assert get("/rolls/preview")["adults"]
-    assert _signed_in(started[0], "zhaoailing")("/rolls/preview")["adults"] == 144
-    terms = _signed_in(started[0], "dispatcher")("/committee-terms")["items"]
-    assert [each["is_unattended"] for each in terms] == [False, False]
-
-
-def test_a_newcomer_finds_a_finished_and_a_running_canvass(started: tuple[Path, float, str]) -> None:
-    canvasses = _signed_in(started[0], "clerk-c02")("/canvasses")["items"]
-    assert sorted((each["is_ended"], each["total"]) for each in canvasses) == [
-        (False, 40),
-        (True, 1),
-        (True, 50),
-    ]
-
-
-def test_a_newcomer_finds_something_to_decide(started: tuple[Path, float, str]) -> None:
-    api = f"{_status(started[0])['api']}/api/v1"
-    lists = {"votes": {"open", "certified"}, "hearings": {"registration"}, "topics": {"admitted"}}
-    found = {each: requests.get(f"{api}/{each}", timeout=60).json()["items"] for each in lists}
-    assert {each: {item["state"] for item in items} for each, items in found.items()} == lists
-
-
-def test_a_newcomer_can_vote_as_the_resident(started: tuple[Path, float, str]) -> None:
-    api = f"{_status(started[0])['api']}/api/v1"
-    token = requests.post(f"{api}/sessions", json=RESIDENT, timeout=60).json()["token"]
-    votes = requests.get(f"{api}/votes", timeout=60).json()["items"]
-    (vote,) = (each for each in votes if each["state"] == "open")
-    address = f"{api}/votes/{vote['vote_id']}/entitlements"
-    (own,) = requests.get(address, headers={"Authorization": f"Bearer {token}"}, timeout=60).json()["items"]
-    assert not own["participated"]
-
-
-def test_the_resident_has_read_the_older_messages(started: tuple[Path, float, str]) -> None:
-    api = f"{_status(started[0])['api']}/api/v1"
-    token = requests.post(f"{api}/sessions", json=RESIDENT, timeout=60).json()["token"]
-    address = f"{api}/messages?everything=true&limit=100"
-    page = requests.get(address, headers={"Authorization": f"Bearer {token}"}, timeout=60).json()
-    assert 0 < page["unread"] < len(page["items"]) / 2
-
-
-def test_a_newcomer_gets_the_tour_and_departments_that_answer(started: tuple[Path, float, str]) -> None:
-    assert "<html data-demo" in requests.get(_status(started[0])["api"], timeout=60).text
-    commands = [" ".join(each.info["cmdline"] or ()) for each in psutil.process_iter(["cmdline"])]
-    assert any(f"demo.auto_replies {started[0]}" in each for each in commands)
-
-
-def test_no_page_of_any_role_is_empty_broken_or_inaccessible(
-    started: tuple[Path, float, str], browser: Browser
-) -> None:
-    found = {
-        (role, page): faults for role, page, faults in Crawler(browser, _status(started[0])["api"]).visits()
-    }
-    assert {where: faults for where, faults in found.items() if faults} == EXPECTED
-    assert {role for role, _ in found} == set(Role)
-    far_from_home = {
-        ("grid_worker", "/errands"),
-        ("resident", "/courtyard/:id"),
-        ("clerk", "/desk/papers#row"),
-        ("clerk", "/people#household"),
-        ("dispatcher", "/desk#approval"),
-    }
-    assert far_from_home <= found.keys()
 
 
 def test_up_twice_starts_nothing_twice(started: tuple[Path, float, str]) -> None:

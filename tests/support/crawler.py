@@ -45,6 +45,7 @@ _FOLLOW = """href => {
 }"""
 # A service worker would hide requests, and Playwright's way to block it causes a script error.
 _NO_WORKER = "if (navigator.serviceWorker) navigator.serviceWorker.register = () => new Promise(() => {})"
+_IS_TOO_WIDE = "() => document.documentElement.scrollWidth > innerWidth"
 _DRAWN = "() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
 # As `ui/Listing.vue` shows a list that is empty, and one that is not there yet.
 _EMPTY_LIST, _MISSING_LIST = "[data-empty]:visible", "div.aside[role=status]:not(:has(button)):visible"
@@ -143,8 +144,10 @@ class _Window:
                         waiting.append(link)
 
     def take_faults(self) -> list[str]:
-        """Return the open page's empty lists, and what has gone wrong since the last call."""
+        """Return the faults of the open page, and what has gone wrong since the last call."""
         faults, self._faults = self._faults, []
+        if self.page.evaluate(_IS_TOO_WIDE):
+            faults.append("wider than the window")
         return faults + ["empty list"] * self.page.locator(_EMPTY_LIST).count()
 
     def _views(self, name: str) -> Iterator[str]:
