@@ -191,11 +191,10 @@ def check() -> None:
 
 
 @main.command(context_settings=_PASSED_ON, hidden=not IS_CHECKOUT)
-@click.option("--ci", is_flag=True, help="Run what CI runs, within half an hour.")
-@click.option("--all", "everything", is_flag=True, help="Run everything that this machine can.")
-@click.option("--extended", is_flag=True, help="Run what --ci leaves out.")
+@click.option("--ci", is_flag=True, help="Run what CI runs, within 25 minutes.")
+@click.option("--all", "everything", is_flag=True, help="Run that and the long tests, within an hour.")
+@click.option("--release", is_flag=True, help="Run the checks that need another system or an idle machine.")
 @click.option("--part", "parts", multiple=True, metavar="NAME", help="Run this part; may be repeated.")
-@click.option("--resume", is_flag=True, help="Leave out the parts that passed when they last ran.")
 @click.option("--list", "list_only", is_flag=True, help="Name the parts instead of running them.")
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def test(**options: object) -> None:

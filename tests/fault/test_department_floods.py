@@ -24,7 +24,7 @@ BEHIND_HUGE_MESSAGES_S = 45.0
 HEAD_START_S, ROUNDS = 1.5, 4
 ALARM = "memory resource limit alarm set"
 
-pytestmark = pytest.mark.timed
+pytestmark = pytest.mark.release
 
 
 @pytest.fixture(autouse=True)

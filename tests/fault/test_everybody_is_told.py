@@ -107,7 +107,7 @@ def choose(district, *, optional=True, daily=False):
     assert resident(district).post("/me/notifications", chosen).status_code == 200
 
 
-@pytest.mark.timed
+@pytest.mark.release
 def test_an_open_page_shows_the_answer_within_two_seconds_and_a_closed_one_leaves_it_to_wechat(
     district, wechat, playwright
 ):

@@ -13,7 +13,7 @@ import requests
 from services.registry.accounts.passwords import Cost, Passwords
 from tests.support.cells import own_cell, start
 
-pytestmark = pytest.mark.timed
+pytestmark = pytest.mark.release
 
 BUSLOAD, MOST_BUSES, WITHIN_S = 25, 6, 60
 # Beside the other programs registry gets about one processor. More than half of it is no rush but overload.

@@ -17,9 +17,8 @@ class Options(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     ci: bool = False
     everything: bool = False
-    extended: bool = False
+    release: bool = False
     parts: tuple[str, ...] = ()
-    resume: bool = False
     list_only: bool = False
     arguments: tuple[str, ...] = ()
 
@@ -28,9 +27,13 @@ class Options(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         known = suite.list_names(set(Size))
         if unknown := set(self.parts) - set(known):
             raise OperatorError(f"No part is called {min(unknown)}. Choose from: {', '.join(known)}.")
+        sizes = set()
+        if self.ci or self.everything:
+            sizes |= {Size.QUICK, Size.CI}
         if self.everything:
-            return known
-        sizes = [*([Size.QUICK, Size.CI] if self.ci else []), *([Size.ALL] if self.extended else [])]
+            sizes.add(Size.ALL)
+        if self.release:
+            sizes.add(Size.RELEASE)
         return [*suite.list_names(sizes), *self.parts] or suite.list_names([Size.QUICK])
 
 
@@ -55,7 +58,7 @@ def _test(options: Options, display: Display) -> int:
         return 0
     if options.arguments:
         return suite.run_selection(display, options.arguments)
-    return suite.run(display, options.names(), resume=options.resume)
+    return suite.run(display, options.names())
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@ import signal
 import subprocess
 import tempfile
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -68,14 +68,7 @@ class _RunningJob:
         )
 
 
-def run(
-    jobs: Sequence[Job],
-    display: Display,
-    *,
-    verbose: bool = False,
-    at_a_time: int = 2,
-    on_result: Callable[[Result], None] = lambda _: None,
-) -> list[Result]:
+def run(jobs: Sequence[Job], display: Display, *, verbose: bool = False, at_a_time: int = 2) -> list[Result]:
     """Run every job exactly once, in the given order, even after a job has failed.
 
     A job's output is printed when the job ends: always with `verbose`, otherwise only if the job failed.
@@ -93,7 +86,6 @@ def run(
                 if result := job.result():
                     running.remove(job)
                     results.append(result)
-                    on_result(result)
                     show(result, display)
                     if verbose or not result.passed:
                         display.console.out(result.output, highlight=False)

@@ -13,11 +13,12 @@ import msgspec
 
 
 class Size(IntEnum):
-    """A size of run, which includes the smaller ones."""
+    """A size of run. Each includes the smaller ones, except `RELEASE`, whose parts run one at a time."""
 
     QUICK = 1
     CI = 2
     ALL = 3
+    RELEASE = 4
 
 
 class Requirement(msgspec.Struct, frozen=True):
@@ -28,16 +29,15 @@ class Requirement(msgspec.Struct, frozen=True):
 
 
 class Part(msgspec.Struct, frozen=True):
-    """The test files that match `patterns` below `tests/`; an `exclusive` part has the machine to itself."""
+    """The test files that match `patterns` below `tests/`."""
 
     name: str
     size: Size
     patterns: tuple[str, ...]
-    exclusive: bool = False
     needs: Requirement | None = None
 
 
-_SIZE_OF_MARK = {"slow": Size.CI, "extended": Size.ALL, "timed": Size.ALL}
+_SIZE_OF_MARK = {"slow": Size.CI, "extended": Size.ALL, "release": Size.RELEASE}
 _SECOND_SYSTEM = Requirement(
     "root, debootstrap and micromamba", "unshare --mount --net true && type debootstrap && type micromamba"
 )
@@ -47,7 +47,7 @@ _ENGINE = Requirement(
     "type iptables && test -x /usr/lib/podman/aardvark-dns && type debootstrap && type micromamba; }",
 )
 _NAMESPACES = Requirement("root and iproute2", "unshare --mount --net ip link add probe type veth")
-_TIMED = Part("timed", Size.ALL, (), exclusive=True)
+_WITHOUT_A_CELL = ("integration/*", "unit/*", "component/*", "contract/*")
 # Parts start in this order, those of larger runs first, so that short ones fill the gaps at the end.
 PARTS = (
     Part(
@@ -59,35 +59,26 @@ PARTS = (
     Part("component", Size.QUICK, ("component/*", "contract/*")),
     Part("loop", Size.QUICK, ("e2e/test_one_case_goes_round.py",)),
     Part("client", Size.CI, ("fresh/test_web_client.py",)),
+    Part("demo", Size.CI, ("fresh/test_demo_cell.py",)),
+    Part("end-to-end", Size.CI, ("e2e/test_*", "e2e/journeys/*")),
     Part("clock", Size.CI, ("e2e/clock/*",)),
-    Part("end-to-end", Size.CI, ("e2e/*",)),
     Part("registry", Size.CI, ("integration/registry/*", "integration/reorganisation/*")),
-    Part("integration", Size.CI, ("integration/*", "unit/*", "component/*", "contract/*")),
+    Part("integration", Size.CI, _WITHOUT_A_CELL),
     Part("recovery", Size.CI, ("fault/*", "fresh/*")),
-    Part("decisions", Size.ALL, ("e2e/clock/*",)),
-    Part("fresh-clone", Size.ALL, ("fresh/test_fresh_clone.py", "fresh/test_wheel.py")),
-    Part("outages", Size.ALL, ("fault/test_faults_*",)),
-    Part("desks", Size.ALL, ("e2e/test_desk*",)),
-    Part("faults", Size.ALL, ("fault/*",)),
-    Part("phones", Size.ALL, ("e2e/test_phone*",)),
-    Part("chassis", Size.ALL, ("integration/chassis/*", "integration/clients/department/*")),
-    Part("stories", Size.ALL, ("e2e/*",)),
-    Part("operations", Size.ALL, ("integration/ops/*", "integration/deploy/*")),
-    Part("releases", Size.ALL, ("fresh/test_released_cells.py",)),
+    Part("long-integration", Size.ALL, _WITHOUT_A_CELL),
     Part("districts", Size.ALL, ("fresh/*",)),
-    Part("long-integration", Size.ALL, ("integration/*", "unit/*", "component/*", "contract/*")),
-    Part("installation", Size.ALL, ("installation/*",), needs=_SECOND_SYSTEM),
-    Part("network", Size.ALL, ("network/*",), needs=_NAMESPACES),
-    Part("containers", Size.ALL, ("containers/*",), needs=_ENGINE),
-    Part("drills", Size.ALL, ("drills/*",), exclusive=True),
-    _TIMED,
+    Part("outages", Size.ALL, ("fault/*",)),
+    Part("journeys", Size.ALL, ("e2e/test_*", "e2e/journeys/*")),
+    Part("decisions", Size.ALL, ("e2e/clock/*",)),
+    Part("installation", Size.RELEASE, ("installation/*",), needs=_SECOND_SYSTEM),
+    Part("network", Size.RELEASE, ("network/*",), needs=_NAMESPACES),
+    Part("containers", Size.RELEASE, ("containers/*",), needs=_ENGINE),
+    Part("drills", Size.RELEASE, ("drills/*", "fault/*", "fresh/*")),
 )
 
 
 def find_part(file: Path, marks: Collection[str]) -> Part:
     """Return the part of a test, whose file is relative to the repository. Raises: LookupError."""
-    if "timed" in marks:
-        return _TIMED
     size = max((size for mark, size in _SIZE_OF_MARK.items() if mark in marks), default=Size.QUICK)
     for part in PARTS:
         if part.size >= size and any(fnmatch(str(file), f"tests/{each}") for each in part.patterns):

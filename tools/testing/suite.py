@@ -15,7 +15,6 @@ from ops.servers import debian
 from tools.testing import checks, jobs, parts
 from tools.testing.jobs import Job, Result
 from tools.testing.parts import Size
-from tools.testing.progress import Progress
 
 # A test that hangs fails by name after half an hour, and the run goes on.
 PYTEST = (*checks.PYTHON, "pytest", "-q", "--tb=short", "--no-showlocals", "--durations=10", "--timeout=1800")
@@ -42,32 +41,30 @@ def list_names(sizes: Collection[Size]) -> list[str]:
     ]
 
 
-def run(display: Display, names: Collection[str], *, resume: bool = False) -> int:
-    """Run checks and parts, with `resume` only those that have not passed; return the exit code."""
-    began, progress = time.monotonic(), Progress(REPOSITORY / "var" / "passed-tests.json")
+def run(display: Display, names: Collection[str]) -> int:
+    """Run checks and parts, and return the exit code."""
+    began = time.monotonic()
     _install_packages(display)
-    earlier = {name: at for name, at in progress.read_passed().items() if resume and name in names}
-    left_out = _find_unavailable(names) | {name: f"passed on {at}" for name, at in earlier.items()}
+    left_out = _find_unavailable(names)
     wanted = set(names) - left_out.keys()
-    progress.clear(wanted)
     results: list[Result] = []
     for stage, at_a_time in _plan_stages():
         chosen = [job for job in stage if job.name in wanted]
-        results += jobs.run(chosen, display, verbose=True, at_a_time=at_a_time, on_result=progress.record)
+        results += jobs.run(chosen, display, verbose=True, at_a_time=at_a_time)
     failures = _summarise(results, left_out, display)
     display.print(f"{_sum_totals(results)} in {time.monotonic() - began:.2f}s")
-    return failures if results or earlier else 1
+    return failures if results else 1
 
 
 def _plan_stages() -> list[tuple[list[Job], int]]:
     """Return the jobs of each stage, and how many of them run at a time."""
     files = parts.group_files_by_part(REPOSITORY)
     shared: list[Job] = []
-    exclusive: list[Job] = []
+    alone: list[Job] = []
     for part in sorted(parts.PARTS, key=lambda each: -each.size):
         job = Job(part.name, (*PYTEST, f"--in-part={part.name}", *files[part]))
-        (exclusive if part.exclusive else shared).append(job)
-    return [([*checks.STATIC, *shared, EXAMPLES], _MAX_PARALLEL), (exclusive, 1)]
+        (alone if part.size is Size.RELEASE else shared).append(job)
+    return [([*checks.STATIC, *shared, EXAMPLES], _MAX_PARALLEL), (alone, 1)]
 
 
 def _find_unavailable(names: Collection[str]) -> dict[str, str]:

@@ -41,15 +41,15 @@ def run(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTEST_PLUGINS", "pytest_timeout")
     monkeypatch.setenv("PYTHONPATH", str(REPOSITORY))
     shutil.copy(REPOSITORY / "tests/support/parts.py", tmp_path / "conftest.py")
-    for folder in ("tests/unit", "var"):
+    for folder in ("tests/unit", "tests/fault"):
         (tmp_path / folder).mkdir(parents=True)
 
-    def whole(*names, source="", static=(), resume=False):
+    def whole(*names, source="", static=()):
         (tmp_path / "tests/unit/test_some.py").write_text(source)
         monkeypatch.setattr(checks, "STATIC", static)
         display = Display()
         display.console = Console(file=io.StringIO(), width=100)
-        code = suite.run(display, [*names, *(each.name for each in static)], resume=resume)
+        code = suite.run(display, [*names, *(each.name for each in static)])
         return code, display.console.file.getvalue()
 
     return whole
@@ -62,9 +62,10 @@ def test_a_test_that_would_pass_the_second_time_fails_the_run_and_is_named_at_th
     assert "FAILED tests/unit/test_some.py::test_fails" in shown.partition("All parts:")[2]
 
 
-def test_every_test_of_a_file_runs_once_and_a_timed_one_last(run, tmp_path):
-    source = noting("t", "timed") + noting("a") + noting("b", "slow") + noting("c", "extended")
-    code, _ = run("timed", "unit", "integration", "long-integration", source=source)
+def test_every_test_of_a_file_runs_once_and_a_release_check_last(run, tmp_path):
+    (tmp_path / "tests/fault/test_times.py").write_text(noting("t", "release"))
+    source = noting("a") + noting("b", "slow") + noting("c", "extended")
+    code, _ = run("drills", "unit", "integration", "long-integration", source=source)
     *others, last = (tmp_path / "ran").read_text()
     assert (code, sorted(others), last) == (0, list("abc"), "t")
 
@@ -83,14 +84,6 @@ def test_a_failed_part_stops_no_other_and_each_time_is_printed(run):
     assert sorted(line.split()[1] for line in summary if line.endswith(" s")) == ["first", "second", "third"]
 
 
-def test_a_resumed_run_leaves_out_only_what_passed_when_it_last_ran(run):
-    passing, failing = ([Job(name, [command]) for name in "ab"] for command in ("true", "false"))
-    run(static=passing)
-    run(static=failing[1:])
-    code, shown = run(static=failing, resume=True)
-    assert (code, "Failed: b" in shown, "passed on" in shown) == (1, True, True)
-
-
 def test_a_part_that_the_machine_cannot_run_is_named_and_alone_is_no_success(run, monkeypatch):
     monkeypatch.setattr(parts, "PARTS", [Part("rare", Size.ALL, ("*",), needs=Requirement("luck", "false"))])
     code, shown = run("rare", static=[Job("lint", ["true"])])
@@ -104,13 +97,13 @@ def test_every_file_has_a_part_and_every_part_a_file():
         parts.find_part(Path("tests/new/test_it.py"), [])
 
 
-def test_each_size_includes_the_smaller_and_extended_is_the_rest():
-    quick, ci, extended, everything = (
+def test_each_size_includes_the_smaller_and_the_release_checks_are_the_rest():
+    quick, ci, everything, release = (
         set(each.names())
-        for each in (Options(), Options(ci=True), Options(extended=True), Options(everything=True))
+        for each in (Options(), Options(ci=True), Options(everything=True), Options(release=True))
     )
     assert {"lint", "types", "loop"} < quick < ci < everything
-    assert extended == everything - ci
+    assert release == set(suite.list_names(set(Size))) - everything
 
 
 def test_a_part_runs_singly_and_a_misspelt_one_is_refused():
