@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, expect
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, a_word, eventually
 from tests.e2e.phone import Handset, choose, found, handset, has_no_barriers, restyle, show_as, write
-from tests.e2e.test_reference_changes import today
+from tests.e2e.walking import Trail
 
 pytestmark = pytest.mark.extended
 
@@ -20,7 +20,7 @@ WAITS = "等待发送"
 @pytest.fixture(scope="module")
 def refused(district: District, browser: Browser) -> Iterator[Handset]:
     """A phone with a report that was written offline, in a category that was closed meanwhile."""
-    operator, on = district.person("operator"), today(district).isoformat()
+    operator, on = district.person("operator"), Trail(district).day(0).isoformat()
     known = {each["code"] for each in operator.get("/reference/categories").json()["items"]}
     # A cell that is used again has the closed ones of earlier runs.
     category = next(code for number in range(1, 100) if (code := f"{GROUP}{number:02}") not in known)

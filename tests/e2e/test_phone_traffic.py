@@ -15,8 +15,7 @@ from playwright.sync_api import Browser, Page
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
 from tests.e2e.phone import handset
-from tests.e2e.test_phone_screens import TOUR
-from tests.e2e.test_reference_changes import today
+from tests.e2e.walking import Trail
 
 pytestmark = pytest.mark.extended
 
@@ -35,13 +34,13 @@ MOST_TIMES_ALONE = 3
 @pytest.fixture(scope="module")
 def cases(district: District) -> list[str]:
     """Reports as people write them, each with a photo."""
-    worker, on = district.person(WORKER), today(district).isoformat()
+    worker, on = district.person(WORKER), Trail(district).day(0).isoformat()
     own = {"kind": "S", "urgency": "N", "limit": "3wd", "department": DEPARTMENT}
     for code, more in ((GROUP, {}), (CATEGORY, own)):
         body = {"code": code, "on": on, "name_zh": "施工许可", "name_en": "Permits", **more}
         answer = district.person("operator").post("/reference/categories", body)
         assert answer.status_code == 200, answer.text
-    photo = (TOUR / "lamp-before.jpg").read_bytes()
+    photo = district.photo.read_bytes()
     ids = []
     for number in range(RECORDS):
         text = f"{number}号楼北侧的工地围挡松了，刮风时摇晃，已经砸到停着的自行车，请尽快派人来修。"
