@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { h } from 'vue'
 import type { Role } from '../src/api/types'
 import { formatTimeLeft } from '../src/case/queue/due'
@@ -6,9 +6,12 @@ import CasePane from '../src/desk/queue/CasePane.vue'
 import { buildingLink } from '../src/district/links'
 import { account } from '../src/session/session'
 import { HOUR_MS, MINUTE_MS } from '../src/time/clock'
+import { click } from './controls'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
-import { waitFor } from './waiting'
+import { waitFor, waitUntil } from './waiting'
+
+vi.mock('../src/map/placeMap', () => ({ PlaceMap: () => null }))
 
 const steps = (...names: string[]) => names.map(step => ({ step, needs: [] }))
 const AT = '2020-01-02T02:00:00Z'
@@ -35,6 +38,8 @@ interface Setting {
 async function show(role: Role, { view, order, proceeding, props, slots }: Setting) {
   const answers: Record<string, object> = {
     '/cases/c1': { ...CASE, ...view },
+    '/cases/c1/danger/contact': { name: '王女士', phone: '12000000000' },
+    '/cases/c1/earlier': { place: [{ ...CASE, case_id: 'before', excerpt: '路灯闪烁' }] },
     '/cases/c1/timeline': { entries: [] },
     '/cases/c1/orders': { items: order ? [{ ...ORDER, ...order }] : [] },
     '/cases/c1/proceeding': { case_id: 'c1', ...proceeding },
@@ -199,13 +204,48 @@ test('a place without a household links to its building', async () => {
   expect(page.querySelector('.page-rail dd a')!.getAttribute('href')).toBe(buildingLink('b11'))
 })
 
+test('the reporter of a danger can be rung', async () => {
+  const { page } = await show('dispatcher', { view: { danger: true } })
+  await click(page, '查看上报人电话')
+  await waitFor(() => expect(page.querySelector('.call a')?.getAttribute('href')).toBe('tel:12000000000'))
+  expect(page.textContent).toContain('称呼：王女士')
+})
+
+test('a call without a number is not called anonymous, and offers no number', async () => {
+  const { page } = await show('dispatcher', { view: { danger: true, anonymous: true, channel: 'hotline' } })
+  await waitFor(() => expect(page.textContent).toContain('没有上报人的电话'))
+  expect(page.textContent).toContain('未留联系方式')
+  expect(page.textContent).not.toMatch(/匿名|查看上报人电话/)
+})
+
+test.each([
+  [{ state: 'returned', ending: { at: AT }, actions: steps('redirect') }, 'dispatcher', /等待区指导中心改派/],
+  [{ state: 'offered', designated: true }, null, /指定主办，不能退回/],
+])('a case says where its order %j stands', async (order, waits_for, words) => {
+  const { page } = await show('dispatcher', { view: { state: 'classified', step: 2, waits_for }, order })
+  await waitFor(() => expect(page.textContent).toMatch(words))
+})
+
+test('a map that was opened is open for the next case too', async () => {
+  onTestFinished(() => localStorage.clear())
+  const openCase = async () => {
+    const { page } = await show('dispatcher', { view: { grid: 'c02-g01' } })
+    return [...page.querySelectorAll('details')].find(each => each.textContent.includes('在地图上看'))!
+  }
+  const first = await openCase()
+  expect(first.open).toBe(false)
+  Object.assign(first, { open: true }).dispatchEvent(new Event('toggle'))
+  expect((await openCase()).open).toBe(true)
+})
+
 test('earlier cases and notes are asked for after the timeline, the orders and the pictures', async () => {
-  const { server } = await show('clerk', {})
+  const { page, server } = await show('clerk', {})
   const asked = () => server.received.map(({ path }) => path.split('/').pop())
   await waitFor(() => expect(asked()).toEqual(expect.arrayContaining(['earlier', 'notes'])))
   const essentials = ['timeline', 'orders', 'evidence'].map(name => asked().indexOf(name))
   expect(Math.max(...essentials)).toBeLessThan(Math.min(asked().indexOf('earlier'), asked().indexOf('notes')))
   expect(asked()).not.toContain('colleagues')
+  await waitUntil(() => page.querySelector('.earlier a[href="/cases/before"]'))
 })
 
 test.each([

@@ -5,6 +5,7 @@ import Cockpit from '../src/desk/cockpit/Cockpit.vue'
 import Wall from '../src/desk/cockpit/Wall.vue'
 import Report from '../src/desk/report/Report.vue'
 import { account } from '../src/session/session'
+import { click } from './controls'
 import RATES from './mainRates.json'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
@@ -88,4 +89,12 @@ test('every column of the report adds up to its last row', async () => {
     expect(last.map((_, column) => rows.reduce((sum, row) => sum + row[column]!, 0))).toEqual(last)
   }
   expect(page.textContent).toContain('含并案和撤销的10件')
+})
+
+test('the report goes back by a week', async () => {
+  history.replaceState(null, '', '#unit=week&since=2026-03-09&until=2026-03-16')
+  const page = show(Report)
+  await waitFor(() => expect(page.textContent).toContain('3月9日至'))
+  await click(page, '上一周')
+  await waitFor(() => expect(page.textContent).toContain('3月2日至'))
 })

@@ -1,10 +1,11 @@
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { nextTick } from 'vue'
 import ApprovalPane from '../src/desk/approvals/ApprovalPane.vue'
 import ArchiveButton from '../src/desk/archive/ArchiveButton.vue'
 import ArchivePane from '../src/desk/archive/ArchivePane.vue'
 import OrderPane from '../src/desk/orders/OrderPane.vue'
 import SignTicked from '../src/desk/orders/SignTicked.vue'
+import { fill, submit } from './controls'
 import { AT, caseView, openPane, orderView, press, steps, TODO } from './panes'
 import { refusal } from './server'
 import { waitFor, waitUntil } from './waiting'
@@ -57,16 +58,64 @@ test.each([
 })
 
 test('Y does not redirect to a department that has returned the case', async () => {
-  const earlier = orderView({ order_id: 'first', department: 'ZJJ', state: 'returned', ending: { at: AT } })
+  const earlier = orderView({
+    order_id: 'first',
+    department: 'ZJJ',
+    state: 'returned',
+    ending: { at: AT, text: '是线路的问题' },
+  })
   const { page, posted } = openPane(ApprovalPane, 'dispatcher', {
-    '/orders/o': RETURNED,
+    '/orders/o': { ...RETURNED, designates: true },
     '/cases/c': IN_PROGRESS,
     '/cases/c/orders': { items: [RETURNED, earlier] },
   })
-  await waitFor(() => expect(page.textContent).toContain('已退回过本案'))
+  await waitFor(() => expect(page.textContent).toMatch(/新部门即为指定主办.*已退回过本案.*是线路的问题/s))
   press('y')
   press('r')
   await waitUntil(() => page.querySelector('.bar-form form'))
+  expect(posted()).toEqual([])
+})
+
+test('N denies an extension with a reason', async () => {
+  const { page, button, posted } = openPane(ApprovalPane, 'dispatcher', {
+    '/orders/o': EXTENSION,
+    '/cases/c': IN_PROGRESS,
+  })
+  await button('不同意')
+  press('n')
+  await fill(page, '原因', '配件本市有售，请按原时限办理。')
+  submit(page)
+  await waitFor(() =>
+    expect(posted()).toEqual([['/orders/o/extension/denial', { reason: '配件本市有售，请按原时限办理。' }]]),
+  )
+})
+
+test.each([
+  ['signed', true],
+  ['returned', false],
+])('a colleague who has a %s order open is named: %s', async (state, isNamed) => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const { page, received } = openPane(
+    OrderPane,
+    'department',
+    {
+      [`/department/orders/${state}`]: orderView({ state, case: IN_PROGRESS }),
+      '/cases/c/hold': { held_by: '刘桂兰' },
+    },
+    { todo: { order_id: state } },
+  )
+  await waitUntil(() => page.querySelector('article'))
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(received.some(({ method }) => method === 'PUT')).toBe(isNamed)
+  await waitFor(() => expect(page.textContent.includes('刘桂兰也打开了这一件')).toBe(isNamed))
+})
+
+test('nothing is archived unless the question is confirmed', async () => {
+  vi.stubGlobal('confirm', () => false)
+  const { posted } = openPane(ArchiveButton, 'archivist', {}, { todos: [TODO] })
+  press('a')
+  await new Promise(resolve => setTimeout(resolve))
   expect(posted()).toEqual([])
 })
 

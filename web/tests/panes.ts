@@ -54,10 +54,12 @@ export function openPane(
   const page = document.body.appendChild(document.createElement('div'))
   onTestFinished(() => page.remove())
   const onDone = vi.fn()
-  mount(page, pane, { onDone, ...props })
+  const unmount = mount(page, pane, { onDone, ...props })
   const find = (text: string) => [...page.querySelectorAll('button')].find(each => each.textContent?.includes(text))
   return {
     page,
+    unmount,
+    received: server.received,
     onDone,
     find,
     button: (text: string) => waitUntil(() => find(text)),

@@ -1,10 +1,16 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { countMissing, requiredColumns, toCells, toTable } from '../src/desk/lists/columns'
 import { parseHeadings, suggestSource } from '../src/desk/lists/headings'
+import ListsPage from '../src/desk/lists/ListsPage.vue'
 import { useResidentList } from '../src/desk/lists/residentList'
 import { groupByFloor } from '../src/desk/people/floors'
+import { communities } from '../src/district/names'
+import { places } from '../src/session/session'
+import { click } from './controls'
 import { mount } from './pages'
+import { openPane } from './panes'
 import { fakeServer, json } from './server'
+import { waitFor } from './waiting'
 
 vi.mock('../src/desk/lists/exporting')
 
@@ -98,4 +104,15 @@ test('the counts catch up with a list that has grown', async () => {
   rows.push({ person_id: 'a', cells: [] })
   await list.load()
   await vi.waitFor(() => expect(list.counts.data.value?.total.people).toBe(1))
+})
+
+test('the district gets the numbers of grids and communities, and no list', async () => {
+  communities.value = [{ code: 'c02', name_zh: '段南沟社区' }] as typeof communities.value
+  places.value = [{ code: 'c02-g01', name_zh: '第一网格' }] as typeof places.value
+  const counts = { total: { people: 9 }, grids: [{ grid: 'c02-g01', numbers: { people: 9 } }] }
+  const { page, find } = openPane(ListsPage, 'dispatcher', { '/residents/counts': counts }, { community: 'c02' })
+  await waitFor(() => expect(page.querySelector('tbody')?.textContent).toContain('第一网格'))
+  await click(page, '全区各社区')
+  await waitFor(() => expect(page.querySelector('tbody')?.textContent).toContain('段南沟社区'))
+  expect(find('显示名单')).toBeUndefined()
 })

@@ -1,8 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest'
+import { callAs } from '../src/api/call'
 import Convene from '../src/desk/decisions/assembly/Convene.vue'
 import NewMatter from '../src/desk/decisions/start/NewMatter.vue'
 import NewVote from '../src/desk/decisions/vote/NewVote.vue'
 import { show } from './committeeDesk'
+import { click, field, fill, submit } from './controls'
+import { waitFor } from './waiting'
 
 afterEach(() => vi.dynamicImportSettled())
 
@@ -33,4 +36,23 @@ test('an election or a recall has one procedure, so the first form does not ask 
   await says('怎样议')
   Object.assign(page.querySelector('select')!, { value: 'election' }).dispatchEvent(new Event('change'))
   await vi.waitFor(() => expect(page.textContent).not.toContain('怎样议'))
+})
+
+test('the details of a matter follow its question into the form of each procedure', async () => {
+  callAs('somebody without a draft')
+  const { page, says } = show(NewMatter, {}, { '/topics/subjects': answers['/topics/subjects'] })
+  const holds = (label: string, text: string) =>
+    waitFor(async () => expect((await field(page, label)).value).toBe(text))
+  await says('其他公共事务')
+  await fill(page, '要议什么事', '是否修订公约')
+  await fill(page, '具体情况', '已经用了十年。')
+  await click(page, '投票表决')
+  await fill(page, '属于哪一类', 'other')
+  submit(page)
+  await holds('选票上的问题', '是否修订公约')
+  await holds('情况说明', '已经用了十年。')
+  await click(page, '返回修改')
+  await click(page, '居民会议或代表会议')
+  submit(page)
+  await holds('第1项议程', '是否修订公约\n已经用了十年。')
 })

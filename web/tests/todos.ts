@@ -28,6 +28,8 @@ export interface World {
   todos: Todo[]
   missing?: string[]
   reports?: object[]
+  /** Set if there are more reports. */
+  nextCursor?: string | null
   /** Further answers by route. */
   answers?: Record<string, object>
 }
@@ -51,7 +53,8 @@ export function showTodos(component: Component, world: World, hash = '', state: 
   const { received } = fakeServer(({ path }) => {
     const [route, query] = path.split('?')
     if (route === '/desks/todos') return json(todoPage(world, new URLSearchParams(query)))
-    if (route === '/desks/triage') return json({ items: world.reports, next_cursor: null, names: {} })
+    if (route === '/desks/triage')
+      return json({ items: world.reports, next_cursor: world.nextCursor ?? null, names: {} })
     if (world.answers?.[route!]) return json(world.answers[route!]!)
     return refusal(404, 'not_found')
   })

@@ -2,10 +2,13 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { h, type SetupContext } from 'vue'
 import { refreshAll } from '../src/api/query'
 import { pendingDecisions, refusals, sendDueDecisions, undo } from '../src/case/centre/triageDecisions'
+import NoAlerts from '../src/desk/triage/NoAlerts.vue'
 import Triage from '../src/desk/triage/Triage.vue'
 import { wideScreen } from '../src/router/router'
+import { click, enter, field, fill, submit } from './controls'
+import { caseView, openPane, steps } from './panes'
 import { inHours, lateTodo, press, showTodos, todo } from './todos'
-import { waitFor } from './waiting'
+import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/desk/Frame.vue', () => ({
   default: (_: object, { slots }: SetupContext) => h('div', slots.default!()),
@@ -137,4 +140,104 @@ test('a digit does not take a suggestion that has just replaced another', async 
   await waitFor(() => expect(list.page.querySelector('kbd.off')).toBeNull())
   await press('1')
   expect(decided()).toEqual(['a2'])
+})
+
+test('the next reports are fetched before they are opened', async () => {
+  const list = showTodos(Triage, { todos: [], reports: [report('first', 1), report('ahead', 2)] })
+  await list.opens('first')
+  await waitFor(() => expect(list.received.map(({ path }) => path)).toContain('/cases/ahead'))
+})
+
+test('a list that runs short fetches the rest by itself', async () => {
+  const world = { todos: [], reports: [report('a', 1)], nextCursor: 'more' as string | null }
+  const list = showTodos(Triage, world)
+  await list.opens('a')
+  Object.assign(world, { reports: [report('b', 2)], nextCursor: null })
+  await waitFor(() => expect(list.rows()).toEqual(['b']))
+})
+
+test('a report that a colleague has open says so, and is passed over', async () => {
+  const list = showTodos(Triage, { todos: [], reports: [report('a', 1, { held_by: '刘桂兰' }), report('b', 2)] })
+  await list.opens('b')
+  expect(list.texts('[data-todo=a]')[0]).toContain('刘桂兰正在办理')
+})
+
+const openDialog = (page: Element) => waitUntil(() => page.querySelector('dialog[open]'))
+
+test('a choice that was begun before a colleague took the report hits no other', async () => {
+  const world = { todos: [], reports: [report('a', 1), report('b', 2)] }
+  const list = showTodos(Triage, world)
+  await list.opens('a')
+  await press('r')
+  const dialog = await openDialog(list.page)
+  world.reports.shift()
+  refreshAll()
+  await waitFor(() => expect(list.rows()).toEqual(['b']))
+  submit(dialog)
+  await list.opens('b')
+  expect(decided()).toEqual([])
+})
+
+test('a question that was not sent is there again after a reload', async () => {
+  async function ask() {
+    const list = showTodos(Triage, { todos: [], reports: [report('unclear', 1)] })
+    await list.opens('unclear')
+    await press('a')
+    return { ...list, dialog: await openDialog(list.page) }
+  }
+  const before = await ask()
+  await fill(before.dialog, '问题', '在哪一侧？')
+  before.unmount()
+  const { dialog } = await ask()
+  await waitFor(async () => expect((await field(dialog, '问题')).value).toBe('在哪一侧？'))
+})
+
+test('S splits a second matter off', async () => {
+  const answers = { '/cases/two': caseView({ case_id: 'two', actions: steps('split') }), '/cases/two/split': {} }
+  const list = showTodos(Triage, { todos: [], reports: [report('two', 1, { picture: null })], answers })
+  await waitFor(() => expect(list.page.textContent).toContain('拆为两件'))
+  await press('s')
+  const dialog = await openDialog(list.page)
+  await enter(await waitUntil(() => dialog.querySelector('textarea')), '另外南门的井盖也坏了，走路会踩空。')
+  submit(dialog)
+  await waitFor(() => expect(list.page.textContent).toContain('已拆为两件'))
+  expect(JSON.stringify(list.received.find(({ path }) => path === '/cases/two/split'))).toContain('南门的井盖')
+})
+
+const merged = () => [...pendingDecisions.values()].map(({ caseId, body }) => [caseId, body])
+
+test('ticked reports are merged into the oldest, which opens next', async () => {
+  const list = showTodos(Triage, { todos: [], reports: [report('a', 1), report('b', 2), report('c', 3)] })
+  await list.opens('a')
+  await press('*', 'm')
+  await click(await openDialog(list.page), '是同一件事，并案')
+  await waitFor(() => expect(merged()).toEqual(['b', 'c'].map(id => [id, { master: 'a' }])))
+  expect([list.current(), list.texts('a[href="/cases/a"]')]).toEqual(['a', ['打开主案']])
+})
+
+test('a merge into a case found by search names the dangers that it leaves out', async () => {
+  const main = { ...report('main', 1), excerpt: '主管爆裂', state: 'classified', step: 2 }
+  const reports = [report('gas', 1, { danger: true }), report('puddle', 2)]
+  const answers = {
+    '/cases/table': { items: [main] },
+    '/cases/puddle': caseView(),
+    '/cases/puddle/evidence': { items: [] },
+  }
+  const list = showTodos(Triage, { todos: [], reports, answers })
+  await list.opens('gas')
+  await press('x', 'j', 'x')
+  await click(list.page, '查找主案')
+  const search = await openDialog(list.page)
+  await enter(search.querySelector('input')!, '主管')
+  await click(search, '主管爆裂')
+  submit(search)
+  await waitFor(() => expect(list.texts('dialog[open]')[0]).toMatch(/有1件可能危及人身.*gas/))
+  await click(list.page, '并入其余1件')
+  expect([merged(), list.rows()]).toEqual([[['puddle', { master: 'main' }]], ['gas']])
+})
+
+test('a dispatcher whom no alert reaches is told whom to ask', async () => {
+  const answers = { '/me/contacts': { items: [], linkable: [] }, '/me/notifications': { channels: [] } }
+  const { page } = openPane(NoAlerts, 'dispatcher', answers, {})
+  await waitFor(() => expect(page.textContent).toMatch(/关掉页面就收不到危险警报.*请找区里的运维人员/s))
 })

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { enqueueDecisions, pendingDecisions, type TriageStep } from '../src/case/centre/triageDecisions'
+import { enqueueDecisions, pendingDecisions, undo, type TriageStep } from '../src/case/centre/triageDecisions'
 import { fakeServer, json, offline } from './server'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] }))
@@ -29,6 +29,15 @@ test('each decision is sent five seconds after it was made, whatever follows it'
   expect(sent()).toBe('a')
   await pass(3)
   expect(sent()).toBe('ab')
+})
+
+test('a decision that is undone is never sent', async () => {
+  const sent = watchServer()
+  decide('a')
+  await pass(4)
+  undo()
+  await pass(10)
+  expect(sent()).toBe('')
 })
 
 test('a decision that has to be retried does not delay the next', async () => {

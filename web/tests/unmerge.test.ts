@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
+import Unmerge from '../src/case/centre/Unmerge.vue'
 import UnmergeSeveral from '../src/case/centre/UnmergeSeveral.vue'
 import { loadLocal } from '../src/storage/store'
 import { mount } from './pages'
+import { caseView, openPane } from './panes'
 import { waitFor } from './waiting'
 
 function open() {
@@ -19,4 +21,9 @@ test('the reason for taking reports out of a case is there again when its page i
   before.unmount()
   const { reason } = open()
   await waitFor(() => expect(reason.value).toBe('是另一处漏水'))
+})
+
+test('a report that was a main case says how many it takes along', async () => {
+  const { page } = openPane(Unmerge, 'dispatcher', { '/cases/c': caseView({ merged_count: 2 }) }, { caseId: 'c' })
+  await waitFor(() => expect(page.textContent).toContain('2件上报会随它一起移出'))
 })

@@ -1,7 +1,9 @@
 import { expect, test, vi } from 'vitest'
 import CallBackPane from '../src/desk/visits/CallBackPane.vue'
 import VisitPane from '../src/desk/visits/VisitPane.vue'
+import { click, fill, submit } from './controls'
 import { AT, caseView, openPane, press, steps } from './panes'
+import { refusal } from './server'
 import { waitFor, waitUntil } from './waiting'
 
 const CONTACT = { name: '王秀兰', phone: '19900000077' }
@@ -36,13 +38,34 @@ test('a low score that is not confirmed is not sent, and 0 notes an unanswered c
   expect(posted().map(([path]) => path)).toEqual(['/cases/c/contact', '/cases/c/visits/attempts'])
 })
 
-test('while the form for an unsolved case is open, no key closes the case', async () => {
+test('a score for a case that a colleague has just closed is refused in sight', async () => {
+  const answers = {
+    '/cases/c': VISIT,
+    '/cases/c/contact': CONTACT,
+    '/cases/c/visits/satisfied': refusal(409, 'illegal_transition'),
+  }
+  const { page, onDone } = await ring(openPane(VisitPane, 'clerk', answers))
+  press('4')
+  await waitFor(() => expect(page.querySelector('[role=alert]')?.textContent).toContain('illegal_transition'))
+  expect(onDone).not.toHaveBeenCalled()
+})
+
+test('while the form for an unsolved case is open, no key closes the case, and the form sends it back', async () => {
   const { page, posted } = await ring(openVisit())
   press('n')
   await waitUntil(() => page.querySelector('.bar-form form'))
   press('5')
   await new Promise(resolve => setTimeout(resolve))
   expect(posted()).toHaveLength(1)
+  await fill(page, '还有什么没解决', '修好一天后又不亮了。')
+  await click(page.querySelector('form')!, '电话')
+  submit(page)
+  await waitFor(() =>
+    expect(posted()[1]).toMatchObject([
+      '/cases/c/visits/dissatisfied',
+      { reason: '修好一天后又不亮了。', channel: 'phone' },
+    ]),
+  )
 })
 
 test.each([

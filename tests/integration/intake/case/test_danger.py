@@ -61,6 +61,12 @@ def test_every_unanswered_danger_is_listed_and_the_next_to_be_confirmed_comes_fi
         list_dangers(intake.database, WORKER, ListDangers())
 
 
+def test_a_listed_danger_says_that_its_reporter_cannot_be_rung(intake: Intake) -> None:
+    named, nameless = (reported(intake, text=GAS, anonymous=each) for each in (False, True))
+    found = {each.case_id: each.anonymous for each in listed(intake)}
+    assert found == {named.case_id: False, nameless.case_id: True}
+
+
 def test_a_grid_worker_lists_the_dangers_that_have_woken_them_until_a_department_answers(
     intake: Intake,
 ) -> None:

@@ -1,0 +1,110 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import CaseTable from '../src/desk/cases/CaseTable.vue'
+import { showCasesWith } from '../src/desk/cases/filterState'
+import Orders from '../src/desk/orders/Orders.vue'
+import { click, enter, fill, submit } from './controls'
+import { AT, caseView, openPane, orderView, press, steps } from './panes'
+import { waitFor, waitUntil } from './waiting'
+
+vi.mock('../src/desk/Frame.vue', () => ({
+  default: (_: object, { slots }: { slots: { default: () => unknown } }) => slots.default(),
+}))
+
+beforeEach(() => {
+  Element.prototype.scrollIntoView = () => {}
+})
+afterEach(() => history.pushState(null, '', '/'))
+
+const ROW = { case_id: 'c', number: 'N-1', excerpt: '路灯不亮', state: 'reported', step: 1, reported_at: AT }
+const TABLE = { '/cases/table': { items: [ROW], total: 1, open: 1, late: 0, related: 0 } }
+
+const request = (method: string, path: string): unknown => expect.objectContaining({ method, path })
+
+function openTable(filters: Parameters<typeof showCasesWith>[0], answers: Record<string, object> = {}) {
+  showCasesWith(filters)
+  return openPane(CaseTable, 'dispatcher', { ...TABLE, ...answers }, {})
+}
+
+test('a view is saved without its search words', async () => {
+  const { page, received } = openTable({ q: '王桂兰', category: '0202' })
+  await click(page, '保存视图')
+  await fill(page, '名称', 'lamps')
+  submit(page.querySelector('dialog[open]')!)
+  const saved = await waitUntil(() => received.find(({ method }) => method === 'PUT'))
+  expect([saved.path, saved.body]).toEqual(['/me/filters/lamps', { list: 'table', parameters: { category: '0202' } }])
+})
+
+test('a saved view is applied and deleted', async () => {
+  const items = [{ name: 'lamps', list: 'table', parameters: { category: '0202' } }]
+  const { page, received } = openTable({}, { '/me/filters': { items } })
+  await click(page, 'lamps')
+  expect(location.hash).toBe('#category=0202')
+  await click(page, '删除lamps')
+  await waitFor(() => expect(received).toContainEqual(request('DELETE', '/me/filters/lamps')))
+})
+
+test('the way back to the table restores its search words, and a new visit has none', async () => {
+  const first = openTable({ q: '半夜不亮' })
+  await waitUntil(() => first.posted().length)
+  first.unmount()
+  const back = openPane(CaseTable, 'dispatcher', TABLE, {})
+  expect(back.page.textContent).toContain('含“半夜不亮”')
+  back.unmount()
+  expect(openTable({}).page.textContent).not.toContain('半夜不亮')
+})
+
+test('a case that was handed over is handed on with a note', async () => {
+  const colleagues = { '/cases/c/colleagues': { items: [{ account_id: 'li', name: '李督察' }] } }
+  const { page, posted } = openTable({ handed_over: true }, colleagues)
+  ;(await waitUntil(() => page.querySelector<HTMLElement>('tbody input'))).click()
+  expect(posted()[0]).toMatchObject(['/cases/table', { handed_over: true }])
+  await waitUntil(() => page.textContent.includes('已选'))
+  press('h')
+  await waitUntil(() => page.textContent.includes('李督察'))
+  await enter(page.querySelector('dialog[open] select')!, 'li')
+  await enter(page.querySelector('dialog[open] textarea')!, '请督办。')
+  submit(page.querySelector('dialog[open]')!)
+  await waitFor(() => expect(posted()).toContainEqual(['/cases/c/notes', { text: '请督办。', to: 'li' }]))
+})
+
+function openOrders(more: Record<string, object> = {}) {
+  const orders = ['a', 'b'].map(id =>
+    orderView({ order_id: id, excerpt: id, case: caseView({ text: `路灯${id}` }), actions: steps('complete') }),
+  )
+  const answers = {
+    '/department/orders?order=due&limit=20': { items: orders },
+    ...Object.fromEntries(orders.map(order => [`/department/orders/${order.order_id}`, order])),
+    ...more,
+  }
+  const pane = openPane(Orders, 'department', answers, {})
+  const opens = (text: string) =>
+    waitFor(() => expect(pane.page.querySelector('article h2')?.textContent).toContain(text))
+  return { ...pane, opens }
+}
+
+test('keys lead through the orders, and a search leaves no form of one that it has not found', async () => {
+  const { page, opens } = openOrders()
+  await opens('路灯a')
+  press('ArrowDown')
+  await opens('路灯b')
+  await click(page, '办结')
+  await waitUntil(() => page.querySelector('article form'))
+  await enter(page.querySelector('[type=search]')!, '井盖')
+  await waitFor(() => expect(page.textContent).toContain('没有找到'))
+  expect(page.querySelector('article')).toBeNull()
+})
+
+test('a department applies, saves and deletes a filter', async () => {
+  const saved = { list: 'department_orders', parameters: { state: 'signed', order: 'due', category: '0202' } }
+  const { page, received } = openOrders({ '/me/filters': { items: [{ name: 'lamps', ...saved }] } })
+  await waitUntil(() => page.querySelector('optgroup'))
+  await enter(page.querySelector('.filters > select')!, 'saved lamps')
+  const filtered = '/department/orders?state=signed&order=due&category=0202&limit=20'
+  await waitFor(() => expect(received).toContainEqual(request('GET', filtered)))
+  await click(page, '筛选')
+  await fill(page, '存为常用筛选', 'copy')
+  submit(page.querySelector('dialog[open]')!)
+  expect((await waitUntil(() => received.find(({ path }) => path === '/me/filters/copy'))).body).toEqual(saved)
+  await click(page, '×')
+  await waitFor(() => expect(received).toContainEqual(request('DELETE', '/me/filters/lamps')))
+})
