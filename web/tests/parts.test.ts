@@ -1,11 +1,20 @@
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { callAs } from '../src/api/call'
 import type { Account, DepartmentView, DistrictView } from '../src/api/types'
 import { listSections, listTabs } from '../src/desk/desks'
+import PaperActions from '../src/desk/window/PaperActions.vue'
+import Window from '../src/desk/window/Window.vue'
 import { district } from '../src/district/district'
 import { departments } from '../src/district/names'
+import ApplyPage from '../src/phone/apply/ApplyPage.vue'
 import { account } from '../src/session/session'
+import { openAs } from './byLabel'
 import { fakeServer, json, offline } from './server'
+
+vi.mock('../src/desk/Frame.vue', () => ({
+  default: (_: unknown, { slots }: { slots: { default(): unknown } }) => slots.default(),
+}))
+vi.mock('../src/phone/Frame.vue', () => import('../src/desk/Frame.vue'))
 
 const ALL = ['votes', 'funds', 'applications', 'care', 'partners', 'ranking']
 let accounts = 0
@@ -53,4 +62,14 @@ test.each([
   departments.value = [{ code: 'CGJ' }, { code: 'SKWY', is_local: true }] as DepartmentView[]
   account.value = { roles: ['department'], department } as Account
   expect(listTabs('cases').some(({ name }) => name === 'tasks')).toBe(isListed)
+})
+
+test.each([[[]], [ALL]])('the window and the phone offer applications and care unless unused: %j', unused_parts => {
+  sitDown('clerk', unused_parts)
+  const answers = { '/district': { unused_parts } }
+  const desk = openAs('clerk', Window, answers).page.textContent
+  const paper = openAs('clerk', PaperActions, answers).page.textContent
+  const phone = openAs('resident', ApplyPage, answers).page.textContent
+  const offered = [desk.includes('办事申请：'), paper.includes('守望结对'), phone.includes('办事申请')]
+  expect(offered).toEqual(Array(3).fill(!unused_parts.length))
 })

@@ -6,6 +6,7 @@ import People from '../src/desk/people/People.vue'
 import { t } from '../src/desk/people/words'
 import { consumePrefill } from '../src/place/prefill'
 import { account, places } from '../src/session/session'
+import { byLabel } from './byLabel'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
@@ -92,6 +93,7 @@ function open(role: string, hash: string, answers: Record<string, object> = {}) 
   return {
     page,
     findButton,
+    received,
     paths: () => received.map(({ path }) => path),
     says: (text: string) => waitFor(() => expect(page.textContent).toContain(text)),
   }
@@ -186,4 +188,28 @@ test('a vacant flat is not counted as lived in', async () => {
   const doors = [DOOR, { ...DOOR, code: 'b-d1-h102', is_vacant: true }]
   const details = { path: TO_BUILDING, is_carer: true, doorways: [], doors }
   await open('clerk', 'b', { [url('/homes/details', { place: 'b' })]: details }).says(t.homes(2, 1, 1))
+})
+
+test('a person’s page closes before the next one has loaded', async () => {
+  const { says, findButton } = open('clerk', WANG)
+  await says(t.moveOut)
+  fakeServer(() => new Promise<Response>(() => {}))
+  history.replaceState(null, '', `/people#${WANG.replace(/1$/, '2')}`)
+  dispatchEvent(new Event('hashchange'))
+  await waitFor(() => expect(findButton(t.moveOut)).toBeUndefined())
+})
+
+test('an empty flat is marked as vacant at once', async () => {
+  const empty = { path: TO_HOME, is_carer: true, doors: [DOOR], members: [] }
+  const { page, received } = open('clerk', HOME, { [url('/homes/details', { place: HOME })]: empty })
+  await byLabel(page).press(t.markVacant)
+  await waitFor(() => expect(received.map(({ body }) => body)).toContainEqual({ household: HOME, is_vacant: true }))
+})
+
+test('estates with households are listed first', async () => {
+  places.value = [GRID, place('a', 'building', 'g', '爱民小区1号楼'), BUILDING]
+  const homes = { items: [{ code: 'b-d1', tier: 'doorway' }] }
+  const { page } = open('committee', '', { [url('/homes', { place: 'c02' })]: homes })
+  const estates = () => [...page.querySelectorAll('h3')].map(each => each.textContent)
+  await waitFor(() => expect(estates()).toEqual(['东风家园', '爱民小区']))
 })

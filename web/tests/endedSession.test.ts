@@ -1,0 +1,40 @@
+import { expect, test, vi } from 'vitest'
+import { callAs, signedOut } from '../src/api/call'
+import NoteForm from '../src/case/NoteForm.vue'
+import OrderPane from '../src/desk/orders/OrderPane.vue'
+import VisitPane from '../src/desk/visits/VisitPane.vue'
+import Window from '../src/desk/window/Window.vue'
+import { openAs } from './byLabel'
+import { caseView, orderView, steps, TODO } from './panes'
+import { waitFor } from './waiting'
+
+vi.mock('../src/desk/Frame.vue', () => ({
+  default: (_: unknown, { slots }: { slots: { default(): unknown } }) => slots.default(),
+}))
+
+const WORDS = '修好一天后又不亮了，请再派人查看。'
+const ANSWERS = {
+  '/cases/c': caseView({ actions: steps('record_satisfied', 'record_dissatisfied') }),
+  '/department/orders/o': orderView({ case: caseView({ state: 'in_progress', step: 3 }), actions: steps('complete') }),
+}
+
+test.each([
+  { role: 'department', component: OrderPane, props: { todo: TODO }, button: '办结', label: '处置结果' },
+  { role: 'clerk', component: VisitPane, props: { todo: TODO }, button: '没有解决', label: '还有什么没解决' },
+  { role: 'clerk', component: NoteForm, props: { caseId: 'c' }, button: '', label: '新备注' },
+  { role: 'hotline', component: Window, props: {}, button: '', label: '反映什么问题' },
+])('what is typed as $label outlasts the session and the page', async ({ role, component, props, button, label }) => {
+  async function open() {
+    callAs('me')
+    signedOut.value = false
+    const screen = openAs(role, component, ANSWERS, props)
+    if (button) await screen.press(button)
+    return screen
+  }
+  const before = await open()
+  await before.fill(label, WORDS)
+  signedOut.value = true
+  before.close()
+  const field = await (await open()).field(label)
+  await waitFor(() => expect(field.value).toBe(WORDS))
+})
