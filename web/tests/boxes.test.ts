@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { refreshAll } from '../src/api/query'
 import type { Boxes, CountPreview, VoteView } from '../src/api/types'
 import BoxesPanel from '../src/decisions/boxes/BoxesPanel.vue'
 import { paperParts } from '../src/decisions/boxes/paper'
@@ -7,6 +8,7 @@ import { findFaults, toTypedSheet, type TypedSheet } from '../src/decisions/boxe
 import { describeTurnout, standingsOf, type Standing } from '../src/decisions/boxes/standings'
 import { subtotalTable } from '../src/decisions/boxes/subtotals'
 import { show } from './committeeDesk'
+import { json } from './server'
 import { waitFor } from './waiting'
 
 const candidates = [
@@ -142,17 +144,22 @@ test('the report names what each subtotal holds, and adds them up', () => {
 })
 
 describe('the count', () => {
-  function showCount(box: object, mayEnter = true) {
+  const SHEET = { ...['100', '98', '2', '1', '60', '30', '80', '50', '50'] } as Record<number, string>
+  const MOBILE = { number: 2, name: '上门票箱', kind: 'mobile', places: [], listed: 12, at_most: 12, stage: 'sealed' }
+
+  function showCount(box: object, mayEnter = true, others: object[] = []) {
     const items = [{ number: 1, name: '中心', kind: 'polling_place', places: [], listed: 120, at_most: 120, ...box }]
-    const answers = {
-      '/votes/v/boxes/desk': { items, may_enter: mayEnter, may_recount: mayEnter },
+    const answers: Record<string, object> = {
+      '/votes/v/boxes/mixing': {},
+      '/votes/v/boxes/recount': {},
+      '/votes/v/boxes/desk': { vote_id: 'v', items: [...items, ...others], may_enter: mayEnter, may_recount: mayEnter },
       '/votes/v/boxes/totals': {},
     }
     const shown = show(BoxesPanel, { vote: election }, answers)
     const inputs = () => [...shown.page.querySelectorAll<HTMLInputElement>('input[inputmode=numeric]')]
     async function submit(button: string, typed: Record<number, string>) {
       await shown.says(button)
-      shown.page.querySelector<HTMLElement>('li button')!.click()
+      shown.page.querySelector<HTMLElement>('li[aria-label=中心] button')!.click()
       await shown.says('发出选票')
       for (const [index, text] of Object.entries(typed)) {
         inputs()[Number(index)]!.value = text
@@ -161,7 +168,7 @@ describe('the count', () => {
       await shown.says('有效票：')
       shown.page.querySelector('form')!.dispatchEvent(new Event('submit'))
     }
-    return { ...shown, submit }
+    return { ...shown, submit, answers, box: items[0]! }
   }
 
   test('names the figures that differ, and lets their author correct just those', async () => {
@@ -172,17 +179,47 @@ describe('the count', () => {
     expect(sent()[0]).toHaveProperty('votes.3', { option: 'd', votes: 55 })
   })
 
-  test('asks the first person for a photo of the signed sheet', async () => {
-    const { says, sent, submit } = showCount({ stage: 'sealed' })
-    await submit('录入计票单', { ...['100', '98', '2', '1', '60', '30', '80', '50', '50'] } as Record<number, string>)
-    await says('请添加已签字计票单的照片')
-    expect(sent()).toEqual([])
+  test('asks for a photo of the signed sheet only until a colleague has added one', async () => {
+    const { page, says, submit, answers, box } = showCount({ stage: 'sealed' })
+    const detail = '请附上已签字的计票单照片'
+    answers['/votes/v/boxes/totals'] = json({ code: 'invalid', title: '', detail, fields: { field: 'evidence' } }, 422)
+    await submit('录入计票单', SHEET)
+    await says(detail)
+    Object.assign(box, { listed: 119 })
+    refreshAll()
+    await says('名册共119票')
+    expect(page.textContent).toContain(detail)
+    Object.assign(box, { stage: 'entered_once' })
+    refreshAll()
+    await says('已录入一次')
+    expect(page.textContent).not.toContain(detail)
+  })
+
+  test.each([
+    ['entered the sheet with its photo', {}, SHEET],
+    ['mixed another box into this one', { at_most: 90 }, SHEET],
+    ['opened the last other box', {}, { ...['9', '9', '0', '0', '9', '0', '9', '9', '0'] } as Record<number, string>],
+  ])('does not refuse an entry before it has heard that a colleague has %s', async (_, box, sheet) => {
+    const { posts, submit } = showCount({ stage: 'sealed', ...box }, true, [MOBILE])
+    await submit('录入计票单', sheet)
+    await posts(['/votes/v/boxes/totals', { box: 1, evidence: [] }])
+  })
+
+  test('mixes a mobile box into the first one that is still sealed', async () => {
+    const { press, posts } = showCount({ stage: 'sealed' }, true, [MOBILE])
+    await press('并箱')
+    await press('记录并箱')
+    await posts(['/votes/v/boxes/mixing', { box: 2, into: 1 }])
   })
 
   test('offers a recount without unfolding the sheet', async () => {
-    const { page, says } = showCount({ stage: 'settled', figures })
+    const { page, says, press, fill, posts } = showCount({ stage: 'settled', figures })
     await says('重新计票')
     expect(page.querySelector('details button')).toBeNull()
+    await press('重新计票')
+    await fill('理由', '两叠选票放反了。')
+    await press('重新计票')
+    await posts(['/votes/v/boxes/recount', { box: 1, reason: '两叠选票放反了。' }])
   })
 
   test('says that a box awaits its recount', async () => {

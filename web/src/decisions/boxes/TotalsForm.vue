@@ -36,7 +36,6 @@ const form = useForm({
 const { values, files } = form
 const element = ref<HTMLElement>()
 
-const isFirstEntry = computed(() => props.box.stage === 'sealed')
 const valid = computed(() => validPapers(values))
 const faults = computed(() => {
   const canMix = isUnopened(props.box) && otherSealedBoxes(props.desk, props.box).some(isUnopened)
@@ -50,8 +49,11 @@ const figure = (name: string, label: string, compared = name) => ({
 })
 const writeInsFor = (post: Post | null): TypedWriteIn[] => values.write_ins.filter(each => each.post === post)
 
+const clearFieldErrors = () => (form.fieldErrors = {})
 // A fault of the sums is often corrected in another field than the one that shows it.
-watch([values, files], () => (form.fieldErrors = {}))
+watch([values, files], clearFieldErrors)
+// A colleague's entry or mixing can put right what was refused.
+watch([() => props.box.stage, () => props.box.at_most], clearFieldErrors)
 onMounted(() => element.value?.querySelector('input')?.focus())
 
 async function addWriteIn(post: Post, { person_id, name }: NamedElector): Promise<void> {
@@ -66,8 +68,9 @@ function removeWriteIn(writeIn: TypedWriteIn): void {
 }
 
 async function enter(): Promise<void> {
-  if (Object.keys(faults.value).length) throw new FieldErrors(faults.value)
-  if (isFirstEntry.value && !files.photos.length) throw new FieldErrors({ evidence: t.needsPhoto })
+  // What this page knows of the boxes may be seconds old, so only the server refuses for their state.
+  const sumFaults = findFaults(values, { parts: parts.value, atMost: Infinity, canMix: false })
+  if (Object.keys(sumFaults).length) throw new FieldErrors(sumFaults)
   const evidence: string[] = []
   for (const photo of files.photos) evidence.push(await upload(photo, photo.bytes))
   const totals = { box: props.box.number, ...toTotals(values, parts.value), evidence }
@@ -120,7 +123,7 @@ async function enter(): Promise<void> {
         />
       </fieldset>
     </div>
-    <FormField name="evidence" :label="t.photo" :optional="!isFirstEntry" group>
+    <FormField name="evidence" :label="t.photo" :optional="box.stage !== 'sealed'" group>
       <Photos v-model="files.photos" :label="t.addPhoto" compact />
     </FormField>
   </AppForm>

@@ -55,7 +55,6 @@ const zh = {
   unknownWriteIn: '另写的人不是选民或无法确认是谁的，这一项不计票；票上没有其他有效选择的，计为无效票。',
   photo: '已签字的计票单',
   addPhoto: '拍照或上传照片',
-  needsPhoto: '请添加已签字计票单的照片。',
   submitTotals: '提交录入',
   tooManyIssued: (issued: number, most: number): string => `发出${issued}张，但名册上只有${most}票。请重新清点签名。`,
   tooManyReturned: (returned: number, issued: number): string =>
@@ -230,7 +229,6 @@ const en: typeof zh = {
     'A write-in who is not an elector, or cannot be identified, gets no vote. A paper with no other valid mark is invalid.',
   photo: 'The signed tally sheet',
   addPhoto: 'Take or upload a photo',
-  needsPhoto: 'Add a photo of the signed tally sheet.',
   submitTotals: 'Submit my entry',
   tooManyIssued: (issued, most) =>
     `${issued} papers issued, but the list has only ${most}. Count the signatures again.`,
