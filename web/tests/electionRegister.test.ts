@@ -1,5 +1,6 @@
 /** What the register says of an election's people, on its screens and sheets (居委会组织法, articles 8, 15 and 19). */
 import { afterEach, expect, test, vi } from 'vitest'
+import { nextTick, reactive } from 'vue'
 import voteView from '../../tests/support/answers/governance.vote_view.json'
 import type { ElectionDesk } from '../src/api/types'
 import SigningList from '../src/decisions/boxes/prints/SigningList.vue'
@@ -81,12 +82,13 @@ test('articles 8 and 15: each pair of housemates is named once, with what follow
   ])
 })
 
-test('article 15: a refused nomination names the member whose relative the register knows', async () => {
+test('article 15: a refused nomination names the member whose relative the register knows, until he leaves', async () => {
   const candidates = ['甲', '乙'].map(name => ({ person_id: name, name, post: 'member', nominated_by: 'party' }))
+  const seats = reactive([{ person_id: 'm', name: '安永和' }])
   const { page, says } = show(
     CandidatesForm,
     {
-      election: { election_id: 'e', seats: [{ person_id: 'm', name: '安永和' }], candidates },
+      election: { election_id: 'e', community: 'c02', seats, candidates },
       vote: { ...vote, posts: [{ post: 'member', seats: 1 }] },
     },
     {},
@@ -94,6 +96,9 @@ test('article 15: a refused nomination names the member whose relative the regis
   fakeServer(() => json({ code: 'conflict', title: '', fields: { member: 'm' } }, 409))
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
   await says('候选人中有安永和的近亲属')
+  seats.pop()
+  await nextTick()
+  expect(page.textContent).not.toContain('安永和')
 })
 
 test('article 8: the district alone says which doubtful winners take no office', async () => {

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { watch } from 'vue'
 import { Problem } from '../../api/call'
 import { url } from '../../api/routes'
 import type { ElectionDesk, FoundElector, NamedCandidate, NominatedBy, Post, VoteView } from '../../api/types'
@@ -23,6 +24,12 @@ const form = useForm({
 const { values } = form
 const posts = () => props.vote.posts ?? []
 const nomineesFor = (post: Post): NamedCandidate[] => values.nominees.filter(each => each.post === post)
+
+// A member's leaving or a change of the seats can put right what was refused.
+watch(
+  () => JSON.stringify([props.election.seats, posts()]),
+  () => Object.assign(form, { error: '', fieldErrors: {} }),
+)
 
 function add(post: Post, { person_id, name }: FoundElector) {
   values.nominees.push({ person_id, name, post, nominated_by: '', nominators: MIN_NOMINATORS })
