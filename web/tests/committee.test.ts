@@ -2,12 +2,13 @@ import { afterEach, expect, test, vi } from 'vitest'
 import type { SetupContext } from 'vue'
 import hearingView from '../../tests/support/answers/governance.hearing_view.json'
 import voteView from '../../tests/support/answers/governance.vote_view.json'
+import { refreshAll } from '../src/api/query'
 import Decisions from '../src/desk/decisions/Decisions.vue'
 import Hearing from '../src/desk/decisions/Hearing.vue'
 import Vote from '../src/desk/decisions/Vote.vue'
 import NewVote from '../src/desk/decisions/vote/NewVote.vue'
 import { show } from './committeeDesk'
-import { waitFor } from './waiting'
+import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/desk/Frame.vue', () => ({ default: (_: object, { slots }: SetupContext) => slots.default!() }))
 afterEach(() => vi.dynamicImportSettled())
@@ -23,6 +24,36 @@ test.each([
   ['election', true, { run_off: { seats: 2 } }, '空缺的2个名额'],
 ])('a failed %s says what follows (quorum %s)', async (subject, valid, more, said) => {
   await showVote({ subject, outcome: { valid, passed: false, inequalities: [] }, ...more }).says(said)
+})
+
+test('a draft whose subject is in doubt has to name it before anything else', async () => {
+  const draft = { state: 'draft', outcome: null, totals: null, repeats: null, doubted_subjects: ['public_space'] }
+  const { page, says } = showVote({ ...draft, topic_subject: null }, [{ step: 'bind_rule' }, { step: 'edit' }])
+  await says('此事项可能涉及')
+  expect(page.querySelector('.next h3')!.textContent).toBe('修改草案')
+})
+
+test('a roll is made again for the day of its election once an objection to it is upheld', async () => {
+  const roll = { ...voteView.roll, as_of: '2037-02-03' }
+  const vote = { ...voteView, subject: 'election', state: 'roll_published', outcome: null, totals: null, roll }
+  const actions = [{ step: 'freeze_roll', lacks: [{ code: 'objection_upheld' }] }, { step: 'request_roll' }]
+  const answers = { '/votes/v': vote, '/votes/v/actions': { actions, next: 'freeze_roll' }, '/votes/v/roll': {} }
+  const { says, press, posts } = show(Vote, { voteId: 'v' }, answers)
+  await says('打开居民档案')
+  await press('编制名册')
+  await posts(['/votes/v/roll', { as_of: '2037-02-03' }])
+})
+
+test('a correction stays open while the page refreshes', async () => {
+  const vote = { ...voteView, state: 'noticed', outcome: null, totals: null }
+  const answers = { '/votes/n': vote, '/votes/n/actions': { actions: [{ step: 'correct_notice' }] } }
+  const { page, says, press } = show(Vote, { voteId: 'n' }, answers)
+  await press('更正公告')
+  const field = await waitUntil(() => page.querySelector('[type=datetime-local]'))
+  vote.title = '改过的标题'
+  refreshAll()
+  await says(vote.title)
+  expect(page.contains(field)).toBe(true)
 })
 
 test('the turnout that a lift needs is shown in its form and during the vote', async () => {
@@ -68,6 +99,13 @@ test.each([
   ['follow_up', { step: 'archive', lacks: [{ code: 'work_not_done' }] }],
 ])('a hearing waits for its assembly (%s)', async (state, action) => {
   await showHearing(state, action, null).says('等待议决结果')
+})
+
+test('a hearing with more people than seats draws lots by the public number', async () => {
+  const { fill, press, posts } = showHearing('registration', { step: 'lock_seats' }, null)
+  await fill('公布的号码', '03 08 17 21 25 32 + 05')
+  await press('确定代表')
+  await posts(['/hearings/h/seats', { public_value: '03 08 17 21 25 32 + 05' }])
 })
 
 test('a hearing whose assembly has decided goes on to its follow-up', async () => {

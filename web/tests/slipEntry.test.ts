@@ -16,3 +16,16 @@ test('the last slip is sent although the counts are slow to load', async () => {
   await vi.advanceTimersByTimeAsync(60_000)
   expect(lines.value[0]!.state).toBe('sent')
 })
+
+test('a slip that two clerks have read differently goes to a third, and not to either of them', () => {
+  const items = [
+    { number: 1, stage: 'disputed', mine: false, entries: [] },
+    { number: 2, stage: 'disputed', mine: true, entries: [] },
+    { number: 3, stage: 'entered_once', mine: false },
+    { number: 4, stage: 'entered_once', mine: true },
+  ]
+  const slips = { data: shallowRef({ items, handed_in: 5 }) } as unknown as Query<Slips>
+  const vote = { vote_id: 'w', steps: [] as object[] } as VoteView
+  const { disputedSlips, remainingNumbers } = effectScope().run(() => useSlipQueue(vote, slips))!
+  expect([disputedSlips.value.map(({ number }) => number), remainingNumbers.value]).toEqual([[1], [3, 5]])
+})

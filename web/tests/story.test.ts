@@ -267,3 +267,8 @@ test('the end of a supervision is told once, whether or not an order has recorde
   expect(told.map(({ step }) => step)).toEqual(['supervise', 'end_supervision'])
   expect(withSupervision(told.slice(1), given)).toEqual(told)
 })
+
+test('a corrected rating says that the earlier score no longer counts', () => {
+  const [line] = buildTimeline([entry(1, 'correct_rating', { score: '3', was_score: '5' })], [], NAMES)
+  expect(told(line!)).toContain('原来的5分不再计入')
+})

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { h, type SetupContext } from 'vue'
 import { refreshAll } from '../src/api/query'
 import { pendingDecisions, refusals, sendDueDecisions, undo } from '../src/case/centre/triageDecisions'
@@ -240,4 +240,31 @@ test('a dispatcher whom no alert reaches is told whom to ask', async () => {
   const answers = { '/me/contacts': { items: [], linkable: [] }, '/me/notifications': { channels: [] } }
   const { page } = openPane(NoAlerts, 'dispatcher', answers, {})
   await waitFor(() => expect(page.textContent).toMatch(/关掉页面就收不到危险警报.*请找区里的运维人员/s))
+})
+
+test('the ticked reports are refused at once, and taken back at once', async () => {
+  const list = showTodos(Triage, { todos: [], reports: [report('a', 1), report('b', 2)] })
+  document.body.append(list.page)
+  onTestFinished(() => list.page.remove())
+  await list.opens('a')
+  await press('*', 'r')
+  const dialog = await openDialog(list.page)
+  await press('5')
+  submit(dialog)
+  await waitFor(() => expect(list.page.textContent).toContain('2件已不予受理'))
+  expect([pendingDecisions.size, list.rows()]).toEqual([2, []])
+  await press('z')
+  expect([pendingDecisions.size, list.rows()]).toEqual([0, ['a', 'b']])
+})
+
+test('a decision that the server refuses comes back to the top with its reason', async () => {
+  onTestFinished(() => refusals.clear())
+  const list = showTodos(Triage, { todos: [], reports: [report('a', 1), report('b', 2)] })
+  await list.opens('a')
+  await press('j', '1')
+  sendDueDecisions(true)
+  await waitFor(() => expect(list.rows()).toEqual(['b', 'a']))
+  expect(list.texts('[data-todo=b]')[0]).toContain('没有办成')
+  list.page.querySelector<HTMLElement>('[data-todo=b] button')!.click()
+  await waitFor(() => expect(list.texts('[role=alert]').join()).toMatch(/没有办成.*not_found/))
 })

@@ -1,25 +1,29 @@
 """The public result of a vote is in words and names, with its formula folded away."""
 
 import re
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from html import escape
 
 import pytest
 from msgspec.structs import replace
 
 from contracts.governance.queries import GetAssembly, GetVote
-from contracts.governance.views.assemblies import AssemblyState, AssemblyView
+from contracts.governance.views.assemblies import Appraisal, AppraisedMember, AssemblyState, AssemblyView
 from contracts.governance.views.elections import CandidateView, NominatedBy, RunOff
 from contracts.governance.views.rules import Counts, Subject
 from contracts.governance.views.votes import EarlierCount, Totals, VoteCorrection
+from contracts.registry.queries.organisation import GetChart, ListReorganisations
 from contracts.registry.queries.reference import NamePlaces
+from contracts.registry.views.committees import Officer, SupervisoryCommittee
+from contracts.registry.views.organisation import Chart, Reorganisations
 from contracts.registry.views.reference import PlacePath
-from contracts.vocabulary import RollKind
+from contracts.vocabulary import Post, RollKind
 from services.governance.rule.deciding import decide
 from services.governance.rule.rules import RULES
 from services.governance.vote.counting import compute_election_outcome, elect
 from services.governance.vote.tally import Total
 from tests.contract.samples import assembled
+from tests.contract.samples.organisation import _UNIT
 from tests.contract.samples.votes import _VIEW
 
 RULE = {each.code: each for each in RULES}
@@ -188,3 +192,26 @@ def test_an_assembly_invites_objections_while_it_is_on_display(cell, state):
     cell.rpc.tell("governance", GetAssembly.method, replace(view, state=state, certifiable_from=until))
     page = cell.client.get(f"/public/assemblies/{view.assembly_id}?lang=zh").get_data(as_text=True)
     assert ("公示到2099年3月9日09:00。有异议的" in page) is (state is AssemblyState.PUBLISHED)
+
+
+def test_an_assembly_shows_how_it_has_appraised_each_member(cell):
+    (view,) = (each for each in assembled.ANSWERS if isinstance(each, AssemblyView))
+    member = AppraisedMember(name="欧阳晓峰", competent=271, basically_competent=20, incompetent=9)
+    appraisal = Appraisal(members=(member,), recorded_at=datetime(2027, 3, 9, tzinfo=UTC))
+    cell.rpc.tell("governance", GetAssembly.method, replace(view, appraisals=(appraisal,)))
+    page = cell.client.get(f"/public/assemblies/{view.assembly_id}?lang=zh").get_data(as_text=True)
+    assert "欧阳晓峰</b> 称职271票，基本称职20票，不称职9票" in page
+
+
+def test_the_chart_names_those_who_were_elected_and_their_supervisors(cell):
+    day = date(2027, 3, 9)
+    director = Officer(name="欧阳晓峰", post=Post.DIRECTOR, first_day=day, last_day=None)
+    supervisors = SupervisoryCommittee(
+        names=("诸葛桂芳", "东方大年"), assembly_id=_VIEW.vote_id, chosen_on=day
+    )
+    unit = replace(_UNIT, officers=(director,), supervisors=supervisors)
+    cell.rpc.tell("registry", GetChart.method, Chart(district=unit.name, items=(unit,)))
+    cell.rpc.tell("registry", ListReorganisations.method, Reorganisations(items=()))
+    page = cell.client.get("/public/organisation?lang=zh").get_data(as_text=True)
+    assert "主任</b> 欧阳晓峰" in page
+    assert "诸葛桂芳 · 东方大年" in page

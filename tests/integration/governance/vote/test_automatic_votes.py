@@ -75,3 +75,23 @@ def test_the_count_waits_for_a_named_slip_whose_voter_sees_it_misread_and_correc
     assert state_after_timer(database) == "counting"
     read_twice(database, "yes")
     assert (state_after_timer(database), read_as()) == ("published", ("yes",))
+
+
+@pytest.mark.parametrize(("on_paper", "passed"), [("yes", True), ("no", False)])
+def test_a_lift_needs_three_quarters_of_the_owners_who_vote_online_or_on_paper(
+    database: Database, *, on_paper: str, passed: bool
+) -> None:
+    hear_places(database)
+    lift = {"title": "加装电梯", "text": "是否同意1单元加装电梯?", "place": "c01-g01-s01-d1"}
+    open_vote(
+        database, automatic=True, **OWNERS | lift | {"topic_subject": "rebuilding", "rule": "CN-OWNERS.major"}
+    )
+    for number in range(7):
+        cast(database, number, "yes" if number < 5 else "no")
+    hand_in(database, 11)
+    pass_time(database, 3 * DAY)
+    timers.run_all(database)
+    read_twice(database, on_paper)
+
+    assert state_after_timer(database) == "published"
+    assert (view(database).outcome.valid, view(database).outcome.passed) == (True, passed)

@@ -9,7 +9,7 @@ from chassis.data.engine import Database
 from contracts.governance import events as governance
 from contracts.governance.views.votes import About
 from contracts.intake import events as intake
-from contracts.registry.events import AccountOpened, RollAnswered, RollEntry
+from contracts.registry.events import AccountOpened, CommitteeNews, CommitteeTold, RollAnswered, RollEntry
 from contracts.vocabulary import Role
 from services.notify.service import EVENTS
 from tests.integration.notify.message.test_telling import mark, messages
@@ -119,3 +119,15 @@ def test_a_large_roll_is_told_with_few_statements(database: Database) -> None:
         hear(database, governance.VoteAnnounced(vote_id=VOTE, roll_id=ROLL, at=AT))
     assert rows(database, "SELECT count(*) FROM message") == [(5_000,)]
     assert 0 < len(statements) <= 9
+
+
+def test_the_district_is_led_to_the_term_of_a_committee_that_has_taken_office(database: Database) -> None:
+    dispatcher, election = uuid4(), uuid4()
+    hear(database, AccountOpened(account_id=dispatcher, roles=(Role.DISPATCHER,)), source="registry")
+    hear(
+        database,
+        CommitteeTold(news=CommitteeNews.TOOK_OFFICE, about=election, persons=(), at=AT),
+        source="registry",
+    )
+    (told,) = messages(database, dispatcher, everything=True).items
+    assert (told.template, told.path) == ("committee.took_office", f"/office/{election}")

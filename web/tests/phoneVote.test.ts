@@ -1,0 +1,98 @@
+/** A vote on a resident's phone. */
+import { afterEach, expect, test, vi } from 'vitest'
+import type { SetupContext } from 'vue'
+import voteView from '../../tests/support/answers/governance.vote_view.json'
+import { refreshAll } from '../src/api/query'
+import Vote from '../src/phone/decide/Vote.vue'
+import { navigate } from '../src/router/router'
+import { show } from './committeeDesk'
+import { refusal } from './server'
+
+vi.mock('../src/phone/Frame.vue', () => ({ default: (_: object, { slots }: SetupContext) => slots.default!() }))
+afterEach(() => vi.dynamicImportSettled())
+
+let votes = 0
+
+/** Open a vote of which this phone has stored nothing. */
+function showVote(changes: object, items: object[] = [{ entitlement_id: 'e' }]) {
+  const vote_id = `v${++votes}`
+  const path = `/votes/${vote_id}`
+  navigate(path)
+  const answers: Record<string, object> = {
+    [path]: { ...voteView, vote_id, state: 'open', totals: null, outcome: null, ...changes },
+    [`${path}/entitlements`]: { items, box: 'polls_open_at' in changes ? 1 : null },
+    [`${path}/boxes`]: { items: [{ number: 1, name: '社区活动室', kind: 'polling_place' }] },
+  }
+  const shown = show(Vote, {}, answers, 'resident')
+  async function cast(option: string, answer: object) {
+    answers[`${path}/ballots`] = answer
+    await shown.tick(option)
+    await shown.press('下一步')
+    await shown.press('投出')
+  }
+  return { ...shown, cast }
+}
+
+test.each([
+  [[{ entitlement_id: 'e' }], '您已列入名册'],
+  [[], '名册里没有您'],
+])('residents see whether they are on a published roll (%#)', async (items, said) => {
+  await showVote({ state: 'roll_published' }, items).says(said)
+})
+
+test.each(['rule_bound', 'open'])('residents see what a question may be about (%s)', async state => {
+  await showVote({ state, doubted_subjects: ['public_space'] }).says('此事项可能涉及')
+})
+
+test('a co-owner contradicts the ballot that the other has cast', async () => {
+  const entitlement = { entitlement_id: 'e', participated: true, co_owner: 'voted' }
+  const { press, cast, says } = showVote({}, [entitlement])
+  await press('我的意见不同')
+  entitlement.co_owner = 'disagrees'
+  await cast('不同意', { standing: 'quarantined' })
+  await says('和先投的选择不同')
+})
+
+test('an owner who was contradicted chooses again until both agree', async () => {
+  const entitlement = { entitlement_id: 'e' }
+  const { press, cast, says } = showVote({}, [entitlement])
+  await cast('同意', { standing: 'counted' })
+  await says('已经投出')
+  Object.assign(entitlement, { participated: true, co_owner: 'disagrees' })
+  refreshAll()
+  await press('商量好了，重新选')
+  await cast('弃权', refusal(409, 'participated'))
+  await says('和对方选的还是不一样')
+  await press('重新选')
+  Object.assign(entitlement, { co_owner: null })
+  await cast('不同意', { standing: 'agreed' })
+  await says('已经意见一致')
+})
+
+const election = {
+  subject: 'election',
+  options: ['a', 'b'],
+  posts: [{ post: 'director', seats: 1 }],
+  candidates: [
+    { code: 'a', name: '王芳', post: 'director' },
+    { code: 'b', name: '李强', post: 'director' },
+  ],
+  polls_open_at: '2037-02-03T08:00:00+08:00',
+}
+
+test('a voter who marks too many names is stopped, and needs no polling place after voting', async () => {
+  const { page, tick, press, cast, says } = showVote({ ...election, online_until: '2037-02-02T20:00:00+08:00' })
+  await says('您的投票地点：社区活动室')
+  for (const name of ['王芳', '李强']) await tick(name)
+  await press('下一步')
+  await says('最多选1人')
+  await cast('李强', { standing: 'counted' })
+  await says('已经投出')
+  expect(page.textContent).not.toContain('您的投票地点')
+})
+
+test('whoever comes after online voting is sent to the polling place', async () => {
+  const { page, says } = showVote({ ...election, online_until: '2020-02-02T20:00:00+08:00' })
+  await says('网上投票已经结束')
+  expect(page.querySelector('[name=choice]')).toBeNull()
+})
