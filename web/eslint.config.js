@@ -4,6 +4,7 @@ import esX from 'eslint-plugin-es-x'
 import vue from 'eslint-plugin-vue'
 import { defineConfig } from 'eslint/config'
 import typescript from 'typescript-eslint'
+import own from './eslint.rules.js'
 
 /**
  * Vite rewrites new syntax for the browsers in `package.json`, but adds no library functions: of those, the ones after
@@ -57,6 +58,8 @@ const chores = [
   },
 ]
 
+const WORD_LISTS = ['src/**/words.ts', 'src/words/{zh,en}.ts']
+
 export default defineConfig(
   { ignores: ['dist', 'src/api/types.d.ts', 'src/api/lengths.ts', 'src/api/firstLengths.ts'] },
   js.configs.recommended,
@@ -79,7 +82,7 @@ export default defineConfig(
   },
   {
     files: ['src/**/*.{js,ts,vue}'],
-    plugins: { compat, 'es-x': esX },
+    plugins: { compat, 'es-x': esX, own },
     settings: { 'es-x': { aggressive: true } },
     rules: {
       'compat/compat': 'error',
@@ -88,6 +91,8 @@ export default defineConfig(
       'vue/no-restricted-syntax': ['error', arrayAt, ...chores],
       // Safari has them since 16.4.
       'es-x/no-regexp-lookbehind-assertions': 'error',
+      'own/no-own-limits': 'error',
+      'own/no-category-codes': 'error',
     },
   },
   { files: OWNERS_OF_CHORES, rules: { 'no-restricted-syntax': ['error', arrayAt] } },
@@ -102,4 +107,17 @@ export default defineConfig(
     ignores: ['src/forms/AppForm.vue'],
     rules: { 'vue/no-restricted-html-elements': ['error', { element: 'form', message: 'Use AppForm with useForm.' }] },
   },
+  { files: ['src/**/*.{ts,vue}'], ignores: [...WORD_LISTS, 'src/words/*'], rules: { 'own/no-chinese': 'error' } },
+  { files: ['src/**/*.vue'], rules: { 'own/no-bare-text': 'error' } },
+  { files: WORD_LISTS, rules: { 'own/glossary-terms': 'error' } },
+  {
+    files: ['src/desk/**/*.vue'],
+    rules: {
+      'own/shared-tabs': 'error',
+      // Use ui/Tag.vue.
+      'vue/no-restricted-class': ['error', 'tag', 'badge', 'pill'],
+      'vue/no-restricted-static-attribute': ['error', { key: 'type', value: 'file', message: 'Use FileButton.' }],
+    },
+  },
+  { files: ['src/desk/frame/Sidebar.vue'], rules: { 'own/shared-tabs': 'off', 'vue/no-restricted-class': 'off' } },
 )

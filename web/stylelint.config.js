@@ -10,7 +10,18 @@ const OPTIONAL = [
 /** Refuses CSS that the browsers in `package.json` lack. */
 export default {
   plugins: ['stylelint-no-unsupported-browser-features'],
-  overrides: [{ files: ['**/*.vue'], customSyntax: 'postcss-html' }],
+  overrides: [
+    { files: ['**/*.vue'], customSyntax: 'postcss-html' },
+    {
+      files: ['src/desk/**/*.vue'],
+      rules: {
+        // ui/layout/PageLayout.vue centres a page, and buttons have one look.
+        'declaration-property-value-disallowed-list': { margin: ['0 auto'] },
+        'rule-selector-property-disallowed-list': { '.button': [/^(background|border|color)/] },
+      },
+    },
+    { files: ['src/desk/cases/FilterChips.vue'], rules: { 'rule-selector-property-disallowed-list': null } },
+  ],
   rules: {
     'plugin/no-unsupported-browser-features': [true, { ignorePartialSupport: true, ignore: OPTIONAL }],
     // What the plugin's data does not cover.

@@ -54,14 +54,3 @@ def test_the_services_know_no_code() -> None:
         if (codes := find_codes_in_python(path.read_text("utf-8")))
     }
     assert found == {}
-
-
-def test_the_client_knows_no_code() -> None:
-    found = {
-        str(path.relative_to(ROOT)): codes
-        for path in (ROOT / "web/src").rglob("*")
-        # The generated types quote the routes' examples.
-        if path.suffix in {".ts", ".vue"} and not path.name.endswith(".d.ts")
-        if (codes := find_codes(path.read_text("utf-8")))
-    }
-    assert found == {}

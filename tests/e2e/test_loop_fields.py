@@ -6,12 +6,11 @@ from typing import Any
 from tests.e2e.relaying import Move
 from tests.e2e.relays import RELAYS
 from tests.unit.web.operations import API, OPERATIONS, Operation
-from tests.unit.web.test_operations import FOR_PROGRAMS
 from tools.generate import forms
 
 LOOP = ("/cases", "/orders", "/department/orders", "/conference/meetings/{meeting_id}/items")
 OTHER_OPERATIONS = {
-    *FOR_PROGRAMS,
+    *("hand_in_result", "hand_in_statement", "make_sandbox_order"),  # for departments' software
     "bulk",  # the steps that are here, for many cases at once
     "write_entry_of_case",  # the diary, which is not for those who handle the case
     # Searches, which keep nothing.
@@ -22,7 +21,7 @@ OTHER_OPERATIONS = {
     *("answer_outcome", "share_result"),  # typed and read in `tests/e2e/test_last_word.py`
     # Typed and found again in the stories of `steering.py`.
     *("add_order_note", "assign_order", "report_progress", "supervise_order"),
-    # Typed in `tests/integration/web/test_supervision_pages.py`.
+    # Typed in `web/tests/deskPages.test.ts`.
     *("report_centre_progress", "supervise_case"),
     # Typed and found in `test_petitions_and_plans.py`.
     *("accept_petition", "name_petition_leader", "link_petition", "request_petition_review"),

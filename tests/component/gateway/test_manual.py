@@ -10,7 +10,6 @@ from gateway.manual.screens import load_screens
 from tests.component.gateway.cell import Cell
 
 MANUAL = "/public/manual/"
-SOURCE = FOLDER.parents[1] / "web" / "src"
 
 
 def fetch(cell: Cell, address: str):
@@ -28,10 +27,6 @@ def exists(cell: Cell, address: str) -> bool:
 
 
 def test_every_screen_has_a_section_for_every_role_in_both_languages(cell: Cell) -> None:
-    tables = "".join((SOURCE / "app" / name).read_text("utf-8") for name in ("routes.ts", "otherPages.ts"))
-    routed = re.findall(r"^  '(/.*?)':", tables, re.MULTILINE)
-    desks = re.findall(r"to: '(/.*?)'", (SOURCE / "desk/desks.ts").read_text("utf-8"))
-    assert set(load_screens()) == {*routed, *desks} - {"/desk/:id", "/cockpit/:id"}
     sections = {
         section(cell, screen.replace(":id", "17"), role, language)
         for screen, entry in load_screens().items()

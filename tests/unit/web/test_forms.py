@@ -1,7 +1,6 @@
 """The desk has a form for each step that somebody can take with a case, an order, a meeting or a vote."""
 
 from enum import StrEnum
-from typing import Any
 
 import pytest
 
@@ -14,14 +13,11 @@ from services.governance.hearing import lifecycle as hearing
 from services.governance.topic import lifecycle as topic
 from services.governance.vote import lifecycle as vote
 from services.intake.case import lifecycle as case
-from services.intake.case.states import RECORDED_AS, Step
+from services.intake.case.states import Step
 from tests.support.contracts import commands_in
-from tests.unit.web.test_texts import SOURCE, texts_of_list
 from tools.generate import forms
 
 FORMS = forms.build_forms(describe_all_routes())
-WORDS = {key for file in (SOURCE / "steps").rglob("words.ts") for key in texts_of_list(file, "zh")}
-FIELDS = [(step, field) for step, form in FORMS.items() for field in form["fields"]]
 MADE_BY_HAND = {
     Step.MEDIATE_AT_DOOR: "phone/mediation/NewDispute.vue: a dispute that is settled at once",
     Step.NOTIFY_MISSING: "desk/window/Applications.vue: a paper is left unticked",
@@ -70,25 +66,8 @@ def test_every_step_of_a_committee_with_a_vote_has_a_form() -> None:
 
 
 @pytest.mark.parametrize("step", FORMS)
-def test_a_form_is_for_a_step_and_has_its_name(step: str) -> None:
+def test_a_form_is_for_a_step(step: str) -> None:
     assert step in ASKED_FOR | OF_A_MEETING | OF_A_VOTE | OF_A_HEARING | OF_AN_ASSEMBLY
-    assert f"steps.{step}" in WORDS
-
-
-@pytest.mark.parametrize(
-    ("step", "field"), FIELDS, ids=lambda each: each if isinstance(each, str) else each["name"]
-)
-def test_a_field_and_its_choices_have_names(step: str, field: dict[str, Any]) -> None:
-    name = field["name"]
-    assert WORDS & {f"fields.{name}", f"fields.{step}.{name}"}
-    kind = name.partition(".")[0]
-    assert {f"values.{kind}.{value}" for value in field.get("values", ())} <= WORDS
-
-
-@pytest.mark.parametrize("step", sorted({*Step} - {*RECORDED_AS}))
-def test_a_step_in_the_story_of_a_case_has_a_name(step: Step) -> None:
-    words = texts_of_list(SOURCE / "case" / "words.ts", "zh")
-    assert f"deeds.{step}" in words
 
 
 def test_a_field_that_no_form_can_ask_for_is_an_error() -> None:

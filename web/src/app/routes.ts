@@ -7,7 +7,7 @@ import { loadLocal } from '../storage/store'
 /** The desks have their own routing, so that phones do not load it. */
 const desk: Page = () => import('../pages/Desk.vue')
 /** The routes on which most visits begin. */
-const FIRST_PAGES: Record<string, Page> = {
+export const FIRST_PAGES: Record<string, Page> = {
   '/': () => import('../pages/Home.vue'),
   '/report': () => import('../phone/Report.vue'),
   '/reports/:id': () => import('../phone/Report.vue'),

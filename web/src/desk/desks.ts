@@ -30,7 +30,7 @@ const isLocalOfficer = (): boolean =>
   departments.value.some(({ code, is_local }) => is_local && code === account.value?.department)
 
 /** The entries of the sidebar, each with its pages in the order of their tabs. */
-const SECTIONS: Record<SectionName, readonly Desk[]> = {
+export const SECTIONS: Record<SectionName, readonly Desk[]> = {
   todo: [
     {
       name: 'todo',

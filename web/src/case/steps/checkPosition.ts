@@ -5,7 +5,7 @@ import { sleep } from '../../lib/async'
 import { currentPosition, offsetInMetres } from '../../place/geolocation'
 
 /** The server's limit, checked here too because an offline phone would learn of the refusal too late. */
-const MAX_DISTANCE_M = 200
+export const MAX_DISTANCE_M = 200
 /** A phone indoors, or one that waits for permission, may take much longer. A late position still counts. */
 const PATIENCE_MS = 3000
 

@@ -1,4 +1,4 @@
-"""Screens, the public site and the manual use the glossary's term for an idea, and no other."""
+"""The public site and the manual use the glossary's term for an idea. ESLint checks the screens."""
 
 import re
 from pathlib import Path
@@ -9,26 +9,13 @@ REPOSITORY = Path(__file__).parents[3]
 GLOSSARY = (REPOSITORY / "docs" / "reference" / "glossary.md").read_text(encoding="utf-8")
 RIVALS = re.findall(r"^\| (.+?) \(never (.+?)\) \| (.+?) \(不用(.+?)\) \|$", GLOSSARY, re.MULTILINE)
 CHINESE_RIVALS = [word for found in re.findall(r"\(不用(.+?)\)", GLOSSARY) for word in found.split("、")]
-WORD_LISTS = [
-    *(REPOSITORY / "web" / "src").rglob("words.ts"),
-    *(REPOSITORY / "web" / "src" / "words" / name for name in ("zh.ts", "en.ts")),
-]
 PROSE = [REPOSITORY / "gateway" / "site" / "texts.yml", *(REPOSITORY / "docs" / "user").glob("*.md")]
-QUOTED = re.compile(r"'[^'\n]*'|`[^`\n]*`")
-PLACEHOLDER = re.compile(r"\$\{.*?\}")
 # These are about people and facts that arrive, not about a time limit.
 OTHER_MEANINGS = re.compile(r"\b(too|came|comes|come|arrives?) late\b")
 
 
 def shown_texts() -> list[tuple[str, str]]:
-    texts = [
-        (str(path.relative_to(REPOSITORY)), PLACEHOLDER.sub("", text))
-        for path in WORD_LISTS
-        for text in QUOTED.findall(path.read_text(encoding="utf-8"))
-    ]
-    return texts + [
-        (path.name, line) for path in PROSE for line in path.read_text(encoding="utf-8").splitlines()
-    ]
+    return [(path.name, line) for path in PROSE for line in path.read_text(encoding="utf-8").splitlines()]
 
 
 def test_the_glossary_has_one_term_for_lateness() -> None:
