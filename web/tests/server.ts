@@ -26,15 +26,15 @@ export function fakeServer(handler: Handler) {
   const server = { handler, received: [] as Received[], clockBehindMs: 0 }
   vi.stubGlobal(
     'fetch',
-    async (address: string, { method, headers, body }: RequestInit & { method: string; headers: Headers }) => {
+    async (address: string, { method = 'GET', headers, body }: RequestInit & { headers?: Headers } = {}) => {
       const path = address.replace('/api/v1', '')
       if (path === '/healthz')
         return json({}, 200, { 'Qiaotou-Time': new Date(Date.now() - server.clockBehindMs).toISOString() })
       const request = {
         method,
         path,
-        key: headers.get('Idempotency-Key'),
-        account: headers.get('Qiaotou-Account'),
+        key: headers?.get('Idempotency-Key') ?? null,
+        account: headers?.get('Qiaotou-Account') ?? null,
         body: typeof body === 'string' ? JSON.parse(body) : body,
       }
       server.received.push(request)

@@ -1,12 +1,13 @@
 """The browser's verifier and `qiaotou-verify` find the same in every bundle. They share no code."""
 
 import json
+import subprocess
+import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, Page
 from qiaotou_verifier.bundle import Bundle, read
 from qiaotou_verifier.files import Unreadable
 from qiaotou_verifier.votes import Asked, Kept, State, verify_vote
@@ -35,16 +36,10 @@ from tests.support.tampering import (
     an_open_bundle,
     corrected,
 )
+from tools.bench.recount import BALLOTS, make_bundle
 
-pytestmark = pytest.mark.extended
+pytestmark = pytest.mark.slow
 
-RECOUNT = """([script, text, known]) => new Promise((resolve, reject) => {
-  const worker = new Worker(script)
-  worker.onerror = ({ message }) => reject(new Error(message))
-  worker.onmessage = ({ data }) => data.kind === 'progress' || (worker.terminate(), resolve(data))
-  const file = new TextEncoder().encode(text).buffer
-  worker.postMessage({ file, known }, [file])
-})"""
 KNOWN = {"key": public_of(KEY)}
 PRINTED = {"root": "root", "digest": "digest", "roll_root": "rollRoot", "rule_hash": "ruleHash"}
 STATES = {State.HOLDS: "agrees", State.FAILS: "differs", State.NOT_DONE: "skipped"}
@@ -52,17 +47,18 @@ Recount = Callable[..., dict[str, Any]]
 
 
 @pytest.fixture(scope="module")
-def recount(client: str, browser: Browser) -> Iterator[Recount]:
-    """Return the browser's verifier, as it is built."""
-    page: Page = browser.new_page()
-    page.goto(f"{client}/recount")
+def recount() -> Iterator[Recount]:
+    """Return the browser's verifier as it is built, running in Node.js."""
     (script,) = DIST.glob("assets/*/counter-*.js")
+    command = ["node", str(Path(__file__).with_name("worker.mjs")), str(script)]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8") as node:
 
-    def call(text: str, **known: Any) -> dict[str, Any]:
-        return dict(page.evaluate(RECOUNT, [f"/{script.relative_to(DIST)}", text, KNOWN | known]))
+        def call(text: str, **known: Any) -> dict[str, Any]:
+            assert node.stdout
+            print(json.dumps({"text": text, "known": KNOWN | known}), file=node.stdin, flush=True)
+            return dict(json.loads(node.stdout.readline()))
 
-    yield call
-    page.close()
+        yield call
 
 
 def agree(recount: Recount, content: Object, **known: Any) -> set[str]:
@@ -206,3 +202,12 @@ def test_both_refuse_what_two_readers_could_understand_differently(
     with pytest.raises(Unreadable):
         read(path)
     assert recount(text)["kind"] == "unreadable"
+
+
+@pytest.mark.timed
+def test_the_browsers_verifier_recounts_200_000_ballots_in_a_minute(recount: Recount) -> None:
+    text = make_bundle(BALLOTS).decode()
+    begun = time.monotonic()
+    findings = recount(text, key=None)["recount"]["findings"]
+    assert time.monotonic() - begun < 60
+    assert {each["state"] for each in findings} == {"agrees", "skipped"}
