@@ -169,6 +169,16 @@ test('a photo is sent once, before its report, and then deleted from the device'
   expect(await page.store.loadFileBytes('photo')).toBeUndefined()
 })
 
+test('a photo that the server has deleted while its report waited is sent again', async () => {
+  const server = fakeServer(request => (request.path === '/media' ? json({ media_id: 'old' }) : offline()))
+  const page = await openPage()
+  await page.report('a leak', { shots: { evidence: [photo()] } })
+  server.handler = request =>
+    JSON.stringify(request.body).includes('old') ? refusal(422, 'unknown_media') : accept(request)
+  await page.flushOutbox()
+  expect([page.states(), server.received.pop()?.body]).toMatchObject([['arrived'], { evidence: ['m1'] }])
+})
+
 test('a video follows its report, to the case that the report has made', async () => {
   const server = fakeServer(accept)
   await (await openPage()).report('a leak', { shots: { evidence: [{ ...photo(), type: 'video/mp4' }] } })

@@ -29,6 +29,7 @@ test.each([
 
 test.each([
   [{ picture: 'p' }, '拍照上报：2020年1月2日'],
+  [{ danger: true }, '紧急求助：2020年1月2日'],
   [{}, '语音上报：2020年1月2日'],
   [{ mine: false }, '一件未分类的上报'],
 ])('a report without words has a title: %j', (fields, title) => {

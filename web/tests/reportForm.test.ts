@@ -1,24 +1,35 @@
-import { beforeEach, expect, onTestFinished, test } from 'vitest'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { callAs } from '../src/api/call'
-import type { PlaceView } from '../src/api/types'
+import type { CategoryView, PlaceView } from '../src/api/types'
 import { reopenDraft } from '../src/forms/draftStorage'
 import { uuid } from '../src/lib/uuid'
 import { entries, openOutbox } from '../src/outbox/outbox'
 import Report from '../src/phone/Report.vue'
 import { navigateWithPrefill } from '../src/place/prefill'
 import { navigate, path } from '../src/router/router'
-import { account, places } from '../src/session/session'
+import { account, categories, places } from '../src/session/session'
 import { saveEntries, saveLocal, type Entry } from '../src/storage/store'
 import { setElder } from '../src/ui/elder'
 import { mount } from './pages'
 import { fakeServer, json, offline } from './server'
 import { waitFor, waitUntil } from './waiting'
 
+vi.mock('../src/media/photo', () => ({
+  prepareUpload: async ({ name }: File) =>
+    name.endsWith('.pdf')
+      ? `${name}不是照片`
+      : { key: uuid(), type: 'image/jpeg', preview: '', bytes: new ArrayBuffer(1) },
+}))
+
 const place = (code: string, name: string, parent: string, tier = 'building') =>
   ({ code, name_zh: name, name_en: name, parent, tier }) as PlaceView
 const OWN = place('b5', '四矿小区5号楼', 'g1')
 const OTHER = place('b13', '四矿小区13号楼', 'g2')
 const FLAT = place('h101', '四矿小区5号楼101', 'b5', 'household')
+const CATEGORIES = [
+  { code: 'noise', name_zh: '生活噪音', department: 'GAF', small: true },
+  { code: 'lamp', name_zh: '路灯故障', department: 'CGJ' },
+] as CategoryView[]
 const FILLED = '按您写的内容填好了'
 
 /** The values of the form as earlier clients stored them, in their order. */
@@ -34,14 +45,19 @@ beforeEach(async () => {
   callAs(owner)
   account.value = { account_id: owner, roles: ['resident'], community: 'c' } as typeof account.value
   places.value = [OWN, OTHER, place('g1', '一网格', 'c', 'grid'), place('g2', '二网格', 'c', 'grid')]
+  categories.value = CATEGORIES
   setElder(false)
   navigate('/report')
 })
 
-async function openForm({ isOffline = false } = {}) {
+async function openForm({ isOffline = false, nearby = [] as object[] } = {}) {
   const server = fakeServer(({ path, body }) => {
-    if (isOffline) offline()
+    // A picker reads the places and categories again, which would replace those of the test.
+    if (isOffline || path === '/reference/categories') offline()
     if (path === '/cases') return json({ case_id: 'c1', number: '1' })
+    if (path.startsWith('/reference/places?parent=')) return json({ items: [FLAT] })
+    if (path === '/media') return json({ media_id: 'm' })
+    if (path === '/cases/nearby') return json({ items: nearby })
     if (path === '/me/home') return json({ items: [OWN, FLAT] })
     const isNamed = path.endsWith('/places/search') && (body as { text: string }).text.includes('13号楼')
     return json({ items: isNamed ? [OTHER] : [] })
@@ -62,9 +78,19 @@ async function openForm({ isOffline = false } = {}) {
       find('#text').dispatchEvent(new Event('input'))
     },
     showsPlace: (text: string) => waitFor(() => expect(find('#place-row').textContent).toContain(text)),
-    async send() {
+    says: (text: string) => waitFor(() => expect(page.textContent).toContain(text)),
+    async tap(text: string) {
+      const controls = () => [...page.querySelectorAll<HTMLElement>('button, label, [role=option]')]
+      const control = await waitUntil(() => controls().find(each => each.textContent.includes(text)))
+      ;(control.querySelector('input') ?? control).click()
+    },
+    addFiles(...names: string[]) {
+      Object.defineProperty(find('[type=file]'), 'files', { value: names.map(name => new File([], name)) })
+      find('[type=file]').dispatchEvent(new Event('change'))
+    },
+    async send(to = '/cases') {
       find('form').dispatchEvent(new Event('submit'))
-      return (await waitUntil(() => server.received.find(({ path }) => path === '/cases'))).body
+      return (await waitUntil(() => server.received.find(({ path }) => path === to))).body
     },
   }
 }
@@ -106,6 +132,87 @@ test('a scanned doorway stays, and the named building is only offered', async ()
   await waitFor(() => expect(form.page.textContent).toContain('就在四矿小区13号楼'))
   await form.showsPlace('2单元按您扫的服务卡填好了')
   expect(await form.send()).toMatchObject({ building: 'b5' })
+})
+
+test.each(['请为我保密', '就在四矿小区13号楼'])('a scanned doorway is dropped after %s', async choice => {
+  const scanned = { grid: 'b5', address: '四矿小区5号楼2单元' }
+  navigateWithPrefill('/report', { ...scanned, scanned })
+  const form = await openForm()
+  form.type('13号楼前面的井盖翘了')
+  await form.tap(choice)
+  await waitFor(() => expect(form.find('#place-row').textContent).not.toContain('2单元'))
+  expect(JSON.stringify(await form.send())).not.toContain('2单元')
+})
+
+test('a building, a flat and an address are chosen, and sent as one address', async () => {
+  const form = await openForm()
+  form.type('楼上漏水')
+  form.find('#place-row').click()
+  for (const choice of ['选择楼栋', OWN.name_zh, '哪一户', '101']) await form.tap(choice)
+  form.find('#address').value = '厨房'
+  form.find('#address').dispatchEvent(new Event('input'))
+  expect(await form.send()).toMatchObject({ building: 'b5', household: 'h101', address: `${FLAT.name_zh} 厨房` })
+})
+
+test('a photo needs words or a category', async () => {
+  const form = await openForm()
+  form.addFiles('lamp.jpg')
+  await waitUntil(() => form.find('.shot'))
+  form.find('form').dispatchEvent(new Event('submit'))
+  await form.says('请写几个字，或拍照并选择类别。')
+  await form.tap('类别：')
+  await form.tap('路灯故障')
+  expect(await form.send()).toMatchObject({ text: '', category: 'lamp', evidence: ['m'] })
+})
+
+test('no file is dropped silently', async () => {
+  const form = await openForm()
+  form.addFiles('letter.pdf', ...Array<string>(8).fill('lamp.jpg'))
+  await form.says('letter.pdf不是照片最多6个，后2个没有添加')
+  expect(form.page.querySelectorAll('.shot')).toHaveLength(6)
+})
+
+test('a browser that cannot record says so, and takes a file that is a recording', async () => {
+  const form = await openForm()
+  await form.says('这个浏览器不能录音')
+  await form.tap('添加录音文件')
+  const picker = await waitUntil(() => form.find('[accept^=audio]'))
+  Object.defineProperty(picker, 'files', { value: [new File(['a picture'], 'clear.png', { type: 'image/png' })] })
+  picker.dispatchEvent(new Event('change'))
+  await form.says('不是能用的录音')
+})
+
+test.each([
+  ['noise', '/cases/on-the-spot'],
+  ['lamp', '/cases'],
+])('what is ticked as settled goes, in the category %s and without photos, to %s', async (category, to) => {
+  account.value = { ...account.value!, roles: ['grid_worker'] }
+  navigateWithPrefill('/report', { category, text: '已当面劝止', settled: true, confirmed: true })
+  expect(await (await openForm()).send(to)).toMatchObject({ category })
+})
+
+test('a category that was closed meanwhile is left out, with a notice', async () => {
+  navigateWithPrefill('/report', { category: 'closed', text: '摊点占了盲道' })
+  const form = await openForm()
+  await form.says('原来的类别已停用')
+  expect(await form.send()).toMatchObject({ category: null, text: '摊点占了盲道' })
+})
+
+test('a report for somebody else has her number, and not the reporter’s home', async () => {
+  navigateWithPrefill('/report', { text: '母亲家门口路灯不亮', theirPhone: '139 0000 0001' })
+  const form = await openForm()
+  await form.tap('替别人反映')
+  expect(await form.send()).toMatchObject({ elsewhere: true, text: expect.stringContaining('联系电话：139 0000 0001') })
+})
+
+test('joining a neighbour’s report keeps her own words until she clears them', async () => {
+  const form = await openForm({ nearby: [{ case_id: 'n', distance_m: 20, reported_at: '2026-03-02T01:00:00Z' }] })
+  form.type('到处是小广告')
+  await form.tap('我也遇到')
+  await waitFor(() => expect(entries.value).toMatchObject([{ path: '/cases/n/support', state: 'arrived' }]))
+  expect(form.find('#text').value).toBe('到处是小广告')
+  await form.tap('清空')
+  await waitFor(() => expect(form.find('#text').value).toBe(''))
 })
 
 test('secrecy offers 匿名, and takes it back when it is switched off', async () => {

@@ -155,6 +155,8 @@ def test_the_other_party_learns_of_meetings_and_the_agreement_but_reads_no_other
     agree(desk, meet(desk, case))
     view, (meeting, agreement) = seen_by(desk, OTHER, case), told(desk, OTHER, case)
     assert ("会谈" in meeting, "协议" in agreement) == (True, True)
+    messages = list_messages(desk.cell.databases["notify"], resident(OTHER), ListMessages(everything=True))
+    assert messages.items[0].path == f"/mediations/{id_of(case)}"
     assert (view.conclusion_text, len(view.proceeding.mediation.meetings)) == (TERMS, 1)
     assert not any(each in repr(view) for each in (COMPLAINT, NOTES, REPORTER))
     for read, query in ((get_case, GetCase), (get_timeline, GetTimeline)):
