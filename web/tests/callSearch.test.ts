@@ -63,3 +63,12 @@ test.each(['139 0000 0004', '139-0000-0004'])(
     await waitFor(() => expect(sent()).toEqual([{ phone }]))
   },
 )
+
+test('the window shows an earlier question of the caller instead of saying that nothing was found', async () => {
+  const { page, says } = show(Window, {}, {})
+  const question = { question_id: 'q', at: '2026-03-02T01:00:00Z', text: '几点开门', answer: '八点' }
+  fakeServer(({ path }) => json({ items: path === '/questions/search' ? [question] : [] }))
+  enter(page.querySelector<HTMLInputElement>('#phone')!, '13903539876')
+  await says('几点开门')
+  await waitFor(() => expect(page.textContent).not.toContain('没有查到案件'))
+})

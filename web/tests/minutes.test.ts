@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import Meeting from '../src/desk/conference/Meeting.vue'
 import Minutes from '../src/desk/conference/Minutes.vue'
 import { click, fill, submit } from './controls'
+import { use } from './hands'
 import { mount } from './pages'
 import { AT, openPane } from './panes'
 import { fakeServer, json } from './server'
@@ -39,4 +40,26 @@ test('a meeting gives an item of its agenda to a department', async () => {
     expect.stringMatching('/m/.*/i/'),
     { lead: 'ZJJ', text: '由住建局牵头，更换整条线路。', due_on: '2099-04-09' },
   ])
+})
+
+test('a committee replies to the notice of a meeting', async () => {
+  const meeting = { meeting_id: 'm', title: '联席会议', held_on: '2026-03-02', items: [] }
+  const { click, tick, fill, page, sends } = use(Meeting, 'committee', { meeting, problems: [] })
+  await click('回复是否参加')
+  await tick('是')
+  await fill('居委会的意见', '楼前的路坏了半年。')
+  page.querySelector('form')!.requestSubmit()
+  await sends(['/conference/meetings/m/replies', { attends: true, text: '楼前的路坏了半年。' }])
+})
+
+test('the chair reads the replies, and takes those who said yes as attending', async () => {
+  const notes = [{ at: '2026-03-01T01:00:00Z', community: 'c02', attends: true, text: '楼前的路坏了半年。' }]
+  const meeting = { meeting_id: 'm', title: '联席会议', held_on: '2026-03-02', items: [], notes }
+  const { says, click, fill, page, sends } = use(Meeting, 'dispatcher', { meeting, problems: [] })
+  await says('楼前的路坏了半年。')
+  await click('登记到会')
+  await fill('应到人数', '15')
+  await fill('实到人数', '12')
+  page.querySelector('form')!.requestSubmit()
+  await sends(['/conference/meetings/m/attendance', { members: 15, present: 12, communities: ['c02'] }])
 })

@@ -1,7 +1,12 @@
 import { expect, test, vi } from 'vitest'
+import ProposalForm from '../src/desk/tasks/ProposalForm.vue'
 import ReportForm from '../src/desk/tasks/ReportForm.vue'
 import { describeRequest } from '../src/desk/tasks/task'
+import TaskCard from '../src/desk/tasks/TaskCard.vue'
 import Tasks from '../src/desk/tasks/Tasks.vue'
+import TaskStepForm from '../src/desk/tasks/TaskStepForm.vue'
+import { communities } from '../src/district/names'
+import { use } from './hands'
 import { openPane } from './panes'
 import { waitFor, waitUntil } from './waiting'
 
@@ -44,4 +49,36 @@ test('a task with an unfinished check is reported as done only after a confirmat
   confirmation.click()
   submit()
   await waitFor(() => expect(onDone).toHaveBeenCalled())
+})
+
+test.each([
+  ['dispute', '提出异议', 'dispute', { ground: 'off_list' }],
+  ['rule', '保存', 'ruling', { ruling: 'withdrawn', corrects: false }],
+  ['release', '提供名单', 'release', { columns: ['name'] }],
+])('the step %s sends its reason', async (step, button, path, body) => {
+  const task = { ...aTask(step), disputed_at: '2026-03-02T01:00:00Z', request: { kind: 'list' } }
+  const { fill, click, sends } = use(TaskStepForm, 'clerk', { task, step, item: undefined })
+  await fill('理由', '不是环境卫生工作')
+  await click(button)
+  await sends([`/tasks/${step}/${path}`, { ...body, reason: '不是环境卫生工作' }])
+})
+
+test('a department asks a community for a count, and gives its money in yuan', async () => {
+  communities.value = [{ code: 'c02', name_zh: '段南沟' }] as typeof communities.value
+  const { fill, tick, click, sends } = use(ProposalForm, 'department', { items: [{ code: 'help', name_zh: '协助' }] })
+  await tick('人数或名单')
+  const typed = { 社区: 'c02', 具体要求: '统计老年人数', 年龄从: '60', 完成期限: '2099-01-01', '经费（元）': '0.64' }
+  for (const [label, value] of Object.entries(typed)) await fill(label, value)
+  await click('保存')
+  const request = { kind: 'list', wants_names: false, people: { min_age: 60 } }
+  await sends(['/tasks', { community: 'c02', text: '统计老年人数', funding_fen: 64, request }])
+})
+
+test.each([
+  [[], false],
+  [[{ until: '2099-01-01T00:00:00Z' }], true],
+  [[{ until: '2099-01-01T00:00:00Z', revoked_at: '2026-03-02T01:00:00Z' }], false],
+])('with the releases %j, the department is offered the names: %s', (releases, isOffered) => {
+  const task = { ...aTask('d'), releases: releases.map(each => ({ at: '2026-03-01T01:00:00Z', columns: [], ...each })) }
+  expect(!!use(TaskCard, 'department', { task, item: undefined, forDistrict: false }).find('下载名单')).toBe(isOffered)
 })

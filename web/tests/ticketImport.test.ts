@@ -1,11 +1,18 @@
-import { expect, test } from 'vitest'
-import { effectScope, ref } from 'vue'
+import { expect, test, vi } from 'vitest'
+import { effectScope, h, ref, type SetupContext } from 'vue'
 import Deadline from '../src/case/desk/Deadline.vue'
+import HistoryImports from '../src/desk/tickets/HistoryImports.vue'
 import { useMissingTickets } from '../src/desk/tickets/missing'
 import SheetImport from '../src/desk/tickets/SheetImport.vue'
+import { places } from '../src/session/session'
 import { show } from './committeeDesk'
+import { use } from './hands'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
+
+vi.mock('../src/desk/Frame.vue', () => ({
+  default: (_: object, { slots }: SetupContext) => h('div', slots.default!()),
+}))
 
 test('the preview counts what its button imports, and names a deadline that would change', async () => {
   const { page, says } = show(SheetImport, { kind: 'tickets' }, {})
@@ -51,4 +58,54 @@ test.each([
   const span = { since: 0, due: Date.parse('2099-01-12T10:00:00Z'), reason: 'initial' }
   const { page } = show(Deadline, { span, cityDueAt, provisional: false, isDecided: false, category: undefined }, {})
   expect(page.querySelector('.due')!.textContent).toContain(day)
+})
+
+function checkFile(report: object) {
+  const counts = { rows: 2, new: 2, known: 0, faulty: 0, left: 0, columns: {}, faults: [], dangers: [] }
+  const sheet = use(SheetImport, 'hotline', { kind: 'tickets' }, { '/city-tickets/imports': { ...counts, ...report } })
+  const field = sheet.page.querySelector<HTMLInputElement>('#sheet')!
+  Object.defineProperty(field, 'files', { value: [new File(['1'], 'tickets.csv')] })
+  field.dispatchEvent(new Event('change'))
+  return { ...sheet, lastForm: () => Object.fromEntries(sheet.posted().pop()![1] as FormData) }
+}
+
+test('a danger in the file comes first, and can be imported before anything is mended', async () => {
+  const { page, click, lastForm, says } = checkFile({ waiting_dangers: [{ row: 3, ticket: 'T2', excerpt: '煤气味' }] })
+  await says('煤气味')
+  expect(page.querySelector('[role=alert]')!.textContent).toContain('1行可能有生命危险')
+  await click('立即导入')
+  await waitFor(() => expect(lastForm().dry_run).not.toBe('true'))
+})
+
+test('an unknown heading is asked about, and the file is checked again with the answer', async () => {
+  const match = { sheets: [''], sheet: 0, missing: ['number'], fields: [], columns: [{ heading: '市级单据' }] }
+  const { says, fill, lastForm } = checkFile({ match })
+  await says('请在下面选出哪一列是“编号”')
+  await fill('市级单据', 'number')
+  await waitFor(() => expect(JSON.stringify(lastForm())).toContain('市级单据'))
+})
+
+test('phones that an import would lose are named before it', async () => {
+  const { says } = checkFile({ columns: { phone: '' }, faults: [{ row: 5, cause: 'phone' }] })
+  await says('再导入一次也补不上电话')
+  await says('第5行的电话不完整或不止一个。')
+})
+
+test('a row without a place is imported with the grid that is chosen for it', async () => {
+  places.value = [{ code: 'g1', tier: 'grid', name_zh: '第一网格' }] as typeof places.value
+  const { page, says, click, lastForm } = checkFile({ new: 1, faulty: 1, faults: [{ row: 4, cause: 'place' }] })
+  await says('1行可以导入，1行需要处理')
+  page.querySelector<HTMLElement>('#grid-4')!.click()
+  await says('第一网格')
+  page.querySelector<HTMLElement>('[role=option]')!.click()
+  await click('导入2行')
+  await waitFor(() => expect(lastForm().grids).toBe('{"4":"g1"}'))
+})
+
+test('an import of history is undone after a question', async () => {
+  vi.stubGlobal('confirm', () => true)
+  const items = [{ import_id: 'h', at: '2026-03-02T01:00:00Z', cases: 450 }]
+  const { click, sends } = use(HistoryImports, 'operator', {}, { '/history/imports': { items } })
+  await click('撤销这次导入')
+  await sends(['/history/imports/h/removal', {}])
 })

@@ -4,6 +4,7 @@ import { refreshAll } from '../src/api/query'
 import type { CaseView, ReplyDraft } from '../src/api/types'
 import RepliesTogether from '../src/case/tickets/reply/RepliesTogether.vue'
 import TicketReply from '../src/case/tickets/reply/TicketReply.vue'
+import { use } from './hands'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor, waitUntil } from './waiting'
@@ -49,4 +50,27 @@ test('only ticked replies without a warning are confirmed together', async () =>
   await waitFor(() =>
     expect(server.received.slice(-1)[0]!.body).toMatchObject({ items: [{ case_id: 'fit', basis: 'b1' }] }),
   )
+})
+
+test('a name that is typed into a reply is pointed out before the reply is confirmed', async () => {
+  const replies = { confirmed: ['n'], warnings: { n: [{ kind: 'name', words: ['李女士'] }] } }
+  const answers = { '/city-tickets/replies?case_id=n': { items: [aDraft('n')] }, '/city-tickets/replies': replies }
+  const { page, fill, click, sends } = use(TicketReply, 'hotline', { view: { case_id: 'n' } }, answers)
+  const items = [{ text: '李女士表示满意。' }]
+  await fill('给市平台的答复', items[0]!.text)
+  await click('确认答复')
+  await waitFor(() => expect(page.querySelector('[role=alert]')?.textContent).toContain('李女士'))
+  await sends(['/city-tickets/replies', { items, dry_run: true }])
+  await click('仍然确认')
+  await sends(['/city-tickets/replies', { dry_run: true }], ['/city-tickets/replies', { items }])
+})
+
+test('a confirmed reply is corrected, and the earlier ones stay readable', async () => {
+  const reply = (sequence: number, text: string) => ({ sequence, text, round: 1, at: '2026-03-02T01:00:00Z' })
+  const draft = { ...aDraft('k'), follows: 2, current: reply(2, '已修复。'), earlier: [reply(1, '正在修。')] }
+  const answers = { '/city-tickets/replies?case_id=k': { items: [draft] } }
+  const { says, click, labelled } = use(TicketReply, 'hotline', { view: { case_id: 'k' } }, answers)
+  await says('以前的答复（1）')
+  await click('更正答复')
+  await labelled('给市平台的答复')
 })

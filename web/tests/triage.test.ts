@@ -5,6 +5,7 @@ import { pendingDecisions, refusals, sendDueDecisions, undo } from '../src/case/
 import NoAlerts from '../src/desk/triage/NoAlerts.vue'
 import Triage from '../src/desk/triage/Triage.vue'
 import { wideScreen } from '../src/router/router'
+import { categories } from '../src/session/session'
 import { click, enter, field, fill, submit } from './controls'
 import { caseView, openPane, steps } from './panes'
 import { inHours, lateTodo, press, showTodos, todo } from './todos'
@@ -267,4 +268,36 @@ test('a decision that the server refuses comes back to the top with its reason',
   expect(list.texts('[data-todo=b]')[0]).toContain('没有办成')
   list.page.querySelector<HTMLElement>('[data-todo=b] button')!.click()
   await waitFor(() => expect(list.texts('[role=alert]').join()).toMatch(/没有办成.*not_found/))
+})
+
+test('a ticket’s row has the urgency that the city gave it', async () => {
+  const list = showTodos(Triage, { todos: [], reports: [report('a', 1, { city_urgency: '特急' })] })
+  await waitFor(() => expect(list.texts('[data-todo]')[0]).toContain('12345：特急'))
+})
+
+test('a complaint is not sent to its investigator before it has a version', async () => {
+  categories.value = [{ code: 'a1', procedure: 'complaint' }] as typeof categories.value
+  onTestFinished(() => void (categories.value = []))
+  const answers = {
+    '/cases/a': caseView({ case_id: 'a', state: 'reported' }),
+    '/cases/a/confidentiality': { version: 2 },
+  }
+  const list = showTodos(Triage, { todos: [], reports: [report('a', 1)], answers })
+  await list.opens('a')
+  await press('1')
+  await waitFor(() => expect(list.page.querySelector('.redact')).not.toBeNull())
+  expect(decided()).toEqual([])
+})
+
+test('Q narrows the reports by words that stay out of every address', async () => {
+  const reports = [report('pipe', 1), report('lamp', 2)]
+  const answers = { '/desks/triage/search': { items: reports.slice(0, 1), next_cursor: null, names: {} } }
+  const list = showTodos(Triage, { todos: [], reports, answers })
+  await list.opens('pipe')
+  const search = await waitUntil(
+    async () => (await press('q'), list.page.querySelector<HTMLInputElement>('.narrowing input')),
+  )
+  await enter(search, 'leak')
+  await waitFor(() => expect(list.rows()).toEqual(['pipe']))
+  expect([location.href, ...list.received.map(({ path }) => path)].join()).not.toContain('leak')
 })

@@ -1,0 +1,208 @@
+import { expect, test, vi } from 'vitest'
+import { callAs } from '../src/api/call'
+import CallToAsk from '../src/case/centre/CallToAsk.vue'
+import CallReporter from '../src/case/handling/CallReporter.vue'
+import NoteForm from '../src/case/NoteForm.vue'
+import OutcomeAnswer from '../src/case/outcome/OutcomeAnswer.vue'
+import SharedResult from '../src/case/outcome/SharedResult.vue'
+import PlanNotice from '../src/case/plan/PlanNotice.vue'
+import Seal from '../src/case/Seal.vue'
+import AssignmentAndNotes from '../src/case/steering/AssignmentAndNotes.vue'
+import ProgressForm from '../src/case/steering/ProgressForm.vue'
+import SupervisorActions from '../src/case/steering/SupervisorActions.vue'
+import Confidentiality from '../src/case/steps/Confidentiality.vue'
+import ReporterForm from '../src/case/steps/ReporterForm.vue'
+import QuestionCard from '../src/desk/calls/QuestionCard.vue'
+import { openOutbox } from '../src/outbox/outbox'
+import ActionForm from '../src/steps/ActionForm.vue'
+import ReplyList from '../src/steps/ReplyList.vue'
+import { use } from './hands'
+import { AT, caseView, orderView, press, steps } from './panes'
+import { waitFor } from './waiting'
+
+const CONTACT = { name: '王女士', phone: '13900000001' }
+const parts = [{ department: 'COM', state: 'open' }]
+
+test('a note hands a case over to a colleague, with a ready-made text', async () => {
+  const answers = {
+    '/cases/c/colleagues': { items: [{ account_id: 'zhou', name: '周志强', roles: ['dispatcher'] }] },
+    '/replies': { items: [{ reply_id: 'r', text: '请下午联系。' }] },
+  }
+  const { page, fill, click, says, sends } = use(NoteForm, 'clerk', { caseId: 'c' }, answers)
+  await fill('新备注', '上午不在家。')
+  await click('常用语')
+  await click('请下午联系。')
+  page.querySelector<HTMLElement>('#to')!.click()
+  await says('周志强')
+  page.querySelector<HTMLElement>('[role=option]')!.click()
+  await click('交接')
+  await sends(['/cases/c/notes', { text: '上午不在家。\n请下午联系。', to: 'zhou' }])
+})
+
+test.each([
+  ['clerk', false],
+  ['operator', true],
+])('a text that a %s keeps is for the whole district: %s', async (role, shared) => {
+  const { click, sends } = use(ReplyList, role, { text: '已电话联系。' })
+  await click('存为常用语')
+  await sends(['/replies', { text: '已电话联系。', shared }])
+})
+
+test('a reporter objects with the words that she has added', async () => {
+  const lines = [
+    { step: 'work_order.completed', state: 'answered', at: AT, quotes: [] },
+    { step: 'add_text', state: 'answered', at: AT, quotes: [{ text: '修的是旁边那盏灯' }] },
+  ]
+  const view = caseView({ actions: steps('record_satisfied', 'record_dissatisfied') })
+  const { page, tick, click } = use(ReporterForm, 'resident', { case: view, lines })
+  await tick('没有解决')
+  await click('修的是旁边那盏灯')
+  expect(page.querySelector('textarea')!.value).toContain('修的是旁边那盏灯')
+})
+
+test.each([
+  ['5ec938bc20b5f951de4099e8cf128d0c8477258ff27c2d665589fe550238554e', 'right'],
+  ['0'.repeat(64), 'fault'],
+])('the seal %s is computed again, and found %s', async (seal, verdict) => {
+  const sealed = { case_id: 'c', commitments: ['ab'], number: '1', sealed_at: AT, seal }
+  const { page } = use(Seal, 'clerk', { caseId: 'c' }, { '/cases/c/seal': sealed })
+  await waitFor(() => expect(page.querySelector('[role=status]')?.className).toBe(verdict))
+})
+
+test('a reporter makes her report confidential later', async () => {
+  vi.stubGlobal('confirm', () => true)
+  const { click, sends } = use(Confidentiality, 'resident', { case: caseView({ actions: steps('mark_confidential') }) })
+  callAs('her')
+  await openOutbox('her')
+  await click('设为保密')
+  await sends(['/cases/c/confidentiality', {}])
+})
+
+test('the dispatcher writes the result that the reporters of merged cases read', async () => {
+  const { fill, click, sends } = use(SharedResult, 'dispatcher', { caseId: 'c', text: '' })
+  await fill('写给其他上报人的结果', '线路已更换。')
+  await click('保存')
+  await sends(['/cases/c/shared-result', { text: '线路已更换。' }])
+})
+
+test('the reporter of a merged case reads its result, and says that hers is not fixed', async () => {
+  const outcome = { result: '线路已更换。', finished_at: AT, until: AT, actions: ['fixed', 'not_fixed'] }
+  const props = { caseId: 'c', outcome, isOwn: true, hasCaller: false }
+  const { page, says, tick, fill, sends } = use(OutcomeAnswer, 'resident', props)
+  await says('线路已更换。')
+  await tick('没有解决')
+  await fill('现在是什么情况', '还是不亮')
+  page.querySelector('form')!.requestSubmit()
+  await sends(['/cases/c/outcome', { fixed: false, channel: 'app', reason: '还是不亮' }])
+})
+
+test.each([
+  [
+    '/cases/c/question/contact',
+    CallToAsk,
+    { view: caseView({ channel: 'hotline', actions: steps('answer_question') }) },
+  ],
+  ['/department/orders/o/contact', CallReporter, { order: orderView({ parts }) }],
+  ['/questions/q/contact', QuestionCard, { question: { question_id: 'q', at: AT, withdrawn_at: AT } }],
+  [
+    '/cases/c/outcome/contact',
+    OutcomeAnswer,
+    { caseId: 'c', hasCaller: true, outcome: { finished_at: AT, until: AT, actions: ['call'] } },
+  ],
+])('the number of %s is fetched only on request, and can be dialled', async (path, component, props) => {
+  const role = component === CallReporter ? 'clerk' : 'hotline'
+  const { page, button, click, posted, says } = use(component, role, props, { [path]: CONTACT })
+  await button('电话')
+  expect(posted()).toEqual([])
+  await click('电话')
+  await says(CONTACT.name)
+  expect(page.querySelector(`a[href="tel:${CONTACT.phone}"]`)).not.toBeNull()
+})
+
+test('an answer that is marked as wrong offers to ring back', async () => {
+  vi.stubGlobal('confirm', () => true)
+  const { click, says, sends } = use(QuestionCard, 'hotline', { question: { question_id: 'q', at: AT } })
+  await click('标为有误')
+  await sends(['/questions/q/withdrawal', {}])
+  await says('回电更正')
+})
+
+test('an order is urged with one key, and supervised until a day', async () => {
+  const props = {
+    view: caseView({ state: 'in_progress', actions: steps('urge') }),
+    order: orderView({ parts: [{ department: 'CGJ', state: 'open' }] }),
+    names: { department: () => '城管局' },
+  }
+  const answers = { '/duty-phones': { phones: { CGJ: '0353-2296000' } } }
+  const { says, click, fill, sends } = use(SupervisorActions, 'dispatcher', props, answers)
+  await says('0353-2296000')
+  press('u')
+  await click('督办')
+  await fill('督办要求', '请排查整条管线')
+  await fill('督办期限', '2099-01-01')
+  await click('列入督办')
+  await sends(['/cases/c/urging', {}], ['/orders/o/supervision', { text: '请排查整条管线', due_on: '2099-01-01' }])
+})
+
+test('a department answers an urging', async () => {
+  const { fill, click, sends } = use(ProgressForm, 'department', { caseId: 'c', orderId: 'o' })
+  await fill('进展和预计完成时间', '今晚修好')
+  await click('反馈进展')
+  await sends(['/department/orders/o/progress', { text: '今晚修好' }])
+})
+
+test('a department gives an order to a colleague, with a note', async () => {
+  const answers = { '/department/colleagues': { items: [{ account_id: 'liu', name: '刘桂兰' }] } }
+  const { fill, click, says, sends } = use(AssignmentAndNotes, 'clerk', { order: orderView({ parts }) }, answers)
+  await fill('指派给', 'liu')
+  await says('指派已保存')
+  await fill('单位内部备注', '阀门井在东门')
+  await click('添加备注')
+  await sends(
+    ['/department/orders/o/assignment', { assignee: 'liu' }],
+    ['/department/orders/o/notes', { text: '阀门井在东门' }],
+  )
+})
+
+test('an officer reads how many days can be asked for', async () => {
+  const view = orderView({ actions: [{ step: 'ask_extension', needs: [], most_days: 3, working_days: true }] })
+  await use(ActionForm, 'department', { view, step: 'ask_extension' }).says('最多3个工作日。')
+})
+
+test('a suspension is asked for as a plan', async () => {
+  const lead = use(ActionForm, 'department', { view: orderView(), step: 'ask_suspension' })
+  await lead.fill('复查日期', '2099-03-01')
+  for (const choice of ['季节', '是']) await lead.tick(choice)
+  await lead.click('申请挂起')
+  await lead.sends(['/department/orders/o/suspension', { review_on: '2099-03-01', planned: true }])
+})
+
+test('a plan is granted with a reason for the resident', async () => {
+  const centre = use(ActionForm, 'dispatcher', { view: orderView(), step: 'grant_suspension' })
+  await centre.fill('复查日期', '2099-03-01')
+  await centre.fill('列入计划的理由', '冻土期不能开挖。')
+  await centre.click('准予挂起')
+  await centre.sends(['/orders/o/suspension/grant', { public_reason: '冻土期不能开挖。' }])
+})
+
+test('the resident reads the day and the reason of a plan', () => {
+  const orders = [orderView({ review_on: '2099-03-01', plan: { until: '2099-03-01', text: '冻土期不能开挖。' } })]
+  expect(use(PlanNotice, 'resident', { orders }).page.textContent).toMatch(/已列入计划.*3月1日.*冻土期不能开挖/)
+})
+
+test('a step’s form takes the focus, and a document as evidence', async () => {
+  const answers = { '/media': { media_id: 'm' } }
+  const { page, says, click, sends } = use(
+    ActionForm,
+    'dispatcher',
+    { view: caseView(), step: 'add_evidence' },
+    answers,
+  )
+  const field = page.querySelector<HTMLInputElement>('[type=file]')!
+  expect(document.activeElement).toBe(field)
+  Object.defineProperty(field, 'files', { value: [new File(['%PDF-1.4'], 'a.pdf', { type: 'application/pdf' })] })
+  field.dispatchEvent(new Event('change'))
+  await says('PDF ·')
+  await click('补充佐证')
+  await sends(['/media', expect.anything()], ['/cases/c/evidence', { evidence: ['m'] }])
+})
