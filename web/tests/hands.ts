@@ -1,5 +1,6 @@
 import { expect } from 'vitest'
 import { nextTick, type Component } from 'vue'
+import { enter } from './controls'
 import { openPane } from './panes'
 import { waitFor, waitUntil } from './waiting'
 
@@ -20,12 +21,7 @@ export function use(component: Component, role: string, props: object, answers: 
     says: (text: string) => waitFor(() => expect(page.textContent).toContain(text)),
     sends: (...requests: unknown[][]) =>
       waitFor(() => expect(pane.posted(), page.querySelector('.fault')?.textContent).toMatchObject(requests)),
-    async fill(label: string, value: string) {
-      const field = await labelled(label)
-      field.value = value
-      for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }))
-      await nextTick()
-    },
+    fill: async (label: string, value: string) => enter(await labelled(label), value),
     async tick(label: string) {
       ;(await labelled(label)).click()
       await nextTick()
