@@ -2,12 +2,14 @@ import { expect, onTestFinished, test } from 'vitest'
 import { defineComponent, h, ref, type Component } from 'vue'
 import type { Overview } from '../src/api/types'
 import DeskConcerns from '../src/desk/cockpit/DeskConcerns.vue'
+import { reloadOnChange } from '../src/desk/cockpit/following'
 import { countByHolder } from '../src/desk/cockpit/holders'
 import { IS_WALL } from '../src/desk/cockpit/links'
 import Places from '../src/desk/cockpit/map/Places.vue'
 import { rangesOf } from '../src/desk/cockpit/periods'
 import { compareRates } from '../src/desk/cockpit/results'
 import Results from '../src/desk/cockpit/Results.vue'
+import Steps from '../src/desk/cockpit/Steps.vue'
 import WallConcerns from '../src/desk/cockpit/WallConcerns.vue'
 import { account } from '../src/session/session'
 import { mount } from './pages'
@@ -141,4 +143,22 @@ test('people whom a roll call has not reached in time need the head, after the i
   await waitFor(() => expect(page.textContent).toMatch(/287人未联系上.*超期5天/))
   expect(links()).toContain('/desk/incidents#ended')
   expect(links()).not.toContain('/desk/incidents#in-time')
+})
+
+test('the number at a step opens its cases', () => {
+  const { page } = show(Steps, () => ({ steps: overview.steps }))
+  const link = page.querySelector<HTMLAnchorElement>('[data-step="2"] .here a')!
+  expect(link.textContent).toContain('20')
+  expect(link.getAttribute('href')).toMatch(/^\/desk\/cases.*step=2/)
+})
+
+test('figures are read again while changes come without pause, and after the last one', async () => {
+  const [revision, read] = [ref(0), [] as number[]]
+  reloadOnChange(
+    () => revision.value,
+    async () => void (read.push(revision.value) < 4 && revision.value++),
+    1,
+  )
+  revision.value++
+  await waitFor(() => expect(read).toEqual([1, 2, 3, 4]))
 })

@@ -6,6 +6,8 @@ import ArchivePane from '../src/desk/archive/ArchivePane.vue'
 import OrderPane from '../src/desk/orders/OrderPane.vue'
 import SignTicked from '../src/desk/orders/SignTicked.vue'
 import { fill, submit } from './controls'
+
+import RepeatedPhotos from '../src/steps/RepeatedPhotos.vue'
 import { AT, caseView, openPane, orderView, press, steps, TODO } from './panes'
 import { refusal } from './server'
 import { waitFor, waitUntil } from './waiting'
@@ -165,4 +167,20 @@ test('an enquiry is completed as a repair is', async () => {
     '/cases/c/proceeding': TO_DECIDE,
   })
   expect((await button('办结')).classList).toContain('main')
+})
+
+test('an order of an earlier round leads to the rework', async () => {
+  const orders = { items: [orderView({ order_id: 'second', cycle: 2 })] }
+  const old = orderView({ state: 'completed', case: IN_PROGRESS })
+  const { page } = openPane(OrderPane, 'department', { '/department/orders/o': old, '/cases/c/orders': orders })
+  await waitFor(() => expect(page.querySelector('a[href="/orders/second"]')?.textContent).toContain('第2轮的工单'))
+})
+
+test('a crew is warned of the photo that it handed in before the rework', async () => {
+  const EMPTY_SHA256 = 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855'
+  const shots = [1, 0].map(size => ({ key: String(size), type: 'image/jpeg', bytes: new ArrayBuffer(size) }))
+  const earlier = { items: [{ stage: 'result', cycle: 1, original_sha256: EMPTY_SHA256 }] }
+  const props = { shots, orderId: 'o', cycle: 2, onDone: undefined }
+  const { page } = openPane(RepeatedPhotos, 'department', { '/department/orders/o/evidence': earlier }, props)
+  await waitFor(() => expect(page.textContent).toMatch(/^第2张照片在第1轮已经交过/))
 })

@@ -5,6 +5,7 @@ import Case from '../src/case/Case.vue'
 import PhoneCase from '../src/case/PhoneCase.vue'
 import '../src/case/progress/CaseProgressButton.vue'
 import IncidentProgressButton from '../src/incident/IncidentProgressButton.vue'
+import { copyText } from '../src/lib/clipboard'
 import { categories, places } from '../src/session/session'
 import KeyScope from '../src/ui/KeyScope.vue'
 import { caseView, openPane } from './panes'
@@ -96,4 +97,11 @@ test("an incident's line names what is still cut off, and is shown if it cannot 
       '【水管抢修】部分恢复，仍未恢复：段南沟 四矿小区6号楼，承办单位：城管局，恢复时间尚未确定。编号7',
     ),
   )
+})
+
+test('over plain HTTP, which has no clipboard, a line is copied by selecting it', async () => {
+  vi.stubGlobal('navigator', {})
+  let selected = ''
+  document.execCommand = () => !!(selected = document.querySelector<HTMLTextAreaElement>('textarea.unseen')!.value)
+  expect([await copyText('编号7'), selected]).toEqual([true, '编号7'])
 })

@@ -4,6 +4,7 @@ import type { CategoryView, PlaceView } from '../src/api/types'
 import { reopenDraft } from '../src/forms/draftStorage'
 import { uuid } from '../src/lib/uuid'
 import { entries, openOutbox } from '../src/outbox/outbox'
+import ApplyPage from '../src/phone/apply/ApplyPage.vue'
 import Report from '../src/phone/Report.vue'
 import { navigateWithPrefill } from '../src/place/prefill'
 import { navigate, path } from '../src/router/router'
@@ -262,4 +263,50 @@ test('the outbox entry of a released client opens, and is sent once it is closed
   await waitFor(() => expect(form.find('#text').value).toBe(said.text))
   form.close()
   await waitFor(() => expect(entries.value).toMatchObject([{ key, state: 'arrived' }]))
+})
+
+function offerCategories() {
+  const traits = { resembles: '0303', purposes: [] as string[], flags: [], procedure: 'repair' }
+  const heating = {
+    code: '0303',
+    name_zh: '供暖不热',
+    name_en: 'Heating',
+    kind: 'E',
+    department: 'ZJJ',
+    parent: '03',
+    groups: ['03'],
+    traits,
+  }
+  categories.value = [
+    heating,
+    { ...heating, code: '0804', name_zh: '代办', traits: { ...traits, resembles: '0804', purposes: ['errand'] } },
+  ] as never
+  onTestFinished(() => void (categories.value = []))
+}
+
+test('a grid worker is asked for the photo before her report is kept, unless it is a danger', async () => {
+  account.value = { ...account.value!, roles: ['grid_worker'], grid: 'g1' }
+  offerCategories()
+  const form = await openForm({ isOffline: true })
+  form.type('家里暖气一点都不热')
+  const offer = await waitUntil(() => form.find('.offer button'))
+  expect(offer.textContent).toContain('供暖不热')
+  offer.click()
+  form.find('form').dispatchEvent(new Event('submit'))
+  await waitFor(() => expect(form.page.textContent).toContain('请拍一张现场照片'))
+  expect(entries.value).toEqual([])
+  form.find('input[type=checkbox]').click()
+  await waitFor(() => expect(form.page.textContent).not.toContain('请拍一张现场照片'))
+})
+
+test('请人代办 opens the form for an errand, without a network too', async () => {
+  offerCategories()
+  fakeServer(offline)
+  navigate('/apply')
+  const page = document.createElement('div')
+  mount(page, ApplyPage)
+  ;[...page.querySelectorAll('button')].find(each => each.textContent.includes('请人代办'))!.click()
+  await waitFor(() => expect(path.value).toBe('/report'))
+  const form = await openForm({ isOffline: true })
+  await waitFor(() => expect(form.page.textContent).toContain('需要代办什么事'))
 })

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import PeriodPicker from '../src/desk/report/PeriodPicker.vue'
 import Report from '../src/desk/report/Report.vue'
 import { show } from './committeeDesk'
 import { fakeServer, json } from './server'
@@ -44,4 +45,13 @@ test('the changes say which days they are compared with', async () => {
   const { page, says } = await goBackAMonth('nothing')
   await says('上期是2026年1月1日')
   expect(page.querySelector('.report section')!.textContent).toContain('上期是2026年1月1日')
+})
+
+test('a period of more than a year is refused with the limit', async () => {
+  const modelValue = { unit: 'days', since: '2026-03-01', until: '2026-03-08' }
+  const { page, says } = show(PeriodPicker, { today: '2026-04-01', modelValue }, {})
+  const first = page.querySelector('input')!
+  first.value = '2001-01-01'
+  for (const name of ['input', 'change']) first.dispatchEvent(new Event(name))
+  await says('最长366天')
 })

@@ -1,6 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { h, reactive } from 'vue'
 import { callAs } from '../src/api/call'
+import { isOffline } from '../src/api/network'
+import PhoneCase from '../src/case/PhoneCase.vue'
 import { groupFilesByStage } from '../src/case/pictures'
 import Pictures from '../src/case/Pictures.vue'
 import CheckView from '../src/case/steps/CheckView.vue'
@@ -13,7 +15,7 @@ import { navigate } from '../src/router/router'
 import { account } from '../src/session/session'
 import { mount } from './pages'
 import { caseView, steps } from './panes'
-import { fakeServer, json } from './server'
+import { fakeServer, json, offline } from './server'
 import { waitFor } from './waiting'
 
 vi.mock('../src/media/voice/recording', async () => {
@@ -144,4 +146,48 @@ test.each([
   page.querySelector('button')!.click()
   await waitFor(() => expect(page.textContent).toContain('案件中不再显示'))
   expect(page.textContent.includes('没有内容了')).toBe(warns)
+})
+
+test('a checker who passes the work despite an objection is warned, and asked why', async () => {
+  const { view, page, find } = await start('grid_worker', { state: 'answered', actions: steps('pass_check') })
+  mount(page, CheckView, { view })
+  expect((await find('.since')).textContent).toMatch(/又说.*还黑着/)
+  ;(await find('[name=passes][value=true]')).click()
+  await find('#why-pass')
+  expect(page.textContent).toContain('请先核实')
+})
+
+test('a grid worker at a danger can ring for help and write a note', async () => {
+  const { view, page, find } = await start('grid_worker', { state: 'reported', step: 1, danger: true })
+  mount(page, PhoneCase, { view })
+  await find('a[href="tel:119"]')
+  await waitFor(() => expect(page.textContent).toMatch(/找人帮忙.*新备注/s))
+})
+
+test('gas that she adds to another case gets its advice', async () => {
+  const { view, page, server, find } = await start('resident', { state: 'classified' })
+  const added = { ...entry(2, 'add_text', { text: '还有煤气味', danger_id: 'gas' }), at: new Date().toISOString() }
+  server.handler = ({ path }) =>
+    json(path === '/cases/gas' ? caseView({ danger_kinds: ['gas_leak'] }) : { items: [], entries: [added], grids: [] })
+  mount(page, ResidentCase, { view })
+  expect((await find('.emergency .advice')).textContent).toContain('别碰开关')
+})
+
+test('a step says beforehand that it needs a network, and can be sent once there is one', async () => {
+  const files = [{ media_id: 'm', kind: 'document', stage: 'report', url: '/m', cycle: 1 }]
+  const { view, page, server, find, hasSent } = await start('resident', { actions: steps('remove_evidence') })
+  mount(page, { render: () => h(Pictures, { files, view } as never) })
+  ;(await find('button')).click()
+  const [form, online] = [await find('form.asked'), server.handler]
+  onTestFinished(() => void (isOffline.value = false))
+  isOffline.value = true
+  server.handler = offline
+  await waitFor(() => expect(form.querySelector('[role=status]')?.textContent).toContain('要联网'))
+  form.dispatchEvent(new Event('submit'))
+  await waitFor(() => expect(form.querySelector('[role=alert]')?.textContent).toContain('要联网'))
+  isOffline.value = false
+  server.handler = online
+  server.received.length = 0
+  form.dispatchEvent(new Event('submit'))
+  await hasSent('', {})
 })

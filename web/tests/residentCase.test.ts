@@ -12,7 +12,7 @@ const REPORTED = { position: 1, step: 'report', at: AT, role: 'reporter', state:
 
 function showCase(state: string, action: string, fields: object = {}) {
   const entries = [REPORTED, { ...REPORTED, position: 2, step: 'work_order.completed', state: 'answered' }]
-  fakeServer(() => json({ items: [], entries, grids: [] }))
+  const server = fakeServer(() => json({ items: [], entries, grids: [], centre: { name: {}, number: '' } }))
   account.value = { account_id: 'me', roles: ['resident'] } as typeof account.value
   onTestFinished(() => void (account.value = null))
   const page = document.createElement('div')
@@ -20,6 +20,7 @@ function showCase(state: string, action: string, fields: object = {}) {
   const textsOf = (selector: string) => [...page.querySelectorAll(selector)].map(each => each.textContent.trim())
   return {
     page,
+    server,
     textsOf,
     barShows: (...labels: string[]) => waitFor(() => expect(textsOf('.requests .button')).toEqual(labels)),
   }
@@ -55,4 +56,10 @@ test.each([
   ['The lamp by the gate is dark', 'The lamp by the gate is dark'],
 ])('the heading of %s', (text, heading) => {
   expect(shortenToHeading(text)).toBe(heading)
+})
+
+test.each([false, true])('a case names its grid worker to ring, unless it is confidential: %s', async confidential => {
+  const { page, server } = showCase('reported', 'add_text', { grid: 'g', confidential })
+  await waitFor(() => expect(page.querySelector('a[href="tel:12345"]')).not.toBeNull())
+  expect(server.received.some(({ path }) => path === '/offices/g')).toBe(!confidential)
 })

@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { district } from '../src/district/district'
 import ApplyPage from '../src/phone/apply/ApplyPage.vue'
 import MyCommunity from '../src/phone/home/MyCommunity.vue'
+import { chooseNeighbourhood } from '../src/place/neighbourhood'
 import { account, places } from '../src/session/session'
 import { setElder } from '../src/ui/elder'
 import { mount } from './pages'
@@ -126,4 +127,16 @@ test.each([
   await waitFor(() => expect(district.value).not.toBeNull())
   expect(page.textContent).toContain('请人代办')
   expect(['办事申请', '请志愿者帮忙'].map(text => page.textContent.includes(text))).toEqual([isOffered, isOffered])
+})
+
+test('somebody off the register gets the numbers and announcements of the building that she has chosen', async () => {
+  places.value = [{ code: 'b', tier: 'building', parent: 'g', name_zh: '1号楼' }] as typeof places.value
+  onTestFinished(() => void ((places.value = []), chooseNeighbourhood('')))
+  chooseNeighbourhood('b')
+  const announced = { items: [{ announcement_id: 'a', text: '今晚停水', made_at: '2026-01-05T08:00Z', places: [] }] }
+  const { page } = open(MyCommunity, { '/announcements/public': announced }, { community: null, grid: null })
+  page.querySelector('dialog')!.showModal = () => {}
+  await waitFor(() => expect(page.textContent).toContain('今晚停水'))
+  page.querySelector<HTMLElement>('.tiles button')!.click()
+  await waitFor(() => expect(page.querySelector('a[href="tel:00001"]')).not.toBeNull())
 })

@@ -100,3 +100,17 @@ test.each([
   await waitFor(() => expect(onDone).toHaveBeenCalled())
   expect(posted()[1]).toEqual(['/cases/c/outcome', { ...answer, reason: '', channel: 'phone' }])
 })
+
+test('a check at the desk shows an objection, and needs a reason to pass', async () => {
+  const entries = ['work_order.completed', 'add_text'].map((step, position) => ({
+    ...{ step, position, at: AT, role: position ? 'reporter' : 'department' },
+    detail: { text: position ? '还黑着' : '已换灯泡' },
+  }))
+  const view = caseView({ state: 'answered', actions: steps('pass_check', 'fail_check') })
+  const { page, posted } = openPane(VisitPane, 'grid_worker', { '/cases/c': view, '/cases/c/timeline': { entries } })
+  await waitFor(() => expect(page.textContent).toMatch(/又说.*还黑着/))
+  press('y')
+  ;(await waitUntil(() => page.querySelector('.bar-form form'))).dispatchEvent(new Event('submit'))
+  await waitFor(() => expect(page.querySelector('[data-field=reason] .faulty')?.textContent).toContain('通过的理由'))
+  expect(posted()).toEqual([])
+})

@@ -1,19 +1,23 @@
 import { IDBFactory } from 'fake-indexeddb'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { nextTick, type Component } from 'vue'
+import { callAs } from '../src/api/call'
 import { isOffline } from '../src/api/network'
+import DiaryEntries from '../src/care/round/DiaryEntries.vue'
 import PhoneCase from '../src/case/PhoneCase.vue'
-import { entries } from '../src/outbox/outbox'
+import { entries, openOutbox } from '../src/outbox/outbox'
 import Frame from '../src/phone/Frame.vue'
+import Report from '../src/phone/Report.vue'
 import Door from '../src/phone/residents/Door.vue'
 import VisitLinks from '../src/phone/residents/VisitLinks.vue'
 import CorrectionForm from '../src/phone/round/CorrectionForm.vue'
 import ErrandForm from '../src/phone/round/ErrandForm.vue'
+import { path } from '../src/router/router'
 import { account } from '../src/session/session'
 import type { Entry } from '../src/storage/store'
 import { mount } from './pages'
 import { fakeServer, json, offline, refusal } from './server'
-import { waitFor } from './waiting'
+import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/phone/prefetch', () => ({ prefetchDay() {} }))
 vi.mock('../src/outbox/outbox', async original => ({
@@ -100,4 +104,40 @@ test('the confirmation of a step goes when the next one is begun', async () => {
   page.querySelector('.report')!.dispatchEvent(new Event('input', { bubbles: true }))
   await nextTick()
   expect(page.querySelector('.told')!.textContent).toBe('')
+})
+
+test('a correction says that it needs a network', async () => {
+  isOffline.value = true
+  onTestFinished(() => void (isOffline.value = false))
+  const { page, findButton } = open(CorrectionForm, { entry: { entry_id: 'e', household: null, heard: '暖气不热' } })
+  findButton('更正')!.click()
+  await waitFor(() => expect(page.textContent).toContain('更正要联网'))
+})
+
+async function reportEntry(button: string, confidential: boolean) {
+  const home = { code: 'h', grid: 'g2', building: 'b', name_zh: '1号楼101', name_en: '101' }
+  const server = fakeServer(() => json({ items: [home], case_id: 'c' }))
+  callAs('worker')
+  await openOutbox('worker')
+  const entry = { entry_id: 'e', at: '2026-03-02T01:00:00Z', household: 'h', heard: '楼道灯不亮', correctable: true }
+  open(DiaryEntries, { items: [{ ...entry, confidential }] })
+    .findButton(button)!
+    .click()
+  return server
+}
+
+test('an entry is reported later, by the form with its words and its home', async () => {
+  await reportEntry('转为上报', false)
+  await waitFor(() => expect(path.value).toBe('/reports/e'))
+  const { page } = open(Report)
+  await waitFor(() => expect(page.querySelector<HTMLInputElement>('#text')?.value).toBe('楼道灯不亮'))
+  await waitFor(() => expect(page.querySelector('#place-row')?.textContent).toContain('1号楼101'))
+})
+
+test('a confidence is reported later in confidence, and never stands in the form', async () => {
+  vi.stubGlobal('confirm', () => true)
+  const { received } = await reportEntry('转为保密上报', true)
+  await waitFor(() => expect(path.value).toBe('/records'))
+  const sent = await waitUntil(() => received.find(each => each.path === '/cases'))
+  expect(sent.body).toMatchObject({ text: '楼道灯不亮', confidential: true, household: 'h', address: '1号楼101' })
 })

@@ -1,6 +1,7 @@
 """The web client is served beside the API, under a policy of its own."""
 
 import gzip
+import re
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
@@ -94,6 +95,16 @@ def test_an_address_of_tiles_that_would_open_the_policy_is_refused(tiles: str) -
 )
 def test_subdomains_and_geoservers_addresses_are_accepted(tiles: str, origins: str) -> None:
     assert list_tile_origins(read_map_settings(GatewaySettings(map_tiles=tiles))) == origins
+
+
+def test_tianditu_has_two_layers_that_end_at_level_18_and_that_the_page_may_load() -> None:
+    """lbs.tianditu.gov.cn/server/MapService.html"""
+    view = read_map_settings(GatewaySettings(map_tiles="tianditu", map_key="abc"))
+    for address, layer in ((view.tiles, "vec"), (view.labels, "cva")):
+        assert re.search(rf"/{layer}_w/.*LAYER={layer}&.*TILEROW=.y.&TILECOL=.x.&tk=abc$", str(address))
+    assert view.last_zoom == 18
+    headers = get(WebClient(api, pictures_from=list_tile_origins(view)), "/")[1]
+    assert re.search("img-src[^;]* https://t0.tianditu.gov.cn", headers["Content-Security-Policy"])
 
 
 @pytest.mark.parametrize("wrong", [{"map_key": ""}, {"map_coordinates": "gcj-02"}])
