@@ -5,18 +5,9 @@ import CanvassForm from '../src/desk/canvass/CanvassForm.vue'
 import OfficeForm from '../src/desk/community/OfficeForm.vue'
 import Draft from '../src/desk/community/report/Draft.vue'
 import Posted from '../src/desk/community/report/Posted.vue'
+import { fill, submit } from './controls'
 import { AT, openPane } from './panes'
-import { waitFor, waitUntil } from './waiting'
-
-async function type(page: Element, label: string, value: string) {
-  const { htmlFor } = await waitUntil(() =>
-    [...page.querySelectorAll('label')].find(each => each.textContent.includes(label)),
-  )
-  const field = page.querySelector<HTMLInputElement>(`[id="${htmlFor}"]`)!
-  field.value = value
-  field.dispatchEvent(new Event('input'))
-}
-const submit = (page: Element) => page.querySelector('form')!.dispatchEvent(new Event('submit'))
+import { waitFor } from './waiting'
 
 const announcement = { announcement_id: 'a', made_at: AT, places: [], persons: 3, text: '今晚停水' }
 const like = { title: '取暖', subject: 'people', questions: ['屋里够暖和', ''] }
@@ -27,14 +18,14 @@ test.each([
   ['/offices/c', OfficeForm, { office: { code: 'c' } }, { number: '0000-1234567' }],
 ])('a form sends its first field to %s', async (path, component, props, typed) => {
   const { page, posted } = openPane(component, 'clerk', {}, props)
-  await type(page, '', String(Object.values(typed)[0]))
+  await fill(page, '', String(Object.values(typed)[0]))
   submit(page)
   await waitFor(() => expect(posted()).toMatchObject([[path, typed]]))
 })
 
 test('a canvass of people is sent with their ages, and without empty questions', async () => {
   const { page, posted } = openPane(CanvassForm, 'clerk', {}, { like })
-  await type(page, '年龄从', '80')
+  await fill(page, '年龄从', '80')
   submit(page)
   await waitFor(() => expect(posted()[0]?.[1]).toMatchObject({ questions: ['屋里够暖和'], people: { min_age: 80 } }))
 })
@@ -54,7 +45,7 @@ function openDraft(role: string) {
 
 test('a clerk saves only the sections that she has edited, and cannot post', async () => {
   const { page, find, posted } = openDraft('clerk')
-  await type(page, 'plans', '翻修活动室')
+  await fill(page, 'plans', '翻修活动室')
   submit(page)
   await waitFor(() =>
     expect(posted()[0]?.[1]).toEqual({ year: 2026, texts: [{ subject: 'plans', text: '翻修活动室' }] }),
@@ -64,7 +55,7 @@ test('a clerk saves only the sections that she has edited, and cannot post', asy
 
 test('the committee is shown a phone number before it posts the report', async () => {
   const { page, button, posted } = openDraft('committee')
-  await type(page, 'plans', '请联系19900000001')
+  await fill(page, 'plans', '请联系19900000001')
   const dialog = page.querySelector('dialog')!
   dialog.showModal = () => {}
   ;(await button('公示15天')).click()
@@ -82,7 +73,7 @@ test('a posted report is printed with its texts, which are withdrawn for a reaso
   ;(await button('打印张贴')).click()
   await waitFor(() => expect(document.querySelector('.print-out')?.textContent).toContain('清洗了水箱'))
   ;(await button('撤下文字')).click()
-  await type(page, '理由', '写了私人电话')
+  await fill(page, '理由', '写了私人电话')
   submit(page)
   await waitFor(() => expect(posted()).toEqual([['/community-reports/r/withdrawal', { reason: '写了私人电话' }]]))
 })

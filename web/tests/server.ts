@@ -24,22 +24,20 @@ export function offline(): never {
 /** Stand in for the network. Requests are recorded in `received`, except those for the time, and answered by `handler`. */
 export function fakeServer(handler: Handler) {
   const server = { handler, received: [] as Received[], clockBehindMs: 0 }
-  vi.stubGlobal(
-    'fetch',
-    async (address: string, { method = 'GET', headers, body }: RequestInit & { headers?: Headers } = {}) => {
-      const path = address.replace('/api/v1', '')
-      if (path === '/healthz')
-        return json({}, 200, { 'Qiaotou-Time': new Date(Date.now() - server.clockBehindMs).toISOString() })
-      const request = {
-        method,
-        path,
-        key: headers?.get('Idempotency-Key') ?? null,
-        account: headers?.get('Qiaotou-Account') ?? null,
-        body: typeof body === 'string' ? JSON.parse(body) : body,
-      }
-      server.received.push(request)
-      return server.handler(request)
-    },
-  )
+  vi.stubGlobal('fetch', async (address: string, { method = 'GET', headers: given, body }: RequestInit = {}) => {
+    const headers = new Headers(given)
+    const path = address.replace('/api/v1', '')
+    if (path === '/healthz')
+      return json({}, 200, { 'Qiaotou-Time': new Date(Date.now() - server.clockBehindMs).toISOString() })
+    const request = {
+      method,
+      path,
+      key: headers.get('Idempotency-Key'),
+      account: headers.get('Qiaotou-Account'),
+      body: typeof body === 'string' ? JSON.parse(body) : body,
+    }
+    server.received.push(request)
+    return server.handler(request)
+  })
   return server
 }
