@@ -89,7 +89,7 @@ test('both languages have the same texts', () => {
 
 test('each generated form, its fields and their choices have names', () => {
   const named = new Set([...pathsOf(stepWords), ...pathsOf(valueWords)])
-  const all: Record<string, { fields: { name: string; values?: unknown[] }[] }> = forms
+  const all = forms as Record<string, { fields: { name: string; values?: unknown[] }[] }>
   const needed = Object.entries(all).flatMap(([step, { fields }]) => [
     `steps.${step}`,
     ...fields.flatMap(({ name, values = [] }) => [
