@@ -204,7 +204,7 @@ def test_both_refuse_what_two_readers_could_understand_differently(
     assert recount(text)["kind"] == "unreadable"
 
 
-@pytest.mark.timed
+@pytest.mark.release
 def test_the_browsers_verifier_recounts_200_000_ballots_in_a_minute(recount: Recount) -> None:
     text = make_bundle(BALLOTS).decode()
     begun = time.monotonic()
