@@ -1,4 +1,4 @@
-"""Reports that wait to be sorted, and a dispatcher who goes through them by keyboard."""
+"""Reports that wait to be sorted, and a dispatcher who opens them."""
 
 import csv
 from collections.abc import Iterator
@@ -11,7 +11,7 @@ from playwright.sync_api import Locator, Page
 
 from demo.plans import matters
 from tests.e2e.conftest import District
-from tests.e2e.district import PASSWORD, a_report, eventually
+from tests.e2e.district import PASSWORD, a_report
 
 GRIDS = ("c05-g01", "c05-g02", "c06-g01", "c06-g02")
 
@@ -38,32 +38,6 @@ def report(district: District, count: int) -> list[str]:
         return list(pool.map(report_one, enumerate(islice(texts(), count))))
 
 
-def left(district: District) -> list[str]:
-    """Return the ids of the first reports that wait to be classified."""
-    page = district.person("dispatcher").get("/desks/triage", limit=100).json()
-    return [str(each["case_id"]) for each in page["items"]]
-
-
-def refuse_all(district: District) -> None:
-    """Refuse what other tests have left in the shared cell: some of it takes more than a key to classify."""
-
-    def refuse_some() -> list[str]:
-        waiting = left(district)
-        items = [{"case_id": each, "reason": "not_public", "channel": "hotline_12345"} for each in waiting]
-        assert (
-            not items
-            or district.person("dispatcher").post("/cases/bulk", {"step": "refuse", "items": items}).ok
-        )
-        return waiting
-
-    eventually(refuse_some, lambda waiting: not waiting)
-
-
-def open_case(page: Page) -> str:
-    """Return the id of the report that is open."""
-    return str(page.locator(".report-pane").get_attribute("data-case"))
-
-
 def open_report(page: Page, case_id: str = "") -> Locator:
     """Return the open report once its case has loaded; with an id, only that one."""
     return page.locator(f".report-pane[data-case='{case_id}']" if case_id else ".report-pane").locator(
@@ -86,13 +60,3 @@ def choose(page: Page, case_id: str) -> None:
     """Open a report of the list."""
     page.locator(f"[data-waiting='{case_id}'] button").dispatch_event("click")
     open_report(page, case_id).wait_for()
-
-
-def go_to(page: Page, case_id: str) -> None:
-    """Go through the list to a report by keyboard."""
-    open_report(page).wait_for()
-    page.locator(f"[data-waiting='{case_id}']").wait_for(state="attached")
-    position = "row => [...document.querySelectorAll('[data-todo]')].indexOf(row.closest('li'))"
-    wanted, current = page.locator(f"[data-waiting='{case_id}']"), page.locator(".queue [aria-current=true]")
-    while distance := wanted.evaluate(position) - current.evaluate(position):
-        page.keyboard.press("j" if distance > 0 else "k")
