@@ -7,9 +7,8 @@ from playwright.sync_api import Page, expect
 
 from tests.e2e.desk import check, open_desk
 from tests.e2e.district import eventually
-from tests.e2e.phone import handset
+from tests.e2e.phone import handset, read_storage
 from tests.e2e.planting import new_name, new_phone, posted
-from tests.e2e.test_phone_round import STORED
 from tests.support.browsers import press_shortcut
 
 pytestmark = pytest.mark.extended
@@ -58,7 +57,7 @@ def test_updates_go_from_the_door_to_the_register(district, browser):
         check(page)
         page.context.set_offline(False)
         page.get_by_text("房屋空置 · 待确认").wait_for()
-        assert elder not in page.evaluate(STORED)
+        assert elder not in read_storage(page)
         eventually(
             lambda: clerk.get("/messages?everything=true").text, lambda text: "update.submitted" in text
         )

@@ -49,7 +49,9 @@ test.each([
     component,
     { view },
     {
-      '/cases/c/timeline': { entries: [{ position: 1, at: AT, step: 'classify', role: 'dispatcher', detail }] },
+      '/cases/c/timeline': {
+        entries: [{ position: 1, at: AT, step: shown.detail.step[0], role: 'dispatcher', detail }],
+      },
       '/reference/departments': { items: named('lead-1', 'lead-2', 'CGJ', 'GDS', 'GSS', 'MZJ', 'ZJJ') },
       '/duty-phones': { phones: {} },
       '/cases/c/orders': { items: [orderView({ history })] },

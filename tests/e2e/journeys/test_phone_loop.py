@@ -11,7 +11,7 @@ from contracts.vocabulary import Point
 from services.distance import measure_distance_m
 from services.registry.places.outlines.gcj02 import to_wgs84
 from tests.e2e.conftest import District
-from tests.e2e.district import GRID, WORKER, eventually
+from tests.e2e.district import GRID, WORKER, a_word, eventually
 from tests.e2e.phone import PLACE, Handset, add_photos, check_by_axe, choose, found, handset, report, unfold
 
 pytestmark = pytest.mark.slow
@@ -25,16 +25,33 @@ TILE_BELOW = """() => {
     const tiles = [...document.querySelectorAll('img.leaflet-tile')]
     return tiles.find(each => isBelow(each.getBoundingClientRect())).src
 }"""
-TEXT = "三号楼门口的路灯两晚不亮，老人看不清台阶。"
+TEXT = f"{a_word()}门口的路灯两晚不亮，老人看不清台阶。"
+# The oldest browser that the client supports.
+CHROME_86 = """
+for (const name of ['at', 'findLast', 'findLastIndex', 'toSorted', 'toReversed', 'toSpliced', 'with'])
+  delete Array.prototype[name]
+delete String.prototype.at
+delete Object.hasOwn
+delete Object.groupBy
+delete Crypto.prototype.randomUUID
+delete window.structuredClone
+"""
+# As over plain HTTP, or in WeChat.
+WITHOUT_TLS = """
+for (const name of ['locks', 'serviceWorker', 'storage']) delete Navigator.prototype[name]
+delete Crypto.prototype.randomUUID
+delete window.BroadcastChannel
+"""
+WITHOUT_STORAGE = "IDBFactory.prototype.open = () => { throw new DOMException('not here', 'SecurityError') }"
 
 
 @pytest.fixture
 def phones(district: District, browser: Browser) -> Iterator[dict[str, Handset]]:
-    """A phone each for the resident, the department's officer and the grid worker."""
+    """A phone each for the resident, the department's officer and the grid worker. Two can do little."""
     with (
         handset(browser, district.base, reduced_motion="no-preference") as resident,
-        handset(browser, district.base, service_workers="block") as officer,
-        handset(browser, district.base, service_workers="block") as worker,
+        handset(browser, district.base, script=CHROME_86 + WITHOUT_TLS) as officer,
+        handset(browser, district.base, script=WITHOUT_TLS + WITHOUT_STORAGE) as worker,
     ):
         yield {"resident": resident, "officer": officer, "worker": worker}
 
@@ -87,6 +104,7 @@ def test_a_case_goes_round_on_three_phones(district: District, phones: dict[str,
     [order] = eventually(lambda: district.person("dispatcher").get(orders).json()["items"], bool)
     officer = phones["officer"].sign_in("officer-cgj", f"/orders/{order['order_id']}")
     officer.get_by_role("button", name="签收").click()
+    expect(officer.locator("#old-browser")).to_have_count(0)
     add_photos(officer, district.photo)
     officer.fill("#result", "换了新的灯泡，路灯已经亮了。")
     officer.get_by_text("电话", exact=True).click()

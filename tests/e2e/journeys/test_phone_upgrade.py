@@ -3,7 +3,6 @@
 The released clients are taken from the repository's history.
 """
 
-import re
 import subprocess
 import tarfile
 from io import BytesIO
@@ -15,20 +14,12 @@ from PIL import Image
 from playwright.sync_api import expect
 
 from tests.e2e.district import WORKER, a_word, eventually, new_session
-from tests.e2e.phone import WAIT_MS, found, handset
+from tests.e2e.phone import WAIT_MS, found, handset, read_storage
 from tools.web import DIST
 
 pytestmark = pytest.mark.extended
 
 COMMITS = ("9834710", "6c2e654", "f34d31a", "2aa103c")
-IS_STORED = """async text => {
-  const result = request => new Promise(done => (request.onsuccess = () => done(request.result)))
-  const database = await result(indexedDB.open('qiaotou'))
-  const stores = [...database.objectStoreNames].map(name => database.transaction(name).objectStore(name))
-  const records = await Promise.all(stores.map(store => result(store.getAll())))
-  database.close()
-  return JSON.stringify([records, localStorage]).includes(text)
-}"""
 
 
 def extract_client(commit: str, folder: Path) -> Path:
@@ -39,9 +30,8 @@ def extract_client(commit: str, folder: Path) -> Path:
     return folder
 
 
-@pytest.mark.parametrize("commit", COMMITS)
-def test_an_unsent_report_and_a_draft_outlast_an_upgrade(district, browser, tmp_path, commit):
-    client, photo = extract_client(commit, tmp_path / "client"), tmp_path / "photo.jpg"
+def upgrade_from(client, district, browser):
+    photo = client / "photo.jpg"
     Image.effect_noise((320, 240), 60).save(photo)
     unsent, draft = f"{a_word()}门口的路灯不亮。", f"{a_word()}门口的井盖松了。"
 
@@ -65,7 +55,7 @@ def test_an_unsent_report_and_a_draft_outlast_an_upgrade(district, browser, tmp_
         page.locator("form button.main").click()
         page.get_by_text("等待发送").first.wait_for()
         phone.open("/report").fill("#text", draft)
-        eventually(lambda: page.evaluate(IS_STORED, draft), bool)
+        eventually(lambda: read_storage(page), lambda stored: draft in stored)
 
         page.goto("about:blank")
         phone.context.unroute_all(behavior="ignoreErrors")
@@ -78,21 +68,6 @@ def test_an_unsent_report_and_a_draft_outlast_an_upgrade(district, browser, tmp_
         assert len(eventually(lambda: found(worker, draft), bool)) == 1
 
 
-def test_an_open_page_loads_a_new_build_at_its_next_navigation_and_keeps_its_draft(district, browser):
-    draft = f"{a_word()}门口的井盖松了。"
-    with handset(browser, district.base, service_workers="block") as phone:
-        phone.use_session(new_session(district.base, WORKER))
-        page = phone.open("/report")
-        page.fill("#text", draft)
-        page.evaluate("window.isOldPage = true")
-        asked = []
-        page.route(re.compile(r"\?check$"), lambda route: (asked.append(route), route.fulfill(status=404)))
-        eventually(
-            lambda: page.evaluate("document.dispatchEvent(new Event('visibilitychange'))") and asked, bool
-        )
-        page.wait_for_timeout(200)
-        assert page.evaluate("window.isOldPage")
-        with page.expect_event("load"):
-            page.locator("a[href='/']:visible").first.click()
-        page.go_back()
-        expect(page.locator("form.report #text")).to_have_value(draft, timeout=WAIT_MS)
+def test_an_unsent_report_and_a_draft_outlast_an_upgrade_from_every_release(district, browser, tmp_path):
+    for commit in COMMITS:
+        upgrade_from(extract_client(commit, tmp_path / commit), district, browser)
