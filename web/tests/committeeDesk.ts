@@ -1,6 +1,7 @@
 import { expect } from 'vitest'
 import { nextTick, type Component } from 'vue'
 import { account } from '../src/session/session'
+import { fill } from './controls'
 import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitFor, waitUntil } from './waiting'
@@ -23,15 +24,6 @@ export function show(
   const find = (selector: string, text: string) =>
     waitUntil(() => [...page.querySelectorAll<HTMLElement>(selector)].find(each => each.textContent.includes(text)))
 
-  /** Type into the field with this label, or choose a value of its list. */
-  async function fill(label: string, value: string): Promise<void> {
-    const field = (await find('label', label)).parentElement!
-    const control = field.querySelector<HTMLInputElement>('input, textarea, select')!
-    control.value = value
-    for (const type of ['input', 'change']) control.dispatchEvent(new Event(type, { bubbles: true }))
-    await nextTick()
-  }
-
   /** Tick the box or the choice with this label. */
   async function tick(label: string): Promise<void> {
     const input = (await find('label', label)).querySelector('input')!
@@ -49,7 +41,8 @@ export function show(
   }
 
   return {
-    ...{ page, unmount, fill, tick, press },
+    ...{ page, unmount, tick, press },
+    fill: (label: string, value: string) => fill(page, label, value),
     says: (text: string) => waitFor(() => expect(page.textContent).toContain(text)),
     sent: () => received.filter(({ method }) => method === 'POST').map(({ body }) => body),
     /** Wait until these paths and bodies have been posted, leaving out searches. */

@@ -258,6 +258,15 @@ test('the ticked reports are refused at once, and taken back at once', async () 
   expect([pendingDecisions.size, list.rows()]).toEqual([0, ['a', 'b']])
 })
 
+test('a merge of ticked reports warns of another community', async () => {
+  const reports = [report('a', 1, { community: 'c01' }), report('b', 2, { community: 'c02' })]
+  const list = showTodos(Triage, { todos: [], reports })
+  await list.opens('a')
+  await press('*', 'm')
+  await waitFor(() => expect(list.texts('dialog[open]')[0]).toContain('两件不在同一个社区'))
+  expect(merged()).toEqual([])
+})
+
 test('a decision that the server refuses comes back to the top with its reason', async () => {
   onTestFinished(() => refusals.clear())
   const list = showTodos(Triage, { todos: [], reports: [report('a', 1), report('b', 2)] })
