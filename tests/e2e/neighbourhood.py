@@ -1,7 +1,7 @@
 """A community's committee, clerk and residents, for tests of decisions."""
 
 import secrets
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 from uuid import uuid4
 
@@ -23,6 +23,11 @@ class Neighbourhood:
 
     def pass_days(self, days: float) -> None:
         clock.advance(self.district, timedelta(days=days))
+
+    def pass_until(self, moment: str) -> None:
+        """Move the clock to a minute after a time that the API has given."""
+        left = datetime.fromisoformat(moment) - clock.now(self.district)
+        clock.advance(self.district, left + timedelta(minutes=1))
 
     def at(self, **ahead: float) -> str:
         return (clock.now(self.district) + timedelta(**ahead)).isoformat()

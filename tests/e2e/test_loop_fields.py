@@ -27,7 +27,7 @@ OTHER_OPERATIONS = {
     *("accept_petition", "name_petition_leader", "link_petition", "request_petition_review"),
     "answer_help_request",  # typed and read in `tests/e2e/test_incident_help.py`
     "state_danger",  # answered and read in `tests/e2e/test_danger_to_life.py`
-    "rule_on_result_time",  # typed in `tests/e2e/clock/test_late_results.py`, which moves the clock
+    "rule_on_result_time",  # typed in `web/tests/doubtfulResult.test.ts`
 }
 # Not entered by anybody: how a program names what it has handed in before.
 OTHER_FIELDS = {"result_id", "result_sha256", "statement_id", "statement_sha256"}

@@ -7,12 +7,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.e2e.clock.test_desk_votes import come_later, take
-from tests.e2e.clock.test_story_election import answer_an_objection_to_the_result, cast_all, days_until
 from tests.e2e.committee import FOR_PROGRAMS, assert_plain, begin, printed
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.deciding import CLERKS
-from tests.e2e.neighbourhood import COMMITTEE, Neighbourhood, state_when
+from tests.e2e.desk import check
+from tests.e2e.neighbourhood import COMMITTEE, Neighbourhood, cast, state_when
 from tests.e2e.neighbours import all_signed_in, heads_of
 from tests.support import clock
 
@@ -52,6 +51,34 @@ def announce(people: Neighbourhood, page: Page) -> str:
     return f"/votes/{page.evaluate('() => location.hash.slice(1)')}"
 
 
+def uphold_an_objection(page: Page) -> None:
+    page.reload()
+    page.get_by_text("登记当面提出的异议").click()
+    page.get_by_label("结果哪里不对").fill("5号楼李建国：少算了一票。")
+    page.get_by_role("button", name="登记异议").click()
+    page.get_by_role("button", name="答复异议").click()
+    page.get_by_text("是", exact=True).click()
+    page.locator("[data-field=reason] textarea").fill("有一张录错了。")
+    page.get_by_role("button", name="答复异议").last.click()
+    page.get_by_text("成立 · 有一张录错了。").wait_for()
+
+
+def post_the_result(people: Neighbourhood, page: Page, vote: str, file: Path) -> None:
+    roll = people.committee.get(vote).json()["roll"]
+    assert_plain(page)
+    said = f"同意{roll['count']}人，占参加投票的100.0%，达到四分之三。"
+    result = printed(page, "打印结果", file)
+    assert all(
+        each in result for each in (said, "1单元", "更正前", "有业主反映选票录错了。", "社区居民委员会")
+    )
+    digest = people.committee.get(f"{vote}/bundle/notice").json()["digest"]
+    assert digest[:8] not in result
+    expect(page.locator(f".print-out a[href$='#{digest}'] svg")).to_have_count(1)
+    page.goto(f"{people.district.base}/public{vote}")
+    assert_plain(page)
+    expect(page.locator("main")).to_contain_text(said)
+
+
 def test_the_owners_of_a_staircase_decide_on_a_lift(
     people: Neighbourhood, sit_down: SitDown, tmp_path: Path
 ) -> None:
@@ -68,9 +95,12 @@ def test_the_owners_of_a_staircase_decide_on_a_lift(
     assert papers["选票"].count("签名") == roll["count"]
     assert [FOR_PROGRAMS.findall(each) for each in papers.values()] == [[], [], []]
 
-    people.pass_days(days_until(people, people.committee.get(vote).json()["opens_at"]) + 0.01)
-    state_when(people, vote, "open")
-    cast_all(people.residents, vote, "yes")
+    page.set_viewport_size({"width": 1366, "height": 600})
+    assert page.evaluate("document.documentElement.scrollHeight") == 600, "Only the pane scrolls."
+
+    people.pass_until(people.committee.get(vote).json()["opens_at"])
+    page.get_by_text("正在投票").wait_for()
+    cast(people, vote, people.residents, "yes")
     used = {
         each["entitlement_id"]
         for voter in people.residents
@@ -95,7 +125,8 @@ def test_the_owners_of_a_staircase_decide_on_a_lift(
         enter_slips(clerk, [NO, *right[1:]])
     state_when(people, vote, "published")
     assert people.committee.get(vote).json()["totals"]["options"]["no"] == 1
-    answer_an_objection_to_the_result(page, "是", "经查，有一张录错了。")
+    check(first)
+    uphold_an_objection(page)
     step = page.get_by_role("region", name="下一步").filter(has_text="全部重新录入")
     step.get_by_role("textbox").fill("有业主反映选票录错了。")
     step.get_by_role("button", name="重新计票").click()
@@ -103,16 +134,10 @@ def test_the_owners_of_a_staircase_decide_on_a_lift(
     for clerk in (first, second):
         enter_slips(clerk, right)
     state_when(people, vote, "published")
-    come_later(people, page, 15.1)
-    take(page, "确认结果")
+    people.pass_days(15.1)
+    page.reload()
+    page.get_by_role("button", name="确认结果", exact=True).click()
     page.get_by_role("region", name="下一步").get_by_text("已通过").wait_for()
+    check(page)
     assert people.committee.get(vote).json()["totals"]["options"]["yes"] == roll["count"]
-    assert_plain(page)
-    said = f"同意{roll['count']}人，占参加投票的100.0%，达到四分之三。"
-    result = printed(page, "打印结果", tmp_path / "result.pdf")
-    assert all(
-        each in result for each in (said, "1单元", "更正前", "有业主反映选票录错了。", "社区居民委员会")
-    )
-    page.goto(f"{people.district.base}/public{vote}")
-    assert_plain(page)
-    expect(page.locator("main")).to_contain_text(said)
+    post_the_result(people, page, vote, tmp_path / "result.pdf")

@@ -1,4 +1,4 @@
-"""The kindergarten on screen, from the topic through hearing and assembly to the bureau's order."""
+"""After its hearing, the representatives decide on the kindergarten, and the bureau gets the order."""
 
 import re
 from collections.abc import Iterator
@@ -10,12 +10,12 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from chassis.local_time import to_local_day
-from tests.e2e.committee import FOR_PROGRAMS, assert_plain, begin, printed
+from tests.e2e.committee import FOR_PROGRAMS, printed
 from tests.e2e.conftest import SitDown
+from tests.e2e.deciding import Hearing
 from tests.e2e.desk import check, search
 from tests.e2e.district import eventually
-from tests.e2e.hearings import REPORT, SPECIALIST, correct_title, hear
-from tests.e2e.neighbourhood import CLERK, COMMITTEE, GRID, Neighbourhood
+from tests.e2e.neighbourhood import CLERK, COMMITTEE, GRID, Neighbourhood, made
 from tests.e2e.neighbours import heads_of, seeded, signed_in
 from tests.support import clock
 
@@ -27,7 +27,7 @@ SAID = "居委会介绍了办园方案，三名代表发言。"
 
 @pytest.fixture
 def people(district: Any) -> Iterator[Neighbourhood]:
-    yield Neighbourhood(district, [signed_in(district, phone) for phone in heads_of(GRID, at_most=1)])
+    yield Neighbourhood(district, [signed_in(district, phone) for phone in heads_of(GRID, at_most=3)])
     clock.reset(district)
 
 
@@ -46,8 +46,20 @@ def neighbours(count: int) -> list[str]:
     return [name for name in reversed(heads) if everybody.count(name) == 1][:count]
 
 
+def heard(people: Neighbourhood) -> str:
+    """Hold the kindergarten's hearing, and return its id."""
+    hearing = Hearing(
+        people, subject="public_facility", title="在锅炉房旧址兴办幼儿园", text="建议利用闲置的旧址。"
+    )
+    panel = [hearing.register(each) for each in people.residents]
+    hearing.hold(panel)
+    made(people.clerk, f"{hearing.path}/minutes", {"text": "到会代表三人, 均赞成兴办。"})
+    hearing.sign(panel)
+    hearing.report()
+    return hearing.path.removeprefix("/hearings/")
+
+
 def keep_register(page: Page, names: list[str]) -> None:
-    """Put the names in the register, in the place of whoever another test has left there."""
     page.get_by_text("查看或修改居民代表名册").click()
     register = page.get_by_role("region", name="居民代表名册")
     register.wait_for()
@@ -68,7 +80,7 @@ def follow_the_links(page: Page) -> None:
     course = page.get_by_role("region", name="议事经过")
     expect(course).to_contain_text(f"{RESOLUTION} 由区教育局负责")
     course.get_by_role("link", name="听证会").click()
-    page.get_by_role("region", name="下一步").get_by_role("heading", name="归档").wait_for()
+    page.get_by_text(f"“{TITLE}”已作出决定").wait_for()
     search(page, "鼋鼍")
     page.get_by_text("没有找到“鼋鼍”").wait_for()
     field = page.get_by_role("combobox", name="搜索", exact=True)
@@ -104,7 +116,6 @@ def assert_dated_as_held(minutes: str, dates: dict[str, str]) -> None:
 
 
 def object_at(window: Page) -> None:
-    window.reload()
     window.get_by_role("button", name=TITLE).first.click()
     press(window, "登记异议", 哪里不对="同意的是四人。")
     window.get_by_text("异议已提交").wait_for()
@@ -131,7 +142,7 @@ def uphold_and_correct(page: Page) -> None:
     press(page, "更正票数", 同意人数="4", 反对人数="1")
 
 
-def read_the_public_pages(page: Page, base: str, hearing: str, assembly: str, names: list[str]) -> None:
+def read_the_public_page(page: Page, base: str, assembly: str, names: list[str]) -> None:
     page.goto(f"{base}/public{assembly}")
     expect(page.locator("main")).to_contain_text(re.compile("应到\\s*6"))
     expect(page.locator("main")).to_contain_text("同意4人，占到会人数的80%，超过半数")
@@ -139,22 +150,12 @@ def read_the_public_pages(page: Page, base: str, hearing: str, assembly: str, na
     expect(page.locator("main")).to_contain_text("按姓名签到5人")
     assert not any(each in page.content() for each in (*names, SAID))
 
-    page.goto(f"{base}/public{hearing}")
-    page.locator("main summary").click()
-    for each in (REPORT, "更正前：在锅炉房", "没有抽签", "签署笔录后补记", "0人拒签，1人签署时不在场"):
-        expect(page.locator("main")).to_contain_text(each)
-    expect(page.locator("main")).not_to_contain_text(SPECIALIST)
-    assert_plain(page)
 
-
-def test_the_kindergarten_is_heard_and_decided_on_screen_and_reaches_the_bureau(
+def test_an_assembly_decides_what_was_heard_and_hands_it_to_the_bureau(
     people: Neighbourhood, sit_down: SitDown, tmp_path: Path
 ) -> None:
-    page = sit_down(COMMITTEE, "/desk/decisions")
-    begin(page, "在锅炉房旧址兴办幼儿圆", "public_facility")
-    correct_title(page, "在锅炉房旧址兴办幼儿园")
-    window = sit_down(CLERK, "/desk/window")
-    hearing = hear(people, page, tmp_path, window=window)
+    page = sit_down(COMMITTEE, f"/desk/decisions#hearing-{heard(people)}")
+    page.get_by_role("button", name="回到议题").click()
     expect(page.get_by_role("radio", name="居民会议或代表会议")).to_be_checked()
     page.get_by_role("button", name="下一步").click()
     page.get_by_label("第1项议程").fill("是否在锅炉房旧址兴办幼儿园？")
@@ -186,7 +187,7 @@ def test_the_kindergarten_is_heard_and_decided_on_screen_and_reaches_the_bureau(
     page.get_by_text("此后可以确认结果").wait_for()
 
     expect(page.get_by_role("button", name="确认结果")).to_be_disabled()
-    object_at(window)
+    object_at(sit_down(CLERK, "/desk/hearings"))
     page.reload()
     uphold_and_correct(page)
     page.get_by_text("同意4人，占到会人数的80%，超过半数，通过。").wait_for()
@@ -205,4 +206,4 @@ def test_the_kindergarten_is_heard_and_decided_on_screen_and_reaches_the_bureau(
     assert all(each in work["text"] for each in (TITLE, "是否在锅炉房旧址兴办幼儿园", RESOLUTION))
     follow_the_links(page)
 
-    read_the_public_pages(page, people.district.base, hearing, assembly, names)
+    read_the_public_page(page, people.district.base, assembly, names)
