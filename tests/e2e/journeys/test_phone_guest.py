@@ -39,6 +39,17 @@ def hidden_controls(page: Page) -> list[str]:
     return [name for name, control in controls.items() if control.evaluate(bottom) > limit]
 
 
+def choose_chinese(phone: Handset) -> Page:
+    """Open the first page in a German browser, which gets English."""
+    phone.context.add_init_script("Object.defineProperty(navigator, 'languages', { value: ['de-DE'] })")
+    page = phone.open()
+    page.get_by_role("button", name="Large and simple").wait_for()
+    has_no_barriers(page)
+    page.get_by_role("button", name="中文").click()
+    page.get_by_text("工作人员", exact=True).wait_for()
+    return page
+
+
 def button_hides_no_error(page: Page) -> None:
     resize(page, IN_WECHAT)
     restyle(page, elder=True)
@@ -63,12 +74,7 @@ def enter_number_and_code(district: District, page: Page, number: str) -> None:
 def test_a_stranger_goes_from_the_doorway_to_a_followed_report(district: District, phone: Handset) -> None:
     text, number = f"门口的路灯不亮{a_word()}", f"1209{secrets.randbelow(10**7):07d}"
     card = district.person("worker-c02-g01").get("/round/cards").json()["items"][0]
-    phone.context.add_init_script("Object.defineProperty(navigator, 'languages', { value: ['de-DE'] })")
-    page = phone.open()
-    page.get_by_role("button", name="Large and simple").wait_for()
-    has_no_barriers(page)
-    page.get_by_role("button", name="中文").click()
-    page.get_by_text("工作人员", exact=True).wait_for()
+    page = choose_chinese(phone)
     phone.open(f"/card/{card['code']}")
     page.get_by_role("button", name="反映问题").click()
     expect(page.locator("#place-row")).to_contain_text("号楼", timeout=WAIT_MS)
