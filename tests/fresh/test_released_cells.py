@@ -1,4 +1,7 @@
-"""What a cell of a released version has stored is opened by today's code, which goes on living in it."""
+"""What a cell of a released version has stored is opened by today's code, which goes on living in it.
+
+Every release is opened in this process. The oldest and the newest are also started as whole cells.
+"""
 
 import secrets
 import subprocess
@@ -23,6 +26,7 @@ from ops.runtime.display import Display
 from tests.e2e.conftest import District
 from tests.e2e.district import Person, a_report, eventually
 from tests.e2e.neighbours import heads_of, signed_in
+from tests.fresh.inline_district import InlineDistrict, open_inline
 from tests.support import clock
 from tests.support.categories import WATCH
 from tests.support.cells import own_cell, start
@@ -32,25 +36,41 @@ from tools.compatibility.baselines import Baseline, list_baselines
 from tools.compatibility.people import GRID, People
 
 RELEASES = list_baselines()
-OLDER = [pytest.param(each, marks=pytest.mark.extended) for each in RELEASES[:-1]]
+OLDEST = pytest.param((RELEASES[0], "cell"), id=f"{RELEASES[0].version}-cell", marks=pytest.mark.extended)
+NEWEST = pytest.param((RELEASES[-1], "cell"), id=f"{RELEASES[-1].version}-cell")
+INLINE = [
+    pytest.param((each, "inline"), id=f"{each.version}-inline", marks=pytest.mark.extended)
+    for each in RELEASES
+]
 VOTERS = 3
+REPAIRED = "已修复, 恢复正常使用。"
 NEW_CATEGORIES = {WATCH, "0490", "0491", "0590"}
 NEW_STEPS = {"mark_confidential", "urge", "ask_by_department", "correct_result", "correct_rating"}
 QUIET = Display(quiet=True)
 
 
-@pytest.fixture(scope="module", params=[*OLDER, RELEASES[-1]], ids=lambda each: each.version)
-def released(request: pytest.FixtureRequest) -> Baseline:
+@pytest.fixture(scope="module", params=[OLDEST, NEWEST, *INLINE])
+def opening(request: pytest.FixtureRequest) -> tuple[Baseline, str]:
     return request.param  # type: ignore[no-any-return]
 
 
+@pytest.fixture
+def released(opening: tuple[Baseline, str]) -> Baseline:
+    return opening[0]
+
+
 @pytest.fixture(scope="module")
-def district(released: Baseline, tmp_path_factory: pytest.TempPathFactory) -> Iterator[District]:
+def district(opening: tuple[Baseline, str], request: pytest.FixtureRequest) -> Iterator[District]:
     """The cell that the release left, after `./qiaotou up` of today."""
-    with own_cell("released") as cell:
-        cells.restore_snapshot(released.cell, cell)
-        start(cell, mode=cell.mode)
-        yield District(cell, tmp_path_factory.mktemp("photos"))
+    released, how = opening
+    with own_cell(f"{how}{released.version.replace('.', '')}") as cell:
+        if how == "inline":
+            with open_inline(released.cell, cell, request.getfixturevalue("postgres")) as inline:
+                yield inline
+        else:
+            cells.restore_snapshot(released.cell, cell)
+            start(cell, mode=cell.mode)
+            yield District(cell, cell.folder.parent)
 
 
 def done(who: Person, path: str, body: dict[str, Any]) -> dict[str, Any]:
@@ -62,6 +82,9 @@ def done(who: Person, path: str, body: dict[str, Any]) -> dict[str, Any]:
 def complete(district: District, case_id: str) -> None:
     """Have the department that leads complete its order, signed or not."""
     code = district.person("inspector").get(f"/cases/{case_id}").json()["lead"]
+    if isinstance(district, InlineDistrict):
+        complete_at_the_desk(district, district.person(f"officer-{code.lower()}"), case_id)
+        return
     department = Department(Settings.from_env(district.department(code)))
     (found,) = eventually(
         lambda: [each for each in department.api.orders() if each["case_id"] == case_id],
@@ -73,13 +96,25 @@ def complete(district: District, case_id: str) -> None:
     completed = steps.complete(
         department,
         order_id,
-        text="已修复, 恢复正常使用。",
+        text=REPAIRED,
         photos=[district.photo],
         papers=[demonstration.paper(district.photo.parent)],
         contact=Contact(channel="phone", at=clock.now(district)),
         timeout_s=60,
     )
     assert completed.taken
+
+
+def complete_at_the_desk(district: District, officer: Person, case_id: str) -> None:
+    """A department's software needs a broker; its officer does not."""
+    *_, order = district.person("inspector").get(f"/cases/{case_id}/orders").json()["items"]
+    path = f"/department/orders/{order['order_id']}"
+    if order["state"] == "offered":
+        done(officer, f"{path}/signature", {})
+    paper = officer.upload(demonstration.paper(district.photo.parent).read_bytes(), "paper.pdf")
+    evidence = [officer.photo(), paper.json()["media_id"]]
+    contact = {"channel": "phone", "at": clock.now(district).isoformat()}
+    done(officer, f"{path}/completion", {"text": REPAIRED, "evidence": evidence, "contact": contact})
 
 
 def close(district: District, case_id: str) -> None:
@@ -203,7 +238,8 @@ def verify(*arguments: object) -> None:
 
 
 def until(district: District, moment: str) -> None:
-    clock.advance(district, datetime.fromisoformat(moment) - clock.now(district) + timedelta(minutes=1))
+    advance = InlineDistrict.advance if isinstance(district, InlineDistrict) else clock.advance
+    advance(district, datetime.fromisoformat(moment) - clock.now(district) + timedelta(minutes=1))
 
 
 def cast(who: Person, vote: str) -> None:
@@ -218,10 +254,7 @@ def test_the_archive_is_published_and_recomputed_by_the_verifier(district: Distr
     verify("publication", tmp_path / "published", "--key", key)
 
 
-@pytest.mark.parametrize(
-    "released", RELEASES[:1], ids=lambda each: each.version, indirect=True, scope="module"
-)
-@pytest.mark.extended
+@pytest.mark.parametrize("opening", [OLDEST], indirect=True, scope="module")
 def test_the_cell_goes_on_elsewhere_from_a_backup(district: District, tmp_path: Path) -> None:
     """The oldest release is enough: every cell has today's schema by now, and that one the fewest keys."""
 

@@ -3,6 +3,8 @@
 import subprocess
 import tarfile
 import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -65,7 +67,27 @@ def save_snapshot(cell: Cell, path: Path) -> None:
 
 
 def restore_snapshot(path: Path, cell: Cell) -> None:
-    """Restore a snapshot into an empty cell, and leave the cell stopped."""
+    """Restore a snapshot into an empty cell, ready for an empty broker, and leave the cell stopped."""
+    with _unpack(path, cell) as (folder, state):
+        postgres = PostgresServer(cell)
+        running = RunningProgram(postgres.prepare(), cell.logs / "postgres.log")
+        try:
+            postgres.wait(running.check)
+            _load_databases(cell, folder, state)
+            resume_databases(cell, Servers(cell), Display(quiet=True), mode=state.mode)
+        finally:
+            running.stop()
+
+
+def load_snapshot(path: Path, cell: Cell) -> None:
+    """Load a snapshot into an empty cell whose database server runs elsewhere, without migrating it."""
+    with _unpack(path, cell) as (folder, state):
+        _load_databases(cell, folder, state)
+
+
+@contextmanager
+def _unpack(path: Path, cell: Cell) -> Iterator[tuple[Path, _State]]:
+    """Give a cell the snapshot's keys, media and mode; yield the folder of the dumps."""
     with tempfile.TemporaryDirectory() as made:
         folder = Path(made)
         with tarfile.open(path) as tar:
@@ -74,17 +96,10 @@ def restore_snapshot(path: Path, cell: Cell) -> None:
         archive.unpack(folder / _MEDIA, cell.media, user=None)
         state = msgspec.json.decode((folder / _STATE).read_bytes(), type=_State)
         cell.save_mode(state.mode)
-        postgres = PostgresServer(cell)
-        running = RunningProgram(postgres.prepare(), cell.logs / "postgres.log")
-        try:
-            postgres.wait(running.check)
-            _load_snapshot(cell, folder, state)
-            resume_databases(cell, Servers(cell), Display(quiet=True), mode=state.mode)
-        finally:
-            running.stop()
+        yield folder, state
 
 
-def _load_snapshot(cell: Cell, folder: Path, state: _State) -> None:
+def _load_databases(cell: Cell, folder: Path, state: _State) -> None:
     databases = Servers(cell).databases
     databases.create()
     for service in DATABASES:
