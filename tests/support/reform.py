@@ -75,7 +75,9 @@ class Merger:
         self.reform.draft(self.today)
 
     def live_through_kills(self) -> None:
-        """Live through the reform while every process is killed."""
+        """Record the elections after the first, and live through the reform while every process is killed."""
+        self.reform.elect("committee", self.today, NEW[1:-1])
+        self.reform.elect("representatives", self.today, NEW[1:])
         with ExitStack() as stack:
             locks: dict[str, psycopg.Connection] = {}
 
